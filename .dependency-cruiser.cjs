@@ -1,105 +1,91 @@
 /**
- * Import direction, enforced in CI. Each layer lists the only layers it may import.
+ * Import direction, enforced in CI. Each layer lists the only layers it may import. A layer does not include the layers
+ * that are nested in its folder.
  * A new dependency is an architectural decision: change this table in its own commit and say why.
  */
+const inside = (part, ...names) => names.map((name) => `src/${part}/${name}`)
+const store = ['src/common', 'src/store', 'buckets']
+const system = inside('common', 'adapters', 'terminal')
+const deliveries = inside('deliveries', 'mail', 'webhooks')
 const mayImport = {
-  'src/kernel': [],
-  'src/bundler': [],
+  'src/common': [],
+  'src/common/adapters': ['src/common'],
+  'src/common/terminal': ['src/common'],
   // The working copy protocol and its client, which run in both the browser and the server.
-  'src/sync': [],
-  'src/browser': ['src/http/locales', 'src/kernel', 'src/sync'],
-  'src/runtime': ['src/kernel'],
-  'src/wire': ['src/kernel'],
-  'src/terminal': ['src/kernel'],
-  buckets: ['src/kernel'],
-  mapreduce: ['src/kernel', 'buckets'],
-  'src/riak': ['src/kernel', 'src/wire'],
-  'src/store': ['src/kernel', 'src/sync', 'src/riak', 'buckets', 'mapreduce'],
-  'src/spam': ['src/kernel', 'src/store', 'buckets'],
-  'src/search': ['src/kernel', 'src/store', 'buckets'],
-  'src/mail': ['src/kernel', 'src/store', 'buckets'],
-  'src/webhooks': ['src/kernel', 'src/store', 'buckets'],
-  // The editor reuses the importer to convert pasted HTML and to escape formulas. This layer also renders the emails
-  // that `src/mail` sends to readers.
-  'src/http': [
-    'src/bundler',
-    'src/sync',
-    'src/kernel',
-    'src/store',
-    'src/spam',
-    'src/search',
-    'src/import',
-    'src/mail',
-    'src/webhooks',
-    'buckets',
-  ],
-  // The exporter defines the archive format, and the importer depends on that definition.
-  'src/export': ['src/kernel', 'src/store', 'buckets'],
-  'src/import': ['src/kernel', 'src/store', 'src/export', 'buckets'],
-  // A migration copies raw objects, so it uses the Riak interface directly.
-  'src/migrate': ['src/kernel', 'src/riak', 'src/store', 'buckets'],
+  'src/common/collaboration': [],
+
+  buckets: ['src/common'],
+  mapreduce: ['src/common', 'buckets'],
+  'src/content/syntax': ['src/common'],
+  'src/content/markdown': ['src/common', 'src/content/syntax', 'buckets'],
+
+  'src/riak/protocol': ['src/common'],
+  'src/riak': ['src/common', 'src/riak/protocol'],
   // The embedded node is independent of the blog and can be packaged separately.
-  'src/embedded': ['src/kernel', 'src/wire', 'src/runtime', 'src/terminal'],
-  'src/bootstrap': [
-    ...['src/kernel', 'src/runtime', 'src/terminal', 'src/riak', 'src/store', 'src/search'],
-    ...['src/mail', 'src/http'],
+  'src/embedded': ['src/common', ...system, 'src/riak/protocol'],
+
+  'src/store': [
+    ...['src/common', 'src/common/collaboration', 'src/content/syntax', 'src/riak'],
+    ...['buckets', 'mapreduce'],
   ],
-  'src/server': [
-    ...['src/kernel', 'src/runtime', 'src/terminal', 'src/store', 'src/search', 'src/spam'],
-    ...[
-      'src/mail',
-      'src/webhooks',
-      'src/http',
-      'src/export',
-      'src/import',
-      'src/bootstrap',
-      'buckets',
-    ],
+  'src/search': [...store, 'src/content/syntax'],
+  'src/deliveries/mail': store,
+  'src/deliveries/webhooks': store,
+
+  // The exporter defines the archive format, and the importer depends on that definition.
+  'src/import-export/export': store,
+  'src/import-export/import': [...store, 'src/content/syntax', 'src/import-export/export'],
+  // A migration copies raw objects, so it uses the Riak interface directly.
+  'src/import-export/migrate': [...store, 'src/riak'],
+
+  'src/web/bundler': [],
+  'src/web/browser': ['src/common', 'src/common/collaboration', 'locales'],
+  'src/web/spam': store,
+  // The editor reuses the importer to convert pasted HTML. This layer also renders the emails to readers.
+  'src/web/http': [
+    ...[...store, ...deliveries, 'src/common/collaboration', 'src/search', 'locales'],
+    ...[...inside('content', 'syntax', 'markdown'), ...inside('web', 'bundler', 'spam')],
+    'src/import-export/import',
   ],
-  'src/commands': [
-    'src/bundler',
-    'src/bootstrap',
-    'src/server',
-    'src/kernel',
-    'src/runtime',
-    'src/terminal',
-    'src/riak',
-    'src/store',
-    'src/search',
-    'src/spam',
-    'src/mail',
-    'src/http',
-    'src/export',
-    'src/import',
-    'src/migrate',
-    'src/embedded',
-    'buckets',
-    'mapreduce',
-    'src/simulator/cli',
+
+  'src/cli/startup': [
+    ...['src/common', ...system, 'src/riak', 'src/store', 'src/search'],
+    ...['src/deliveries/mail', 'src/web/http'],
   ],
-  // The simulator assembles servers and nodes with its own port implementations. Only `simulate`, `chaos` and `ringpost/testing` load it.
-  'src/simulator': [
-    ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
-    ...['src/mail', 'src/webhooks', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
-    ...['src/commands', 'src/terminal', 'src/sync', 'buckets'],
+  'src/cli/server': [
+    ...[...store, ...system, ...deliveries, 'src/search', 'src/cli/startup'],
+    ...[...inside('web', 'http', 'spam'), ...inside('import-export', 'import', 'export')],
   ],
+  'src/cli/commands': [
+    ...[...store, ...system, 'mapreduce', 'src/riak', 'src/embedded', 'src/search'],
+    ...['src/content/markdown', 'src/deliveries/mail', 'src/testing/simulator/cli'],
+    ...[...inside('cli', 'startup', 'server'), ...inside('web', 'http', 'spam', 'bundler')],
+    ...inside('import-export', 'import', 'export', 'migrate'),
+  ],
+
   // Only `src/index.ts` imports these two.
   'src/library': [
-    ...['src/kernel', 'src/riak', 'src/store', 'src/bootstrap', 'src/terminal'],
-    ...['src/commands/store', 'buckets'],
+    ...[...store, 'src/common/terminal', 'src/riak'],
+    ...inside('cli', 'startup', 'commands/store'),
   ],
-  'src/compat': ['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/http'],
-  // `ringpost/testing`. No other layer imports it.
-  'src/testing': [
-    'src/kernel',
+  'src/library/compat': [
+    'src/common',
+    'src/common/adapters',
     'src/riak',
     'src/store',
-    'src/embedded',
-    'src/simulator',
-    'buckets',
+    'src/web/http',
   ],
+
+  // The simulator assembles servers and nodes with its own port implementations. Only `simulate`, `chaos` and `ringpost/testing` load it.
+  'src/testing/simulator': [
+    ...[...store, ...system, ...deliveries, 'src/common/collaboration'],
+    ...['src/riak', 'src/embedded', 'src/search', ...inside('web', 'http', 'spam')],
+    ...inside('cli', 'startup', 'server', 'commands'),
+  ],
+  // `ringpost/testing`. No other layer imports it.
+  'src/testing': [...store, 'src/riak', 'src/embedded', 'src/testing/simulator'],
 }
-/** The folders of `src/http` that pages, feeds and routes build on. */
+/** The folders of `src/web/http` that pages, feeds and routes build on. */
 const pageSupport = ['urls', 'themes', 'content-types', 'page-data', 'context', 'queries']
 /** Folders within a layer, lowest first, and the only neighbours that each may import. */
 const folders = {
@@ -148,25 +134,24 @@ const folders = {
   'src/search/index': ['text'],
   'src/search/query': ['text', 'index'],
 
-  'src/http/request': [],
-  'src/http/locales': [],
-  'src/http/i18n': ['locales'],
-  'src/http/metadata': [],
-  'src/http/markdown': ['request', 'i18n', 'metadata'],
-  'src/http/cache': ['request'],
-  'src/http/files': ['request', 'metadata', 'markdown'],
-  'src/http/urls': [],
-  'src/http/themes': ['files', 'request'],
-  'src/http/content-types': [],
-  'src/http/page-data': ['markdown', 'urls', 'i18n'],
-  'src/http/context': ['request', 'cache', 'files', 'markdown', 'page-data', 'urls'],
-  'src/http/queries': ['context', 'page-data', 'urls'],
-  'src/http/views': ['cache', ...pageSupport],
-  'src/http/comments': ['request', 'i18n', 'markdown', ...pageSupport],
-  'src/http/pages': ['request', 'i18n', 'markdown', 'cache', ...pageSupport, 'comments'],
-  'src/http/feeds': ['i18n', 'markdown', 'cache', ...pageSupport, 'comments', 'pages'],
-  'src/http/metrics': ['cache', 'context'],
-  'src/http/routes': [
+  'src/web/http/request': [],
+  'src/web/http/i18n': [],
+  'src/web/http/metadata': [],
+  'src/web/http/rendering': ['request', 'i18n', 'metadata'],
+  'src/web/http/cache': ['request'],
+  'src/web/http/files': ['request', 'metadata', 'rendering'],
+  'src/web/http/urls': [],
+  'src/web/http/themes': ['files', 'request'],
+  'src/web/http/content-types': [],
+  'src/web/http/page-data': ['rendering', 'urls', 'i18n'],
+  'src/web/http/context': ['request', 'cache', 'files', 'rendering', 'page-data', 'urls'],
+  'src/web/http/queries': ['context', 'page-data', 'urls'],
+  'src/web/http/views': ['cache', ...pageSupport],
+  'src/web/http/comments': ['request', 'i18n', 'rendering', ...pageSupport],
+  'src/web/http/pages': ['request', 'i18n', 'rendering', 'cache', ...pageSupport, 'comments'],
+  'src/web/http/feeds': ['i18n', 'rendering', 'cache', ...pageSupport, 'comments', 'pages'],
+  'src/web/http/metrics': ['cache', 'context'],
+  'src/web/http/routes': [
     'metrics',
     'request',
     'i18n',
@@ -177,44 +162,44 @@ const folders = {
     'pages',
     'feeds',
   ],
-  'src/http/admin': [
-    ...['request', 'i18n', 'markdown', 'files', ...pageSupport, 'comments', 'pages'],
+  'src/web/http/admin': [
+    ...['request', 'i18n', 'rendering', 'files', ...pageSupport, 'comments', 'pages'],
     'subscribers',
   ],
-  'src/http/subscribers': ['i18n', 'markdown', ...pageSupport, 'comments', 'pages'],
-  'src/http/apps': ['request', 'markdown', 'files', ...pageSupport, 'comments', 'admin'],
-  'src/http/api': [
-    ...['request', 'markdown', 'cache', 'files', ...pageSupport, 'comments', 'pages', 'admin'],
+  'src/web/http/subscribers': ['i18n', 'rendering', ...pageSupport, 'comments', 'pages'],
+  'src/web/http/apps': ['request', 'rendering', 'files', ...pageSupport, 'comments', 'admin'],
+  'src/web/http/api': [
+    ...['request', 'rendering', 'cache', 'files', ...pageSupport, 'comments', 'pages', 'admin'],
   ],
 
-  'src/http/apps/common': [],
-  'src/http/apps/editing': ['common'],
-  'src/http/apps/indieauth': ['common'],
-  'src/http/apps/metaweblog': ['common', 'editing'],
-  'src/http/apps/micropub': ['common', 'editing'],
+  'src/web/http/apps/common': [],
+  'src/web/http/apps/editing': ['common'],
+  'src/web/http/apps/indieauth': ['common'],
+  'src/web/http/apps/metaweblog': ['common', 'editing'],
+  'src/web/http/apps/micropub': ['common', 'editing'],
 
-  'src/http/admin/common': [],
-  'src/http/admin/diff': [],
-  'src/http/admin/appearance': ['common'],
-  'src/http/admin/cluster': ['common'],
-  'src/http/admin/erasing': ['common'],
-  'src/http/admin/importing': ['common'],
-  'src/http/admin/content-types': ['common'],
-  'src/http/admin/media': ['common'],
-  'src/http/admin/moderation': ['common'],
-  'src/http/admin/views': ['common'],
-  'src/http/admin/webhooks': ['common'],
-  'src/http/admin/passkeys': ['common'],
-  'src/http/admin/login': ['common', 'passkeys'],
-  'src/http/admin/users': ['common', 'login'],
-  'src/http/admin/apps': ['common', 'users'],
-  'src/http/admin/subscribers': ['common'],
-  'src/http/admin/relations': ['common'],
-  'src/http/admin/sites': ['common'],
-  'src/http/admin/publishing': ['common', 'diff'],
-  'src/http/admin/editor': ['common', 'diff', 'publishing'],
-  'src/http/admin/library': ['common', 'editor', 'publishing'],
-  'src/http/admin/merging': ['common', 'diff', 'editor', 'publishing'],
+  'src/web/http/admin/common': [],
+  'src/web/http/admin/diff': [],
+  'src/web/http/admin/appearance': ['common'],
+  'src/web/http/admin/cluster': ['common'],
+  'src/web/http/admin/erasing': ['common'],
+  'src/web/http/admin/importing': ['common'],
+  'src/web/http/admin/content-types': ['common'],
+  'src/web/http/admin/media': ['common'],
+  'src/web/http/admin/moderation': ['common'],
+  'src/web/http/admin/views': ['common'],
+  'src/web/http/admin/webhooks': ['common'],
+  'src/web/http/admin/passkeys': ['common'],
+  'src/web/http/admin/login': ['common', 'passkeys'],
+  'src/web/http/admin/users': ['common', 'login'],
+  'src/web/http/admin/apps': ['common', 'users'],
+  'src/web/http/admin/subscribers': ['common'],
+  'src/web/http/admin/relations': ['common'],
+  'src/web/http/admin/sites': ['common'],
+  'src/web/http/admin/publishing': ['common', 'diff'],
+  'src/web/http/admin/editor': ['common', 'diff', 'publishing'],
+  'src/web/http/admin/library': ['common', 'editor', 'publishing'],
+  'src/web/http/admin/merging': ['common', 'diff', 'editor', 'publishing'],
 
   'src/embedded/terms': [],
   'src/embedded/javascript': [],
@@ -246,46 +231,46 @@ const folders = {
   'src/embedded/listen/http': ['shared'],
   'src/embedded/listen/pb': ['shared'],
 
-  'src/import/text': [],
-  'src/import/html': ['text'],
-  'src/import/source': ['text'],
-  'src/import/check': ['text', 'html', 'source'],
-  'src/import/run': ['text', 'source', 'check'],
+  'src/import-export/import/text': [],
+  'src/import-export/import/html': ['text'],
+  'src/import-export/import/source': ['text'],
+  'src/import-export/import/check': ['text', 'html', 'source'],
+  'src/import-export/import/run': ['text', 'source', 'check'],
   // reStructuredText is converted to Markdown before any other processing.
-  'src/import/rest': ['text', 'html'],
-  'src/import/front-matter': ['text', 'html', 'source'],
-  'src/import/sites': ['text', 'html', 'source', 'front-matter'],
-  'src/import/markdown': ['text', 'html', 'source', 'front-matter', 'sites', 'rest'],
-  'src/import/old-blog': ['text', 'html', 'source'],
-  'src/import/wordpress': ['text', 'html', 'source', 'old-blog'],
-  'src/import/blogger': ['source', 'old-blog'],
-  'src/import/feeds': ['text', 'html', 'source', 'old-blog'],
-  'src/import/tumblr': ['text', 'html', 'source', 'old-blog'],
-  'src/import/livejournal': ['html', 'source', 'old-blog'],
-  'src/import/csv': ['text', 'html', 'source', 'markdown'],
-  'src/import/database': ['text', 'html', 'source', 'wordpress', 'old-blog'],
-  'src/import/movable-type': ['source', 'old-blog'],
-  'src/import/ghost': ['text', 'html', 'source'],
+  'src/import-export/import/rest': ['text', 'html'],
+  'src/import-export/import/front-matter': ['text', 'html', 'source'],
+  'src/import-export/import/sites': ['text', 'html', 'source', 'front-matter'],
+  'src/import-export/import/markdown': ['text', 'html', 'source', 'front-matter', 'sites', 'rest'],
+  'src/import-export/import/old-blog': ['text', 'html', 'source'],
+  'src/import-export/import/wordpress': ['text', 'html', 'source', 'old-blog'],
+  'src/import-export/import/blogger': ['source', 'old-blog'],
+  'src/import-export/import/feeds': ['text', 'html', 'source', 'old-blog'],
+  'src/import-export/import/tumblr': ['text', 'html', 'source', 'old-blog'],
+  'src/import-export/import/livejournal': ['html', 'source', 'old-blog'],
+  'src/import-export/import/csv': ['text', 'html', 'source', 'markdown'],
+  'src/import-export/import/database': ['text', 'html', 'source', 'wordpress', 'old-blog'],
+  'src/import-export/import/movable-type': ['source', 'old-blog'],
+  'src/import-export/import/ghost': ['text', 'html', 'source'],
   // Disqus uses WordPress's comment format.
-  'src/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
-  'src/import/restore': ['run'],
+  'src/import-export/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
+  'src/import-export/import/restore': ['run'],
 
-  'src/simulator/world': [],
-  'src/simulator/model': ['world'],
-  'src/simulator/clients': ['world', 'model'],
-  'src/simulator/workloads': ['world', 'model', 'clients'],
-  'src/simulator/report': ['world', 'model'],
+  'src/testing/simulator/world': [],
+  'src/testing/simulator/model': ['world'],
+  'src/testing/simulator/clients': ['world', 'model'],
+  'src/testing/simulator/workloads': ['world', 'model', 'clients'],
+  'src/testing/simulator/report': ['world', 'model'],
 
-  'src/commands/store': [],
-  'src/commands/checks': [],
+  'src/cli/commands/store': [],
+  'src/cli/commands/checks': [],
 }
 /** The modules of each layer that other layers may import. */
 const entryPoints = {
-  'src/export': [
+  'src/import-export/export': [
     '(archive|archive-reader|format|post-file|lines|media-name|zip-reader)\\.ts',
     '(export-to|workspace|graph/graph-export)\\.ts',
   ],
-  'src/import': [
+  'src/import-export/import': [
     ...[
       'open-import',
       'import-report',
@@ -293,58 +278,65 @@ const entryPoints = {
       'run/import-run',
       'source/import-source',
     ],
-    'html/(formulas|pasted)',
+    'html/pasted',
     'csv/subscriber-csv',
   ],
-  'src/riak': ['[^/]+$', 'client/connect-riak'],
+  'src/riak': ['[^/]+$', 'client/connect-riak', 'protocol/'],
   'src/store': ['blog/', 'open-blog', 'ring/ring-view'],
   'src/embedded': ['index'],
-  'src/http': [
+  'src/web/http': [
     'app',
     'admin/merging/resolution',
-    'markdown/(markdown|render-worker-pool)\\.ts',
+    'rendering/render-worker-pool',
     'comments/reply-emails',
     'urls/local-links',
     'context/check-config',
     'admin/editor/sync-request',
     'files/assets',
-    'locales/en\\.json',
   ],
 }
 /** The only layer that may import each package. */
 const packageOwners = {
-  hono: '^src/(http|server|simulator/report)/',
-  '@hono/node-server': '^src/(server|testing)/',
-  'basho-riak-client': '^src/riak/',
-  protobufjs: '^src/wire/',
-  'classic-level': '^src/runtime/',
-  '@fastify/busboy': '^src/http/files/',
-  isbot: '^src/http/views/',
-  '@simplewebauthn/server': '^src/http/admin/passkeys/',
-  marked: '^src/(http/|import/front-matter/summary)',
-  'sanitize-html': '^src/http/',
-  'image-size': '^src/http/',
-  commander: '^src/(commands/|terminal/|embedded/(commands/|main))',
+  hono: '^src/(web/http|content/markdown|cli/server|testing/simulator/report)/',
+  '@hono/node-server': '^src/(cli/server/|testing/[^/]+$)',
+  'basho-riak-client': '^src/riak/client/',
+  protobufjs: '^src/riak/protocol/',
+  'classic-level': '^src/common/adapters/',
+  '@fastify/busboy': '^src/web/http/files/',
+  isbot: '^src/web/http/views/',
+  '@simplewebauthn/server': '^src/web/http/admin/passkeys/',
+  marked: '^src/(content/markdown/|web/http/|import-export/import/front-matter/summary)',
+  'sanitize-html': '^src/(content/markdown|web/http)/',
+  'image-size': '^src/web/http/',
+  commander: '^src/(cli/commands/|common/terminal/|embedded/(commands/|main))',
   diff: '^buckets/',
-  pino: '^src/runtime/',
-  sharp: '^src/runtime/',
-  'akismet-api': '^src/spam/',
+  pino: '^src/common/adapters/',
+  sharp: '^src/common/adapters/',
+  'akismet-api': '^src/web/spam/',
   '@opensearch-project/opensearch': '^src/search/opensearch/',
   porter2: '^src/search/text/',
-  standardwebhooks: '^src/webhooks/',
-  '@zxcvbn-ts/(?:core|language-common|language-en)': '^src/runtime/',
-  yauzl: '^src/export/',
-  yazl: '^src/export/',
+  standardwebhooks: '^src/deliveries/webhooks/',
+  '@zxcvbn-ts/(?:core|language-common|language-en)': '^src/common/adapters/',
+  yauzl: '^src/import-export/export/',
+  yazl: '^src/import-export/export/',
   'quickjs-emscripten-core': '^src/embedded/javascript/',
   '@jitl/quickjs-wasmfile-release-sync': '^src/embedded/javascript/',
 }
-const pure = '^(src/(kernel|store)|buckets|mapreduce)/'
+
+/** Matches the files of a layer. */
+function filesOf(layer) {
+  const nested = Object.keys(mayImport).filter((other) => other.startsWith(`${layer}/`))
+  return `^${nested.map((other) => `(?!${other}/)`).join('')}${layer}/`
+}
+const pure = [...store, 'src/content/syntax', 'mapreduce'].map(filesOf)
+/** The folders of `buckets` that several buckets share. */
+const sharedByBuckets = 'text|listings|posts/fields'
 
 const layerRules = Object.entries(mayImport).map(([layer, allowed]) => ({
   name: `${layer} imports only ${allowed.join(', ') || 'itself'}`,
   severity: 'error',
-  from: { path: `^${layer}/` },
-  to: { path: '^(src|buckets|mapreduce|test)/', pathNot: [layer, ...allowed].map((l) => `^${l}/`) },
+  from: { path: filesOf(layer) },
+  to: { path: '^(src|buckets|mapreduce|locales|test)/', pathNot: [layer, ...allowed].map(filesOf) },
 }))
 const folderRules = Object.entries(folders).map(([folder, allowed]) => {
   const [, layer, name] = /^(.*)\/([^/]+)$/.exec(folder)
@@ -358,7 +350,7 @@ const folderRules = Object.entries(folders).map(([folder, allowed]) => {
 const entryPointRules = Object.entries(entryPoints).map(([layer, open]) => ({
   name: `${layer} is imported only through its entry points`,
   severity: 'error',
-  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator|src/testing)/` },
+  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/testing)/` },
   to: { path: `^${layer}/`, pathNot: `^${layer}/(${open.join('|')})` },
 }))
 const packageRules = Object.entries(packageOwners).map(([name, owner]) => ({
@@ -375,10 +367,16 @@ module.exports = {
     ...entryPointRules,
     ...packageRules,
     {
+      name: 'every folder of src belongs to a layer',
+      severity: 'error',
+      from: { path: '^src/[^/]+/', pathNot: Object.keys(mayImport).map(filesOf) },
+      to: {},
+    },
+    {
       name: 'bucket folders do not import each other',
       severity: 'error',
       from: { path: '^buckets/([^/]+)/', pathNot: '^buckets/(imports|registry)/' },
-      to: { path: '^buckets/[^/]+/', pathNot: '^buckets/($1|text)/' },
+      to: { path: '^buckets/[^/]+/', pathNot: `^buckets/($1|${sharedByBuckets})/` },
     },
     {
       name: 'the import log imports only the site settings, which it stores for undo',
@@ -390,7 +388,7 @@ module.exports = {
       name: 'the embedded node uses the clock, disk and network only through ports',
       severity: 'error',
       from: { path: '^src/embedded/(?!commands/|laboratory/|testing/|[^/]+$)' },
-      to: { path: '^src/(runtime|terminal)/' },
+      to: { path: '^src/common/(adapters|terminal)/' },
     },
     {
       name: 'the src/riak interfaces do not import the client implementation',
@@ -401,56 +399,57 @@ module.exports = {
     {
       name: 'shared bucket code does not import individual buckets',
       severity: 'error',
-      from: { path: '^buckets/[^/]+$' },
-      to: { path: '^buckets/(?!text/)[^/]+/' },
+      from: { path: ['^buckets/[^/]+$', `^buckets/(${sharedByBuckets})/`] },
+      to: { path: `^buckets/(?!(${sharedByBuckets})/)[^/]+/` },
     },
     {
       name: 'pure layers import no Node.js built-ins, except for hashing and compression',
       severity: 'error',
-      from: { path: pure, pathNot: '^src/kernel/(ids|compression).ts$' },
+      from: { path: pure, pathNot: '^src/common/(ids|compression).ts$' },
       to: { dependencyTypes: ['core'] },
     },
     {
-      name: 'src/http imports only the email definitions from src/mail',
+      name: 'src/web/http imports only the email definitions from src/deliveries/mail',
       severity: 'error',
-      from: { path: '^src/http/' },
-      to: { path: '^src/mail/(?!email-message\\.ts)' },
+      from: { path: '^src/web/http/' },
+      to: { path: '^src/deliveries/mail/(?!email-message\\.ts)' },
     },
     {
       name: "the simulator's model shares no code with the product",
       severity: 'error',
-      from: { path: '^src/simulator/model/' },
-      to: { path: '^(buckets|mapreduce|src/(?!simulator/|kernel/))' },
+      from: { path: '^src/testing/simulator/model/' },
+      to: { path: '^(buckets|mapreduce|src/(?!testing/simulator/|common/[^/]+$))' },
     },
     {
-      name: 'recurring work is a row of src/kernel/job-table.ts',
+      name: 'recurring work is a row of src/common/job-table.ts',
       severity: 'error',
       // Neither the embedded node nor the `migrate` command runs on a site's server.
       from: {
         path: '^src/',
-        pathNot: '^src/(kernel/(job-runner|lease-keeper)\\.ts|embedded/|migrate/lock\\.ts)',
+        pathNot:
+          '^src/(common/(job-runner|lease-keeper)\\.ts|embedded/|import-export/migrate/lock\\.ts)',
       },
-      to: { path: '^src/kernel/recurring\\.ts' },
+      to: { path: '^src/common/recurring\\.ts' },
     },
     { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
     { name: 'no unresolved imports', severity: 'error', from: {}, to: { couldNotResolve: true } },
     {
       name: 'no dev dependencies in production code',
       severity: 'error',
-      from: { path: '^(src|buckets|mapreduce)/', pathNot: '^src/bundler/' },
+      from: { path: '^(src|buckets|mapreduce)/', pathNot: '^src/web/bundler/' },
       to: { dependencyTypes: ['npm-dev'] },
     },
     {
       name: 'the bundler imports only types from dev dependencies',
       severity: 'error',
-      from: { path: '^src/bundler/' },
+      from: { path: '^src/web/bundler/' },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'server code does not import browser code',
       severity: 'error',
-      from: { path: '^src/(?!browser/)' },
-      to: { path: '^src/browser/' },
+      from: { path: '^src/(?!web/browser/)' },
+      to: { path: '^src/web/browser/' },
     },
   ],
   options: {

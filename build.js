@@ -98,9 +98,9 @@ function compile(toolsRoot, flags) {
 
 function copyStaticFiles() {
   const paths = [
-    'src/http/assets/fonts',
-    'src/http/assets/icon.svg',
-    'src/http/locales',
+    'src/web/http/assets/fonts',
+    'src/web/http/assets/icon.svg',
+    'locales',
     'src/embedded/laboratory/assets',
     // The JavaScript is sent to Riak as source text. Operators compile the Erlang module for their cluster.
     'mapreduce/javascript',
@@ -113,8 +113,8 @@ function copyStaticFiles() {
 
 /** Builds `dist/browser`: the minified scripts and stylesheets. */
 async function bundleBrowserCode(esbuild) {
-  if (!existsSync(fromRoot('src/browser'))) return
-  const compiler = pathToFileURL(join(staging, 'src/bundler/compile.js'))
+  if (!existsSync(fromRoot('src/web/browser'))) return
+  const compiler = pathToFileURL(join(staging, 'src/web/bundler/compile.js'))
   const { bundleNames, compileBundle } = await import(compiler.href)
   mkdirSync(join(staging, 'browser'))
   for (const name of bundleNames) {

@@ -3,7 +3,7 @@ import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification, TestUserConfig } from 'vitest/node'
 
 /** What `npm test` covers. All other in-process tests belong to the `component` project. */
-const coreFolders = 'test/unit/{buckets,kernel,mapreduce,riak,store,wire,http/api}'
+const coreFolders = 'test/unit/{buckets,common,mapreduce,riak,store,web/http/api}'
 const testFiles = '**/*.test.{ts,tsx}'
 const slowFiles = '**/*.slow.test.{ts,tsx}'
 
@@ -43,7 +43,7 @@ const projects = [
   }),
   project('simulator', [`test/simulator/${testFiles}`], 600_000, {
     // Otherwise virtual time passes while zlib waits for a thread, and results depend on the machine's load.
-    setupFiles: ['src/simulator/world/synchronous-zlib.ts'],
+    setupFiles: ['src/testing/simulator/world/synchronous-zlib.ts'],
   }),
   project('containers', [`test/containers/${testFiles}`], 600_000, { isolate: true }),
   project('e2e', [`test/{e2e,scenario}/${testFiles}`], 1_200_000),
@@ -52,15 +52,10 @@ const projects = [
   }),
   project('integration', [`test/integration/${testFiles}`], 300_000),
   project('exhaustive', [`test/exhaustive/${testFiles}`], 600_000),
-  project(
-    'component',
-    [`test/{unit,surface}/${testFiles}`, `src/embedded/test/${testFiles}`, 'test/*.test.ts'],
-    60_000,
-    {
-      ...inProcess,
-      exclude: [`${coreFolders}/${testFiles}`],
-    },
-  ),
+  project('component', [`test/{unit,surface}/${testFiles}`, 'test/*.test.ts'], 60_000, {
+    ...inProcess,
+    exclude: [`${coreFolders}/${testFiles}`],
+  }),
   project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
   project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
     ...inProcess,

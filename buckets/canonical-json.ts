@@ -3,8 +3,8 @@
  * Source: RFC 8785 "JSON Canonicalization Scheme".
  */
 
-import { assert } from '../src/kernel/errors.ts'
-import { sha256 } from '../src/kernel/ids.ts'
+import { assert } from '../src/common/errors.ts'
+import { sha256 } from '../src/common/ids.ts'
 
 const utf8 = new TextEncoder()
 

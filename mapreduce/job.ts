@@ -8,13 +8,13 @@
  * the store to read itself. The store also chooses the language, pages through keys and retries.
  */
 
-import { conflictFieldNames } from '../buckets/post-fields.ts'
-import type { Location } from '../src/kernel/location.ts'
+import { conflictFieldNames } from '../buckets/posts/fields/post-fields.ts'
+import type { Location } from '../src/common/location.ts'
 import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { ringpostModuleName, type MapName } from './ringpost-mapreduce.ts'
 import { parseNotFound } from './rows.ts'
 import { isClock, isId, isText, isTime } from './stored-values.ts'
-import { isJsonObject, type JsonValue } from '../src/kernel/json.ts'
+import { isJsonObject, type JsonValue } from '../src/common/json.ts'
 import { pieces as comments } from './javascript/comments.js'
 import { pieces as posts } from './javascript/posts.js'
 import { pieces as shared } from './javascript/shared.js'

@@ -14,7 +14,7 @@
  * re-reduces its output.
  */
 
-import type { Location } from '../src/kernel/location.ts'
+import type { Location } from '../src/common/location.ts'
 import {
   commentRows,
   postRows,
@@ -25,8 +25,8 @@ import {
 } from './rows.ts'
 import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { readComment, readPost, readSlug } from './stored-values.ts'
-import type { JsonValue } from '../src/kernel/json.ts'
-import { compareText } from '../src/kernel/text.ts'
+import type { JsonValue } from '../src/common/json.ts'
+import { compareText } from '../src/common/text.ts'
 
 export type Row = PostRow | CommentRow | ClaimRow | UnresolvedRow
 

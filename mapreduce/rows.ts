@@ -8,18 +8,18 @@
  * for posts and comments, 5 for slugs and 4 for unresolved objects.
  */
 
-import type { Location } from '../src/kernel/location.ts'
+import type { Location } from '../src/common/location.ts'
 import { authorKeys } from '../buckets/names.ts'
 import { commentClock, commentVersion, effectiveStatus } from '../buckets/comments/bucket.ts'
 import type { CommentValue } from '../buckets/comments/schema.ts'
 import { nextClock } from '../buckets/lattice.ts'
-import { sortKey } from '../buckets/listing.ts'
-import type { PostFields } from '../buckets/post-fields.ts'
+import { sortKey } from '../buckets/listings/listing.ts'
+import type { PostFields } from '../buckets/posts/fields/post-fields.ts'
 import { latestSlugClaims } from '../buckets/posts/bucket.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
 import { isText } from './stored-values.ts'
-import { isJsonObject } from '../src/kernel/json.ts'
+import { isJsonObject } from '../src/common/json.ts'
 
 export type ClaimRow = readonly [
   kind: 'slug',

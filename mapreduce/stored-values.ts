@@ -12,11 +12,11 @@
 
 import type { CommentValue } from '../buckets/comments/schema.ts'
 import { timeMsMax } from '../buckets/lattice.ts'
-import { conflictFieldNames, type PostFields } from '../buckets/post-fields.ts'
+import { conflictFieldNames, type PostFields } from '../buckets/posts/fields/post-fields.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
-import { isJsonObject } from '../src/kernel/json.ts'
-import { isHash as isSha256 } from '../src/kernel/ids.ts'
+import { isJsonObject } from '../src/common/json.ts'
+import { isHash as isSha256 } from '../src/common/ids.ts'
 
 export type JsonObject = Readonly<Record<string, unknown>>
 

@@ -11,9 +11,9 @@ export {
   QuorumUnmetError,
   StoreError,
   type StoreErrorCode,
-} from './kernel/errors.ts'
-export type { Log, LogLevel } from './kernel/ports.ts'
-export * from './compat/index.ts'
+} from './common/errors.ts'
+export type { Log, LogLevel } from './common/ports.ts'
+export * from './library/compat/index.ts'
 
 /**
  * Opens a blog in a data folder or on a Riak cluster.

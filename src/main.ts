@@ -1,6 +1,6 @@
 /** The `ringpost` entry point. */
 
-import { createProgram } from './commands/program.ts'
-import { runProgram } from './terminal/run-program.ts'
+import { createProgram } from './cli/commands/program.ts'
+import { runProgram } from './common/terminal/run-program.ts'
 
 await runProgram({ create: createProgram, doctor: 'ringpost doctor' })

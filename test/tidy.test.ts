@@ -1,14 +1,13 @@
 /** Checks project conventions that the linter does not cover. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { limits } from '../src/kernel/limits.ts'
+import { limits } from '../src/common/limits.ts'
 
 const roots = ['src', 'buckets', 'mapreduce']
 const listFiles = (root: string, pattern: RegExp): string[] =>
   readdirSync(root, { recursive: true, encoding: 'utf8' })
     .filter((file) => pattern.test(file))
     .map((file) => `${root}/${file}`)
-    .filter((file) => !file.startsWith('src/embedded/test/'))
 const sources = roots.flatMap((root) => listFiles(root, /\.tsx?$/))
 const readText = (file: string): string => readFileSync(file, 'utf8')
 
@@ -29,7 +28,7 @@ describe('project conventions', () => {
 
   test('only entry points and runtime adapters use system time and randomness directly', () => {
     const allowed =
-      /^src\/(main|browser\/|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/|simulator\/(chaos|cli)\/)/
+      /^src\/(main|web\/browser\/|common\/adapters\/|cli\/|embedded\/commands\/|testing\/simulator\/(chaos|cli)\/)/
     const directUse = /new Date\(\)|\brandom(UUID|Bytes)\b/
     expect(sources.filter((file) => !allowed.test(file) && directUse.test(readText(file)))).toEqual(
       [],

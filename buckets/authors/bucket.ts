@@ -6,8 +6,8 @@
 
 import { z } from 'zod'
 
-import { fold } from '../../src/kernel/text.ts'
-import { limits } from '../../src/kernel/limits.ts'
+import { fold } from '../../src/common/text.ts'
+import { limits } from '../../src/common/limits.ts'
 import { authorType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
 import { later, type Register } from '../lattice.ts'

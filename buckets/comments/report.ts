@@ -1,5 +1,5 @@
 /**
- * The state machine for reporting moderation decisions to Akismet. `src/spam` sends the reports.
+ * The state machine for reporting moderation decisions to Akismet. `src/web/spam` sends the reports.
  *
  *     decision ──differs from Akismet's verdict──▶ due ──about to be sent──▶ due, tries + 1 ──▶ done
  *                                                   └─▶ withdrawn (new decision or text), given up

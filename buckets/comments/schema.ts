@@ -75,7 +75,7 @@ export interface CheckRecord {
   readonly said: 'ham' | 'spam' | 'discard' | 'unknown'
   /** Explains an `unknown` verdict to moderators. Otherwise empty. */
   readonly reason: string
-  /** The resulting status, by the table in `src/spam/README.md`. */
+  /** The resulting status, by the table in `src/web/spam/README.md`. */
   readonly would: 'approved' | 'pending' | 'spam' | 'discard'
   /** The result was only logged: the comment did not get the status `would`. */
   readonly isLogOnly: boolean

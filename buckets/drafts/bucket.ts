@@ -6,7 +6,7 @@
 
 import { z } from 'zod'
 
-import { compareText } from '../../src/kernel/text.ts'
+import { compareText } from '../../src/common/text.ts'
 import { draftType } from '../bucket-types.ts'
 import {
   clockSchema,
@@ -24,7 +24,7 @@ import {
   normaliseFields,
   postFieldsSchema,
   type PostFields,
-} from '../post-fields.ts'
+} from '../posts/fields/post-fields.ts'
 import { slugKey } from '../names.ts'
 
 /** Limits per author and post: the number of archived autosaves, and the total size of all autosaves. */

@@ -7,11 +7,16 @@ import { z } from 'zod'
 
 import { indexType } from '../bucket-types.ts'
 import { timeTextSchema, type Bucket } from '../bucket.ts'
-import { listingCodec, type Listing } from '../listing-schema.ts'
-import { mergeListings } from '../listing.ts'
+import { listingCodec, type Listing } from '../listings/listing-schema.ts'
+import { mergeListings } from '../listings/listing.ts'
 import { clearPartial } from '../partial.ts'
-import { crosspostSchema, relationsSchema, type Crosspost, type PostKind } from '../post-fields.ts'
-import type { Relation } from '../relations.ts'
+import {
+  crosspostSchema,
+  relationsSchema,
+  type Crosspost,
+  type PostKind,
+} from '../posts/fields/post-fields.ts'
+import type { Relation } from '../posts/fields/relations.ts'
 
 /** The fields of a post that a listing shows, without the body. Times are ISO 8601 UTC. */
 export interface PostRow {

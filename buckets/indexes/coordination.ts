@@ -12,8 +12,8 @@
  * except for claims, which they preserve and ignore.
  */
 
-import type { Directory, Entry, Listing } from '../listing-schema.ts'
-import { emptyDirectory, putEntries } from '../listing.ts'
+import type { Directory, Entry, Listing } from '../listings/listing-schema.ts'
+import { emptyDirectory, putEntries } from '../listings/listing.ts'
 import type { CatalogRow } from './bucket.ts'
 
 type Catalog = Listing<CatalogRow>

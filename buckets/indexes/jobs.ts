@@ -10,8 +10,8 @@
 import { z } from 'zod'
 
 import { timeMsSchema } from '../bucket.ts'
-import type { Listing } from '../listing-schema.ts'
-import { emptyDirectory } from '../listing.ts'
+import type { Listing } from '../listings/listing-schema.ts'
+import { emptyDirectory } from '../listings/listing.ts'
 import type { CatalogRow } from './bucket.ts'
 
 export const latestJobKey = 'jobs/latest'

@@ -6,8 +6,8 @@
  * older than the 500 newest ancestors. Only an erasure removes anything, and it wins over every other value.
  */
 
-import { limits } from '../../src/kernel/limits.ts'
-import { compareText } from '../../src/kernel/text.ts'
+import { limits } from '../../src/common/limits.ts'
+import { compareText } from '../../src/common/text.ts'
 import { postType } from '../bucket-types.ts'
 import { jsonCodec, oldestFirstTerm, newestFirstTerm, timeDigits, type Bucket } from '../bucket.ts'
 import { canonicalBytes, storedBytes, storedBytesAtMost } from '../canonical-json.ts'
@@ -39,7 +39,7 @@ import {
   type RevisionReference,
 } from './schema.ts'
 import { contentIndexField, contentIndexTerms } from './content-index.ts'
-import { isReservedName } from '../../src/kernel/reserved-names.ts'
+import { isReservedName } from '../../src/common/reserved-names.ts'
 import { clearPartial, mergePartial } from '../partial.ts'
 
 export function mergePosts(a: PostValue, b: PostValue): PostValue {

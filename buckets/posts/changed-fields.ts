@@ -7,7 +7,7 @@ import {
   postFieldNames,
   type PostFieldName,
   type PostFields,
-} from '../post-fields.ts'
+} from './fields/post-fields.ts'
 import { tagDisplayNames } from '../names.ts'
 import { getFieldName } from './field-parts.ts'
 

@@ -8,7 +8,7 @@
 
 import { newestFirstTerm, oldestFirstTerm } from '../bucket.ts'
 import { sortedUnique } from '../lattice.ts'
-import type { PostKind } from '../post-fields.ts'
+import type { PostKind } from './fields/post-fields.ts'
 import { isReference, type PostValue } from './schema.ts'
 
 export const contentIndexField = 'content_bin'

@@ -13,8 +13,8 @@
  * Older versions merge S as an unrelated first revision, and report its differences as conflicts.
  */
 
-import { systemActors } from '../../src/kernel/reserved-names.ts'
-import { defaultFields, type PostFields } from '../post-fields.ts'
+import { systemActors } from '../../src/common/reserved-names.ts'
+import { defaultFields, type PostFields } from './fields/post-fields.ts'
 import { applyEdit, type Content } from './edit.ts'
 import { restrict } from './retractions.ts'
 import { makeRevision, type Edit, type Revision } from './schema.ts'

@@ -1,7 +1,7 @@
 /** Applies a save request to its base version. */
 
-import { mapFlags, mapTextFields, normaliseText, normaliseFields } from '../post-fields.ts'
-import { pickSystemFields, type PostFields, type EditableFields } from '../post-fields.ts'
+import { mapFlags, mapTextFields, normaliseText, normaliseFields } from './fields/post-fields.ts'
+import { pickSystemFields, type PostFields, type EditableFields } from './fields/post-fields.ts'
 import { isEdited, isRetracted, isTaggedBy, tagRetractions } from './retractions.ts'
 import { hashRequest } from './retries.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'

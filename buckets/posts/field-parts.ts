@@ -12,8 +12,8 @@
 import { hashId } from '../canonical-json.ts'
 import { sortedUnique } from '../lattice.ts'
 import { tagKey } from '../names.ts'
-import { isFlag, normaliseData, type DataValue, type PostFields } from '../post-fields.ts'
-import { formatRelation, parseRelation, relationSet, type Relation } from '../relations.ts'
+import { isFlag, normaliseData, type DataValue, type PostFields } from './fields/post-fields.ts'
+import { formatRelation, parseRelation, relationSet, type Relation } from './fields/relations.ts'
 
 export type FieldParts = ReadonlyMap<string, unknown>
 

@@ -6,11 +6,11 @@
  * a concurrent change that would remove them.
  */
 
-import { compareText } from '../../src/kernel/text.ts'
+import { compareText } from '../../src/common/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { sortedUnique } from '../lattice.ts'
 import { tagKey } from '../names.ts'
-import type { PostFields } from '../post-fields.ts'
+import type { PostFields } from './fields/post-fields.ts'
 import { splitLines, type Range } from '../text/hunks.ts'
 import { lineMap, mergeText, type TextConflict, type TextMerge } from '../text/merge-text.ts'
 import { mapThree, otherSide, type Three } from '../text/regions.ts'

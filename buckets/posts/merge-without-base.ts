@@ -7,7 +7,7 @@
 
 import { isSameJson } from '../canonical-json.ts'
 import { sortedUnique, unionBy } from '../lattice.ts'
-import { defaultFields } from '../post-fields.ts'
+import { defaultFields } from './fields/post-fields.ts'
 import { splitLines, type Range } from '../text/hunks.ts'
 import { toConflictField } from './changed-fields.ts'
 import { joinFields, splitFields } from './field-parts.ts'

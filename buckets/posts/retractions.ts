@@ -10,7 +10,7 @@
 
 import { hashId, isSameJson } from '../canonical-json.ts'
 import { sortedUnique } from '../lattice.ts'
-import { textFieldNames, type PostFields } from '../post-fields.ts'
+import { textFieldNames, type PostFields } from './fields/post-fields.ts'
 import type { RevisionFields, Visibility } from './schema.ts'
 
 const retractions = [

@@ -11,9 +11,9 @@
  * Invariant: a retraction that only some attempts have is not in V, so the merge keeps it.
  */
 
-import { groupBy } from '../../src/kernel/group-by.ts'
-import { sha256 } from '../../src/kernel/ids.ts'
-import { compareText } from '../../src/kernel/text.ts'
+import { groupBy } from '../../src/common/group-by.ts'
+import { sha256 } from '../../src/common/ids.ts'
+import { compareText } from '../../src/common/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { byClock, sortedUnique, type Lineage } from '../lattice.ts'
 import { joinFields, splitFields } from './field-parts.ts'

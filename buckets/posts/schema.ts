@@ -19,7 +19,7 @@ import {
   type Bucket,
 } from '../bucket.ts'
 import { largerJson, sortedUnique, withUnknown, type Lineage } from '../lattice.ts'
-import { compareText } from '../../src/kernel/text.ts'
+import { compareText } from '../../src/common/text.ts'
 import { revisionType } from '../bucket-types.ts'
 import { hashId } from '../canonical-json.ts'
 import { isPartialSchema, type MaybePartial } from '../partial.ts'
@@ -30,7 +30,7 @@ import {
   postFieldsWith,
   defaultFields,
   type PostFields,
-} from '../post-fields.ts'
+} from './fields/post-fields.ts'
 import type { ConflictField } from './changed-fields.ts'
 
 /** Two saves changed the same field differently; the later one is shown. Holds ids and line ranges, no text. */
@@ -258,7 +258,7 @@ export const revisions: Bucket<Revision> = {
   indexes: () => [],
 }
 
-export type { PostFieldName, PostFields, PostKind, PostStatus } from '../post-fields.ts'
+export type { PostFieldName, PostFields, PostKind, PostStatus } from './fields/post-fields.ts'
 
 /** A latest revision: with its text, or only a reference to `revisions` if the post would get too large. */
 export type Head = Revision | RevisionReference

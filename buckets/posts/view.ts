@@ -9,13 +9,13 @@
  * See `merge-fields.ts` and `../text` for the three-way merge itself.
  */
 
-import { assert } from '../../src/kernel/errors.ts'
-import { limits } from '../../src/kernel/limits.ts'
-import { systemActors } from '../../src/kernel/reserved-names.ts'
-import { compareText } from '../../src/kernel/text.ts'
+import { assert } from '../../src/common/errors.ts'
+import { limits } from '../../src/common/limits.ts'
+import { systemActors } from '../../src/common/reserved-names.ts'
+import { compareText } from '../../src/common/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import type { Lineage } from '../lattice.ts'
-import { defaultFields } from '../post-fields.ts'
+import { defaultFields } from './fields/post-fields.ts'
 import { mergeTextLegacy } from '../text/legacy-merge.ts'
 import { mergeText, type TextMerge } from '../text/merge-text.ts'
 import { findDeferredSave } from './deferred.ts'

@@ -83,7 +83,7 @@ interface Storage {
   readonly keys: readonly [string, ...string[]]
   /**
    * When the object is deleted from Riak: never, only by an erasure, or also in normal operation. A migration needs a
-   * reason for each object that has disappeared from its source (`src/migrate/deletions.ts`).
+   * reason for each object that has disappeared from its source (`src/import-export/migrate/deletions.ts`).
    */
   readonly deletion: 'never' | 'erasure' | 'routine'
   /** Set if one such record shows that a site holds a blog. A server never creates it by itself. */

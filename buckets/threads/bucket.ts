@@ -6,8 +6,8 @@ import { z } from 'zod'
 
 import { threadType } from '../bucket-types.ts'
 import { timeTextSchema, type Bucket, type JsonCodec } from '../bucket.ts'
-import { listingCodec, type Listing } from '../listing-schema.ts'
-import { mergeListings } from '../listing.ts'
+import { listingCodec, type Listing } from '../listings/listing-schema.ts'
+import { mergeListings } from '../listings/listing.ts'
 import { clearPartial } from '../partial.ts'
 
 export interface ThreadRow {

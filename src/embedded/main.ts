@@ -3,9 +3,9 @@
 
 import { resolve } from 'node:path'
 import { Command } from 'commander'
-import { systemPorts, defaultLogLevel } from '../runtime/system-ports.ts'
-import { runProgram } from '../terminal/run-program.ts'
-import { nodeVariables, readVariables } from '../terminal/variables.ts'
+import { systemPorts, defaultLogLevel } from '../common/adapters/system-ports.ts'
+import { runProgram } from '../common/terminal/run-program.ts'
+import { nodeVariables, readVariables } from '../common/terminal/variables.ts'
 import type { Host } from './commands/host.ts'
 import { addRiak, addRiakAdmin } from './commands/program.ts'
 

@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 
-import { InvalidInputError } from '../kernel/errors.ts'
-import { limits } from '../kernel/limits.ts'
-import { isReservedName } from '../kernel/reserved-names.ts'
+import { InvalidInputError } from '../common/errors.ts'
+import { limits } from '../common/limits.ts'
+import { isReservedName } from '../common/reserved-names.ts'
 
 /** @param name - the argument's name, for errors. @throws InvalidInputError */
 export function parseArgument<T>(name: string, schema: z.ZodType<T>, value: unknown): T {

@@ -3,9 +3,9 @@
 import { z } from 'zod'
 
 import { hashId } from '../../buckets/canonical-json.ts'
-import { OperationError, ignoreProvisionalAbsence } from '../kernel/errors.ts'
-import { isId } from '../kernel/ids.ts'
-import { systemActors } from '../kernel/reserved-names.ts'
+import { OperationError, ignoreProvisionalAbsence } from '../common/errors.ts'
+import { isId } from '../common/ids.ts'
+import { systemActors } from '../common/reserved-names.ts'
 import type { Blog, CommentView } from '../store/blog/blog.ts'
 import {
   encodeCursor,

@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 
-import { OperationError } from '../kernel/errors.ts'
-import { limits } from '../kernel/limits.ts'
-import type { Clock } from '../kernel/ports.ts'
+import { OperationError } from '../common/errors.ts'
+import { limits } from '../common/limits.ts'
+import type { Clock } from '../common/ports.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import { parseArgument } from './arguments.ts'
 import { createCommentMethods } from './comments.ts'

@@ -10,10 +10,10 @@ import {
   normaliseFields,
   pickFlags,
   type PostFields,
-} from '../../buckets/post-fields.ts'
-import { InvalidInputError, OperationError, ignoreProvisionalAbsence } from '../kernel/errors.ts'
-import type { Clock } from '../kernel/ports.ts'
-import { systemActors } from '../kernel/reserved-names.ts'
+} from '../../buckets/posts/fields/post-fields.ts'
+import { InvalidInputError, OperationError, ignoreProvisionalAbsence } from '../common/errors.ts'
+import type { Clock } from '../common/ports.ts'
+import { systemActors } from '../common/reserved-names.ts'
 import type { Blog, PostView } from '../store/blog/blog.ts'
 import { withValidatedData } from '../store/blog/post-data.ts'
 import {

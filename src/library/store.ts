@@ -1,7 +1,7 @@
 /** The library's types. Everything here is public, so fields are listed by name and not inherited from the store. */
 
-import type { PostFields } from '../../buckets/post-fields.ts'
-import type { Log } from '../kernel/ports.ts'
+import type { PostFields } from '../../buckets/posts/fields/post-fields.ts'
+import type { Log } from '../common/ports.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
 import type { CommentStatus, CommentView, ConflictView, SiblingView } from '../store/blog/blog.ts'
 

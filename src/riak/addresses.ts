@@ -1,7 +1,7 @@
 /** Parses Riak node addresses: `RIAK_NODES=10.0.0.1:8087,[::1]:8087,riak3`. */
 
 import { isIPv6 } from 'node:net'
-import { OperationError } from '../kernel/errors.ts'
+import { OperationError } from '../common/errors.ts'
 
 export interface NodeAddress {
   readonly host: string

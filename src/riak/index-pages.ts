@@ -1,9 +1,9 @@
 /** Paginated iteration over secondary indexes, which avoids Riak's expensive list-keys operation. */
 
 import type { IndexPage, IndexQuery, RiakKv } from './riak-kv.ts'
-import { pacedPages, unpaced, type Pace } from '../kernel/background-pace.ts'
-import { ChecksumTable, checksum } from '../kernel/checksum-table.ts'
-import { limits } from '../kernel/limits.ts'
+import { pacedPages, unpaced, type Pace } from '../common/background-pace.ts'
+import { ChecksumTable, checksum } from '../common/checksum-table.ts'
+import { limits } from '../common/limits.ts'
 
 export function pageKeys(
   riak: Pick<RiakKv, 'queryIndex'>,

@@ -5,9 +5,9 @@
  * happened. Missing objects are returned as `undefined`.
  */
 
-import type { StoreErrorCode } from '../kernel/errors.ts'
-import type { Location } from '../kernel/location.ts'
-import type { JsonValue } from '../kernel/json.ts'
+import type { StoreErrorCode } from '../common/errors.ts'
+import type { Location } from '../common/location.ts'
+import type { JsonValue } from '../common/json.ts'
 
 declare const brand: unique symbol
 

@@ -17,7 +17,7 @@ import {
   type Outcome,
   type StoreError,
   type StoreErrorCode,
-} from '../kernel/errors.ts'
+} from '../common/errors.ts'
 import { callKinds, type CallKind } from './riak-kv.ts'
 
 /** An error text may be a long stack trace: its beginning is enough. */

@@ -1,5 +1,5 @@
 /**
- * Handles search index requests sequentially, in a worker thread (`src/server/search-worker.ts`).
+ * Handles search index requests sequentially, in a worker thread (`src/cli/server/search-worker.ts`).
  *
  * The index is compacted in slices of `searchSliceMs` when it is too large, has too many dead documents, or a post is
  * erased. Meanwhile searches use the old index, and puts and saves wait.
@@ -14,8 +14,8 @@ import { prepareMarkdown } from './text/readable-text.ts'
 import { rank } from './query/rank.ts'
 import { SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
-import { defaultMemory } from '../kernel/memory-budget.ts'
-import type { Clock } from '../kernel/ports.ts'
+import { defaultMemory } from '../common/memory-budget.ts'
+import type { Clock } from '../common/ports.ts'
 
 /** Compaction yields to waiting searches after this long. */
 const searchSliceMs = 10

@@ -12,12 +12,12 @@
  * An interrupted build resumes without rereading indexed posts.
  */
 
-import { toBatches, waitAtMost } from '../kernel/async.ts'
-import { backoffMs, type Backoff } from '../kernel/backoff.ts'
-import { StoreError } from '../kernel/errors.ts'
-import type { Job, JobRun } from '../kernel/job-runner.ts'
-import { limits } from '../kernel/limits.ts'
-import type { Clock, Log, Threads, AtomicFile } from '../kernel/ports.ts'
+import { toBatches, waitAtMost } from '../common/async.ts'
+import { backoffMs, type Backoff } from '../common/backoff.ts'
+import { StoreError } from '../common/errors.ts'
+import type { Job, JobRun } from '../common/job-runner.ts'
+import { limits } from '../common/limits.ts'
+import type { Clock, Log, Threads, AtomicFile } from '../common/ports.ts'
 import type {
   Blog,
   ChangeBatch,
@@ -25,7 +25,7 @@ import type {
   Checkpoint,
   PostUpdate,
 } from '../store/blog/blog.ts'
-import { PaceStopped, proportionalPace, type StoppablePace } from '../kernel/background-pace.ts'
+import { PaceStopped, proportionalPace, type StoppablePace } from '../common/background-pace.ts'
 import type { IndexState } from './engine.ts'
 import { batchSearchPosts, toSearchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'

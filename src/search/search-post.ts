@@ -1,7 +1,7 @@
 /** Converts posts to search documents. */
 
-import { joinPostText } from '../../buckets/post-text.ts'
-import { limits } from '../kernel/limits.ts'
+import { joinPostText } from '../../buckets/posts/fields/post-text.ts'
+import { limits } from '../common/limits.ts'
 import type { PostUpdate, PostView } from '../store/blog/blog.ts'
 import type { ExcerptSource } from './engine.ts'
 import type { SearchPost } from './index/search-index.ts'

@@ -9,8 +9,8 @@
  * `searchHangTimeoutMs` is terminated. Invariant: every request settles, at the latest when the thread exits.
  */
 
-import { limits } from '../kernel/limits.ts'
-import type { Clock, Thread, Threads } from '../kernel/ports.ts'
+import { limits } from '../common/limits.ts'
+import type { Clock, Thread, Threads } from '../common/ports.ts'
 import type {
   EngineReply,
   EngineRequest,
@@ -19,7 +19,7 @@ import type {
   WorkerSettings,
   Reply,
 } from './engine.ts'
-import { OperationError } from '../kernel/errors.ts'
+import { OperationError } from '../common/errors.ts'
 
 /** Searches beyond this queue length are rejected as overload. */
 export const searchQueueMax = 256

@@ -7,8 +7,8 @@
  * shown even if it is still indexed.
  */
 
-import { isListed } from '../../buckets/post-fields.ts'
-import { limits } from '../kernel/limits.ts'
+import { isListed } from '../../buckets/posts/fields/post-fields.ts'
+import { limits } from '../common/limits.ts'
 import type { Blog, PostView } from '../store/blog/blog.ts'
 import type { Excerpt } from './engine.ts'
 import { SearchUnavailableError } from './search-thread.ts'

@@ -1,10 +1,10 @@
 /** The store's composition root: assembles a `Blog` from its modules, in groups that each use only earlier ones. */
 
-import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../kernel/errors.ts'
-import { createLruCache } from '../kernel/promise-cache.ts'
-import { limits } from '../kernel/limits.ts'
-import { siteNamePattern } from '../kernel/site-names.ts'
-import { parseUrl } from '../kernel/text.ts'
+import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../common/errors.ts'
+import { createLruCache } from '../common/promise-cache.ts'
+import { limits } from '../common/limits.ts'
+import { siteNamePattern } from '../common/site-names.ts'
+import { parseUrl } from '../common/text.ts'
 import { AccountSource } from './accounts/account-source.ts'
 import { openApps } from './accounts/apps.ts'
 import { openAuthors } from './accounts/authors.ts'

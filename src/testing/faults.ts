@@ -1,8 +1,8 @@
 /** Validates and applies the faults of a `TestCluster`. */
 
 import { wipeDisk } from '../embedded/node/wipe-disk.ts'
-import type { Host } from '../simulator/world/host.ts'
-import type { World } from '../simulator/world/world.ts'
+import type { Host } from './simulator/world/host.ts'
+import type { World } from './simulator/world/world.ts'
 import { findReplicaNodes } from './replicas.ts'
 import { assertPostId } from './server.ts'
 import { parseDuration, type TimeDriver } from './time-driver.ts'

@@ -1,4 +1,4 @@
-import type { Invariant, Violation } from '../simulator/model/report.ts'
+import type { Invariant, Violation } from './simulator/model/report.ts'
 
 /** Only a simulation has the invariant `scenario`, so the public type omits it. */
 interface BuiltInViolation extends Violation {

@@ -1,7 +1,7 @@
 /** Shows a test the emails and webhooks that the servers send. */
 
-import { parseUrl } from '../kernel/text.ts'
-import type { World } from '../simulator/world/world.ts'
+import { parseUrl } from '../common/text.ts'
+import type { World } from './simulator/world/world.ts'
 import type { Outgoing, SentWebhook } from './types.ts'
 
 export function exposeOutgoing({ services }: World): Outgoing {

@@ -1,8 +1,8 @@
 /** A `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
 
 import type { RiakKv } from '../riak/riak-kv.ts'
-import type { BlogServer } from '../simulator/world/blog-server.ts'
-import type { ClientHost } from '../simulator/world/client-host.ts'
+import type { BlogServer } from './simulator/world/blog-server.ts'
+import type { ClientHost } from './simulator/world/client-host.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import type { CallDriver } from './time-driver.ts'
 

@@ -3,8 +3,8 @@
  * lists it.
  */
 
-import type { Observer } from '../simulator/clients/observer.ts'
-import { History, type Write } from '../simulator/model/history.ts'
+import type { Observer } from './simulator/clients/observer.ts'
+import { History, type Write } from './simulator/model/history.ts'
 import type { CommentStatus, CommentView } from '../store/blog/blog.ts'
 
 export class RecordedComment {

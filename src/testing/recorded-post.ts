@@ -3,10 +3,10 @@
  * marker words and known bases; this model accepts whatever a test writes.
  */
 
-import type { Observer } from '../simulator/clients/observer.ts'
-import { History, type Write } from '../simulator/model/history.ts'
-import { aspects, type Aspect, type Visibility } from '../simulator/workloads/post-model.ts'
-import { mergeClocks, type CausalClock } from '../simulator/world/causality.ts'
+import type { Observer } from './simulator/clients/observer.ts'
+import { History, type Write } from './simulator/model/history.ts'
+import { aspects, type Aspect, type Visibility } from './simulator/workloads/post-model.ts'
+import { mergeClocks, type CausalClock } from './simulator/world/causality.ts'
 import type { Blog, PostInput, SaveOptions, SaveResult } from '../store/blog/blog.ts'
 
 const visible: Visibility = { status: 'published', unlisted: false, commentsClosed: false }

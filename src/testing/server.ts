@@ -1,8 +1,8 @@
 /** What a test sees of a blog server. */
 
-import { administrator } from '../simulator/workloads/workload.ts'
-import type { BlogServer } from '../simulator/world/blog-server.ts'
-import { blogUrl } from '../simulator/world/system.ts'
+import { administrator } from './simulator/workloads/workload.ts'
+import type { BlogServer } from './simulator/world/blog-server.ts'
+import { blogUrl } from './simulator/world/system.ts'
 import type { PostView } from '../store/blog/blog.ts'
 import { createBlogProxy } from './process-proxy.ts'
 import { listenOnLoopback, type HttpListener } from './http-listener.ts'

@@ -1,10 +1,10 @@
 /** A process that runs the plans it is sent. A run blocks its event loop and patches zlib, so it cannot share the CLI's process. */
 
-import '../simulator/world/synchronous-zlib.ts'
+import './simulator/world/synchronous-zlib.ts'
 
-import type { WorkerResult } from '../simulator/cli/worker-process.ts'
-import type { Plan } from '../simulator/model/plan.ts'
-import { simulate, type RunOptions } from '../simulator/simulation.ts'
+import type { WorkerResult } from './simulator/cli/worker-process.ts'
+import type { Plan } from './simulator/model/plan.ts'
+import { simulate, type RunOptions } from './simulator/simulation.ts'
 import { loadUserScenario } from './user-scenario.ts'
 
 async function run(plan: Plan, options: RunOptions): Promise<WorkerResult> {

@@ -8,7 +8,7 @@
 
 import timers from 'node:timers'
 
-import type { Scheduler } from '../simulator/world/scheduler.ts'
+import type { Scheduler } from './simulator/world/scheduler.ts'
 
 // Captured now, because a test may install fake timers later.
 const { setTimeout, setImmediate, clearTimeout } = timers

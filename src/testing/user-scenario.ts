@@ -2,22 +2,22 @@
 
 import { pathToFileURL } from 'node:url'
 
-import { assert, StoreError } from '../kernel/errors.ts'
+import { assert, StoreError } from '../common/errors.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import {
   classifyStatus,
   toFailedDelivery,
   type Actor,
   type Delivery,
-} from '../simulator/clients/actor.ts'
-import type { Client } from '../simulator/clients/client.ts'
-import { Write } from '../simulator/model/history.ts'
-import { loadScenario, type ScenarioFunction } from '../simulator/scenario-file.ts'
-import type { CustomWorkload } from '../simulator/simulation.ts'
-import { checkHomePage, verifyIndexes } from '../simulator/workloads/maintenance.ts'
-import type { Fixture, WorkloadRun } from '../simulator/workloads/workload.ts'
-import { blogUrl, ServerDown, type Server } from '../simulator/world/system.ts'
-import type { World } from '../simulator/world/world.ts'
+} from './simulator/clients/actor.ts'
+import type { Client } from './simulator/clients/client.ts'
+import { Write } from './simulator/model/history.ts'
+import { loadScenario, type ScenarioFunction } from './simulator/scenario-file.ts'
+import type { CustomWorkload } from './simulator/simulation.ts'
+import { checkHomePage, verifyIndexes } from './simulator/workloads/maintenance.ts'
+import type { Fixture, WorkloadRun } from './simulator/workloads/workload.ts'
+import { blogUrl, ServerDown, type Server } from './simulator/world/system.ts'
+import type { World } from './simulator/world/world.ts'
 import { exposeOutgoing } from './outgoing.ts'
 import { createRiakProxy } from './process-proxy.ts'
 import { createTestServer } from './server.ts'

@@ -1,9 +1,9 @@
 /** Records writes to posts and comments at each server's store, through which HTTP requests and direct calls both pass. */
 
-import type { Observer } from '../simulator/clients/observer.ts'
-import type { Write } from '../simulator/model/history.ts'
-import { mergeClocks } from '../simulator/world/causality.ts'
-import type { Server, System } from '../simulator/world/system.ts'
+import type { Observer } from './simulator/clients/observer.ts'
+import type { Write } from './simulator/model/history.ts'
+import { mergeClocks } from './simulator/world/causality.ts'
+import type { Server, System } from './simulator/world/system.ts'
 import type { Blog, PostView } from '../store/blog/blog.ts'
 import { RecordedComment } from './recorded-comment.ts'
 import { RecordedPost } from './recorded-post.ts'

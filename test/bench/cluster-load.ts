@@ -7,7 +7,7 @@ import { connectRaw, type RawClient } from './raw-client.ts'
 import { formatKey, valueBytes } from './riak-keys.ts'
 import { type Round, summariseRound } from './statistics.ts'
 import { exposeToParent } from './worker.ts'
-import type * as messagesModule from '../../src/wire/messages.ts'
+import type * as messagesModule from '../../src/riak/protocol/messages.ts'
 
 export interface ClusterRound {
   readonly kind: 'get' | 'put'
@@ -45,7 +45,7 @@ let isStopped = false
 const watchers = 4
 
 async function makeFrames(keys: number): Promise<void> {
-  const { encodeFrame } = await importBuilt<typeof messagesModule>('src/wire/messages')
+  const { encodeFrame } = await importBuilt<typeof messagesModule>('src/riak/protocol/messages')
   const content_type = text('application/octet-stream')
   const values = Array.from({ length: 64 }, () => randomBytes(valueBytes))
   const numbers = Array.from({ length: keys }, (_, n) => n)

@@ -7,12 +7,12 @@
  */
 
 import { openBlog } from '../../src/store/open-blog.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
-import type { Location } from '../../src/kernel/location.ts'
+import type { Clock } from '../../src/common/ports.ts'
+import type { Location } from '../../src/common/location.ts'
 import type { Content, Fetched, PutOptions } from '../../src/riak/riak-kv.ts'
-import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
+import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
 import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import type { FillOptions, StoreWriter } from './generate-posts.ts'
 import { NodeObjects, storeSorted, allocateActors } from './node-objects.ts'
 import type { PostLength } from './size-posts.ts'

@@ -1,6 +1,6 @@
 /** Baseline worker: reads the same posts directly from LevelDB, 1,000 at a time, and parses their JSON. */
 
-import { openLevel } from '../../src/runtime/open-level.ts'
+import { openLevel } from '../../src/common/adapters/open-level.ts'
 import { jobKey, jobPageKeys, jobPost, jobPostCount } from './job-posts.ts'
 import { exposeToParent } from './worker.ts'
 

@@ -9,7 +9,7 @@ import {
 } from '../../buckets/posts/bucket.ts'
 import { deriveMemberships } from '../../mapreduce/rows.ts'
 import { makeText, seeded } from './blog-data.ts'
-import { defaultFields } from '../../buckets/post-fields.ts'
+import { defaultFields } from '../../buckets/posts/fields/post-fields.ts'
 
 export const jobPostCount = 10_000
 export const tagsPerPost = 3

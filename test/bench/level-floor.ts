@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from 'node:crypto'
-import { openLevel } from '../../src/runtime/open-level.ts'
+import { openLevel } from '../../src/common/adapters/open-level.ts'
 import { measureLoops } from './loops.ts'
 import type { RoundOptions } from './riak-load.ts'
 import { formatKey, valueBytes } from './riak-keys.ts'

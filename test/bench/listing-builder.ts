@@ -1,8 +1,12 @@
 /** Builds a listing in one pass from sorted entries, with the same segment splits as the store. */
 
 import type { Bucket } from '../../buckets/bucket.ts'
-import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-schema.ts'
-import { planRelocation, applyRelocation, segmentSizeLimit } from '../../buckets/listing-split.ts'
+import type { Directory, Entry, Listing, Segment } from '../../buckets/listings/listing-schema.ts'
+import {
+  planRelocation,
+  applyRelocation,
+  segmentSizeLimit,
+} from '../../buckets/listings/listing-split.ts'
 import {
   countPresent,
   emptyDirectory,
@@ -10,8 +14,8 @@ import {
   putEntries,
   segmentId,
   segmentKey,
-} from '../../buckets/listing.ts'
-import { limits } from '../../src/kernel/limits.ts'
+} from '../../buckets/listings/listing.ts'
+import { limits } from '../../src/common/limits.ts'
 
 type Put = (key: string, bytes: Uint8Array) => void
 

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 
 import { mergeText } from '../../buckets/text/merge-text.ts'
-import { generatePair } from '../../src/simulator/model/merge-oracle/edits.ts'
+import { generatePair } from '../../src/testing/simulator/model/merge-oracle/edits.ts'
 import {
   classify,
   isAmbiguous,
   type Verdict,
-} from '../../src/simulator/model/merge-oracle/oracle.ts'
+} from '../../src/testing/simulator/model/merge-oracle/oracle.ts'
 import { mergeWithGit, readRealPairs, type Texts } from './git-merges.ts'
 import type { TableResult } from './report.ts'
 import type { Suite } from './suite.ts'

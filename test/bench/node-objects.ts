@@ -13,11 +13,11 @@ import { gregorianEpochSeconds } from '../../src/embedded/objects/vclock.ts'
 import { firstPrimary, hashKey } from '../../src/embedded/ring/preflist.ts'
 import { VnodeActors } from '../../src/embedded/vnode/actor.ts'
 import { objectChanges } from '../../src/embedded/vnode/backend.ts'
-import type { Location } from '../../src/kernel/location.ts'
-import type { Disk, DiskChange } from '../../src/kernel/ports.ts'
+import type { Location } from '../../src/common/location.ts'
+import type { Disk, DiskChange } from '../../src/common/ports.ts'
 import type { IndexEntry } from '../../src/riak/riak-kv.ts'
-import { openLevelDisk } from '../../src/runtime/level-disk.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { openLevelDisk } from '../../src/common/adapters/level-disk.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 
 const ringSize = 64
 const replicas = 3

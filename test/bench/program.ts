@@ -17,7 +17,7 @@ const stopMsMax = 15_000
 export function buildIfStale(logProgress: (text: string) => void): void {
   const built = join(root, 'dist/src/main.js')
   const builtAtMs = existsSync(built) ? statSync(built).mtimeMs : 0
-  if (latestModifiedMs(['src', 'buckets', 'mapreduce']) <= builtAtMs) return
+  if (latestModifiedMs(['src', 'buckets', 'mapreduce', 'locales']) <= builtAtMs) return
   logProgress('building')
   const build = spawnSync(process.execPath, [join(root, 'build.js')], { stdio: ['ignore', 2, 2] })
   if (build.status !== 0) throw new Error('the build failed: nothing is measured')

@@ -5,8 +5,8 @@
  * follow Zipf's law.
  */
 
-import type { SourceItem, SourcePost } from '../../src/import/source/import-source.ts'
-import { derivedId } from '../../src/kernel/ids.ts'
+import type { SourceItem, SourcePost } from '../../src/import-export/import/source/import-source.ts'
+import { derivedId } from '../../src/common/ids.ts'
 import { type RandomInt, drawPostLength, makeText, seeded } from './blog-data.ts'
 
 const firstMs = Date.UTC(2004, 0, 1)

@@ -8,8 +8,8 @@
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { dayMs } from '../../src/kernel/time-zone.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { dayMs } from '../../src/common/time-zone.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import type { HttpLoad } from './http-load.ts'
 import { makeStore } from './generate-store.ts'
 import { measureWithBaseline } from './measure.ts'

@@ -1,7 +1,7 @@
 /** Records a server's steady-state response, after background compression has finished. */
 
 import { request } from 'node:http'
-import { readersBeforeBrotli } from '../../src/http/cache/cached-page.ts'
+import { readersBeforeBrotli } from '../../src/web/http/cache/cached-page.ts'
 import type { RecordedResponse } from './hono-floor.ts'
 
 /** A page is compressed with Brotli once, after several requests. Trigger that during warm-up. */

@@ -3,11 +3,15 @@
 import { randomBytes } from 'node:crypto'
 
 import { openBlog } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { realClock } from '../support/real-clock.ts'
-import { SyncClient } from '../../src/sync/client.ts'
-import type { EditorSyncResponse, SyncRequest, SyncState } from '../../src/sync/protocol.ts'
+import { SyncClient } from '../../src/common/collaboration/client.ts'
+import type {
+  EditorSyncResponse,
+  SyncRequest,
+  SyncState,
+} from '../../src/common/collaboration/protocol.ts'
 import { connectBuilt } from './connect-built.ts'
 import { makeText, seeded } from './blog-data.ts'
 import type { RunningServer } from './program.ts'

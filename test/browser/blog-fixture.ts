@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { serve, type ServerType } from '@hono/node-server'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 
-import { createApp, type BlogApp, type Imports } from '../../src/http/app.tsx'
+import { createApp, type BlogApp, type Imports } from '../../src/web/http/app.tsx'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
 import { interceptRiak, type Hooks } from '../support/intercept-riak.ts'

@@ -10,7 +10,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 import { Laboratory } from '../support/laboratory.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { createToken, freshFolder, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 import {

@@ -3,7 +3,7 @@
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
-import { OperationError } from '../../src/kernel/errors.ts'
+import { OperationError } from '../../src/common/errors.ts'
 import type { PostView } from '../../src/store/blog/blog.ts'
 import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'

@@ -6,7 +6,7 @@ import type { Browser } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
+import { sharpImageScaler } from '../../src/common/adapters/sharp-images.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser, measureOverflow } from './chromium.ts'
 

@@ -12,7 +12,7 @@ import { serve } from '@hono/node-server'
 import type { Browser, Page } from 'playwright-core'
 import sharp from 'sharp'
 
-import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
+import { sharpImageScaler } from '../../src/common/adapters/sharp-images.ts'
 import { fillDemoBlog } from '../support/demo-blogs.ts'
 import { fillScreenshotBlog } from '../support/screenshot-blog.ts'
 import { scriptedCheck } from '../support/spam-checks.ts'

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
-import { openArchive } from '../../src/export/archive-reader.ts'
+import { openArchive } from '../../src/import-export/export/archive-reader.ts'
 import { rightKey, spamAuthor, startAkismet } from '../support/mock-akismet.ts'
 import type { MockAkismet } from '../support/mock-akismet.ts'
 import { findHtmlErrors } from '../support/validate-html.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { limits } from '../../src/kernel/limits.ts'
+import { limits } from '../../src/common/limits.ts'
 import type { Piece } from '../../src/search/query/excerpt.ts'
 import type { Search, SearchOptions, SearchResponse } from '../../src/search/search.ts'
 import type { Blog, PostInput } from '../../src/store/blog/blog.ts'

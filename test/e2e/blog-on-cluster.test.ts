@@ -5,7 +5,7 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { convergenceMsMax } from '../../src/simulator/convergence.ts'
+import { convergenceMsMax } from '../../src/testing/simulator/convergence.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, serve, stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'

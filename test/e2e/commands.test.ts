@@ -15,7 +15,7 @@ import { getPriority } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { isAlive } from '../../src/terminal/processes.ts'
+import { isAlive } from '../../src/common/terminal/processes.ts'
 import {
   createPost,
   createToken,

@@ -11,8 +11,8 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 
-import { openImport } from '../../src/import/open-import.ts'
-import type { ImportFormat } from '../../src/import/source/import-source.ts'
+import { openImport } from '../../src/import-export/import/open-import.ts'
+import type { ImportFormat } from '../../src/import-export/import/source/import-source.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { corpusPath } from '../support/corpus.ts'
 import { crawlBlog } from '../support/crawl-blog.ts'

@@ -1,8 +1,8 @@
 /** Blog servers that start during a node outage, and two servers that share a cluster. */
 import { describe, expect, test } from 'vitest'
 
-import { pageStaleMs } from '../../src/http/cache/page-cache.ts'
-import { limits } from '../../src/kernel/limits.ts'
+import { pageStaleMs } from '../../src/web/http/cache/page-cache.ts'
+import { limits } from '../../src/common/limits.ts'
 import { serve, serveUnready, stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 import { openTrioBlog, publish, trioServerEnv, writePost } from '../support/trio-blog.ts'

@@ -9,7 +9,7 @@ import { randomInt } from 'node:crypto'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { decodeMessage, encodeFrame } from '../../src/wire/messages.ts'
+import { decodeMessage, encodeFrame } from '../../src/riak/protocol/messages.ts'
 import { attack, type Attack } from '../support/hostile/attack.ts'
 import { hostileFrames } from '../support/hostile/frames.ts'
 import {

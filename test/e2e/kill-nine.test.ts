@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createPost, createToken, run, runToEnd, serve, stage, until } from '../support/program.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { isFullRun, rounds } from '../support/rounds.ts'
 
 const kills = rounds(2, 20)

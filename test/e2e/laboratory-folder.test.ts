@@ -5,7 +5,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { parseNodeName, readNodeFiles } from '../../src/embedded/commands/node-file.ts'
-import { isAlive } from '../../src/terminal/processes.ts'
+import { isAlive } from '../../src/common/terminal/processes.ts'
 import { freeRange, killNodes } from '../support/laboratory.ts'
 import {
   createPost,

@@ -95,13 +95,8 @@ test.for([
 
 test('the package contains no blog code and uses the same dependency versions as the blog', () => {
   expect(readdirSync(join(installed, 'dist'))).toEqual(['src'])
-  expect(readdirSync(join(installed, 'dist/src'))).toEqual([
-    'embedded',
-    'kernel',
-    'runtime',
-    'terminal',
-    'wire',
-  ])
+  expect(readdirSync(join(installed, 'dist/src'))).toEqual(['common', 'embedded', 'riak'])
+  expect(readdirSync(join(installed, 'dist/src/riak'))).toEqual(['protocol'])
   expect(readManifest(root).dependencies).toMatchObject(readManifest(installed).dependencies)
 })
 

@@ -9,8 +9,8 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { StoreError } from '../../src/kernel/errors.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { StoreError } from '../../src/common/errors.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { stage } from '../support/program.ts'

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { previewLink } from '../../src/http/pages/preview-link.ts'
+import { previewLink } from '../../src/web/http/pages/preview-link.ts'
 import { hasNginx, startNginx } from '../support/nginx.ts'
 import {
   createPost,

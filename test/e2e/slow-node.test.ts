@@ -1,11 +1,11 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 
-import { readEnvironment } from '../../src/bootstrap/environment.ts'
-import { systemMachine } from '../../src/bootstrap/machine.ts'
-import { withBlog } from '../../src/commands/store/open-store.ts'
+import { readEnvironment } from '../../src/cli/startup/environment.ts'
+import { systemMachine } from '../../src/cli/startup/machine.ts'
+import { withBlog } from '../../src/cli/commands/store/open-store.ts'
 import { riakProbeMs } from '../../src/riak/client/node-pool.ts'
-import { systemTerminal } from '../../src/terminal/terminal.ts'
+import { systemTerminal } from '../../src/common/terminal/terminal.ts'
 import { serve, stage } from '../support/program.ts'
 
 const { env, remember } = stage('slow-node')

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { SMTPServer } from 'smtp-server'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { openBulkMailer } from '../../src/mail/mailer.ts'
+import { openBulkMailer } from '../../src/deliveries/mail/mailer.ts'
 
 const replies: Readonly<Record<string, readonly [number, string, string]>> = {
   unknown: [550, '5.1.1 User unknown in local recipient table', 'MailboxMissing'],

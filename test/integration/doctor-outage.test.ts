@@ -2,10 +2,10 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { examineStore } from '../../src/commands/checks/examine-store.ts'
-import type { NamedFinding } from '../../src/commands/checks/finding.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { examineStore } from '../../src/cli/commands/checks/examine-store.ts'
+import type { NamedFinding } from '../../src/cli/commands/checks/finding.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { connect, stub } from '../support/riak-client.ts'
 import { openRiakLike, rejecting, without, type Persona } from '../support/stub-riak-versions.ts'

@@ -1,14 +1,17 @@
 /** The findings of `ringpost doctor` and the startup checks for healthy and misconfigured stores. */
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { probeNodes } from '../../src/commands/checks/probe-nodes.ts'
-import { startChecks } from '../../src/commands/checks/startup-checks.ts'
-import { createClusterReporter, clusterReportMs } from '../../src/commands/checks/cluster-report.ts'
-import { examineStore, type Depth } from '../../src/commands/checks/examine-store.ts'
-import type { StoreToExamine } from '../../src/commands/checks/check.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { probeNodes } from '../../src/cli/commands/checks/probe-nodes.ts'
+import { startChecks } from '../../src/cli/commands/checks/startup-checks.ts'
+import {
+  createClusterReporter,
+  clusterReportMs,
+} from '../../src/cli/commands/checks/cluster-report.ts'
+import { examineStore, type Depth } from '../../src/cli/commands/checks/examine-store.ts'
+import type { StoreToExamine } from '../../src/cli/commands/checks/check.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import type { RiakHealth, RiakKv } from '../../src/riak/riak-kv.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { openClusterNode } from '../support/cluster-node.ts'
 import { openHttpNode } from '../support/http-node.ts'
@@ -17,7 +20,7 @@ import { freePort, until } from '../support/program.ts'
 import { fakeClock } from '../support/fake-clock.ts'
 import { connect, stub, timed } from '../support/riak-client.ts'
 import { bitcask, openRiak, openRiakLike, securityOn } from '../support/stub-riak-versions.ts'
-import type { CheckName, NamedFinding } from '../../src/commands/checks/finding.ts'
+import type { CheckName, NamedFinding } from '../../src/cli/commands/checks/finding.ts'
 
 interface Opened extends StoreToExamine {
   readonly riak: RiakKv

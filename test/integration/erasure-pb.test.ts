@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 
 import { by, fillErasable, word } from '../support/erasable-blog.ts'
-import type { MemoryDisk } from '../../src/runtime/memory-disk.ts'
+import type { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
 import { openPbCluster } from '../support/pb-cluster.ts'
 
 /** Returns the disk entries of all replicas, including index entries, that contain `text`. */

@@ -6,7 +6,12 @@ import { text } from 'node:stream/consumers'
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
-import { EmailDeferred, EmailRejected, openMailer, type Mailer } from '../../src/mail/mailer.ts'
+import {
+  EmailDeferred,
+  EmailRejected,
+  openMailer,
+  type Mailer,
+} from '../../src/deliveries/mail/mailer.ts'
 import { isFullRun } from '../support/rounds.ts'
 
 let server: SMTPServer

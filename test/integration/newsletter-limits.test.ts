@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net'
 import { createInterface } from 'node:readline'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { openBulkMailer } from '../../src/mail/mailer.ts'
+import { openBulkMailer } from '../../src/deliveries/mail/mailer.ts'
 import { openNewsletterLab } from '../support/newsletter-lab.ts'
 
 type Stage = 'MAIL' | 'RCPT' | 'DATA' | 'message'

@@ -7,7 +7,7 @@ import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
 import { aliasOf, lagMsMax, SiteIndexes } from '../../src/search/opensearch/site-indexes.ts'
 import { SearchOutageError } from '../../src/search/search-thread.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import {
   describeSearchContract,

@@ -1,8 +1,8 @@
 /** Counts the Riak requests needed to render each page when the page cache is bypassed. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createApp } from '../../src/http/app.tsx'
-import { limits } from '../../src/kernel/limits.ts'
+import { createApp } from '../../src/web/http/app.tsx'
+import { limits } from '../../src/common/limits.ts'
 import { fill, type Filled, requests } from '../support/filled-blog.ts'
 import { recordingLog } from '../support/open-blog.ts'
 import { patientClock } from '../support/patient-clock.ts'

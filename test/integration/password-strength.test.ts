@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 
-import { createPasswordChecker } from '../../src/bootstrap/machine.ts'
-import { workerThreads } from '../../src/runtime/worker-threads.ts'
+import { createPasswordChecker } from '../../src/cli/startup/machine.ts'
+import { workerThreads } from '../../src/common/adapters/worker-threads.ts'
 import { recordingLog } from '../support/open-blog.ts'
 import { realClock } from '../support/real-clock.ts'
 

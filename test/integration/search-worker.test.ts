@@ -6,9 +6,9 @@ import { join } from 'node:path'
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { defaultMemory } from '../../src/kernel/memory-budget.ts'
-import { startSearch } from '../../src/server/start-search.ts'
-import { workerThreads } from '../../src/runtime/worker-threads.ts'
+import { defaultMemory } from '../../src/common/memory-budget.ts'
+import { startSearch } from '../../src/cli/server/start-search.ts'
+import { workerThreads } from '../../src/common/adapters/worker-threads.ts'
 import type { Search } from '../../src/search/search.ts'
 import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'
 import { until } from '../support/program.ts'

@@ -6,9 +6,9 @@ import { text } from 'node:stream/consumers'
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { limits } from '../../src/kernel/limits.ts'
-import { sendWebmention } from '../../src/mail/mentions/send-webmention.ts'
-import { publicDownloads } from '../../src/runtime/public-downloads.ts'
+import { limits } from '../../src/common/limits.ts'
+import { sendWebmention } from '../../src/deliveries/mail/mentions/send-webmention.ts'
+import { publicDownloads } from '../../src/common/adapters/public-downloads.ts'
 
 const source = 'https://blog.example/posts/boats'
 /** Replaced with the test server's origin in responses. */

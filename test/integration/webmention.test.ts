@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
-import { publicDownloads } from '../../src/runtime/public-downloads.ts'
+import { publicDownloads } from '../../src/common/adapters/public-downloads.ts'
 import { fillSampleBlog } from '../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 

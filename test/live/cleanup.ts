@@ -5,7 +5,7 @@
  */
 
 import { bucketTypes } from '../../buckets/bucket-types.ts'
-import { StoreError, type StoreErrorCode } from '../../src/kernel/errors.ts'
+import { StoreError, type StoreErrorCode } from '../../src/common/errors.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { isRemovable } from './names.ts'
 

@@ -2,8 +2,8 @@
 
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { cryptoRandom } from '../../src/runtime/crypto-random.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { cryptoRandom } from '../../src/common/adapters/crypto-random.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 
 /** @throws OperationError if no node responds. */
 export function connectTo(nodes: readonly string[]): Promise<RiakKv> {

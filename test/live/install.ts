@@ -5,7 +5,7 @@ import {
   bucketTypeAdvice,
   findBucketTypeFaults,
   type BucketTypeFault,
-} from '../../src/commands/checks/bucket-types.ts'
+} from '../../src/cli/commands/checks/bucket-types.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { runToEnd } from '../support/program.ts'
 import { commandEnv } from './local-node.ts'

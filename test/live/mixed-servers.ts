@@ -3,9 +3,9 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 
-import { unescapeHtml } from '../../src/kernel/text.ts'
-import { SyncClient } from '../../src/sync/client.ts'
-import type { SyncResponse, SyncState } from '../../src/sync/protocol.ts'
+import { unescapeHtml } from '../../src/common/text.ts'
+import { SyncClient } from '../../src/common/collaboration/client.ts'
+import type { SyncResponse, SyncState } from '../../src/common/collaboration/protocol.ts'
 import { FormBrowser } from '../support/form-browser.ts'
 import { ringpost, runToEnd, serve, type RunningServer } from '../support/program.ts'
 import { sentForm } from '../support/sent-form.ts'

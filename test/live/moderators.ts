@@ -12,7 +12,7 @@ import {
 } from '../support/program.ts'
 import { sentForm } from '../support/sent-form.ts'
 import type { CommentStatus } from '../../src/store/blog/blog.ts'
-import { openOutcome } from '../../src/http/admin/moderation/moderation-form.ts'
+import { openOutcome } from '../../src/web/http/admin/moderation/moderation-form.ts'
 import { secret, serverEnv } from './blog.ts'
 import type { LiveCluster } from './cluster.ts'
 

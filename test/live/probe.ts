@@ -1,7 +1,7 @@
 /** Probes a cluster's members and capabilities. */
 
 import { jobInputs, jobPhases, type JobLanguage } from '../../mapreduce/job.ts'
-import { StoreError } from '../../src/kernel/errors.ts'
+import { StoreError } from '../../src/common/errors.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { until } from '../support/program.ts'
 import type { Capability } from './cluster.ts'

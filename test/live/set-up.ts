@@ -8,9 +8,9 @@
  */
 
 import type { TestProject } from 'vitest/node'
-import { readEnvironment } from '../../src/bootstrap/environment.ts'
+import { readEnvironment } from '../../src/cli/startup/environment.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { cryptoRandom } from '../../src/runtime/crypto-random.ts'
+import { cryptoRandom } from '../../src/common/adapters/crypto-random.ts'
 import type { LiveCluster } from './cluster.ts'
 import { connectTo } from './connection.ts'
 import {

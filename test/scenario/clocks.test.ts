@@ -1,7 +1,7 @@
 /** Vector clock growth and wall clock skew. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { expectAccounted, expectInvariants } from '../support/lab-invariants.ts'
 import { LabCluster, waitOptions } from '../support/lab-cluster.ts'
 import { LabHistory, type Attempt } from '../support/lab-history.ts'

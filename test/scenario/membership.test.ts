@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { getMemberStatus } from '../../src/embedded/ring/ring-state.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { LabCluster, labBucket, waitOptions } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test, vi } from 'vitest'
 import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { LabCluster, labBucket } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'

@@ -5,19 +5,19 @@
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
-import { blogTenant } from '../../src/commands/store/tenant.ts'
+import { blogTenant } from '../../src/cli/commands/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import { startPbListener, type PbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
+import type { Clock } from '../../src/common/ports.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
-import { tcpNetwork } from '../../src/runtime/tcp-network.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
+import { tcpNetwork } from '../../src/common/adapters/tcp-network.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { LabCluster, waitOptions } from '../support/lab-cluster.ts'
 import { LabDisk } from '../support/lab-disk.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 
 const by = { by: 'ann' }
 const host = '127.0.0.1'

@@ -1,5 +1,5 @@
 /**
- * Rolling restarts, and power loss at every disk write. See `src/embedded/test/crash.test.ts` for single-node crash
+ * Rolling restarts, and power loss at every disk write. See `test/unit/embedded/crash.test.ts` for single-node crash
  * recovery.
  */
 

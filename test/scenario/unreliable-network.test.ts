@@ -1,8 +1,8 @@
 /** Delayed, duplicated, reordered and dropped messages between nodes. */
 
 import { expect, test } from 'vitest'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import type { Random } from '../../src/kernel/ports.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
+import type { Random } from '../../src/common/ports.ts'
 import type { Attempt } from '../support/lab-history.ts'
 import { expectAccounted } from '../support/lab-invariants.ts'
 import { SmallCluster, siblingTexts, type SmallClusterOptions } from '../support/small-cluster.ts'

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 
-import { limits } from '../../src/kernel/limits.ts'
-import { smallestRingSize } from '../../src/simulator/world/ring-size.ts'
-import { World } from '../../src/simulator/world/world.ts'
+import { limits } from '../../src/common/limits.ts'
+import { smallestRingSize } from '../../src/testing/simulator/world/ring-size.ts'
+import { World } from '../../src/testing/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
 import { countRequests, type RequestCounts } from '../support/count-requests.ts'
 import { overrideLimits } from '../support/limits.ts'

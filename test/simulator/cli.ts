@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 
-import type { Summary } from '../../src/simulator/model/outcome.ts'
+import type { Summary } from '../../src/testing/simulator/model/outcome.ts'
 
 export function ringpost(
   args: readonly string[],

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { createStore } from '../../src/library/create-store.ts'
 import { startCluster } from '../../src/testing/index.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 

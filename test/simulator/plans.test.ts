@@ -3,9 +3,9 @@
 import { readdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { generatePlan, optionalWorkloads } from '../../src/simulator/generate-plan.ts'
-import { getWorkload, type Plan } from '../../src/simulator/model/plan.ts'
-import { workloads } from '../../src/simulator/workloads/registry.ts'
+import { generatePlan, optionalWorkloads } from '../../src/testing/simulator/generate-plan.ts'
+import { getWorkload, type Plan } from '../../src/testing/simulator/model/plan.ts'
+import { workloads } from '../../src/testing/simulator/workloads/registry.ts'
 import { isFullRun } from '../support/rounds.ts'
 import { createTemporaryFolder, simulate } from './cli.ts'
 

@@ -11,8 +11,8 @@
 
 import { expect, test } from 'vitest'
 
-import { bearer } from '../../src/simulator/clients/api.ts'
-import { World } from '../../src/simulator/world/world.ts'
+import { bearer } from '../../src/testing/simulator/clients/api.ts'
+import { World } from '../../src/testing/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
 import { countRequests, type RequestCounts } from '../support/count-requests.ts'
 import { rounds, variants } from '../support/rounds.ts'

@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { generatePlan } from '../../src/simulator/generate-plan.ts'
-import { selectSteps } from '../../src/simulator/model/plan.ts'
-import type { Violation } from '../../src/simulator/model/report.ts'
-import { formatSummary, sumCounts } from '../../src/simulator/report/text-report.ts'
+import { generatePlan } from '../../src/testing/simulator/generate-plan.ts'
+import { selectSteps } from '../../src/testing/simulator/model/plan.ts'
+import type { Violation } from '../../src/testing/simulator/model/report.ts'
+import { formatSummary, sumCounts } from '../../src/testing/simulator/report/text-report.ts'
 import { isFullRun } from '../support/rounds.ts'
 import { createTemporaryFolder, ringpost, simulate } from './cli.ts'
 

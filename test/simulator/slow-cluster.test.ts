@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { World } from '../../src/simulator/world/world.ts'
+import { World } from '../../src/testing/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
 import { countRequests } from '../support/count-requests.ts'
 

@@ -8,7 +8,7 @@ import type {
   ImportState,
   ClusterReport,
   ReportedNode,
-} from '../../src/http/context/app-context.ts'
+} from '../../src/web/http/context/app-context.ts'
 import { greekSettings } from './admin-states.ts'
 import { createFakeReceiver } from './fake-receiver.ts'
 import { memoryRiak } from './open-blog.ts'

@@ -3,11 +3,11 @@
  * text.
  */
 
-import { loginTries } from '../../src/http/admin/common/login-limit.ts'
-import { adminRoutes } from '../../src/http/admin/routes.ts'
-import type { SetupOffer } from '../../src/http/context/app-context.ts'
-import { OperationError } from '../../src/kernel/errors.ts'
-import { limits } from '../../src/kernel/limits.ts'
+import { loginTries } from '../../src/web/http/admin/common/login-limit.ts'
+import { adminRoutes } from '../../src/web/http/admin/routes.ts'
+import type { SetupOffer } from '../../src/web/http/context/app-context.ts'
+import { OperationError } from '../../src/common/errors.ts'
+import { limits } from '../../src/common/limits.ts'
 import type { PostInput, PostView, SiteSettings } from '../../src/store/blog/blog.ts'
 import { sentForm } from './sent-form.ts'
 import { openTestApp, type TestApp } from './test-app.ts'

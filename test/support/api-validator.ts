@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import type { ApiDocument, JsonSchema, OperationDocument } from '../../src/http/api/openapi.ts'
+import type { ApiDocument, JsonSchema, OperationDocument } from '../../src/web/http/api/openapi.ts'
 
 export interface Operation extends OperationDocument {
   readonly method: string

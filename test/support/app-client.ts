@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 
-import { readCall, writeResult, type XmlValue } from '../../src/http/apps/metaweblog/xml-rpc.ts'
+import { readCall, writeResult, type XmlValue } from '../../src/web/http/apps/metaweblog/xml-rpc.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { sentForm } from './sent-form.ts'
 import type { Server, Writer } from './writers.ts'

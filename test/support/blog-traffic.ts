@@ -5,7 +5,7 @@
  * 200, 503 with `Retry-After`, or a page marked as stale. It must never return 404, 410 or a redirect to another page.
  */
 
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { until } from './program.ts'
 
 /** Listings are tracked separately from post pages, because their index may lag behind writes. */

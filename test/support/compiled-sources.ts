@@ -16,7 +16,7 @@ import ts from 'typescript'
 
 export interface CompiledSources {
   readonly folder: string
-  /** @param source - e.g. `src/kernel/limits.ts`. */
+  /** @param source - e.g. `src/common/limits.ts`. */
   url(source: string): URL
   remove(): void
 }

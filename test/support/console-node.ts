@@ -9,8 +9,8 @@ import { freshState, type RingState } from '../../src/embedded/ring/ring-state.t
 import type { RingSurvey } from '../../src/embedded/ring/membership.ts'
 import { ClusterMetadata } from '../../src/embedded/ring/cluster-metadata.ts'
 import { Security } from '../../src/embedded/security/security.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { fakeRiakNode } from './fake-riak-node.ts'
 import { memberAddress } from './ring-states.ts'
 

@@ -1,7 +1,7 @@
 /** Counts the Riak requests that the servers of a simulated world send. */
 
 import { decodeRequest } from '../../src/embedded/listen/pb/pb-session.ts'
-import type { World } from '../../src/simulator/world/world.ts'
+import type { World } from '../../src/testing/simulator/world/world.ts'
 
 export interface RequestCounts {
   /** Secondary index queries, MapReduce jobs and key listings. */

@@ -1,7 +1,7 @@
 /** Crawls all public pages, so that tests can compare two blogs. */
 
-import { createApp } from '../../src/http/app.tsx'
-import type { Clock } from '../../src/kernel/ports.ts'
+import { createApp } from '../../src/web/http/app.tsx'
+import type { Clock } from '../../src/common/ports.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { recordingLog } from './open-blog.ts'
 import { searchOn } from './open-search.ts'

@@ -1,12 +1,12 @@
 /** Servers with a store each, as on the sides of a partition, and editor tabs for one post. */
 
 import { copyKey, isSnapshotKey } from '../../buckets/collaboration/copies.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
+import type { Clock } from '../../src/common/ports.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
 import { emptyFormValues, toPostInput } from '../../src/store/blog/form-values.ts'
 import { keysUnder } from '../../src/store/objects/remove.ts'
-import { SyncClient } from '../../src/sync/client.ts'
+import { SyncClient } from '../../src/common/collaboration/client.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 

@@ -1,6 +1,6 @@
 /** A manually advanced clock whose wall time can be changed independently of monotonic time. */
 
-import type { Clock, Timer } from '../../src/kernel/ports.ts'
+import type { Clock, Timer } from '../../src/common/ports.ts'
 
 export interface FakeClock extends Clock {
   /** Advances both times and runs due timers in order, each at its scheduled time. */

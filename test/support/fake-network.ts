@@ -1,7 +1,7 @@
 /** A `Network` without sockets. The test acts as the peer and controls when bytes are read. */
 
-import type { Connection, Listening, Network } from '../../src/kernel/ports.ts'
-import { FrameDecoder } from '../../src/wire/frame.ts'
+import type { Connection, Listening, Network } from '../../src/common/ports.ts'
+import { FrameDecoder } from '../../src/riak/protocol/frame.ts'
 
 /** The remote end of a connection. */
 export interface Peer {

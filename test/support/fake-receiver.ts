@@ -1,6 +1,6 @@
 /** A `WebhookClient` that records requests and uses no network. Hosts under `.internal` count as private. */
 
-import type { FetchFailure, WebhookClient } from '../../src/kernel/ports.ts'
+import type { FetchFailure, WebhookClient } from '../../src/common/ports.ts'
 
 interface ReceivedEvent {
   readonly url: string

@@ -5,7 +5,7 @@
  * Observed on Riak 3.2.3 with one and two of three nodes stopped.
  */
 
-import { OperationError, QuorumUnmetError } from '../../src/kernel/errors.ts'
+import { OperationError, QuorumUnmetError } from '../../src/common/errors.ts'
 import type { PreflistEntry, RiakKv } from '../../src/riak/riak-kv.ts'
 
 export interface FakeRing {

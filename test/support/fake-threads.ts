@@ -1,6 +1,6 @@
 /** Mock worker threads that the test controls. */
 
-import type { Thread, Threads } from '../../src/kernel/ports.ts'
+import type { Thread, Threads } from '../../src/common/ports.ts'
 
 export interface FakeThread {
   readonly posted: readonly unknown[]

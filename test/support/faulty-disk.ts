@@ -3,8 +3,8 @@
  * resolve. Its contents can be reopened, as after a crash.
  */
 
-import type { Disk, DiskChange, DiskRange } from '../../src/kernel/ports.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
+import type { Disk, DiskChange, DiskRange } from '../../src/common/ports.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
 
 export class FaultyDisk implements Disk {
   readonly kept: MemoryDisk

@@ -6,7 +6,7 @@
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net'
-import type { Connection, Network } from '../../src/kernel/ports.ts'
+import type { Connection, Network } from '../../src/common/ports.ts'
 
 export interface FaultyNetwork extends Network {
   /** Stops all data on existing and new connections until `thaw`. */

@@ -1,7 +1,7 @@
 /** Fills an in-memory blog with many posts and counts Riak requests. */
 
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
+import type { Clock } from '../../src/common/ports.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 

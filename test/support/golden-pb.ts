@@ -5,8 +5,8 @@
 
 import { expect } from 'vitest'
 import { decodeVclock, type Vclock } from '../../src/embedded/objects/vclock.ts'
-import type { Message } from '../../src/wire/fields.ts'
-import { decodeMessage } from '../../src/wire/messages.ts'
+import type { Message } from '../../src/riak/protocol/fields.ts'
+import { decodeMessage } from '../../src/riak/protocol/messages.ts'
 import type { CapturedExchange } from './pb-captures.ts'
 import { pbConnect, type Frame } from './pb-socket.ts'
 import { encodeBody } from './pb-messages.ts'

@@ -8,12 +8,12 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 
-import { toggleBlockFormat } from '../../src/browser/markdown/block-formats.ts'
-import { toggleInline } from '../../src/browser/markdown/commands.ts'
-import { formats } from '../../src/browser/markdown/inline-model.ts'
-import { insertLineBreak, insertParagraph } from '../../src/browser/markdown/line-breaks.ts'
-import { changeNesting } from '../../src/browser/markdown/list-nesting.ts'
-import { richInput } from '../../src/browser/markdown/rich-input.ts'
+import { toggleBlockFormat } from '../../src/web/browser/markdown/block-formats.ts'
+import { toggleInline } from '../../src/web/browser/markdown/commands.ts'
+import { formats } from '../../src/web/browser/markdown/inline-model.ts'
+import { insertLineBreak, insertParagraph } from '../../src/web/browser/markdown/line-breaks.ts'
+import { changeNesting } from '../../src/web/browser/markdown/list-nesting.ts'
+import { richInput } from '../../src/web/browser/markdown/rich-input.ts'
 
 const commands = {
   Enter: (target) => insertParagraph(target) || insertNewline(target),

@@ -13,7 +13,7 @@ import {
   type Revision,
 } from '../../buckets/posts/schema.ts'
 import { neededBases } from '../../buckets/posts/view.ts'
-import { defaultFields } from '../../buckets/post-fields.ts'
+import { defaultFields } from '../../buckets/posts/fields/post-fields.ts'
 
 export interface History {
   /** Each server's final value. */

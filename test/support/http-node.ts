@@ -4,11 +4,11 @@ import { startHttpListener } from '../../src/embedded/listen/http/http-listener.
 import { startPbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
 import type { NodeOptions } from '../../src/embedded/node/node-options.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import type { Log } from '../../src/kernel/ports.ts'
-import { httpNetwork } from '../../src/runtime/http-network.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
-import { tcpNetwork } from '../../src/runtime/tcp-network.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
+import type { Log } from '../../src/common/ports.ts'
+import { httpNetwork } from '../../src/common/adapters/http-network.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
+import { tcpNetwork } from '../../src/common/adapters/tcp-network.ts'
 import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export interface HttpNode {

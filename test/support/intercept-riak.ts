@@ -1,7 +1,7 @@
 /** Wraps any `RiakKv` with hooks that can delay a call, or fail it before or after it takes effect. */
 
-import { OperationError } from '../../src/kernel/errors.ts'
-import type { Location } from '../../src/kernel/location.ts'
+import { OperationError } from '../../src/common/errors.ts'
+import type { Location } from '../../src/common/location.ts'
 import type { Content, Fetched, IndexPage, IndexQuery, RiakKv } from '../../src/riak/riak-kv.ts'
 
 export interface Hooks {

@@ -4,7 +4,7 @@
  * third replica may lag indefinitely.
  */
 
-import type { Clock } from '../../src/kernel/ports.ts'
+import type { Clock } from '../../src/common/ports.ts'
 import type { CausalContext, Fetched, RiakKv, Sibling } from '../../src/riak/riak-kv.ts'
 
 /** The indexes of the puts that a replica has received. */

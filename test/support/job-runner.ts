@@ -1,6 +1,6 @@
-import { createJobRunner, type JobRunner } from '../../src/kernel/job-runner.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { createJobRunner, type JobRunner } from '../../src/common/job-runner.ts'
+import type { Clock } from '../../src/common/ports.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 
 /** A runner without a store, for jobs that need no lease. */
 export function localJobRunner(clock: Clock): JobRunner {

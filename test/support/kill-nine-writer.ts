@@ -4,10 +4,10 @@
  */
 
 import { openRiakNode } from '../../src/embedded/node/node.ts'
-import { cryptoRandom } from '../../src/runtime/crypto-random.ts'
-import { openLevelDisk } from '../../src/runtime/level-disk.ts'
-import { openLog } from '../../src/runtime/log.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { cryptoRandom } from '../../src/common/adapters/crypto-random.ts'
+import { openLevelDisk } from '../../src/common/adapters/level-disk.ts'
+import { openLog } from '../../src/common/adapters/log.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 
 const [folder = '', round = '0', sync = 'nosync'] = process.argv.slice(2)
 const node = await openRiakNode({

@@ -8,9 +8,9 @@ import { descends } from '../../src/embedded/objects/vclock.ts'
 import { KeyReader, afterPrefix, type Bkey } from '../../src/embedded/objects/disk-keys.ts'
 import { decodeObject } from '../../src/embedded/objects/object-codec.ts'
 import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
-import { OperationError } from '../../src/kernel/errors.ts'
-import type { Disk, DiskChange, DiskRange } from '../../src/kernel/ports.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
+import { OperationError } from '../../src/common/errors.ts'
+import type { Disk, DiskChange, DiskRange } from '../../src/common/ports.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
 
 /** An object as stored in one partition. */
 export interface StoredReplica {

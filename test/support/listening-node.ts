@@ -3,10 +3,10 @@
 import { startPbListener, type PbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
 import type { NodeOptions } from '../../src/embedded/node/node-options.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
-import { tcpNetwork } from '../../src/runtime/tcp-network.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
+import { tcpNetwork } from '../../src/common/adapters/tcp-network.ts'
 
 export interface ListeningNode {
   readonly node: EmbeddedRiakNode

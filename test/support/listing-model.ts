@@ -3,7 +3,11 @@
  * read or put per step, in any interleaving.
  */
 
-import { partsToRecheck, planRelocation, applyRelocation } from '../../buckets/listing-split.ts'
+import {
+  partsToRecheck,
+  planRelocation,
+  applyRelocation,
+} from '../../buckets/listings/listing-split.ts'
 import {
   compareFreshness,
   emptyDirectory,
@@ -13,8 +17,8 @@ import {
   segmentFor,
   putEntries,
   mergeEntries,
-} from '../../buckets/listing.ts'
-import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-schema.ts'
+} from '../../buckets/listings/listing.ts'
+import type { Directory, Entry, Listing, Segment } from '../../buckets/listings/listing-schema.ts'
 
 export type Row = number
 type Process = Generator<undefined, void>

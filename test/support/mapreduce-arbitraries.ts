@@ -9,7 +9,7 @@ import {
   comments,
 } from '../../buckets/comments/bucket.ts'
 import type { CommentStatus, CommentText } from '../../buckets/comments/schema.ts'
-import type { PostFields } from '../../buckets/post-fields.ts'
+import type { PostFields } from '../../buckets/posts/fields/post-fields.ts'
 import {
   addMemberships,
   addRevision,

@@ -1,8 +1,8 @@
 /** The simulator's sockets on the real event loop, without latency or faults. */
 
-import { OperationError } from '../../src/kernel/errors.ts'
-import type { Connection, PeerNetwork } from '../../src/kernel/ports.ts'
-import { Socket, type Route, type SocketOwner } from '../../src/simulator/world/socket.ts'
+import { OperationError } from '../../src/common/errors.ts'
+import type { Connection, PeerNetwork } from '../../src/common/ports.ts'
+import { Socket, type Route, type SocketOwner } from '../../src/testing/simulator/world/socket.ts'
 
 export function memoryNetwork(): PeerNetwork {
   const listeners = new Map<number, (connection: Connection) => void>()

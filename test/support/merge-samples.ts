@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto'
 
 import type { Bucket } from '../../buckets/bucket.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 
 /** Few choices, so that ids and clocks are often equal. As JSON, 9 is larger than 10. */
 const primitives = {

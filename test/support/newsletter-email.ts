@@ -1,9 +1,9 @@
 /** Renders a newsletter email without sending it. */
 
 import { hashEmail } from '../../buckets/subscribers/reader.ts'
-import { createRenderedPosts } from '../../src/http/markdown/rendered-posts.ts'
-import { createSubscriberEmails } from '../../src/http/subscribers/emails.ts'
-import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
+import { createRenderedPosts } from '../../src/web/http/rendering/rendered-posts.ts'
+import { createSubscriberEmails } from '../../src/web/http/subscribers/emails.ts'
+import { sharpImageScaler } from '../../src/common/adapters/sharp-images.ts'
 import type { Blog, PostInput } from '../../src/store/blog/blog.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'

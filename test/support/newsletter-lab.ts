@@ -1,8 +1,8 @@
 /** Two servers that share a mailing list and take turns at sending, on a virtual clock. */
 
-import { limits } from '../../src/kernel/limits.ts'
-import type { BulkMailer, MailRate } from '../../src/mail/mailer.ts'
-import { createPostMail } from '../../src/mail/subscribers/post-mail.ts'
+import { limits } from '../../src/common/limits.ts'
+import type { BulkMailer, MailRate } from '../../src/deliveries/mail/mailer.ts'
+import { createPostMail } from '../../src/deliveries/mail/subscribers/post-mail.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'

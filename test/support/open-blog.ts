@@ -2,13 +2,13 @@
 
 import { expect } from 'vitest'
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
-import type { Clock, CheckPasswordStrength, Log, Passwords } from '../../src/kernel/ports.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import type { Clock, CheckPasswordStrength, Log, Passwords } from '../../src/common/ports.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { openBlog, type BlogOptions } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
+import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
 import { patientClock } from './patient-clock.ts'
 import { realClock } from './real-clock.ts'
 

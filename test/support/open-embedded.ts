@@ -4,8 +4,8 @@ import { openRiakNode, type EmbeddedRiakNode } from '../../src/embedded/node/nod
 import type { NodeOptions } from '../../src/embedded/node/node-options.ts'
 import type { PropValue } from '../../src/embedded/ring/bucket-props.ts'
 import type { BucketId } from '../../src/embedded/objects/requests.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
 import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export interface OpenedNode {

@@ -1,11 +1,11 @@
 /** Opens a search whose index runs in the test's own thread. */
 
-import type { Clock, Log, Threads, AtomicFile } from '../../src/kernel/ports.ts'
+import type { Clock, Log, Threads, AtomicFile } from '../../src/common/ports.ts'
 import { openSearch, type Search } from '../../src/search/search.ts'
 import type { SearchIndexerDeps } from '../../src/search/search-indexer.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
-import { searchThreads } from '../../src/simulator/world/search-threads.ts'
+import { searchThreads } from '../../src/testing/simulator/world/search-threads.ts'
 
 export interface MemoryFile extends AtomicFile {
   bytes: Uint8Array | undefined

@@ -3,7 +3,10 @@
 import { pageKeys } from '../../src/riak/index-pages.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
-import { cheapPasswords, type CheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
+import {
+  cheapPasswords,
+  type CheapPasswords,
+} from '../../src/testing/simulator/world/cheap-passwords.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 import { patientClock } from './patient-clock.ts'

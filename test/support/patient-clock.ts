@@ -1,5 +1,5 @@
-import { limits } from '../../src/kernel/limits.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
+import { limits } from '../../src/common/limits.ts'
+import type { Clock } from '../../src/common/ports.ts'
 import { realClock } from './real-clock.ts'
 
 /** The system clock with a longer deadline for derived writes, so that a save waits for them even on a busy machine. */

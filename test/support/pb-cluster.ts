@@ -1,14 +1,14 @@
 /** An embedded node on a memory disk behind real Protocol Buffers, with our bucket types. */
 
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
-import { blogTenant } from '../../src/commands/store/tenant.ts'
+import { blogTenant } from '../../src/cli/commands/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import type { EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import { openListeningNode } from './listening-node.ts'
 import { recordingLog } from './open-blog.ts'
 

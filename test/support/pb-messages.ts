@@ -5,7 +5,7 @@ import {
   type MessageName,
   type Messages,
   encodeFrame,
-} from '../../src/wire/messages.ts'
+} from '../../src/riak/protocol/messages.ts'
 
 /** @returns undefined for a code that Riak KV 3.2 does not have, or that belongs to search and TS. */
 export function messageNameOf(code: number): MessageName | undefined {

@@ -1,7 +1,7 @@
 /** A low-level Protocol Buffers client that sends arbitrary bytes and reads frames. */
 
 import { connect, type Socket } from 'node:net'
-import { FrameDecoder } from '../../src/wire/frame.ts'
+import { FrameDecoder } from '../../src/riak/protocol/frame.ts'
 
 export interface Frame {
   readonly code: number

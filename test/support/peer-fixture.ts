@@ -3,8 +3,8 @@
 import { onTestFinished, vi } from 'vitest'
 import { laboratoryTimers } from '../../src/embedded/ring/cluster-timers.ts'
 import { openPeers, type Peers } from '../../src/embedded/peers/peers.ts'
-import type { Log } from '../../src/kernel/ports.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import type { Log } from '../../src/common/ports.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { fakeClock, type FakeClock } from './fake-clock.ts'
 import { memoryNetwork } from './memory-network.ts'
 

@@ -2,9 +2,9 @@
 
 import { expect } from 'vitest'
 
-import type { PostPageJson } from '../../src/http/api/post-schemas.ts'
-import { createApp, type AppWithParts } from '../../src/http/app.tsx'
-import type { Clock } from '../../src/kernel/ports.ts'
+import type { PostPageJson } from '../../src/web/http/api/post-schemas.ts'
+import { createApp, type AppWithParts } from '../../src/web/http/app.tsx'
+import type { Clock } from '../../src/common/ports.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
 import { interceptRiak, type Hooks } from './intercept-riak.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'

@@ -3,11 +3,11 @@
  * interface text.
  */
 
-import { pageStaleMs } from '../../src/http/cache/page-cache.ts'
-import { previewLink } from '../../src/http/pages/preview-link.ts'
-import { commentBurstMax, previewBurstMax } from '../../src/http/request/sender.ts'
-import { OperationError } from '../../src/kernel/errors.ts'
-import { limits } from '../../src/kernel/limits.ts'
+import { pageStaleMs } from '../../src/web/http/cache/page-cache.ts'
+import { previewLink } from '../../src/web/http/pages/preview-link.ts'
+import { commentBurstMax, previewBurstMax } from '../../src/web/http/request/sender.ts'
+import { OperationError } from '../../src/common/errors.ts'
+import { limits } from '../../src/common/limits.ts'
 import { SearchUnavailableError } from '../../src/search/search-thread.ts'
 import type { Search, SearchResponse } from '../../src/search/search.ts'
 import type { PostInput, PostView, SiteSettings } from '../../src/store/blog/blog.ts'

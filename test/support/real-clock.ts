@@ -1,3 +1,3 @@
 /** The system clock, for tests that use real sockets. */
 
-export { systemClock as realClock } from '../../src/runtime/system-clock.ts'
+export { systemClock as realClock } from '../../src/common/adapters/system-clock.ts'

@@ -1,10 +1,10 @@
 /** A seeded Riak client over real sockets that stops when the test ends. */
 
 import { onTestFinished } from 'vitest'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { connectRiak, type ConnectOptions } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { systemClock } from '../../src/runtime/system-clock.ts'
+import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import type { FakeClock } from './fake-clock.ts'
 import { openStubRiak, type StubRiak } from './stub-riak.ts'
 

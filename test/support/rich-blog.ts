@@ -1,7 +1,7 @@
 /** Fills a blog with every kind of content and state through the store's API. */
 
-import { buildStarterTypes } from '../../src/http/admin/content-types/starters.ts'
-import { english } from '../../src/http/i18n/messages.ts'
+import { buildStarterTypes } from '../../src/web/http/admin/content-types/starters.ts'
+import { english } from '../../src/web/http/i18n/messages.ts'
 import type { Blog, PostInput, SaveResult } from '../../src/store/blog/blog.ts'
 
 /** Unlinked paths: redirects and deleted or unpublished posts. */

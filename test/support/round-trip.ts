@@ -3,12 +3,15 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 
-import { isAlive } from '../../src/terminal/processes.ts'
-import { exportTo, type ExportRequest } from '../../src/export/export-to.ts'
-import type { Manifest } from '../../src/export/format.ts'
-import { openExportArchive } from '../../src/import/restore/export-archive.ts'
-import { restoreExport, type RestoreReport } from '../../src/import/restore/restore-run.ts'
-import type { Clock } from '../../src/kernel/ports.ts'
+import { isAlive } from '../../src/common/terminal/processes.ts'
+import { exportTo, type ExportRequest } from '../../src/import-export/export/export-to.ts'
+import type { Manifest } from '../../src/import-export/export/format.ts'
+import { openExportArchive } from '../../src/import-export/import/restore/export-archive.ts'
+import {
+  restoreExport,
+  type RestoreReport,
+} from '../../src/import-export/import/restore/restore-run.ts'
+import type { Clock } from '../../src/common/ports.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'

@@ -1,6 +1,6 @@
 /** A sample blog with every kind of content that pages must render. */
 
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { createVirtualClock } from './virtual-clock.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
 

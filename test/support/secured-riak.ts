@@ -7,8 +7,8 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 import { onTestFinished } from 'vitest'
-import { FrameDecoder } from '../../src/wire/frame.ts'
-import { messageCodes, decodeMessage, encodeFrame } from '../../src/wire/messages.ts'
+import { FrameDecoder } from '../../src/riak/protocol/frame.ts'
+import { messageCodes, decodeMessage, encodeFrame } from '../../src/riak/protocol/messages.ts'
 import type { Certificate } from './certificates.ts'
 import type { StubRiak } from './stub-riak.ts'
 

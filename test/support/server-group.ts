@@ -2,8 +2,8 @@
 
 import { onTestFinished } from 'vitest'
 
-import { createApp, type AppDeps, type BlogApp } from '../../src/http/app.tsx'
-import { OperationError } from '../../src/kernel/errors.ts'
+import { createApp, type AppDeps, type BlogApp } from '../../src/web/http/app.tsx'
+import { OperationError } from '../../src/common/errors.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { interceptRiak, type Hooks } from './intercept-riak.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'

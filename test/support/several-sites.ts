@@ -1,16 +1,16 @@
 /** A multi-site server on the in-memory backend, assembled like `ringpost serve`. */
 
-import { openLibrary } from '../../src/server/sites/library.ts'
-import { createApp, type BlogApp, type Library } from '../../src/http/app.tsx'
-import type { Clock } from '../../src/kernel/ports.ts'
+import { openLibrary } from '../../src/cli/server/sites/library.ts'
+import { createApp, type BlogApp, type Library } from '../../src/web/http/app.tsx'
+import type { Clock } from '../../src/common/ports.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, OtherSite } from '../../src/store/blog/blog.ts'
 import { openBlog } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
+import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
 import { blogOn, recordingLog } from './open-blog.ts'
 import { searchOn } from './open-search.ts'
 import { patientClock } from './patient-clock.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 
 export interface TestSite {
   readonly blog: Blog

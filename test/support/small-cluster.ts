@@ -29,8 +29,8 @@ import type {
   VnodePut,
   VnodeTransport,
 } from '../../src/embedded/vnode/vnode-transport.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import type { Random, DiskChange } from '../../src/kernel/ports.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
+import type { Random, DiskChange } from '../../src/common/ports.ts'
 import { LabDisk } from './lab-disk.ts'
 import { expectIndexes } from './lab-invariants.ts'
 import { openBuckets } from './open-buckets.ts'

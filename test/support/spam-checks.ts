@@ -7,7 +7,7 @@ import type {
   SpamCheck,
   Submission,
   Verdict,
-} from '../../src/spam/spam-check.ts'
+} from '../../src/web/spam/spam-check.ts'
 
 /** The record stored with a comment when Akismet is unreachable. */
 export function uncheckedRecord(atMs: number): CheckRecord {

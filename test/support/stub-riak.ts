@@ -5,13 +5,13 @@
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net'
-import { FrameDecoder } from '../../src/wire/frame.ts'
+import { FrameDecoder } from '../../src/riak/protocol/frame.ts'
 import {
   type MessageName,
   decodeMessage,
   encodeFrame,
   type Messages,
-} from '../../src/wire/messages.ts'
+} from '../../src/riak/protocol/messages.ts'
 import { messageNameOf } from './pb-messages.ts'
 
 export interface StubRequest {

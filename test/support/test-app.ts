@@ -1,8 +1,8 @@
 /** The default fixture for HTTP tests: the app on the real in-memory store, with a virtual clock. */
 
-import type { Log } from '../../src/kernel/ports.ts'
-import type { SetupOffer } from '../../src/http/context/app-context.ts'
-import { createApp, type AppDeps } from '../../src/http/app.tsx'
+import type { Log } from '../../src/common/ports.ts'
+import type { SetupOffer } from '../../src/web/http/context/app-context.ts'
+import { createApp, type AppDeps } from '../../src/web/http/app.tsx'
 import type { Search } from '../../src/search/search.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
 import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'

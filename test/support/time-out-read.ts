@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest'
 
-import { OperationError } from '../../src/kernel/errors.ts'
+import { OperationError } from '../../src/common/errors.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 

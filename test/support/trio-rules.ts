@@ -24,8 +24,8 @@ import type {
   NodeGetOptions,
   NodePutOptions,
 } from '../../src/embedded/objects/requests.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import type { Random } from '../../src/kernel/ports.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
+import type { Random } from '../../src/common/ports.ts'
 
 const replicas = 3
 /** Small enough that one key in eight has two primaries on the first node. */

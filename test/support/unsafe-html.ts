@@ -2,7 +2,7 @@
 
 import { Parser } from 'htmlparser2'
 
-import { loadAssets } from '../../src/http/files/assets.ts'
+import { loadAssets } from '../../src/web/http/files/assets.ts'
 
 /** A page's only style element must start with exactly this CSS. Theme rules follow it. */
 const baseStylesheet = loadAssets().stylesheet.bytes.toString()

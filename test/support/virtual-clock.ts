@@ -1,6 +1,6 @@
 /** A clock that only advances when the test tells it to. */
 
-import type { Clock, Timer } from '../../src/kernel/ports.ts'
+import type { Clock, Timer } from '../../src/common/ports.ts'
 
 export interface VirtualClock extends Clock {
   /** Advances the time and runs due timers. */

@@ -4,7 +4,7 @@
  */
 
 import { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
-import type { Clock, Random } from '../../src/kernel/ports.ts'
+import type { Clock, Random } from '../../src/common/ports.ts'
 import type {
   Blog,
   CommentView,
@@ -17,9 +17,9 @@ import type {
 } from '../../src/store/blog/blog.ts'
 import type { EventStream } from '../../src/store/objects/event-stream.ts'
 import { assembleBlog } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
+import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
 import { patientClock } from './patient-clock.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 
 export const testPassword = 'a good long password'
 

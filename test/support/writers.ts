@@ -1,8 +1,8 @@
 /** Signed-in authors on a real store, each with a separate browser session without JavaScript. */
 
-import { createApp } from '../../src/http/app.tsx'
+import { createApp } from '../../src/web/http/app.tsx'
 import type { Blog, Role } from '../../src/store/blog/blog.ts'
-import { unescapeHtml } from '../../src/kernel/text.ts'
+import { unescapeHtml } from '../../src/common/text.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { confirmIfAsked, sentForm } from './sent-form.ts'

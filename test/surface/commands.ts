@@ -2,7 +2,7 @@
 
 import type { Command, Option } from 'commander'
 import { parseBackupCommand } from '../../src/embedded/commands/backup.ts'
-import { createProgram } from '../../src/commands/program.ts'
+import { createProgram } from '../../src/cli/commands/program.ts'
 import { runConsole } from '../../src/embedded/console/console.ts'
 import helpTexts from '../../src/embedded/console/help-texts.json' with { type: 'json' }
 import { consoleNode } from '../support/console-node.ts'

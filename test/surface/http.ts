@@ -1,6 +1,6 @@
 /** Addresses that the blog answers, its API and its metrics, a line each. */
 
-import { createApp } from '../../src/http/app.tsx'
+import { createApp } from '../../src/web/http/app.tsx'
 import { openBlog } from '../../src/index.ts'
 import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
 import { searchOn } from '../support/open-search.ts'

@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 import { schemaVersion } from '../../buckets/bucket.ts'
-import { environmentVariables } from '../../src/bootstrap/environment.ts'
+import { environmentVariables } from '../../src/cli/startup/environment.ts'
 import { diskFormat } from '../../src/embedded/objects/meta-keys.ts'
-import { exportFormat } from '../../src/export/format.ts'
+import { exportFormat } from '../../src/import-export/export/format.ts'
 import { schemaLines } from './api.ts'
 import { ringpostLines, riakAdminLines } from './commands.ts'
 import { httpLines } from './http.ts'

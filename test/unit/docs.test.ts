@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path'
 import type { Command } from 'commander'
 import GithubSlugger from 'github-slugger'
 import { describe, expect, test } from 'vitest'
-import { readEnvironment } from '../../src/bootstrap/environment.ts'
-import { createProgram } from '../../src/commands/program.ts'
+import { readEnvironment } from '../../src/cli/startup/environment.ts'
+import { createProgram } from '../../src/cli/commands/program.ts'
 import { settingNames } from '../../src/store/blog/settings-text.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
@@ -74,8 +74,8 @@ test('docs/commands.md lists every command and exactly the supported options', (
   expect([...named].sort()).toEqual([...options].sort())
 })
 
-test('docs/contributors.md names every folder of src', () => {
-  const page = read('docs/contributors.md')
+test('CONTRIBUTING.md names every folder of src', () => {
+  const page = read('CONTRIBUTING.md')
   const folders = readdirSync('src', { withFileTypes: true }).filter((each) => each.isDirectory())
   for (const { name } of folders) expect(page).toContain(`\`src/${name}\``)
 })

@@ -5,9 +5,9 @@ import {
   type ClusterNode,
   type ClusterState,
   type Replica,
-} from '../../src/browser/lab/api.ts'
-import { listChanges, summarise } from '../../src/browser/lab/messages.ts'
-import { chooseNode, formatSides } from '../../src/browser/lab/topology.ts'
+} from '../../src/web/browser/lab/api.ts'
+import { listChanges, summarise } from '../../src/web/browser/lab/messages.ts'
+import { chooseNode, formatSides } from '../../src/web/browser/lab/topology.ts'
 
 const up = (name: string, ...cut: string[]): ClusterNode => ({ name, state: 'up', cut })
 const down = (name: string): ClusterNode => ({ name, state: 'down', cut: [] })

@@ -1,10 +1,10 @@
 /** Waits for a data folder that another process has locked, or reports which process holds it. */
 
 import { setTimeout } from 'node:timers/promises'
-import { OperationError } from '../../kernel/errors.ts'
-import { CommandError } from '../../terminal/command-error.ts'
+import { OperationError } from '../../common/errors.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import type { HostRuntime } from './host.ts'
-import type { Terminal } from '../../terminal/terminal.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
 import { firstNode, readNodeFiles, type NodeFile } from './node-file.ts'
 
 const retryIntervalMs = 50

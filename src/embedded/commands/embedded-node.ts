@@ -24,14 +24,14 @@ import type { NodeCluster } from '../node/node-options.ts'
 import { openPeers, type Peers } from '../peers/peers.ts'
 import { ensureBucketTypes } from '../ring/bucket-types.ts'
 import { riakTimers, type ClusterTimers } from '../ring/cluster-timers.ts'
-import { StoreError } from '../../kernel/errors.ts'
+import { StoreError } from '../../common/errors.ts'
 import { createBackupCommands } from './backup.ts'
 import { createCheckpointCommand } from './checkpoint.ts'
-import { CommandError } from '../../terminal/command-error.ts'
-import { explainFolderError } from '../../terminal/folder-errors.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import { explainFolderError } from '../../common/terminal/folder-errors.ts'
 import type { Tenant } from './host.ts'
-import { formatCliCommand, quoteShellArgument, shortPath } from '../../terminal/terminal.ts'
-import type { SystemPorts } from '../../runtime/system-ports.ts'
+import { formatCliCommand, quoteShellArgument, shortPath } from '../../common/terminal/terminal.ts'
+import type { SystemPorts } from '../../common/adapters/system-ports.ts'
 import { createLabCommand } from './node-report.ts'
 import {
   firstNode,
@@ -41,7 +41,7 @@ import {
   writeNodeFile,
   type NodeFile,
 } from './node-file.ts'
-import type { Listening } from '../../kernel/ports.ts'
+import type { Listening } from '../../common/ports.ts'
 
 export interface EmbeddedNodeOptions {
   readonly machine: SystemPorts

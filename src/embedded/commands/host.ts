@@ -4,8 +4,8 @@
  *     CLI ──addRiak(…, host)──▶ commands ──tenant──▶ nodes that hold the application's data
  */
 
-import type { SystemPorts } from '../../runtime/system-ports.ts'
-import type { Terminal } from '../../terminal/terminal.ts'
+import type { SystemPorts } from '../../common/adapters/system-ports.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { LabTexts } from '../laboratory/lab-app.ts'
 import type { RegisteredModules } from '../mapreduce/flow.ts'
 import type { BucketPropsMap } from '../ring/bucket-props.ts'

@@ -13,9 +13,9 @@ import { mkdir, readFile, readdir, rename, rm, rmdir, stat, writeFile } from 'no
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
-import { tryParseJson } from '../../kernel/json.ts'
-import { isAlive } from '../../terminal/processes.ts'
-import { CommandError } from '../../terminal/command-error.ts'
+import { tryParseJson } from '../../common/json.ts'
+import { isAlive } from '../../common/terminal/processes.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 
 export interface NodeFile {
   readonly pid: number

@@ -1,9 +1,9 @@
 /** `ringpost riak …`: starts and manages an embedded node or cluster. */
 
 import { Option, type Command } from 'commander'
-import { CommandError } from '../../terminal/command-error.ts'
-import { integerInRange } from '../../terminal/option-parsers.ts'
-import type { Terminal } from '../../terminal/terminal.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import { integerInRange } from '../../common/terminal/option-parsers.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
 import { adminUsage } from '../console/usage.ts'
 import type * as LabOperations from '../laboratory/operations.ts'
 import type { Host, NodeCommandContext, HostRuntime } from './host.ts'

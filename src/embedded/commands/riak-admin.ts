@@ -11,13 +11,13 @@ import { connect } from 'node:net'
 import { resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { ConsoleResult } from '../console/result.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import { adminUsage } from '../console/usage.ts'
 import { parseBackupCommand } from './backup.ts'
-import { CommandError } from '../../terminal/command-error.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeEnvironment } from './host.ts'
 import { readNodeFileAt, readNodeFiles, type NodeFile, parseNodeName } from './node-file.ts'
-import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
+import { tryParseJson, isJsonObject } from '../../common/json.ts'
 
 /** A node never sends a larger response. */
 const responseBytesMax = 16_777_216

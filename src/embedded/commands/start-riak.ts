@@ -1,10 +1,10 @@
 /** `ringpost riak start`: runs one embedded node, alone or as part of a cluster. */
 
 import { laboratoryTimers, riakTimers } from '../ring/cluster-timers.ts'
-import { CommandError } from '../../terminal/command-error.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
 import { startEmbeddedNode } from './embedded-node.ts'
-import { listenForShutdown } from '../../terminal/shutdown.ts'
+import { listenForShutdown } from '../../common/terminal/shutdown.ts'
 import { clusterCookie } from '../laboratory/lab-folder.ts'
 import { parseNodeName, getNodePorts, firstNode } from './node-file.ts'
 import type { NodeCommandContext } from './host.ts'

@@ -12,11 +12,11 @@
 
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { z } from 'zod'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Connection, Log, Network, Listening } from '../../kernel/ports.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Connection, Log, Network, Listening } from '../../common/ports.ts'
 import { failed, type ConsoleResult } from './result.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
-import { tryParseJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../common/json.ts'
 
 /** The maximum number of concurrent riak-admin connections. */
 export const controlConnectionsMax = 64

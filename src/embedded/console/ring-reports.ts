@@ -19,8 +19,8 @@ import type { RingSurvey } from '../ring/membership.ts'
 import { failed, ok, type ConsoleResult } from './result.ts'
 import { byStatus, memberTable, rule, share, titled } from './table.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { compareText } from '../../kernel/text.ts'
+import { groupBy } from '../../common/group-by.ts'
+import { compareText } from '../../common/text.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /** `['dev1@127.0.0.1','dev2@127.0.0.1']`, wrapped as Riak wraps it. @param before - text on the same line. */

@@ -57,8 +57,8 @@ import {
   type Register,
 } from './map-fields.ts'
 import { readDictionary } from './stored-terms.ts'
-import { latin1, toBytes } from '../../kernel/bytes.ts'
-import { compareText } from '../../kernel/text.ts'
+import { latin1, toBytes } from '../../common/bytes.ts'
+import { compareText } from '../../common/text.ts'
 
 interface FieldStates {
   readonly counter: FieldCounter

@@ -38,7 +38,7 @@ import {
   NotPresentError,
 } from './version-vector.ts'
 import { readDictionary } from './stored-terms.ts'
-import { latin1, toBytes } from '../../kernel/bytes.ts'
+import { latin1, toBytes } from '../../common/bytes.ts'
 
 export interface DataSet {
   readonly seen: VersionVector

@@ -35,7 +35,7 @@ import {
   type VersionVector,
 } from './version-vector.ts'
 import { readDictionary } from './stored-terms.ts'
-import { latin1, toBytes } from '../../kernel/bytes.ts'
+import { latin1, toBytes } from '../../common/bytes.ts'
 
 /** The operations of a field type. `S` is its state and `V` the value that clients read. */
 export interface FieldType<S, V> {

@@ -10,7 +10,7 @@
  */
 
 import { inflateSync } from 'node:zlib'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import {
   decodeTerm,
   isAtomNamed,

@@ -11,10 +11,10 @@
  */
 
 import { z } from 'zod'
-import { toBatches } from '../../kernel/async.ts'
-import { utf8 } from '../../kernel/bytes.ts'
-import type { Disk, DiskChange, Log } from '../../kernel/ports.ts'
-import { recurring, type Recurring } from '../../kernel/recurring.ts'
+import { toBatches } from '../../common/async.ts'
+import { utf8 } from '../../common/bytes.ts'
+import type { Disk, DiskChange, Log } from '../../common/ports.ts'
+import { recurring, type Recurring } from '../../common/recurring.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import { PeerError, type Peers, service } from '../peers/peers.ts'
 import type { Ring } from '../ring/ring.ts'

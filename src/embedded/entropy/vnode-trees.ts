@@ -9,8 +9,8 @@
  * Source: basho/riak_kv src/riak_kv_index_hashtree.erl.
  */
 
-import { nextTurn } from '../../kernel/async.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { nextTurn } from '../../common/async.ts'
+import type { Clock } from '../../common/ports.ts'
 import { firstPrimary, hashKey } from '../ring/preflist.ts'
 import type { Buckets } from '../ring/buckets.ts'
 import type { VnodeBackend } from '../vnode/backend.ts'

@@ -11,7 +11,7 @@
  * Source: basho/riak_core src/riak_core_vnode_manager.erl, riak_core_handoff_manager.erl.
  */
 
-import type { Clock, Log, Timer } from '../../kernel/ports.ts'
+import type { Clock, Log, Timer } from '../../common/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import { bkeyName, type Bkey } from '../objects/disk-keys.ts'
 import { encodeObject } from '../objects/object-codec.ts'

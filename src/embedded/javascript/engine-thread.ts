@@ -11,8 +11,8 @@
  */
 
 import { extname } from 'node:path'
-import { assert } from '../../kernel/errors.ts'
-import type { Clock, Thread, Threads, Timer } from '../../kernel/ports.ts'
+import { assert } from '../../common/errors.ts'
+import type { Clock, Thread, Threads, Timer } from '../../common/ports.ts'
 import type { SandboxResult, SandboxCall } from './sandbox-pool.ts'
 
 /** Node.js heap limit of a worker, which holds a call's arguments and results. */

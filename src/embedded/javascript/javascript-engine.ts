@@ -13,7 +13,7 @@
  * src/js_driver.erl, c_src/spidermonkey.c (what an error is).
  */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 /** A phase's function: source code, or the name of a built-in such as `Riak.mapValuesJson`. */
 export type JavascriptFunction =
   | { readonly kind: 'source'; readonly source: string }

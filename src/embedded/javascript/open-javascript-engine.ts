@@ -16,7 +16,7 @@
  * basho/erlang_js src/js_driver.erl (5 s a call).
  */
 
-import type { Clock, Log, Threads, Timer } from '../../kernel/ports.ts'
+import type { Clock, Log, Threads, Timer } from '../../common/ports.ts'
 import { EngineThread, type ThreadResult } from './engine-thread.ts'
 import {
   type JavascriptCall,

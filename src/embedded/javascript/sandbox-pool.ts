@@ -25,7 +25,7 @@ import {
   type QuickJSContext,
   type QuickJSHandle,
 } from 'quickjs-emscripten-core'
-import { assert } from '../../kernel/errors.ts'
+import { assert } from '../../common/errors.ts'
 import { riakBuiltinNames, riakBuiltins } from './riak-builtins.ts'
 import { sandboxPrelude } from './sandbox-prelude.ts'
 import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'

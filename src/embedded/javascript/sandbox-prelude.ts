@@ -11,7 +11,7 @@
  * written as strings, because arrays would invoke a `toJSON` that the job put on a prototype.
  */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 
 /** The largest result of a JavaScript call, as JSON. */
 export const javascriptResultBytesMax = 16_777_216

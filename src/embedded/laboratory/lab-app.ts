@@ -13,10 +13,10 @@
 
 import { readFile } from 'node:fs/promises'
 import { z } from 'zod'
-import { utf8 } from '../../kernel/bytes.ts'
-import { jsonBytes } from '../../kernel/json.ts'
-import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../kernel/ports.ts'
-import { parseUrl } from '../../kernel/text.ts'
+import { utf8 } from '../../common/bytes.ts'
+import { jsonBytes } from '../../common/json.ts'
+import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../common/ports.ts'
+import { parseUrl } from '../../common/text.ts'
 
 export interface LabNode {
   readonly name: string

@@ -16,14 +16,14 @@ import {
   type NodeFile,
   writeJsonAtomically,
 } from '../commands/node-file.ts'
-import { CommandError } from '../../terminal/command-error.ts'
-import { defaultDataFolder, getConfiguredDataFolder } from '../../terminal/variables.ts'
-import { formatCliCommand, quoteShellArgument, shortPath } from '../../terminal/terminal.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import { defaultDataFolder, getConfiguredDataFolder } from '../../common/terminal/variables.ts'
+import { formatCliCommand, quoteShellArgument, shortPath } from '../../common/terminal/terminal.ts'
 import { readFile, rm, mkdir, writeFile } from 'node:fs/promises'
 import { z } from 'zod'
-import { explainFolderError } from '../../terminal/folder-errors.ts'
-import type { Random } from '../../kernel/ports.ts'
-import { tryParseJson } from '../../kernel/json.ts'
+import { explainFolderError } from '../../common/terminal/folder-errors.ts'
+import type { Random } from '../../common/ports.ts'
+import { tryParseJson } from '../../common/json.ts'
 
 const labFolder = './lab'
 

@@ -1,8 +1,8 @@
 /** Node control for the Lab page. Queries use the control ports, and nodes are stopped with signals. */
 
 import { createHash } from 'node:crypto'
-import { OperationError } from '../../kernel/errors.ts'
-import { CommandError } from '../../terminal/command-error.ts'
+import { OperationError } from '../../common/errors.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeCommandContext } from '../commands/host.ts'
 import { shortName } from '../commands/node-file.ts'
 import {

@@ -4,11 +4,11 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { CommandError } from '../../terminal/command-error.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import { readNodeFiles, riakFolder, shortName, type NodeFile } from '../commands/node-file.ts'
-import { isAlive, starterVariable } from '../../terminal/processes.ts'
+import { isAlive, starterVariable } from '../../common/terminal/processes.ts'
 import type { LaboratorySettings } from './lab-folder.ts'
-import { systemCode } from '../../kernel/errors.ts'
+import { systemCode } from '../../common/errors.ts'
 
 /** Long enough for crash recovery on a busy machine. */
 const startMsMax = 60_000

@@ -9,8 +9,8 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { wipeDisk } from '../node/wipe-disk.ts'
-import { pluralise } from '../../kernel/text.ts'
-import { CommandError } from '../../terminal/command-error.ts'
+import { pluralise } from '../../common/text.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeCommandContext } from '../commands/host.ts'
 import {
   levelFolder,
@@ -20,7 +20,7 @@ import {
   parseNodeName,
 } from '../commands/node-file.ts'
 import { sendNodeCommand } from '../commands/riak-admin.ts'
-import { formatCliCommand } from '../../terminal/terminal.ts'
+import { formatCliCommand } from '../../common/terminal/terminal.ts'
 import {
   terminateNode,
   findNode,

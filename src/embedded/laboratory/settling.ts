@@ -1,8 +1,8 @@
 /** Whether the nodes of a data folder have settled: `riak status --json` and `riak heal --wait`. */
 
 import { setTimeout } from 'node:timers/promises'
-import { CommandError } from '../../terminal/command-error.ts'
-import type { Terminal } from '../../terminal/terminal.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
 import { shortName } from '../commands/node-file.ts'
 import type { DiscoveredNode, NodeReport } from '../commands/node-report.ts'
 import { sendControlRequest } from '../commands/riak-admin.ts'

@@ -10,10 +10,10 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout } from 'node:timers/promises'
-import { pluralise } from '../../kernel/text.ts'
+import { pluralise } from '../../common/text.ts'
 import { openLab } from './lab-app.ts'
-import { CommandError } from '../../terminal/command-error.ts'
-import { listenForShutdown, type Shutdown } from '../../terminal/shutdown.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import { listenForShutdown, type Shutdown } from '../../common/terminal/shutdown.ts'
 import {
   firstNode,
   readNodeFiles,
@@ -22,7 +22,7 @@ import {
   parseNodeName,
 } from '../commands/node-file.ts'
 import { sendNodeCommand } from '../commands/riak-admin.ts'
-import { quoteShellArgument } from '../../terminal/terminal.ts'
+import { quoteShellArgument } from '../../common/terminal/terminal.ts'
 import {
   clusterCookie,
   isBlogFolder,

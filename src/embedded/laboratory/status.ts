@@ -7,15 +7,15 @@
  */
 
 import { readdir } from 'node:fs/promises'
-import { CommandError } from '../../terminal/command-error.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import { sendControlRequest } from '../commands/riak-admin.ts'
 import { readNodeFiles, riakFolder, type NodeFile, shortName } from '../commands/node-file.ts'
-import type { Terminal } from '../../terminal/terminal.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
 import { fetchNodeReport, type DiscoveredNode, type NodeReport } from '../commands/node-report.ts'
 import { isPaused } from './node-process.ts'
 import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './lab-folder.ts'
-import { pluralise } from '../../kernel/text.ts'
+import { pluralise } from '../../common/text.ts'
 
 /** @throws CommandError (1) if no node runs. */
 export async function showNodes(dataFolder: string, terminal: Terminal): Promise<void> {

@@ -10,7 +10,7 @@
  * Source: basho/riak_kv src/riak_kv_mrc_pipe.erl `mapred_stream_sink/3`, riak_kv_mrc_sink.erl.
  */
 
-import type { Clock, Timer } from '../../kernel/ports.ts'
+import type { Clock, Timer } from '../../common/ports.ts'
 import { RiakError } from '../objects/requests.ts'
 import {
   type RowStream,

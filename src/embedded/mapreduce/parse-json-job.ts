@@ -8,7 +8,7 @@
  * Source: basho/riak_kv src/riak_kv_mapred_json.erl `parse_request/1`.
  */
 
-import { utf8, latin1 } from '../../kernel/bytes.ts'
+import { utf8, latin1 } from '../../common/bytes.ts'
 import { defaultType } from '../ring/preflist.ts'
 import {
   atom,
@@ -21,7 +21,7 @@ import {
   type Term,
   isAtomNamed,
 } from '../terms/external-term.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import { ErlangError, invalidJob, JobFailedError } from './job-errors.ts'
 import {
   parseBucketTerm,

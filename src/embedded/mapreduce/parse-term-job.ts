@@ -22,7 +22,7 @@ import {
   tupleElements,
   type Term,
 } from '../terms/external-term.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import {
   indexInputs,
   parseBucketTerm,

@@ -7,7 +7,7 @@
  */
 
 import { atom, tuple } from '../terms/external-term.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import { resolvePlacement } from '../quorum/request.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import type { RiakObject } from '../objects/riak-object.ts'

@@ -1,6 +1,6 @@
 /** Node options: injected ports, settings and cluster configuration. */
 
-import type { Clock, Random, Disk, Log, TlsIdentity } from '../../kernel/ports.ts'
+import type { Clock, Random, Disk, Log, TlsIdentity } from '../../common/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import type { HandoffRing } from '../handoff/handoff-manager.ts'
 import type { JavascriptEngine } from '../javascript/javascript-engine.ts'

@@ -12,9 +12,9 @@
  * Source: basho/riak_kv src/riak_client.erl; OpenRiak/riak_kv docs/OperationsAndTroubleshootingGuide.md.
  */
 
-import { mapConcurrent } from '../../kernel/async.ts'
-import { noBytes } from '../../kernel/bytes.ts'
-import type { Clock, Disk, Log, Timer } from '../../kernel/ports.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { noBytes } from '../../common/bytes.ts'
+import type { Clock, Disk, Log, Timer } from '../../common/ports.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 import { RiakError, type BucketId } from '../objects/requests.ts'

@@ -10,12 +10,12 @@
  * Source: basho/riak_kv src/riak_kv_app.erl, riak_client.erl.
  */
 
-import { defaultMemory } from '../../kernel/memory-budget.ts'
-import { noBytes } from '../../kernel/bytes.ts'
+import { defaultMemory } from '../../common/memory-budget.ts'
+import { noBytes } from '../../common/bytes.ts'
 import { decodeVclock, type Vclock } from '../objects/vclock.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { atom, tuple } from '../terms/external-term.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import { emptyData } from '../datatype/data-type.ts'
 import type { DataOp } from '../datatype/data-values.ts'
 import { createMapReduce, type MapReduce } from '../mapreduce/map-reduce.ts'

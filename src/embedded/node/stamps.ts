@@ -10,7 +10,7 @@
 
 import { hash } from 'node:crypto'
 import { atom, encodeTerm, tuple } from '../terms/external-term.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { ObjectContent, ObjectValue } from '../objects/riak-object.ts'
 
 const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'

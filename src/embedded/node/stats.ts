@@ -6,7 +6,7 @@
  * Source: basho/riak_kv src/riak_kv_stat.erl (folsom "slide" histograms over 60 s).
  */
 
-import type { Clock } from '../../kernel/ports.ts'
+import type { Clock } from '../../common/ports.ts'
 
 const slots = 60
 /** Eight buckets per power of two, so percentiles are accurate to within 9%. */

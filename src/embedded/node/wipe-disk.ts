@@ -1,6 +1,6 @@
 /** Deletes a stopped node's data, but keeps its ring and bucket types. */
 
-import type { Disk, DiskChange } from '../../kernel/ports.ts'
+import type { Disk, DiskChange } from '../../common/ports.ts'
 import { rangeUnder } from '../objects/disk-keys.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 

@@ -16,7 +16,7 @@
  * Source: basho/riak_kv src/riak_object.erl `update/5`, `syntactic_merge/2`, `reconcile/2`.
  */
 
-import { compareBytes, equalBytes } from '../../kernel/bytes.ts'
+import { compareBytes, equalBytes } from '../../common/bytes.ts'
 import {
   descends,
   descendsDot,
@@ -27,8 +27,8 @@ import {
   type Dot,
   type Vclock,
 } from './vclock.ts'
-import { assert } from '../../kernel/errors.ts'
-import { compareText } from '../../kernel/text.ts'
+import { assert } from '../../common/errors.ts'
+import { compareText } from '../../common/text.ts'
 import { mergeDataValues, updateDataValues, type DataOp } from '../datatype/data-values.ts'
 
 /** What a client stores, besides the clock. Undefined is the same as absent. */

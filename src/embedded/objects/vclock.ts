@@ -10,9 +10,9 @@
  */
 
 import { inflateRawSync } from 'node:zlib'
-import { compareBytes, equalBytes } from '../../kernel/bytes.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { compareBytes, equalBytes } from '../../common/bytes.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
 import {
   TermError,
   decodeTerm,

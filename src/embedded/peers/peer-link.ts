@@ -10,9 +10,9 @@
  * Source: Erlang/OTP kernel src/net_kernel.erl (ticks), dist_util.erl (handshake).
  */
 
-import type { Clock, Connection, Timer } from '../../kernel/ports.ts'
-import { FrameDecoder } from '../../wire/frame.ts'
-import { equalBytes, noBytes } from '../../kernel/bytes.ts'
+import type { Clock, Connection, Timer } from '../../common/ports.ts'
+import { FrameDecoder } from '../../riak/protocol/frame.ts'
+import { equalBytes, noBytes } from '../../common/bytes.ts'
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 

@@ -18,7 +18,7 @@
 
 import { deserialize, serialize } from 'node:v8'
 import { z } from 'zod'
-import { StoreError } from '../../kernel/errors.ts'
+import { StoreError } from '../../common/errors.ts'
 import type {
   Clock,
   Random,
@@ -27,8 +27,8 @@ import type {
   PeerNetwork,
   Timer,
   Connection,
-} from '../../kernel/ports.ts'
-import { Listeners } from '../../kernel/async.ts'
+} from '../../common/ports.ts'
+import { Listeners } from '../../common/async.ts'
 import { nonceBytes, type Side, PeerLink, linkCodes, type LinkOwner } from './peer-link.ts'
 
 /** Inbound connections beyond this limit are closed. */

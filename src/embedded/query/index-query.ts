@@ -13,7 +13,7 @@
  * Source: basho/riak_kv src/riak_index.erl, riak_kv_index_fsm.erl, riak_kv_pb_index.erl.
  */
 
-import { compareBytes, utf8, latin1 } from '../../kernel/bytes.ts'
+import { compareBytes, utf8, latin1 } from '../../common/bytes.ts'
 import {
   TermError,
   atom,
@@ -25,7 +25,7 @@ import {
   expectTuple,
 } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { NodeIndexQuery, NodeIndexResult } from '../objects/requests.ts'
 import { decodeIntTerm, encodeIntTerm } from '../objects/disk-keys.ts'
 import { parseIntTerm } from '../objects/index-entries.ts'

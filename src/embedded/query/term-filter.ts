@@ -10,8 +10,8 @@
  */
 
 import { Script, createContext, type Context } from 'node:vm'
-import { latin1 } from '../../kernel/bytes.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { latin1 } from '../../common/bytes.ts'
+import type { Clock } from '../../common/ports.ts'
 import { RiakError } from '../objects/requests.ts'
 
 /** A query rejected before any data is read. HTTP prefixes the message with `Invalid query: `. */

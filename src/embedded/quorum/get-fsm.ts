@@ -11,7 +11,7 @@
  */
 
 import { gregorianSeconds } from '../objects/vclock.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import type { Clock } from '../../common/ports.ts'
 import { RiakError, type NodeGetOptions, type NodeGetResult } from '../objects/requests.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import type { VnodeTransport } from '../vnode/vnode-transport.ts'

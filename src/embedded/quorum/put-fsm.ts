@@ -13,8 +13,8 @@
  * Source: basho/riak_kv src/riak_kv_put_fsm.erl.
  */
 
-import { assert } from '../../kernel/errors.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { assert } from '../../common/errors.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { DataOp } from '../datatype/data-values.ts'
 import { gregorianSeconds, equalVclocks, type Vclock } from '../objects/vclock.ts'
 import type { PreflistEntry } from '../ring/preflist.ts'

@@ -5,7 +5,7 @@
  * Source: basho/riak_kv src/riak_kv_get_fsm.erl `validate_quorum/7`, riak_kv_put_fsm.erl `validate_options/1`.
  */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { BucketSettings, QuorumName } from '../ring/bucket-props.ts'
 import type { Buckets } from '../ring/buckets.ts'
 import {

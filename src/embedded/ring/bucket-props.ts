@@ -9,11 +9,11 @@
  * Source: basho/riak_core src/riak_core_bucket_props.erl, riak_kv src/riak_kv_bucket.erl.
  */
 
-import { compareText } from '../../kernel/text.ts'
+import { compareText } from '../../common/text.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import type { PruneLimits } from '../objects/vclock.ts'
-import { toBytes } from '../../kernel/bytes.ts'
+import { toBytes } from '../../common/bytes.ts'
 
 /** A number, boolean, string, {module,function} pair or list of hooks. */
 export type PropValue =

@@ -15,9 +15,9 @@
  * Source: basho/riak_core src/riak_core_claim.erl (what must hold; the search is our own).
  */
 
-import { assert } from '../../kernel/errors.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { compareText } from '../../kernel/text.ts'
+import { assert } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
+import { compareText } from '../../common/text.ts'
 
 const targetN = 4
 const replicas = 3

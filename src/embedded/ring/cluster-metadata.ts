@@ -13,7 +13,7 @@
 
 import { z } from 'zod'
 import { hash } from 'node:crypto'
-import type { Random, Disk, DiskChange } from '../../kernel/ports.ts'
+import type { Random, Disk, DiskChange } from '../../common/ports.ts'
 import { PeerError, type Peers, service } from '../peers/peers.ts'
 import { metaKeys, parseRecord } from '../objects/meta-keys.ts'
 import type { BucketPropsMap } from './bucket-props.ts'
@@ -26,8 +26,8 @@ import {
   type MetadataEntry,
   metadataEntrySchema,
 } from './metadata-entry.ts'
-import { limitConcurrency, Listeners } from '../../kernel/async.ts'
-import { latin1, toBytes } from '../../kernel/bytes.ts'
+import { limitConcurrency, Listeners } from '../../common/async.ts'
+import { latin1, toBytes } from '../../common/bytes.ts'
 
 /** Long enough for a healthy member to write a record, and short enough for an operator to wait. */
 const callTimeoutMs = 2_000

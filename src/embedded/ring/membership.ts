@@ -4,10 +4,10 @@
  */
 
 import { z } from 'zod'
-import type { Clock, Random, Disk, Log } from '../../kernel/ports.ts'
+import type { Clock, Random, Disk, Log } from '../../common/ports.ts'
 import type { ClusterTimers } from './cluster-timers.ts'
 import { type PeerAddress, type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
-import { compareText } from '../../kernel/text.ts'
+import { compareText } from '../../common/text.ts'
 import { hash } from 'node:crypto'
 import { isReady, ringMembers, type RingState, type MemberStatus } from './ring-state.ts'
 import type { ClaimantRequest, ClaimantResponse } from './staged-changes.ts'

@@ -14,7 +14,7 @@
  */
 
 import { z } from 'zod'
-import { compareText } from '../../kernel/text.ts'
+import { compareText } from '../../common/text.ts'
 import { mergeClocks, tickClock, type RingClock } from './ring-state.ts'
 import { sortedProps, type BucketPropsMap, type PropValue } from './bucket-props.ts'
 

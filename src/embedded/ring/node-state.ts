@@ -7,9 +7,9 @@
  * Source: basho/riak_core src/riak_core_ring_manager.erl (ring files).
  */
 
-import { OperationError } from '../../kernel/errors.ts'
-import { jsonBytes } from '../../kernel/json.ts'
-import type { Random, Disk, DiskChange } from '../../kernel/ports.ts'
+import { OperationError } from '../../common/errors.ts'
+import { jsonBytes } from '../../common/json.ts'
+import type { Random, Disk, DiskChange } from '../../common/ports.ts'
 import type { PropValue } from './bucket-props.ts'
 import { entryToJson, overwriteEntry } from './metadata-entry.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'

@@ -21,7 +21,7 @@
 import { tuple, encodeTerm } from '../terms/external-term.ts'
 import type { Ring } from './ring.ts'
 import { hash } from 'node:crypto'
-import { assert } from '../../kernel/errors.ts'
+import { assert } from '../../common/errors.ts'
 import type { BucketId } from '../objects/requests.ts'
 import type { KeyFun } from './bucket-props.ts'
 

@@ -17,8 +17,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { Listeners, sleep } from '../../kernel/async.ts'
-import type { Timer } from '../../kernel/ports.ts'
+import { Listeners, sleep } from '../../common/async.ts'
+import type { Timer } from '../../common/ports.ts'
 import {
   joiningRecord,
   loadNodeState,

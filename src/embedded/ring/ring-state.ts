@@ -13,8 +13,8 @@
  * Source: basho/riak_core src/riak_core_ring.erl (`reconcile/2`, `ring_ready/1`, `future_ring/1`).
  */
 
-import { assert } from '../../kernel/errors.ts'
-import { compareText } from '../../kernel/text.ts'
+import { assert } from '../../common/errors.ts'
+import { compareText } from '../../common/text.ts'
 import { makeRing, type Ring } from './ring.ts'
 
 /** `invalid` is a tombstone for a former member, so that stale gossip cannot re-add it. */

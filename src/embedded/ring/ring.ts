@@ -11,7 +11,7 @@
  * Source: basho/riak_core src/riak_core_ring.erl.
  */
 
-import { assert } from '../../kernel/errors.ts'
+import { assert } from '../../common/errors.ts'
 
 export interface Ring {
   readonly size: number

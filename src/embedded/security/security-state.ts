@@ -8,10 +8,10 @@ import { metaKeys } from '../objects/meta-keys.ts'
 import type { BucketPropsMap, PropValue } from '../ring/bucket-props.ts'
 import type { ClusterMetadata } from '../ring/cluster-metadata.ts'
 import type { Grant } from './permissions.ts'
-import { ipBytes } from '../../kernel/ip-bytes.ts'
+import { ipBytes } from '../../common/ip-bytes.ts'
 import { pbkdf2, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
-import type { Random } from '../../kernel/ports.ts'
+import type { Random } from '../../common/ports.ts'
 
 export interface Role {
   readonly name: string

@@ -4,12 +4,12 @@
  *     authenticate ──▶ first source matching user and IP address ──▶ trust │ password │ certificate
  *     authorise ──▶ grants of the user and its groups ──▶ allowed │ permission denied
  *
- * See `security-admin.ts` for the admin commands and `runtime/` for TLS.
+ * See `security-admin.ts` for the admin commands and `src/common/adapters/` for TLS.
  *
  * Source: basho/riak_core src/riak_core_security.erl.
  */
 
-import type { Random, TlsIdentity } from '../../kernel/ports.ts'
+import type { Random, TlsIdentity } from '../../common/ports.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 import { RiakError } from '../objects/requests.ts'
 import type { BucketPropsMap } from '../ring/bucket-props.ts'

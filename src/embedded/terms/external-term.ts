@@ -11,8 +11,8 @@
  */
 
 import { ByteWriter, ByteFieldsError, ByteReader } from './byte-fields.ts'
-import { assert } from '../../kernel/errors.ts'
-import { toBatches } from '../../kernel/async.ts'
+import { assert } from '../../common/errors.ts'
+import { toBatches } from '../../common/async.ts'
 
 export interface Atom {
   readonly atom: string

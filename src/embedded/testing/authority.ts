@@ -10,9 +10,9 @@
 
 import { createHash, generateKeyPair, generateKeyPairSync, sign, type KeyObject } from 'node:crypto'
 import { promisify } from 'node:util'
-import { ipBytes } from '../../kernel/ip-bytes.ts'
-import type { Random } from '../../kernel/ports.ts'
-import { dayMs } from '../../kernel/time-zone.ts'
+import { ipBytes } from '../../common/ip-bytes.ts'
+import type { Random } from '../../common/ports.ts'
+import { dayMs } from '../../common/time-zone.ts'
 
 /** A PEM-encoded certificate and private key. */
 export interface Certificate {

@@ -11,14 +11,14 @@ import { laboratoryTimers, riakTimers, type ClusterTimers } from '../ring/cluste
 import { openJavascriptEngine } from '../javascript/open-javascript-engine.ts'
 import { runConsole } from '../console/console.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Log, TlsIdentity } from '../../kernel/ports.ts'
-import { cryptoRandom } from '../../runtime/crypto-random.ts'
-import { httpNetwork } from '../../runtime/http-network.ts'
-import { MemoryDisk } from '../../runtime/memory-disk.ts'
-import { systemClock } from '../../runtime/system-clock.ts'
-import { tcpNetwork } from '../../runtime/tcp-network.ts'
-import { workerThreads } from '../../runtime/worker-threads.ts'
+import { limits } from '../../common/limits.ts'
+import type { Log, TlsIdentity } from '../../common/ports.ts'
+import { cryptoRandom } from '../../common/adapters/crypto-random.ts'
+import { httpNetwork } from '../../common/adapters/http-network.ts'
+import { MemoryDisk } from '../../common/adapters/memory-disk.ts'
+import { systemClock } from '../../common/adapters/system-clock.ts'
+import { tcpNetwork } from '../../common/adapters/tcp-network.ts'
+import { workerThreads } from '../../common/adapters/worker-threads.ts'
 import type { Certificate } from './authority.ts'
 import { createRiakUsers, TestCertificates, type SecurityOptions } from './test-security.ts'
 import { InProcessNode, type TestNodeDeps, type TestNode } from './test-node.ts'
@@ -223,7 +223,7 @@ function createEnvironment(
       }
       const nodeFolder = join(folder, name.replace(/@.*/, ''))
       // Import LevelDB lazily, because most tests run in memory.
-      const { openLevelDisk } = await import('../../runtime/level-disk.ts')
+      const { openLevelDisk } = await import('../../common/adapters/level-disk.ts')
       await mkdir(nodeFolder, { recursive: true, mode: 0o700 })
       return openLevelDisk({ folder: nodeFolder, lifetime: 'server' })
     },

@@ -21,7 +21,7 @@ import type {
   Network,
   PeerNetwork,
   TlsIdentity,
-} from '../../kernel/ports.ts'
+} from '../../common/ports.ts'
 
 export interface TestNode {
   /** The Riak node name, such as `dev1@127.0.0.1`. */

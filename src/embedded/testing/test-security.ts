@@ -6,7 +6,7 @@
 
 import { hostname } from 'node:os'
 import { permissions } from '../security/permissions.ts'
-import type { Random, TlsIdentity } from '../../kernel/ports.ts'
+import type { Random, TlsIdentity } from '../../common/ports.ts'
 import { createAuthority, type Authority, type Certificate } from './authority.ts'
 
 export interface SecurityOptions {

@@ -16,10 +16,10 @@
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { equalBytes } from '../../kernel/bytes.ts'
+import { equalBytes } from '../../common/bytes.ts'
 import type { Dot, Vclock } from '../objects/vclock.ts'
-import { AssertionError, assert, OperationError } from '../../kernel/errors.ts'
-import type { Random, Disk, DiskChange } from '../../kernel/ports.ts'
+import { AssertionError, assert, OperationError } from '../../common/errors.ts'
+import type { Random, Disk, DiskChange } from '../../common/ports.ts'
 import { metaKeys, parseRecord } from '../objects/meta-keys.ts'
 
 const baseBytes = 8

@@ -12,10 +12,10 @@
  */
 
 import { equalVclocks, prune, startEpoch, type Vclock } from '../objects/vclock.ts'
-import { assert, DiskRefusalError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, DiskChange, Log } from '../../kernel/ports.ts'
-import { KeyedQueue, Listeners } from '../../kernel/async.ts'
+import { assert, DiskRefusalError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, DiskChange, Log } from '../../common/ports.ts'
+import { KeyedQueue, Listeners } from '../../common/async.ts'
 import { NotPresentError } from '../datatype/version-vector.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import { hasAmnesia, highestActor, type VnodeActors } from './actor.ts'

@@ -12,10 +12,10 @@ import { once } from 'node:events'
 import { isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as startTls } from 'node:tls'
 import { connectFailures, type RiakLogin } from '../riak-kv.ts'
-import { messageCodes, encodeFrame } from '../../wire/messages.ts'
+import { messageCodes, encodeFrame } from '../protocol/messages.ts'
 import { ResponseDecoder } from './connection.ts'
-import { utf8 } from '../../kernel/bytes.ts'
-import type { Message } from '../../wire/fields.ts'
+import { utf8 } from '../../common/bytes.ts'
+import type { Message } from '../protocol/fields.ts'
 
 export interface AuthOptions {
   readonly login: RiakLogin

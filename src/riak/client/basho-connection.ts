@@ -19,7 +19,7 @@ import {
 } from './connection.ts'
 import { authenticate } from './authenticate.ts'
 import { lookup as dnsLookup } from 'node:dns'
-import { assert } from '../../kernel/errors.ts'
+import { assert } from '../../common/errors.ts'
 import Module, { createRequire } from 'node:module'
 
 const lookup = sharedLookup()

@@ -7,10 +7,10 @@
  * The README lists that library's known problems and where each is handled.
  */
 
-import { ignoreStoreError, OperationError } from '../../kernel/errors.ts'
-import type { Location } from '../../kernel/location.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Random, Log } from '../../kernel/ports.ts'
+import { ignoreStoreError, OperationError } from '../../common/errors.ts'
+import type { Location } from '../../common/location.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Random, Log } from '../../common/ports.ts'
 import { parseAddresses } from '../addresses.ts'
 import type { MakeConnection, PbRequest } from './connection.ts'
 import { Dispatcher } from './dispatcher.ts'

@@ -4,13 +4,13 @@
  */
 
 import type { EventEmitter } from 'node:events'
-import { utf8 } from '../../kernel/bytes.ts'
-import { StoreError } from '../../kernel/errors.ts'
-import type { Message } from '../../wire/fields.ts'
-import { messageCodes, decodeMessage, nameOfCode } from '../../wire/messages.ts'
+import { utf8 } from '../../common/bytes.ts'
+import { StoreError } from '../../common/errors.ts'
+import type { Message } from '../protocol/fields.ts'
+import { messageCodes, decodeMessage, nameOfCode } from '../protocol/messages.ts'
 import { connectFailures, type RiakLogin } from '../riak-kv.ts'
-import type { Clock, Timer } from '../../kernel/ports.ts'
-import { FrameDecoder } from '../../wire/frame.ts'
+import type { Clock, Timer } from '../../common/ports.ts'
+import { FrameDecoder } from '../protocol/frame.ts'
 
 /** A request in the form that basho-riak-client expects. */
 export interface Command {

@@ -20,10 +20,10 @@
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013.
  */
 
-import { Listeners } from '../../kernel/async.ts'
-import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Log, Timer } from '../../kernel/ports.ts'
+import { Listeners } from '../../common/async.ts'
+import { OperationError, type StoreError, type StoreErrorCode } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Log, Timer } from '../../common/ports.ts'
 import type { NodeAddress } from '../addresses.ts'
 import { callKinds, noCalls } from '../riak-kv.ts'
 import type { CallKind, CompletedCall, NodeTimes, RiakHealth } from '../riak-kv.ts'

@@ -19,8 +19,8 @@
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013, "Hedged requests".
  */
 
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Timer } from '../../kernel/ports.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Timer } from '../../common/ports.ts'
 import { callKinds, type CallKind, type LatencySummary, type NodeTimes } from '../riak-kv.ts'
 import { deadline } from './connection.ts'
 import type { Call } from './job.ts'

@@ -1,7 +1,7 @@
 /** The dispatcher's state for a call and its attempts. */
 
-import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
-import type { Timer } from '../../kernel/ports.ts'
+import { OperationError, type StoreError, type StoreErrorCode } from '../../common/errors.ts'
+import type { Timer } from '../../common/ports.ts'
 import { callKinds, type CallKind } from '../riak-kv.ts'
 import type { PooledConnection, PbRequest } from './connection.ts'
 import type { NodePool } from './node-pool.ts'

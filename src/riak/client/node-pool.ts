@@ -22,11 +22,11 @@
  * holds the idle connections, and `#links` all that are not closed.
  */
 
-import type { Clock, Random, Timer } from '../../kernel/ports.ts'
-import { assert, type StoreErrorCode } from '../../kernel/errors.ts'
+import type { Clock, Random, Timer } from '../../common/ports.ts'
+import { assert, type StoreErrorCode } from '../../common/errors.ts'
 import { type NodeAddress, formatAddress } from '../addresses.ts'
 import type { RiakLogin } from '../riak-kv.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import { toStoreError } from '../to-store-error.ts'
 import type { MembershipCheck } from './membership-check.ts'
 import {

@@ -4,9 +4,9 @@
  * `notfound_ok` and the timeout are always sent: without them, Riak waits for a minute.
  */
 
-import { OperationError } from '../../kernel/errors.ts'
-import type { Location } from '../../kernel/location.ts'
-import type { Message } from '../../wire/fields.ts'
+import { OperationError } from '../../common/errors.ts'
+import type { Location } from '../../common/location.ts'
+import type { Message } from '../protocol/fields.ts'
 import {
   type Messages,
   messageCodes,
@@ -14,10 +14,10 @@ import {
   encodeFrame,
   encodeQuorum,
   decodeQuorum,
-} from '../../wire/messages.ts'
+} from '../protocol/messages.ts'
 import type { PbRequest } from './connection.ts'
-import { utf8, noBytes } from '../../kernel/bytes.ts'
-import { type JsonValue, tryParseJson } from '../../kernel/json.ts'
+import { utf8, noBytes } from '../../common/bytes.ts'
+import { type JsonValue, tryParseJson } from '../../common/json.ts'
 import type * as kv from '../riak-kv.ts'
 
 type Bucket = Pick<Location, 'type' | 'bucket'>

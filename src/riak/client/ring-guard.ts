@@ -16,14 +16,14 @@
  * Invariant: each waiting node gets one verdict, at most `ringGuardMs` after its check begins.
  */
 
-import { assert } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Timer } from '../../kernel/ports.ts'
+import { assert } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Timer } from '../../common/ports.ts'
 import { toStoreError } from '../to-store-error.ts'
 import { hasPeers, type MembershipCheck } from './membership-check.ts'
 import type { NodePool } from './node-pool.ts'
 import { groupByCluster, classifyNodes, ringMembers, type RingReport } from '../cluster-identity.ts'
-import { sleep } from '../../kernel/async.ts'
+import { sleep } from '../../common/async.ts'
 import type { ExchangeResult, PbRequest } from './connection.ts'
 import * as requests from './requests.ts'
 

@@ -11,7 +11,7 @@
  * Not here: which documents are dead (`search-index.ts`), scores (`rank.ts`).
  */
 
-import { assert } from '../../kernel/errors.ts'
+import { assert } from '../../common/errors.ts'
 import { append, listReader, type ByteLists } from './byte-lists.ts'
 
 export const inTitle = 1

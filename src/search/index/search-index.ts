@@ -22,8 +22,8 @@ import {
   type Postings,
 } from './postings.ts'
 import { readableText, prepareMarkdown } from '../text/readable-text.ts'
-import { defaultMemory } from '../../kernel/memory-budget.ts'
-import { compareText } from '../../kernel/text.ts'
+import { defaultMemory } from '../../common/memory-budget.ts'
+import { compareText } from '../../common/text.ts'
 import { Vocabulary } from './vocabulary.ts'
 import { listTerms, tokens, type Token } from '../text/tokens.ts'
 import { createByteLists, measureByteLists } from './byte-lists.ts'

@@ -7,7 +7,7 @@
 import type { Client } from '@opensearch-project/opensearch'
 import { z } from 'zod'
 
-import type { Clock } from '../../kernel/ports.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { OpenSearchSettings } from './settings.ts'
 
 export class OpenSearchError extends Error {

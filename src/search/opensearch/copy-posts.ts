@@ -8,9 +8,9 @@
  * into a post without changing its time.
  */
 
-import { nextTurn, sleep, toBatches } from '../../kernel/async.ts'
-import { unpaced, type Pace } from '../../kernel/background-pace.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { nextTurn, sleep, toBatches } from '../../common/async.ts'
+import { unpaced, type Pace } from '../../common/background-pace.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { Blog, ChangeBatch } from '../../store/blog/blog.ts'
 import type { SearchPost } from '../index/search-index.ts'
 import { toSearchPost } from '../search-post.ts'

@@ -5,10 +5,10 @@
  *     sync-search-index    catches up from the index's checkpoint; builds a new index and then switches the alias
  */
 
-import { sha256 } from '../../kernel/ids.ts'
-import { combineJobs, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
-import type { JobName } from '../../kernel/job-table.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
+import { sha256 } from '../../common/ids.ts'
+import { combineJobs, type JobGroup, type JobRun } from '../../common/job-runner.ts'
+import type { JobName } from '../../common/job-table.ts'
+import type { Clock, Log } from '../../common/ports.ts'
 import type { Blog, ChangeBatch, ChangeSubscription } from '../../store/blog/blog.ts'
 import { primaryLanguage } from '../text/stems.ts'
 import { OpenSearchError, type OpenSearchConnection } from './connection.ts'

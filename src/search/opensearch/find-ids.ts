@@ -8,7 +8,7 @@
 
 import { z } from 'zod'
 
-import { compareText } from '../../kernel/text.ts'
+import { compareText } from '../../common/text.ts'
 import { distanceWithin } from '../index/edit-distance.ts'
 import { correctedQuery, parseQuery, withoutQuotes } from '../query/parse-query.ts'
 import type { ParsedQuery, ParsedWord, Phrase } from '../query/parse-query.ts'

@@ -1,8 +1,8 @@
 /** The `Search` interface on OpenSearch. It only reads; `feeder.ts` writes the index. */
 
-import { nextTurn } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
+import { nextTurn } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Log } from '../../common/ports.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { excerptFrom, prepareSource } from '../engine.ts'
 import { PreparedQuery } from '../query/passages.ts'

@@ -6,7 +6,7 @@
  * Only a few passages are analysed, however long the text is. Pure.
  */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { PreparedQuery } from './passages.ts'
 import type { PreparedPassage, PreparedText, HighlightTerms, ReadablePassage } from './passages.ts'
 import { readableText } from '../text/readable-text.ts'

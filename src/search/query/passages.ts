@@ -7,11 +7,11 @@
  * inside a URL or another word, but no false negatives.
  */
 
-import { limits } from '../../kernel/limits.ts'
-import { fold } from '../../kernel/text.ts'
+import { limits } from '../../common/limits.ts'
+import { fold } from '../../common/text.ts'
 import { readableText, softBreaks } from '../text/readable-text.ts'
 import { isDense, toHiragana, tokens, type Token } from '../text/tokens.ts'
-import { groupBy } from '../../kernel/group-by.ts'
+import { groupBy } from '../../common/group-by.ts'
 
 /** The query terms to find and highlight. */
 export interface HighlightTerms {

@@ -9,8 +9,8 @@
  * Source: Robertson and Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond" (2009).
  */
 
-import { limits } from '../../kernel/limits.ts'
-import { compareText } from '../../kernel/text.ts'
+import { limits } from '../../common/limits.ts'
+import { compareText } from '../../common/text.ts'
 import type { Phrase } from './parse-query.ts'
 import type { Alternative, Choice, Plan, QueryWord } from './plan.ts'
 import { inTags, inTitle, Cursor, openCursor } from '../index/postings.ts'

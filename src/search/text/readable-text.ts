@@ -1,7 +1,7 @@
 /** Strips markup, formulas and link URLs from Markdown, in linear time. */
 
-import { codeRanges, fencedRanges, isInside } from '../../kernel/markdown-code.ts'
-import { findFormulas } from '../../kernel/tex.ts'
+import { codeRanges, fencedRanges, isInside } from '../../content/syntax/markdown-code.ts'
+import { findFormulas } from '../../content/syntax/tex.ts'
 
 const elements =
   'a|abbr|article|aside|audio|b|blockquote|body|br|button|caption|center|cite|code|col|dd|del|details|div|' +

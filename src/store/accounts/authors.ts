@@ -3,7 +3,7 @@
  * sessions in the same put.
  *
  * Invariant: a failed sign-in takes the same time whether or not the account exists. See
- * `src/runtime/scrypt-passwords.ts` for hashing and `src/http/admin` for authorization.
+ * `src/common/adapters/scrypt-passwords.ts` for hashing and `src/web/http/admin` for authorization.
  */
 
 import {
@@ -23,14 +23,14 @@ import {
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { InvalidInputError, UnseenRetractionError } from '../../kernel/errors.ts'
-import { reason } from '../../kernel/faults.ts'
-import { Issues } from '../../kernel/input-issues.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { CheckPasswordStrength, Passwords } from '../../kernel/ports.ts'
-import { compareText } from '../../kernel/text.ts'
-import { freshId } from '../../kernel/ids.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { InvalidInputError, UnseenRetractionError } from '../../common/errors.ts'
+import { reason } from '../../common/faults.ts'
+import { Issues } from '../../common/input-issues.ts'
+import { limits } from '../../common/limits.ts'
+import type { CheckPasswordStrength, Passwords } from '../../common/ports.ts'
+import { compareText } from '../../common/text.ts'
+import { freshId } from '../../common/ids.ts'
 import type { AuthorProfile, AuthorView, Authors, Role } from '../blog/blog.ts'
 import {
   checkName,
@@ -38,7 +38,7 @@ import {
   checkProfile,
   normalisePassword,
 } from '../blog/account-input.ts'
-import { Objects } from '../objects/read-merge-write.ts'
+import { Objects } from '../objects/objects.ts'
 import { AccountSource } from './account-source.ts'
 import type { CredentialOptions } from './credentials.ts'
 import { assertRoleSeen, toRoleVersion } from './role-version.ts'

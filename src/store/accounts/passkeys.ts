@@ -8,8 +8,8 @@ import {
   type Passkey,
   type PasskeySet,
 } from '../../../buckets/authors/passkeys.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { AuthorView, Passkeys } from '../blog/account-operations.ts'
 import type { AccountSource } from './account-source.ts'
 import { isRevokedSince, toAuthorView } from './authors.ts'

@@ -12,7 +12,7 @@ import {
   toRegistersVersion,
   toVersion,
 } from '../../../buckets/seen.ts'
-import { UnseenRetractionError } from '../../kernel/errors.ts'
+import { UnseenRetractionError } from '../../common/errors.ts'
 
 const ranks = { none: 0, contributor: 1, author: 2, editor: 3, admin: 4 } as const
 

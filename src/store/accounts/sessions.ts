@@ -7,7 +7,7 @@
  *                       authors/<site>/<name> {role, sessions, …}
  *
  * A session has its account's current permissions. Changing the account's `generation` revokes all its sessions.
- * Generations are compared as strings, so clock skew does not matter. Cookies are handled in `src/http/admin`.
+ * Generations are compared as strings, so clock skew does not matter. Cookies are handled in `src/web/http/admin`.
  */
 
 import { accountName, readRole } from '../../../buckets/authors/bucket.ts'
@@ -19,9 +19,9 @@ import {
   tokens as tokenBucket,
   type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import { freshId, isHash } from '../../kernel/ids.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import { freshId, isHash } from '../../common/ids.ts'
 import type { AuthorView, SessionView, Sessions } from '../blog/blog.ts'
 import type { AccountSource } from './account-source.ts'
 import { toAuthorView } from './authors.ts'

@@ -1,4 +1,4 @@
-/** API tokens of 32 random bytes. Only a token's SHA-256 is stored, as its key. Scopes are enforced in `src/http`. */
+/** API tokens of 32 random bytes. Only a token's SHA-256 is stored, as its key. Scopes are enforced in `src/web/http`. */
 
 import {
   isLive,
@@ -6,13 +6,13 @@ import {
   tokens as tokenBucket,
   type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { OperationError, collectUnread } from '../../kernel/errors.ts'
-import { reason } from '../../kernel/faults.ts'
-import { Issues } from '../../kernel/input-issues.ts'
-import { limits } from '../../kernel/limits.ts'
-import { isReservedName } from '../../kernel/reserved-names.ts'
-import { isHash } from '../../kernel/ids.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { OperationError, collectUnread } from '../../common/errors.ts'
+import { reason } from '../../common/faults.ts'
+import { Issues } from '../../common/input-issues.ts'
+import { limits } from '../../common/limits.ts'
+import { isReservedName } from '../../common/reserved-names.ts'
+import { isHash } from '../../common/ids.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { Scope, TokenInput, TokenView, Tokens } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

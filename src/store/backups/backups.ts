@@ -5,7 +5,7 @@
  * Invariants: no stored data is lost; restoring a record again writes nothing; a revision is stored before it is
  * removed from its post (`../posts/post-writer.ts`).
  *
- * See `export-scan.ts` for reading, and `src/export` and `src/import` for the file format.
+ * See `export-scan.ts` for reading, and `src/import-export/export` and `src/import-export/import` for the file format.
  */
 
 import type { Erasures } from '../blog/erasure-operations.ts'
@@ -42,9 +42,9 @@ import {
   subscribers,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
-import { sha256, isId } from '../../kernel/ids.ts'
+import { ignoreUnsettled, InvalidInputError } from '../../common/errors.ts'
+import { systemActors } from '../../common/reserved-names.ts'
+import { sha256, isId } from '../../common/ids.ts'
 import type {
   RestoreOutcome,
   Backups,

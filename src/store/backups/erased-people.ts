@@ -8,7 +8,7 @@ import {
   subscribers,
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { isIdSince } from '../../kernel/ids.ts'
+import { isIdSince } from '../../common/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** @param identity - an email address or an account name. @returns ids of the erasures of that person. */

@@ -17,7 +17,7 @@ import {
 import { mapTextHashes } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
 import { quarantineKey, type QuarantineValue } from '../../../buckets/quarantine/bucket.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { ExportRecord } from '../blog/backup-operations.ts'
 
 /**

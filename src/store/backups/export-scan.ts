@@ -10,7 +10,7 @@
  *     A: revisions, post, drafts, comments ─▶ C ─▶ D ─▶ E ─▶ the other kinds, in the registry's order
  *
  * Invariant: every object referenced by an index or an exported object is exported or reported as a gap. Callers check
- * that the index is complete (`../objects/cluster-state.ts`) and write the files (`src/export`).
+ * that the index is complete (`../objects/cluster-state.ts`) and write the files (`src/import-export/export`).
  */
 
 import type { Bucket, BucketType } from '../../../buckets/bucket.ts'
@@ -35,11 +35,11 @@ import {
   type RecordKind,
 } from '../../../buckets/registry/record-kind.ts'
 import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
-import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../kernel/async.ts'
-import { assert, ignoreUnsettled } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Location } from '../../kernel/location.ts'
-import { compareText } from '../../kernel/text.ts'
+import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../common/async.ts'
+import { assert, ignoreUnsettled } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Location } from '../../common/location.ts'
+import { compareText } from '../../common/text.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { PostView } from '../blog/blog.ts'

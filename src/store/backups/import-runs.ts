@@ -12,7 +12,7 @@
  * everything before it.
  */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { ImportRuns } from '../blog/blog.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import { contentIndexedKey, importEndedKey, Watermark } from '../objects/watermark.ts'

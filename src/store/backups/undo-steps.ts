@@ -1,6 +1,6 @@
 /**
  * Undoes an import's comments, settings and subscribers, preserving later changes. Idempotent. Posts are reverted by
- * ordinary saves (`src/import/run/undo-import.ts`).
+ * ordinary saves (`src/import-export/import/run/undo-import.ts`).
  */
 
 import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
@@ -12,9 +12,9 @@ import {
   subscribersPrefix,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { mapConcurrent, retryWhileBusy } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
+import { mapConcurrent, retryWhileBusy } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import { systemActors } from '../../common/reserved-names.ts'
 import type { ImportUndoCounts } from '../blog/backup-operations.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'

@@ -1,11 +1,11 @@
 /** Validates usernames, passwords and profiles. */
 
 import { accountName, isAccountName } from '../../../buckets/authors/bucket.ts'
-import { reason } from '../../kernel/faults.ts'
-import { charCount, type Issues } from '../../kernel/input-issues.ts'
-import { limits } from '../../kernel/limits.ts'
-import { isReservedName } from '../../kernel/reserved-names.ts'
-import { isEmailAddress } from '../../kernel/text.ts'
+import { reason } from '../../common/faults.ts'
+import { charCount, type Issues } from '../../common/input-issues.ts'
+import { limits } from '../../common/limits.ts'
+import { isReservedName } from '../../common/reserved-names.ts'
+import { isEmailAddress } from '../../common/text.ts'
 import type { AuthorProfile, AuthorView } from './blog.ts'
 
 export const passwordCharsMax = 256

@@ -24,7 +24,7 @@ export interface AdminPostQuery {
    */
   readonly shelf: PostStatusFilter
   readonly kind?: PostKind | undefined
-  /** Terms that must all occur in the title, slug, tags, byline or text (`buckets/post-text.ts`). */
+  /** Terms that must all occur in the title, slug, tags, byline or text (`buckets/posts/fields/post-text.ts`). */
   readonly find?: string | undefined
   /** Only posts that this account created or that have its name as the byline. */
   readonly by?: string | undefined

@@ -1,7 +1,7 @@
 /** `Blog` operations for export, restore and undoing imports. */
 
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
-import type { PostFields } from '../../../buckets/post-fields.ts'
+import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ImportStep, PostStep } from '../../../buckets/imports/bucket.ts'
 import type { ExportedType } from '../../../buckets/registry/record-kind.ts'
 import type { PostView } from './post-view.ts'

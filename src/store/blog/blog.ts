@@ -52,7 +52,7 @@ import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-oper
 import type { Collaboration } from './collaboration-operations.ts'
 import type { WorkingCopies } from './working-copy-operations.ts'
 import type { SeenVersion, AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
-import type { JobRunner } from '../../kernel/job-runner.ts'
+import type { JobRunner } from '../../common/job-runner.ts'
 
 export type * from './account-operations.ts'
 export type * from './change-operations.ts'

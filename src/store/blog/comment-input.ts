@@ -1,10 +1,10 @@
 /** Validates comment input. */
 
-import { limits } from '../../kernel/limits.ts'
-import { isEmailAddress } from '../../kernel/text.ts'
+import { limits } from '../../common/limits.ts'
+import { isEmailAddress } from '../../common/text.ts'
 import type { CommentInput } from './blog.ts'
-import { Issues } from '../../kernel/input-issues.ts'
-import { isId } from '../../kernel/ids.ts'
+import { Issues } from '../../common/input-issues.ts'
+import { isId } from '../../common/ids.ts'
 
 export type CheckedComment = Required<CommentInput>
 

@@ -12,7 +12,7 @@ import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
 import type { ReadTuning, SeenVersion, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
-import type { LeasedJob } from '../../kernel/lease-keeper.ts'
+import type { LeasedJob } from '../../common/lease-keeper.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
 
@@ -421,7 +421,7 @@ export interface ModeratorEmails {
   markSent(comments: readonly Pick<QueuedComment, 'id' | 'postId'>[]): Promise<void>
 }
 
-/** What the sender of webmentions (`src/mail/mentions`) stores. */
+/** What the sender of webmentions (`src/deliveries/mail/mentions`) stores. */
 export type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
 /** Webmentions to other sites. */

@@ -1,6 +1,6 @@
 /** Decides whether the state of a post accepts, holds or rejects a comment. Shared by the store, the API and the forms. */
 
-import { isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import type { PostView } from './blog.ts'
 
 /**

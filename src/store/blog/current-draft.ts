@@ -1,6 +1,10 @@
 /** A draft with the content of its working copy, as the admin lists it and a Markdown export shows it. */
 
-import { allFieldNames, defaultFields, pickPostFields } from '../../../buckets/post-fields.ts'
+import {
+  allFieldNames,
+  defaultFields,
+  pickPostFields,
+} from '../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
 import { applyFormValues } from './form-values.ts'
 import type { PostView } from './post-view.ts'

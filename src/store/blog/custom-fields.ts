@@ -9,12 +9,12 @@ import {
   normaliseData,
   type DataValue,
   type PostData,
-} from '../../../buckets/post-fields.ts'
+} from '../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../buckets/sites/content-types.ts'
-import { reason, type Reason } from '../../kernel/faults.ts'
-import type { Issues } from '../../kernel/input-issues.ts'
-import { normaliseWebUrl, trimmedParts } from '../../kernel/text.ts'
-import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
+import { reason, type Reason } from '../../common/faults.ts'
+import type { Issues } from '../../common/input-issues.ts'
+import { normaliseWebUrl, trimmedParts } from '../../common/text.ts'
+import { localTimeToUtc, wallMs } from '../../common/time-zone.ts'
 
 /** Limits on the JSON size of a post's custom fields and on the length of a list. */
 const postDataBytesMax = 32_768

@@ -1,9 +1,9 @@
 /** In the editor, a draft's slug follows its title until the post is first published or somebody types a slug. */
 
 import { slugify, slugKey } from '../../../buckets/names.ts'
-import { defaultFields, type PostFields } from '../../../buckets/post-fields.ts'
+import { defaultFields, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { isNumberedSlug } from '../../../buckets/slugs/bucket.ts'
-import { isId } from '../../kernel/ids.ts'
+import { isId } from '../../common/ids.ts'
 import type { PostInput } from './post-view.ts'
 
 export interface SlugRequest {

@@ -12,13 +12,13 @@ import {
   type FlagName,
   type PostFields,
   type TextFieldName,
-} from '../../../buckets/post-fields.ts'
-import { formatRelation, parseRelation } from '../../../buckets/relations.ts'
+} from '../../../buckets/posts/fields/post-fields.ts'
+import { formatRelation, parseRelation } from '../../../buckets/posts/fields/relations.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
-import { trimmedParts } from '../../kernel/text.ts'
-import { formatTagList, parseTagList } from '../../kernel/tag-list.ts'
-import { containsTex } from '../../kernel/tex.ts'
-import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
+import { trimmedParts } from '../../common/text.ts'
+import { formatTagList, parseTagList } from '../../common/tag-list.ts'
+import { containsTex } from '../../content/syntax/tex.ts'
+import { localTimeToUtc, wallMs } from '../../common/time-zone.ts'
 import { formatFieldValue, parseFieldValue } from './custom-fields.ts'
 import { followsTitle } from './draft-slug.ts'
 import type { PostInput } from './post-view.ts'

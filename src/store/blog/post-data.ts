@@ -1,9 +1,9 @@
 /** Validates custom fields. `Posts` accepts any data, because another server may know more content types. */
 
-import type { PostData } from '../../../buckets/post-fields.ts'
+import type { PostData } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { Issues } from '../../kernel/input-issues.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { Issues } from '../../common/input-issues.ts'
 import type { PostInput, Posts, SiteSettings } from './blog.ts'
 import { checkData } from './custom-fields.ts'
 

@@ -1,6 +1,6 @@
 /**
  * Validates post fields: strictly for the API, editor and importer, and leniently for autosaves. See
- * `buckets/post-fields.ts` for normalisation.
+ * `buckets/posts/fields/post-fields.ts` for normalisation.
  */
 
 import {
@@ -10,13 +10,13 @@ import {
   type PostFields,
   type EditableFields,
   type SystemFields,
-} from '../../../buckets/post-fields.ts'
+} from '../../../buckets/posts/fields/post-fields.ts'
 import { slugKey } from '../../../buckets/names.ts'
-import { reason } from '../../kernel/faults.ts'
-import { Issues, charCount } from '../../kernel/input-issues.ts'
-import { checkLanguage } from '../../kernel/languages.ts'
-import { limits } from '../../kernel/limits.ts'
-import { isBlank } from '../../kernel/text.ts'
+import { reason } from '../../common/faults.ts'
+import { Issues, charCount } from '../../common/input-issues.ts'
+import { checkLanguage } from '../../common/languages.ts'
+import { limits } from '../../common/limits.ts'
+import { isBlank } from '../../common/text.ts'
 import type { PostInput } from './blog.ts'
 import { checkData } from './custom-fields.ts'
 import {
@@ -25,8 +25,8 @@ import {
   typeKey,
   type Relation,
   type RelationProperties,
-} from '../../../buckets/relations.ts'
-import { isJsonObject } from '../../kernel/json.ts'
+} from '../../../buckets/posts/fields/relations.ts'
+import { isJsonObject } from '../../common/json.ts'
 
 /** Size limit for an autosave's fields other than the body. */
 const draftFieldBytesMax = 32_768

@@ -1,10 +1,10 @@
 /** The post types that `Blog` accepts and returns. */
 
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
-import type { PostFields, Publication } from '../../../buckets/post-fields.ts'
+import type { PostFields, Publication } from '../../../buckets/posts/fields/post-fields.ts'
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
-import type { Relation } from '../../../buckets/relations.ts'
+import type { Relation } from '../../../buckets/posts/fields/relations.ts'
 
 export interface CrosspostOrigin {
   /** URL of the original post. */

@@ -1,6 +1,6 @@
 /** `Blog` operations for filtered lists of posts. */
 
-import type { PostKind } from '../../../buckets/post-fields.ts'
+import type { PostKind } from '../../../buckets/posts/fields/post-fields.ts'
 import type { PostStatusFilter } from '../../../buckets/posts/bucket.ts'
 import type { DateOrder } from '../../../buckets/posts/content-index.ts'
 import type { PostEntry, PostView } from './post-view.ts'

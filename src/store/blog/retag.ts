@@ -1,11 +1,11 @@
 /** Changes the tags of many posts. Each gets an ordinary save or autosave of its tags, which merges with other edits. */
 
 import { tagDisplayNames, tagKey, tagName } from '../../../buckets/names.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
-import { formatTagList, parseTagList } from '../../kernel/tag-list.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
+import { formatTagList, parseTagList } from '../../common/tag-list.ts'
 import type { Blog, PostInput, PostView } from './blog.ts'
 import { withWorkingCopy } from './current-draft.ts'
 

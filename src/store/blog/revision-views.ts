@@ -1,6 +1,6 @@
 /** The revision and conflict views that `Blog` returns. */
 
-import type { DataValue } from '../../../buckets/post-fields.ts'
+import type { DataValue } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ConflictField } from '../../../buckets/posts/changed-fields.ts'
 import type { OpenConflict, PostFieldName, PostFields } from '../../../buckets/posts/schema.ts'
 import type { PostView } from './post-view.ts'

@@ -1,7 +1,7 @@
 /** Site-wide `Blog` operations: additional sites, page views, local state and the change watcher. */
 
 import type { Ranking } from '../../../buckets/views/bucket.ts'
-import type { Journals, AtomicFile } from '../../kernel/ports.ts'
+import type { Journals, AtomicFile } from '../../common/ports.ts'
 import type { SeenVersion } from './tuning.ts'
 
 export interface OtherSite {

@@ -1,6 +1,6 @@
 /** `Blog` operations for subscribers and the newsletter. */
 
-import type { PostFields } from '../../../buckets/post-fields.ts'
+import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type { DeliveryCounts } from '../../../buckets/subscribers/delivery.ts'
 import type { MissedPost } from '../../../buckets/subscribers/missed-posts.ts'
 import type {
@@ -15,7 +15,7 @@ import type {
   ConfirmationRequest,
   Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
-import type { Pace } from '../../kernel/background-pace.ts'
+import type { Pace } from '../../common/background-pace.ts'
 import type { BoundedCount, LeasedJob } from './comment-operations.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'

@@ -1,4 +1,4 @@
-/** Stored webhooks. `src/webhooks` delivers their events. */
+/** Stored webhooks. `src/deliveries/webhooks` delivers their events. */
 
 import type { DeliveryAttempt, Outbox, StoredWebhook } from '../../../buckets/webhooks/bucket.ts'
 import type { LeasedJob } from './comment-operations.ts'

@@ -1,8 +1,13 @@
 /** `Blog` operations on working copies (`../working-copies/README.md`). Only `sync` checks permissions. */
 
 import type { SnapshotEntry } from '../../../buckets/collaboration/copies.ts'
-import type { PostFields } from '../../../buckets/post-fields.ts'
-import type { FieldValues, SyncRequest, SyncResponse, SyncState } from '../../sync/protocol.ts'
+import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
+import type {
+  FieldValues,
+  SyncRequest,
+  SyncResponse,
+  SyncState,
+} from '../../common/collaboration/protocol.ts'
 import type { PostFormValues } from './form-values.ts'
 import type { PostView } from './post-view.ts'
 

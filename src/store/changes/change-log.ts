@@ -1,10 +1,10 @@
 /** Assembles a site's two change feeds. See `README.md` for the design. */
 
-import { isListed } from '../../../buckets/post-fields.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Timer } from '../../kernel/ports.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
+import { isListed } from '../../../buckets/posts/fields/post-fields.ts'
+import { InvalidInputError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Timer } from '../../common/ports.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
 import type { ChangeAudience, ChangeFollower, ChangeLog } from '../blog/blog.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
 import { FeedStore } from './feed-store.ts'

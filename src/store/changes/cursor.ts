@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import { clockSchema } from '../../../buckets/bucket.ts'
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError } from '../../common/errors.ts'
 import type { Position } from './feed-store.ts'
 
 export interface Cursor {

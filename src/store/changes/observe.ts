@@ -3,7 +3,7 @@
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { isPostSource, type FeedState } from '../../../buckets/changes/bucket.ts'
 import { commentClock, effectiveStatus, textHash } from '../../../buckets/comments/bucket.ts'
-import { isListed, isPublic } from '../../../buckets/post-fields.ts'
+import { isListed, isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { postClock } from '../../../buckets/posts/bucket.ts'
 import type { PostValue } from '../../../buckets/posts/schema.ts'
 import type { ChangeAudience, PostView } from '../blog/blog.ts'

@@ -2,9 +2,9 @@
 
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { isPostSource, type FeedRecord } from '../../../buckets/changes/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { OperationError, StoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { OperationError, StoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type { ChangeEntry, ChangePage, ChangeRequest } from '../blog/blog.ts'
 import { readEpoch } from '../objects/epoch.ts'
 import { encodeCursor, parseCursor, type Cursor } from './cursor.ts'

@@ -1,9 +1,9 @@
 /** Schedules the scans that keep one feed up to date. Reads of the feed trigger them, so an unused feed needs none. */
 
-import { throwLater, waitAtMost } from '../../kernel/async.ts'
-import { PaceStopped } from '../../kernel/background-pace.ts'
-import { logStoreError, StoreError } from '../../kernel/errors.ts'
-import { dayMs } from '../../kernel/time-zone.ts'
+import { throwLater, waitAtMost } from '../../common/async.ts'
+import { PaceStopped } from '../../common/background-pace.ts'
+import { logStoreError, StoreError } from '../../common/errors.ts'
+import { dayMs } from '../../common/time-zone.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
 import type { ClusterPhase } from '../follower/cluster-phase.ts'
 import type { FeedContext } from './observe.ts'

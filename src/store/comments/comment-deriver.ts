@@ -14,8 +14,8 @@ import {
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { retryTimes } from '../../../buckets/comments/submissions.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import type { Entry } from '../../../buckets/listing-schema.ts'
-import { sortKey } from '../../../buckets/listing.ts'
+import type { Entry } from '../../../buckets/listings/listing-schema.ts'
+import { sortKey } from '../../../buckets/listings/listing.ts'
 import type { ThreadRow } from '../../../buckets/threads/bucket.ts'
 import {
   commentRows,

@@ -12,7 +12,7 @@ import {
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentCheck, CommentValue } from '../../../buckets/comments/schema.ts'
 import { listOtherBodies } from '../../../buckets/comments/edits.ts'
-import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
+import { containsAll, parseSearchTerms } from '../../common/text.ts'
 import type { Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
@@ -25,7 +25,7 @@ import {
 import type { PostSource } from '../posts/post-source.ts'
 import { toCommentView, type CommentSource } from './comment-source.ts'
 import { seenToken } from './seen-token.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 
 export interface QueueOptions extends StoreCore {
   readonly source: CommentSource

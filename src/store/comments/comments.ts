@@ -20,17 +20,17 @@ import type {
   Moderation,
 } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
+import { mapConcurrent, waitAtMost } from '../../common/async.ts'
 import {
   OperationError,
   ignoreProvisionalAbsence,
   ignoreStoreError,
   logStoreError,
-} from '../../kernel/errors.ts'
-import { Issues } from '../../kernel/input-issues.ts'
-import { limits } from '../../kernel/limits.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
-import { derivedId, isId } from '../../kernel/ids.ts'
+} from '../../common/errors.ts'
+import { Issues } from '../../common/input-issues.ts'
+import { limits } from '../../common/limits.ts'
+import { systemActors } from '../../common/reserved-names.ts'
+import { derivedId, isId } from '../../common/ids.ts'
 import type {
   CommentSelection,
   CommentStatus,

@@ -1,6 +1,6 @@
 /**
  * Finds published comments with notifications due, and stores readers' notification preferences. Recipients are chosen
- * in `src/mail`.
+ * in `src/deliveries/mail`.
  */
 
 import {
@@ -9,7 +9,7 @@ import {
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
 import {
@@ -19,9 +19,9 @@ import {
   readers,
   type ReaderValue,
 } from '../../../buckets/subscribers/reader.ts'
-import { ignoreStoreError, UnseenRetractionError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import { Listeners } from '../../kernel/async.ts'
+import { ignoreStoreError, UnseenRetractionError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import { Listeners } from '../../common/async.ts'
 import type {
   ReplyNotifications,
   MailedComment,

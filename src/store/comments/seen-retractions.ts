@@ -3,7 +3,7 @@
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { readerObjectKey, hashEmail, readers } from '../../../buckets/subscribers/reader.ts'
 import { subscriberObjectKey, subscribers } from '../../../buckets/subscribers/subscriber.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 export async function withSeenRetractions(

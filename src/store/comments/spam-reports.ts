@@ -3,7 +3,7 @@
  *
  * Claiming a report postpones its due time, so other servers skip it, and it is retried if this server crashes.
  *
- * See `buckets/comments/report.ts` for which decisions are reported, and `src/spam` for sending.
+ * See `buckets/comments/report.ts` for which decisions are reported, and `src/web/spam` for sending.
  */
 
 import { comments as commentBucket, textHash } from '../../../buckets/comments/bucket.ts'
@@ -16,8 +16,8 @@ import {
 } from '../../../buckets/comments/report.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { mapConcurrent, Listeners } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent, Listeners } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
 import type { DueReport, SpamReports } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { CommentSource } from './comment-source.ts'

@@ -10,8 +10,8 @@ import {
   tokens as tokenBucket,
 } from '../../../buckets/tokens/bucket.ts'
 import type { TokenValue } from '../../../buckets/tokens/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { CredentialOptions } from '../accounts/credentials.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'

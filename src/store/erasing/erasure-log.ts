@@ -8,9 +8,9 @@ import {
   unverifiedIndex,
   type ErasureValue,
 } from '../../../buckets/erasures/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError, collectUnread } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError, collectUnread } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { keysUnder } from '../objects/remove.ts'

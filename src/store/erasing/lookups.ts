@@ -1,9 +1,9 @@
 /** Finds what to erase even while nodes are down, when secondary index queries fail but single keys can still be read. */
 
 import { heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError, StoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError, StoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
 import { idOfKey } from '../objects/keys.ts'

@@ -7,9 +7,9 @@ import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { toShortHash } from '../../../buckets/media/urls.ts'
 import { byErasure, readerObjectKey, readers } from '../../../buckets/subscribers/reader.ts'
 import { subscriberObjectKey, subscribers } from '../../../buckets/subscribers/subscriber.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
-import { isId } from '../../kernel/ids.ts'
-import { oneLine } from '../../kernel/text.ts'
+import { ignoreUnsettled } from '../../common/errors.ts'
+import { isId } from '../../common/ids.ts'
+import { oneLine } from '../../common/text.ts'
 import type {
   ErasureCounts,
   ErasurePreview,

@@ -1,8 +1,8 @@
 /** Turns new index entries into events. Each is emitted again after 5 s, when its listings have been written. */
 
-import { mapConcurrent } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
 import type { ChangedKey, SourceType } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'

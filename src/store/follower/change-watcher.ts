@@ -10,11 +10,11 @@
  */
 
 import type { SharedChange } from '../../../buckets/changes/shared-scan.ts'
-import { limitConcurrency, Listeners } from '../../kernel/async.ts'
-import { logStoreError } from '../../kernel/errors.ts'
-import { combineJobs, type Job, type JobGroup } from '../../kernel/job-runner.ts'
-import { jobTable } from '../../kernel/job-table.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limitConcurrency, Listeners } from '../../common/async.ts'
+import { logStoreError } from '../../common/errors.ts'
+import { combineJobs, type Job, type JobGroup } from '../../common/job-runner.ts'
+import { jobTable } from '../../common/job-table.ts'
+import { limits } from '../../common/limits.ts'
 import type { ChangeWatcher, SourceType, StoreChange } from '../blog/blog.ts'
 import { restoredAtKey, Watermark } from '../objects/watermark.ts'
 import { ChangeReporter, type ChangeReporterOptions } from './change-reporter.ts'

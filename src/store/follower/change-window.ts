@@ -5,9 +5,9 @@
  *     deep scan      the 2,000 most recently changed objects
  */
 
-import { limits } from '../../kernel/limits.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import { dayMs } from '../../kernel/time-zone.ts'
+import { limits } from '../../common/limits.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import { dayMs } from '../../common/time-zone.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { ChangedKey, SourceType } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -1,6 +1,6 @@
 /** What the followers and the change feed can expect of a coverage query. */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 
 export type ClusterPhase =

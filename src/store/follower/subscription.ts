@@ -13,11 +13,11 @@
  * change that was delivered. Neither a fault nor an idle period with a wrong clock can move it past a write.
  */
 
-import { pacedPages, unpaced, type Pace } from '../../kernel/background-pace.ts'
-import { failedItemsMax } from '../../kernel/failed-items.ts'
-import { limits } from '../../kernel/limits.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import { dayMs } from '../../kernel/time-zone.ts'
+import { pacedPages, unpaced, type Pace } from '../../common/background-pace.ts'
+import { failedItemsMax } from '../../common/failed-items.ts'
+import { limits } from '../../common/limits.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import { dayMs } from '../../common/time-zone.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type {
   CatchUpOptions,

@@ -3,10 +3,10 @@
  */
 
 import { authorKeys } from '../../../buckets/names.ts'
-import { mapConcurrent, sleep, toBatches } from '../../kernel/async.ts'
-import type { Pace } from '../../kernel/background-pace.ts'
-import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent, sleep, toBatches } from '../../common/async.ts'
+import type { Pace } from '../../common/background-pace.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { listingBackfillKey } from '../backups/import-runs.ts'
 import type { CatalogCounts } from '../listings/catalog-counts.ts'

@@ -29,9 +29,9 @@ import {
   type ArchiveSummary,
   type SharedDocumentValue,
 } from '../../../buckets/legacy/shared-document.ts'
-import { sleep } from '../../kernel/async.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
+import { sleep } from '../../common/async.ts'
+import { InvalidInputError } from '../../common/errors.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
 import type {
   SharedDocumentUpdate,
   SharedDocumentRequest,

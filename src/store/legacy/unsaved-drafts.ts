@@ -3,8 +3,8 @@
  * post is listed among its owner's drafts, and nobody else's, until the owner opens it and it gets a revision.
  */
 
-import { limits } from '../../kernel/limits.ts'
-import { parseSearchTerms } from '../../kernel/text.ts'
+import { limits } from '../../common/limits.ts'
+import { parseSearchTerms } from '../../common/text.ts'
 import type { AdminPostList, AdminPostQuery, PostView, WorkingCopies } from '../blog/blog.ts'
 import { withWorkingCopy } from '../blog/current-draft.ts'
 import { matchesSearch, withoutBody } from '../posts/admin-post-list.ts'

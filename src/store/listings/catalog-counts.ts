@@ -15,12 +15,17 @@ import type {
   CountContext,
 } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { countInlineEntries } from '../../../buckets/listing-pages.ts'
-import type { Directory, Entry, Listing, SegmentRef } from '../../../buckets/listing-schema.ts'
-import { covers, sortTime } from '../../../buckets/listing.ts'
+import { countInlineEntries } from '../../../buckets/listings/listing-pages.ts'
+import type {
+  Directory,
+  Entry,
+  Listing,
+  SegmentRef,
+} from '../../../buckets/listings/listing-schema.ts'
+import { covers, sortTime } from '../../../buckets/listings/listing.ts'
 import { tagName } from '../../../buckets/names.ts'
-import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { StoreError, ignoreStoreError } from '../../common/errors.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { ListingReader } from './listing-reader.ts'
 import type { ListingWriter, WriteMode, ListingAccess } from './listing-writer.ts'
 import { monthCatalog, parseListingKey, tagCatalog } from './listings.ts'

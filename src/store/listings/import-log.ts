@@ -7,17 +7,17 @@
  */
 
 import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
-import type { Entry } from '../../../buckets/listing-schema.ts'
-import { sortKey, sortTime } from '../../../buckets/listing.ts'
+import type { Entry } from '../../../buckets/listings/listing-schema.ts'
+import { sortKey, sortTime } from '../../../buckets/listings/listing.ts'
 import {
   importLogKey,
   importSteps,
   importStepsPrefix,
   isCreation,
 } from '../../../buckets/imports/bucket.ts'
-import { toBatches, mapConcurrent } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import { freshId } from '../../kernel/ids.ts'
+import { toBatches, mapConcurrent } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import { freshId } from '../../common/ids.ts'
 import type {
   ImportLog,
   ImportStep,

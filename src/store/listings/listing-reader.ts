@@ -12,31 +12,31 @@ import {
   planPage,
   assemblePage,
   latestLiveEntries,
-} from '../../../buckets/listing-pages.ts'
-import type { Page, PageRequest } from '../../../buckets/listing-pages.ts'
+} from '../../../buckets/listings/listing-pages.ts'
+import type { Page, PageRequest } from '../../../buckets/listings/listing-pages.ts'
 import type {
   Directory,
   Entry,
   Listing,
   Segment,
   SegmentRef,
-} from '../../../buckets/listing-schema.ts'
+} from '../../../buckets/listings/listing-schema.ts'
 import {
   countPresent,
   emptyDirectory,
   segmentKey,
   sortTime,
   findMisplacedEntries,
-} from '../../../buckets/listing.ts'
-import { mapConcurrent, prefetch } from '../../kernel/async.ts'
-import { isId } from '../../kernel/ids.ts'
-import { limits } from '../../kernel/limits.ts'
+} from '../../../buckets/listings/listing.ts'
+import { mapConcurrent, prefetch } from '../../common/async.ts'
+import { isId } from '../../common/ids.ts'
+import { limits } from '../../common/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 import { foundObject, requireKnown, type Lookup } from '../objects/replica-reader.ts'
 
 /** The directory or one segment of a listing. */

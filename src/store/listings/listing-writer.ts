@@ -14,17 +14,17 @@
  * Invariant: only the newest version of each entry is pending.
  */
 
-import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
+import type { Directory, Entry } from '../../../buckets/listings/listing-schema.ts'
 import {
   compareFreshness,
   emptyDirectory,
   entryKey,
   supersedeEntry,
-} from '../../../buckets/listing.ts'
-import { limits } from '../../kernel/limits.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
-import { mapConcurrent, sleep } from '../../kernel/async.ts'
+} from '../../../buckets/listings/listing.ts'
+import { limits } from '../../common/limits.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import type { Clock, Log } from '../../common/ports.ts'
+import { mapConcurrent, sleep } from '../../common/async.ts'
 import type { ListingReader } from './listing-reader.ts'
 import {
   StoredListings,

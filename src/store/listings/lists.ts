@@ -3,7 +3,7 @@
 import { catalogs as catalogBucket, postListings } from '../../../buckets/indexes/bucket.ts'
 import type { CatalogRow, PostRow } from '../../../buckets/indexes/bucket.ts'
 import { threads as threadBucket, type ThreadRow } from '../../../buckets/threads/bucket.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { CatalogCounts } from './catalog-counts.ts'
 import { ListingReader } from './listing-reader.ts'

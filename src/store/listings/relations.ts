@@ -6,25 +6,25 @@ import {
   assemblePage,
   type Page,
   type PageRequest,
-} from '../../../buckets/listing-pages.ts'
-import type { Entry } from '../../../buckets/listing-schema.ts'
-import { sortKey, sortTime } from '../../../buckets/listing.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import type { Clock } from '../../kernel/ports.ts'
-import { compareText } from '../../kernel/text.ts'
+} from '../../../buckets/listings/listing-pages.ts'
+import type { Entry } from '../../../buckets/listings/listing-schema.ts'
+import { sortKey, sortTime } from '../../../buckets/listings/listing.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import type { Clock } from '../../common/ports.ts'
+import { compareText } from '../../common/text.ts'
 import type { Posts } from '../blog/blog.ts'
 import type { RelatedEntry, Relations } from '../blog/post-view.ts'
 import { assertCursor, type ListingReader } from './listing-reader.ts'
-import type { PostFields } from '../../../buckets/post-fields.ts'
+import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ListingMembership } from '../../../buckets/posts/schema.ts'
 import {
   partOf,
   collectRelations,
   translationOf,
   type Relation,
-} from '../../../buckets/relations.ts'
+} from '../../../buckets/posts/fields/relations.ts'
 import { deriveMemberships } from '../../../mapreduce/rows.ts'
-import { groupBy } from '../../kernel/group-by.ts'
+import { groupBy } from '../../common/group-by.ts'
 
 /** Maximum number of parts listed on a series page. */
 const seriesPartsMax = 100

@@ -1,10 +1,10 @@
 /**
- * Reads and puts the objects of a listing: its directory and its segments (`buckets/listing-schema.ts`).
+ * Reads and puts the objects of a listing: its directory and its segments (`buckets/listings/listing-schema.ts`).
  *
  *     read the directory ─▶ put segments ─▶ put the directory, or read it again ─▶ split what is too large
  *
  * An entry is written to the segment that the directory assigns it to. The directory is read or put afterwards, in case
- * another server has split the segment meanwhile (`buckets/listing-split.ts`). Segments that are too large are split,
+ * another server has split the segment meanwhile (`buckets/listings/listing-split.ts`). Segments that are too large are split,
  * and entries in the wrong segment are moved.
  *
  * A write may start from objects cached a few seconds ago. The put's causal context makes this safe: another server's
@@ -15,7 +15,12 @@
  */
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
-import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
+import type {
+  Directory,
+  Entry,
+  Listing,
+  Segment,
+} from '../../../buckets/listings/listing-schema.ts'
 import {
   tombstoneRetentionMs,
   compact,
@@ -32,22 +37,22 @@ import {
   segmentId,
   segmentKey,
   findMisplacedEntries,
-} from '../../../buckets/listing.ts'
+} from '../../../buckets/listings/listing.ts'
 import {
   countSurplus,
   partsToRecheck,
   planRelocation,
   applyRelocation,
   type Relocation,
-} from '../../../buckets/listing-split.ts'
+} from '../../../buckets/listings/listing-split.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
+import { mapConcurrent } from '../../common/async.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Size and TTL of the cache of recently written objects, each up to 64 KiB. */

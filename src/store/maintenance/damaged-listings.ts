@@ -1,5 +1,5 @@
-import { logStoreError } from '../../kernel/errors.ts'
-import type { Job } from '../../kernel/job-runner.ts'
+import { logStoreError } from '../../common/errors.ts'
+import type { Job } from '../../common/job-runner.ts'
 import type { IndexJobs } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -6,10 +6,10 @@
  */
 
 import { postListings } from '../../../buckets/indexes/bucket.ts'
-import { compareFreshness, entryKey } from '../../../buckets/listing.ts'
-import { mapPaced, pacedPages } from '../../kernel/background-pace.ts'
-import { ChecksumTable, checksum } from '../../kernel/checksum-table.ts'
-import { StoreError } from '../../kernel/errors.ts'
+import { compareFreshness, entryKey } from '../../../buckets/listings/listing.ts'
+import { mapPaced, pacedPages } from '../../common/background-pace.ts'
+import { ChecksumTable, checksum } from '../../common/checksum-table.ts'
+import { StoreError } from '../../common/errors.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
 import { isPostListing } from '../listings/listings.ts'

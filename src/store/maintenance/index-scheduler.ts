@@ -13,17 +13,17 @@
  * work itself is in `index-verify.ts` and `index-rebuild.ts`; `sweeper.ts` handles recent changes.
  */
 
-import { logStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { logStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type {
   IndexDifference,
   IndexScheduler,
   IndexSchedulerState,
   LeasedJob,
 } from '../blog/blog.ts'
-import { type Pace } from '../../kernel/background-pace.ts'
-import { dayMs } from '../../kernel/time-zone.ts'
-import type { Job } from '../../kernel/job-runner.ts'
+import { type Pace } from '../../common/background-pace.ts'
+import { dayMs } from '../../common/time-zone.ts'
+import type { Job } from '../../common/job-runner.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Start of the nightly window, as an offset from midnight UTC. */

@@ -1,11 +1,11 @@
 /** Rederives posts and comments in batches, so that each listing is written once per batch. */
 
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
-import { logStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Log } from '../../common/ports.ts'
+import { logStoreError } from '../../common/errors.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { mapConcurrent, sleep } from '../../kernel/async.ts'
+import { mapConcurrent, sleep } from '../../common/async.ts'
 
 export type SourceType = 'posts' | 'comments'
 

@@ -23,12 +23,12 @@ import {
 } from '../../../mapreduce/job.ts'
 import type { MapName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import type { UnresolvedRow, ClaimRow, CommentRow, PostRow } from '../../../mapreduce/rows.ts'
-import { JobRefusedError, StoreError } from '../../kernel/errors.ts'
-import type { JsonValue } from '../../kernel/json.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
+import { JobRefusedError, StoreError } from '../../common/errors.ts'
+import type { JsonValue } from '../../common/json.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Log } from '../../common/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { toBatches } from '../../kernel/async.ts'
+import { toBatches } from '../../common/async.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** The smallest page size. If such a page fails, its objects are read directly. */

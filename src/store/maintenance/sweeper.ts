@@ -8,9 +8,9 @@
 
 import type { LRUCache } from 'lru-cache'
 
-import { unpaced, type Pace } from '../../kernel/background-pace.ts'
-import { logStoreError } from '../../kernel/errors.ts'
-import type { JobRun } from '../../kernel/job-runner.ts'
+import { unpaced, type Pace } from '../../common/background-pace.ts'
+import { logStoreError } from '../../common/errors.ts'
+import type { JobRun } from '../../common/job-runner.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import { readFullyDerivedMs } from '../backups/import-runs.ts'
 import type { ChangeBatch, ChangeFollower, IndexJobs, Sweeper } from '../blog/blog.ts'

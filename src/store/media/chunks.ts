@@ -3,12 +3,12 @@
 import type { LRUCache } from 'lru-cache'
 
 import { media as mediaBucket, type MediaValue } from '../../../buckets/media/bucket.ts'
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError } from '../../common/errors.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 import { isSiblingLimit } from '../objects/sibling-stats.ts'
-import { equalBytes } from '../../kernel/bytes.ts'
-import { Sha256 } from '../../kernel/ids.ts'
+import { equalBytes } from '../../common/bytes.ts'
+import { Sha256 } from '../../common/ids.ts'
 
 export async function readChunk(
   objects: Objects,

@@ -8,13 +8,13 @@ import {
   shortNames,
   type MediaValue,
 } from '../../../buckets/media/bucket.ts'
-import { mapConcurrent, nextTurn } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { mapConcurrent, nextTurn } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readCurrent } from '../objects/current-value.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
-import { Sha256 } from '../../kernel/ids.ts'
+import type { Objects } from '../objects/objects.ts'
+import { Sha256 } from '../../common/ids.ts'
 import { putChunk } from './chunks.ts'
 import { readShortNameHolder } from './short-names.ts'
 

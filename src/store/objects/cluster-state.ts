@@ -18,10 +18,10 @@
  * Invariant: the cluster is unsettled until the first ring probe completes.
  */
 
-import { OperationError, ProvisionalAbsenceError, StoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Location } from '../../kernel/location.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { OperationError, ProvisionalAbsenceError, StoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Location } from '../../common/location.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { Quorum, RiakKv } from '../../riak/riak-kv.ts'
 import { NodeHistory } from './node-history.ts'
 

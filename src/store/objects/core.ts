@@ -1,10 +1,10 @@
-import type { Clock, Random, Log } from '../../kernel/ports.ts'
+import type { Clock, Random, Log } from '../../common/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
-import type { KeyedQueue } from '../../kernel/async.ts'
-import type { ClockCheck, JobRunner } from '../../kernel/job-runner.ts'
+import type { KeyedQueue } from '../../common/async.ts'
+import type { ClockCheck, JobRunner } from '../../common/job-runner.ts'
 import type { EventStream } from './event-stream.ts'
-import type { Objects } from './read-merge-write.ts'
+import type { Objects } from './objects.ts'
 
 /** The dependencies shared by the store's modules. Created once by `openBlog`. */
 export interface StoreCore {

@@ -5,7 +5,7 @@
 
 import { nextClock } from '../../../buckets/lattice.ts'
 import type { StoreCore } from './core.ts'
-import type { Objects } from './read-merge-write.ts'
+import type { Objects } from './objects.ts'
 import { cacheResetKey, readLatest, restoredAtKey, Watermark } from './watermark.ts'
 
 /** @throws StoreError */

@@ -1,4 +1,4 @@
-import { Listeners } from '../../kernel/async.ts'
+import { Listeners } from '../../common/async.ts'
 import type { ContentListeners, EventListener, StoreEvent, StoreEvents } from '../blog/blog.ts'
 
 type AnyListener = (event: StoreEvent) => void

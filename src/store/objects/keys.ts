@@ -1,6 +1,6 @@
 /** Key helpers. Keys of comments, drafts and revisions start with the post id, as in `<post>/<comment>`. */
 
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError } from '../../common/errors.ts'
 
 /** The id of the object itself: the last part of its key. */
 export function idOfKey(key: string): string {

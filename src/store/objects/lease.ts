@@ -24,16 +24,16 @@ import {
   type LeaseRecord,
 } from '../../../buckets/indexes/coordination.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import type { Listing } from '../../../buckets/listing-schema.ts'
-import { limitConcurrency, sleep } from '../../kernel/async.ts'
-import { backoffMs, type Backoff } from '../../kernel/backoff.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { leaseValidityMs, type LeasedJob } from '../../kernel/lease-keeper.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Random } from '../../kernel/ports.ts'
+import type { Listing } from '../../../buckets/listings/listing-schema.ts'
+import { limitConcurrency, sleep } from '../../common/async.ts'
+import { backoffMs, type Backoff } from '../../common/backoff.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { leaseValidityMs, type LeasedJob } from '../../common/lease-keeper.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Random } from '../../common/ports.ts'
 import type { MergedObject } from './merged-object.ts'
 import type { PutTuning, ReadPurpose } from './quorums.ts'
-import type { Objects } from './read-merge-write.ts'
+import type { Objects } from './objects.ts'
 
 /** After this many collisions in a row, a server gives up until its job next requests the lease. */
 const attemptsMax = 5

@@ -3,8 +3,8 @@
  * lack data until handoff ends, so its "not found" is no evidence for `limits.unsettledMs`.
  */
 
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
 
 export class NodeHistory {
   readonly #clock: Clock

@@ -9,8 +9,8 @@
  * `maxTimeoutMs`, so that one attempt suffices (`../../riak/client/hedging.ts`).
  */
 
-import { OperationError, StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { OperationError, StoreError, type StoreErrorCode } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type { GetOptions, PutOptions } from '../../riak/riak-kv.ts'
 import type { ReadTuning, WriteTuning } from '../blog/blog.ts'
 

@@ -6,9 +6,9 @@
  */
 
 import { findKind } from '../../../buckets/registry/lookup.ts'
-import { assert } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
+import { assert } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { StoreCore } from './core.ts'
 

@@ -6,9 +6,9 @@
  *              └─▶ nothing ──a majority of trusted primaries responded?──▶ absent, otherwise unknown
  */
 
-import { limits } from '../../kernel/limits.ts'
-import type { Location } from '../../kernel/location.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { limits } from '../../common/limits.ts'
+import type { Location } from '../../common/location.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { Fetched, GetOptions, Quorum, RiakKv } from '../../riak/riak-kv.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from './cluster-state.ts'

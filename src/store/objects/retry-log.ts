@@ -1,7 +1,7 @@
 /** Logs retried writes at most once a minute, because a busy store can fail hundreds of writes together. */
 
-import { formatLocation, type Location } from '../../kernel/location.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
+import { formatLocation, type Location } from '../../common/location.ts'
+import type { Clock, Log } from '../../common/ports.ts'
 
 const intervalMs = 60_000
 

@@ -5,10 +5,10 @@
  * them. An object with many is logged once.
  */
 
-import { StoreError } from '../../kernel/errors.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Log } from '../../kernel/ports.ts'
+import { StoreError } from '../../common/errors.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import { limits } from '../../common/limits.ts'
+import type { Log } from '../../common/ports.ts'
 import type { SiblingState } from '../blog/blog.ts'
 
 /** Number of objects remembered so that each sibling warning is logged once. */

@@ -11,7 +11,7 @@ import {
   type WatermarkValues,
 } from '../../../buckets/indexes/coordination.ts'
 import type { ReadPurpose } from './quorums.ts'
-import type { Objects } from './read-merge-write.ts'
+import type { Objects } from './objects.ts'
 
 /** Key of the last restore time. Restored posts keep their timestamps, so change queries miss them. */
 export const restoredAtKey = 'import/restored'

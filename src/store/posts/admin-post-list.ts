@@ -7,10 +7,10 @@ import {
   posts as postBucket,
   type PostStatusFilter,
 } from '../../../buckets/posts/bucket.ts'
-import { isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { isReference } from '../../../buckets/posts/schema.ts'
 import { tagDisplayNames } from '../../../buckets/names.ts'
-import { listPostTexts } from '../../../buckets/post-text.ts'
+import { listPostTexts } from '../../../buckets/posts/fields/post-text.ts'
 import type {
   BoundedCount,
   AdminPostList,
@@ -20,9 +20,9 @@ import type {
   WorkingCopyView,
 } from '../blog/blog.ts'
 import { withWorkingCopy } from '../blog/current-draft.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import { containsAll, parseSearchTerms } from '../../common/text.ts'
 import {
   countByIndex,
   createCountCache,

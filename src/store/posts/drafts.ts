@@ -8,7 +8,7 @@
  * Invariant: only versions listed in the request are removed. A version that arrives after its removal stays removed.
  */
 
-import { ErasedPostError, ignoreStoreError, collectUnread } from '../../kernel/errors.ts'
+import { ErasedPostError, ignoreStoreError, collectUnread } from '../../common/errors.ts'
 import { isErased, type PostSource } from './post-source.ts'
 import {
   autosave,
@@ -23,12 +23,12 @@ import {
   type DraftVersion as StoredVersion,
 } from '../../../buckets/drafts/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { defaultFields, type EditableFields } from '../../../buckets/post-fields.ts'
+import { defaultFields, type EditableFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { withoutMetadata } from '../../../buckets/posts/schema.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { Issues } from '../../kernel/input-issues.ts'
-import { limits } from '../../kernel/limits.ts'
-import { isHash, isId } from '../../kernel/ids.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { Issues } from '../../common/input-issues.ts'
+import { limits } from '../../common/limits.ts'
+import { isHash, isId } from '../../common/ids.ts'
 import type {
   DraftSave,
   DraftVersion,

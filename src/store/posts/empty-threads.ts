@@ -6,14 +6,14 @@
  * comments write the thread anyway.
  */
 
-import { emptyDirectory } from '../../../buckets/listing.ts'
+import { emptyDirectory } from '../../../buckets/listings/listing.ts'
 import { threads } from '../../../buckets/threads/bucket.ts'
 import { publicThreadName } from '../../../mapreduce/rows.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import { limits } from '../../common/limits.ts'
+import type { Objects } from '../objects/objects.ts'
 
 export class EmptyThreads {
   readonly #objects: Objects

@@ -1,16 +1,16 @@
 /** A slug that was public stays with its post, unless a save explicitly gives it to another public post. */
 
 import { byClock } from '../../../buckets/lattice.ts'
-import { isPublic, type Publication } from '../../../buckets/post-fields.ts'
+import { isPublic, type Publication } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   closedClaims,
   isNumberedSlug,
   type Claim,
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { isId } from '../../kernel/ids.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { isId } from '../../common/ids.ts'
+import { limits } from '../../common/limits.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { History } from './history.ts'

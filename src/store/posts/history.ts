@@ -10,7 +10,7 @@
  */
 
 import { byClock, sortedUnique } from '../../../buckets/lattice.ts'
-import { defaultFields } from '../../../buckets/post-fields.ts'
+import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   changedFields,
   hasNewData,
@@ -25,16 +25,16 @@ import {
 import { neededBases, view, type View } from '../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
 import type { TextMerge } from '../../../buckets/text/merge-text.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Log } from '../../kernel/ports.ts'
-import { isHash } from '../../kernel/ids.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
+import { limits } from '../../common/limits.ts'
+import type { Log } from '../../common/ports.ts'
+import { isHash } from '../../common/ids.ts'
 import type { WriteTuning, RevisionSummary } from '../blog/blog.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 
 /** Planning a merge takes time linear in the revisions read, so a long search reads ahead by this fraction of them. */
 const readAheadRatio = 1 / 32

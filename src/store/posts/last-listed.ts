@@ -1,6 +1,6 @@
 /** Finds the version of a hidden post that was listed last. Its later slugs may be private. */
 
-import { isListed, type PostFields } from '../../../buckets/post-fields.ts'
+import { isListed, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { withoutMetadata, type PostValue } from '../../../buckets/posts/schema.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import { listRevisions, type History } from './history.ts'

@@ -1,8 +1,8 @@
 /** Confirms that a post does not exist, by checking that it has no revisions either. */
 
 import { revisions } from '../../../buckets/posts/schema.ts'
-import { OperationError } from '../../kernel/errors.ts'
-import { isId } from '../../kernel/ids.ts'
+import { OperationError } from '../../common/errors.ts'
+import { isId } from '../../common/ids.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -6,15 +6,15 @@
  *     revisions ◀──2── the new head, at the same time
  */
 
-import { listPostTexts } from '../../../buckets/post-text.ts'
+import { listPostTexts } from '../../../buckets/posts/fields/post-text.ts'
 import { droppedHeads, fitHeads, posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { isReference } from '../../../buckets/posts/schema.ts'
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Log } from '../../kernel/ports.ts'
+import { limits } from '../../common/limits.ts'
+import type { Log } from '../../common/ports.ts'
 import type { WriteTuning } from '../blog/blog.ts'
 import { isSame, type MergedObject } from '../objects/merged-object.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource } from './post-source.ts'

@@ -1,6 +1,6 @@
 /** Reads posts by id, slug or alias, along with their history and conflicts. */
 
-import { isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { classifyRevision, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
 import {
   isReference,
@@ -10,9 +10,9 @@ import {
 } from '../../../buckets/posts/schema.ts'
 import { closedClaims, openClaims, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
-import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import { isHash, isId } from '../../kernel/ids.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import { isHash, isId } from '../../common/ids.ts'
 import type { AuthorReadTuning, Posts, PostView, ReadTuning, SlugResolution } from '../blog/blog.ts'
 import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'

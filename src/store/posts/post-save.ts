@@ -12,7 +12,7 @@
 
 import { nextClock, sortedUnique } from '../../../buckets/lattice.ts'
 import { slugify } from '../../../buckets/names.ts'
-import { isFlag } from '../../../buckets/post-fields.ts'
+import { isFlag } from '../../../buckets/posts/fields/post-fields.ts'
 import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
@@ -28,10 +28,10 @@ import {
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
-import { OperationError, ignoreStoreError } from '../../kernel/errors.ts'
-import { isHash } from '../../kernel/ids.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
-import type { Random } from '../../kernel/ports.ts'
+import { OperationError, ignoreStoreError } from '../../common/errors.ts'
+import { isHash } from '../../common/ids.ts'
+import { systemActors } from '../../common/reserved-names.ts'
+import type { Random } from '../../common/ports.ts'
 import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
 import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'

@@ -4,9 +4,9 @@
  * A post that is not found may still exist. Absence is not confirmed here (see `post-absence.ts`).
  */
 
-import { mapConcurrent } from '../../kernel/async.ts'
-import { isSingleObjectError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { isSingleObjectError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { PostUpdate, PostScan, ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -3,7 +3,7 @@
  * `deriver.ts` for derived objects.
  */
 
-import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
+import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
 import type { EventStream } from '../objects/event-stream.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import type { MergedPost } from './merged-post.ts'
@@ -23,12 +23,12 @@ import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/gra
 import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
 import type { Head, Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
-import { isHash } from '../../kernel/ids.ts'
+import { systemActors } from '../../common/reserved-names.ts'
+import type { Clock, Log } from '../../common/ports.ts'
+import { isHash } from '../../common/ids.ts'
 import type { MergeOutcome, RecordImportSteps, WriteTuning } from '../blog/blog.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
-import type { KeyedQueue } from '../../kernel/async.ts'
+import type { KeyedQueue } from '../../common/async.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import {
   hasResolvedSiblings,
@@ -41,7 +41,7 @@ import { findCleanMerge } from './stored-merge.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
 import { PostCommitter } from './post-commit.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 
 export interface PostWriteResult {
   readonly merged: MergedPost

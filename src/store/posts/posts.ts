@@ -4,7 +4,11 @@
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
-import { isListed, normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
+import {
+  isListed,
+  normaliseFields,
+  type PostFields,
+} from '../../../buckets/posts/fields/post-fields.ts'
 import { classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { withPublication } from '../../../buckets/posts/edit.ts'
 import {
@@ -16,15 +20,15 @@ import {
 import { slugs } from '../../../buckets/slugs/bucket.ts'
 import { threads } from '../../../buckets/threads/bucket.ts'
 import { publicThreadName } from '../../../mapreduce/rows.ts'
-import { waitAtMost } from '../../kernel/async.ts'
+import { waitAtMost } from '../../common/async.ts'
 import {
   InvalidInputError,
   OperationError,
   StoreError,
   ignoreStoreError,
-} from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
+} from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import { derivedId, freshId, isHash, isId } from '../../common/ids.ts'
 import type {
   CreateOptions,
   PostInput,

@@ -16,7 +16,7 @@ import {
   type Revision,
 } from '../../../buckets/posts/schema.ts'
 import { unreplayedSaves } from '../../../buckets/posts/view.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import type { History } from './history.ts'
 
 /**

@@ -2,9 +2,9 @@
 
 import { resolveSiblings } from '../../../buckets/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
-import { isId } from '../../kernel/ids.ts'
-import { isJsonObject } from '../../kernel/json.ts'
+import { ignoreUnsettled } from '../../common/errors.ts'
+import { isId } from '../../common/ids.ts'
+import { isJsonObject } from '../../common/json.ts'
 import type { Sibling } from '../../riak/riak-kv.ts'
 import type { PostSiblings, ReadTuning, SiblingView } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -12,7 +12,7 @@
  * `former-slugs.ts` for slugs that redirect.
  */
 
-import { isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   fromClaims,
   openClaims,
@@ -24,15 +24,15 @@ import {
 } from '../../../buckets/slugs/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.ts'
-import { mapConcurrent, sleep, type KeyedQueue } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import { mapConcurrent, sleep, type KeyedQueue } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock } from '../../common/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import type { SlugRequest } from '../blog/draft-slug.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
+import type { Objects } from '../objects/objects.ts'
 import { requireKnown } from '../objects/replica-reader.ts'
 import { isReserved, type Claimant } from './former-slugs.ts'
 import type { MergedPost } from './merged-post.ts'

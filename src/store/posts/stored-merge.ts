@@ -13,8 +13,8 @@ import { addRevision, droppedHeads, trimPost } from '../../../buckets/posts/buck
 import { isReference, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, neededBases, view, type View } from '../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type { History } from './history.ts'
 
 interface Merged {

@@ -8,8 +8,8 @@ import {
   type OpenWindow,
   type PresenceValue,
 } from '../../../buckets/collaboration/presence.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 import type { MergedPost } from '../posts/merged-post.ts'

@@ -1,9 +1,9 @@
 /** Checks posts against a query. Indexes only supply candidates. */
 
 import { authorKey, authorKeys } from '../../../buckets/names.ts'
-import { isListed, isPublic } from '../../../buckets/post-fields.ts'
+import { isListed, isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { writerKey } from '../../../buckets/posts/bucket.ts'
-import { parseSearchTerms } from '../../kernel/text.ts'
+import { parseSearchTerms } from '../../common/text.ts'
 import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
 import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
 import type { MergedPost } from '../posts/merged-post.ts'

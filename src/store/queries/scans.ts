@@ -2,8 +2,8 @@
 
 import { newestFirstTerm, oldestFirstTerm } from '../../../buckets/bucket.ts'
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
-import { isWithin } from '../../../buckets/listing-pages.ts'
-import { snapshotClock, sortKey, tombstoneRetentionMs } from '../../../buckets/listing.ts'
+import { isWithin } from '../../../buckets/listings/listing-pages.ts'
+import { snapshotClock, sortKey, tombstoneRetentionMs } from '../../../buckets/listings/listing.ts'
 import {
   adminListField,
   posts as postBucket,
@@ -15,7 +15,7 @@ import {
   contentIndexPrefix,
   contentIndexTerm,
 } from '../../../buckets/posts/content-index.ts'
-import { compareText } from '../../kernel/text.ts'
+import { compareText } from '../../common/text.ts'
 import type { AnyListing, PostEntry, PostQueryPage } from '../blog/blog.ts'
 import type { PostStatusFilter, PostView, ReadTuning } from '../blog/blog.ts'
 import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'

@@ -17,16 +17,16 @@
 
 import { rangeEndSince, termRange } from '../../../buckets/bucket.ts'
 import { nextClock, timeMsMax } from '../../../buckets/lattice.ts'
-import { pickPostFields } from '../../../buckets/post-fields.ts'
+import { pickPostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   adminListField,
   posts as postBucket,
   statusIndexPrefix,
 } from '../../../buckets/posts/bucket.ts'
 import type { Revision } from '../../../buckets/posts/schema.ts'
-import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent, waitAtMost } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type { PostQueryPage, PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { MergedPost } from '../posts/merged-post.ts'

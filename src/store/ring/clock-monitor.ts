@@ -11,13 +11,13 @@
  * Source: OpenRiak/riak_kv src/riak_kv_put_fsm.erl (`n_val`, the choice of the coordinator).
  */
 
-import { throwLater, waitAtMost } from '../../kernel/async.ts'
-import { findMajoritySkew } from '../../kernel/clock-skew.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import type { ClockCheck, JobGroup, JobRunner } from '../../kernel/job-runner.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Location } from '../../kernel/location.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
+import { throwLater, waitAtMost } from '../../common/async.ts'
+import { findMajoritySkew } from '../../common/clock-skew.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import type { ClockCheck, JobGroup, JobRunner } from '../../common/job-runner.ts'
+import { limits } from '../../common/limits.ts'
+import type { Location } from '../../common/location.ts'
+import type { Clock, Log } from '../../common/ports.ts'
 import type { Fetched, RiakKv } from '../../riak/riak-kv.ts'
 import { canaryBucket } from './disk-canaries.ts'
 

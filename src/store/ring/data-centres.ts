@@ -10,9 +10,9 @@
  * Age is the local time since a heartbeat last advanced, so remote clock skew affects only the first poll.
  */
 
-import { limits } from '../../kernel/limits.ts'
-import type { Clock, Log } from '../../kernel/ports.ts'
-import { compareText } from '../../kernel/text.ts'
+import { limits } from '../../common/limits.ts'
+import type { Clock, Log } from '../../common/ports.ts'
+import { compareText } from '../../common/text.ts'
 import type { RemoteDataCentre } from '../blog/blog.ts'
 import type { Watermarks } from '../objects/watermark.ts'
 

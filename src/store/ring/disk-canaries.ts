@@ -17,10 +17,10 @@
  * Source: OpenRiak/riak_kv src/riak_kv_get_fsm.erl, riak_kv_put_fsm.erl (`n_val`, `sloppy_quorum`).
  */
 
-import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
-import type { Location } from '../../kernel/location.ts'
-import { limits } from '../../kernel/limits.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
+import { StoreError, ignoreStoreError } from '../../common/errors.ts'
+import type { Location } from '../../common/location.ts'
+import { limits } from '../../common/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
 import type { CausalContext } from '../../riak/riak-kv.ts'
 import type { Watermarks } from '../objects/watermark.ts'
 import type { StoreCore } from '../objects/core.ts'

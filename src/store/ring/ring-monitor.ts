@@ -14,13 +14,13 @@ import {
   StoreError,
   ignoreStoreError,
   logStoreError,
-} from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Location } from '../../kernel/location.ts'
+} from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import type { Location } from '../../common/location.ts'
 import type { GetOptions, PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
-import { mapConcurrent, waitAtMost, throwLater } from '../../kernel/async.ts'
-import type { Job } from '../../kernel/job-runner.ts'
+import { mapConcurrent, waitAtMost, throwLater } from '../../common/async.ts'
+import type { Job } from '../../common/job-runner.ts'
 import { Watermarks } from '../objects/watermark.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'

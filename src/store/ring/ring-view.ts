@@ -16,7 +16,7 @@
  * basho/riak_kv src/riak_kv_get_fsm.erl (`pr_val_unsatisfied` before any vnode is asked).
  */
 
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { PreflistEntry } from '../../riak/riak-kv.ts'
 import type { PartitionMove } from '../blog/blog.ts'
 

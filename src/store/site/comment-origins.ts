@@ -7,7 +7,7 @@ import {
   type StoredOrigin,
   type StoredOrigins,
 } from '../../../buckets/sites/comment-origins.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
+import { InvalidInputError } from '../../common/errors.ts'
 
 /** Removed origins stay as tombstones, and count towards this limit. */
 const entriesMax = 200

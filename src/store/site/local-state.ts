@@ -6,14 +6,14 @@
  * reset time than it knows discards what it has cached.
  */
 
-import { limitConcurrency } from '../../kernel/async.ts'
-import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
-import type { AtomicFile } from '../../kernel/ports.ts'
+import { limitConcurrency } from '../../common/async.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
+import type { AtomicFile } from '../../common/ports.ts'
 import type { LocalState, OtherSites } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { startEpoch } from '../objects/epoch.ts'
 import { cacheResetKey, Watermark } from '../objects/watermark.ts'
-import { Objects } from '../objects/read-merge-write.ts'
+import { Objects } from '../objects/objects.ts'
 import {
   findLostWrite,
   isStored,

@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { classifyRevision, posts } from '../../../buckets/posts/bucket.ts'
 import { sites, siteSchema, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
-import { limits } from '../../kernel/limits.ts'
+import { limits } from '../../common/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { settingsKey } from './sites.ts'

@@ -3,7 +3,7 @@
 import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { getStrictness, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
-import { UnseenRetractionError } from '../../kernel/errors.ts'
+import { UnseenRetractionError } from '../../common/errors.ts'
 
 interface Entry {
   readonly field: string

@@ -8,13 +8,13 @@ import {
   presetNames,
   type ThemeSettings,
 } from '../../../buckets/sites/theme.ts'
-import { reason } from '../../kernel/faults.ts'
-import { checkLanguage } from '../../kernel/languages.ts'
-import { limits } from '../../kernel/limits.ts'
-import { zoneName } from '../../kernel/time-zone.ts'
-import { normaliseLocalPath, normaliseUrlOrPath, parseUrl } from '../../kernel/text.ts'
+import { reason } from '../../common/faults.ts'
+import { checkLanguage } from '../../common/languages.ts'
+import { limits } from '../../common/limits.ts'
+import { zoneName } from '../../common/time-zone.ts'
+import { normaliseLocalPath, normaliseUrlOrPath, parseUrl } from '../../common/text.ts'
 import type { SettingsChange, SiteSettings } from '../blog/blog.ts'
-import { Issues } from '../../kernel/input-issues.ts'
+import { Issues } from '../../common/input-issues.ts'
 import {
   contentTypeSchema,
   bodyPlaceholderPattern,

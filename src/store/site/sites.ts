@@ -24,10 +24,10 @@ import {
   type ContentTypeChange,
   type StoredContentType,
 } from '../../../buckets/sites/content-types.ts'
-import { isSameData } from '../../kernel/json.ts'
-import { limits } from '../../kernel/limits.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
-import { defaultSiteName } from '../../kernel/site-names.ts'
+import { isSameData } from '../../common/json.ts'
+import { limits } from '../../common/limits.ts'
+import { systemActors } from '../../common/reserved-names.ts'
+import { defaultSiteName } from '../../common/site-names.ts'
 import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
 import type {
   Blog,

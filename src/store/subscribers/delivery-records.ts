@@ -5,9 +5,9 @@ import {
   deliveryKey,
   type DeliveryCounts,
 } from '../../../buckets/subscribers/delivery.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type { DeliveryRecords, Newsletter } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { StoredSubscribers } from './subscribers.ts'

@@ -8,9 +8,9 @@ import {
   subscriberObjectKey,
   subscribers,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { mapConcurrent, prefetch } from '../../kernel/async.ts'
-import { collectUnread } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { mapConcurrent, prefetch } from '../../common/async.ts'
+import { collectUnread } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import type {
   Announcement,
   Frequency,

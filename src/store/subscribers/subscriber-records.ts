@@ -16,9 +16,9 @@ import {
   type SubscriberValue,
   type Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { prefetch, retryWhileBusy } from '../../kernel/async.ts'
-import { OperationError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
+import { prefetch, retryWhileBusy } from '../../common/async.ts'
+import { OperationError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { RecordImportSteps } from '../blog/backup-operations.ts'
 import type { EmailTaskPrefix, Subscriber } from '../blog/subscriber-operations.ts'

@@ -1,4 +1,4 @@
-/** Subscribes, unsubscribes and imports readers. Sending and scheduling are in `src/mail/subscribers`. */
+/** Subscribes, unsubscribes and imports readers. Sending and scheduling are in `src/deliveries/mail/subscribers`. */
 
 import { timeMsSchema } from '../../../buckets/bucket.ts'
 import { reversesUnseen } from '../../../buckets/seen.ts'
@@ -10,12 +10,12 @@ import {
   subscribers,
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { Listeners } from '../../kernel/async.ts'
-import { UnseenRetractionError } from '../../kernel/errors.ts'
-import { Issues } from '../../kernel/input-issues.ts'
-import { limits } from '../../kernel/limits.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
-import { isPlainEmailAddress } from '../../kernel/text.ts'
+import { Listeners } from '../../common/async.ts'
+import { UnseenRetractionError } from '../../common/errors.ts'
+import { Issues } from '../../common/input-issues.ts'
+import { limits } from '../../common/limits.ts'
+import { systemActors } from '../../common/reserved-names.ts'
+import { isPlainEmailAddress } from '../../common/text.ts'
 import type { Subscribers } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { openDeliveryState } from './delivery-state.ts'

@@ -4,7 +4,7 @@
  *
  *     <day>   <the tally so far>   <post> <referrer>   <post> <referrer>   …       a line each
  *
- * After a restart the tally is replayed under the same id, so recovery is idempotent. `src/http/views` decides which
+ * After a restart the tally is replayed under the same id, so recovery is idempotent. `src/web/http/views` decides which
  * requests count.
  */
 
@@ -16,12 +16,12 @@ import {
   type Ranking,
   type Tally,
 } from '../../../buckets/views/bucket.ts'
-import { limitConcurrency, mapConcurrent, waitAtMost } from '../../kernel/async.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { Journal, Journals } from '../../kernel/ports.ts'
-import { compareText } from '../../kernel/text.ts'
-import { wallMs, dayMs } from '../../kernel/time-zone.ts'
-import { freshId } from '../../kernel/ids.ts'
+import { limitConcurrency, mapConcurrent, waitAtMost } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import type { Journal, Journals } from '../../common/ports.ts'
+import { compareText } from '../../common/text.ts'
+import { wallMs, dayMs } from '../../common/time-zone.ts'
+import { freshId } from '../../common/ids.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -1,7 +1,7 @@
 /** Stores the progress of outgoing webmentions for each post. */
 
 import { nextClock } from '../../../buckets/lattice.ts'
-import { isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { sites } from '../../../buckets/sites/bucket.ts'
 import {
   hashMentionedContent,
@@ -11,7 +11,7 @@ import {
   sentMentions,
   type MentionProgress,
 } from '../../../buckets/webmentions/bucket.ts'
-import { systemActors } from '../../kernel/reserved-names.ts'
+import { systemActors } from '../../common/reserved-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { PostView, SentMentions } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'

@@ -21,10 +21,10 @@ import {
   pickPostFields,
   postFieldsSchema,
   type PostFields,
-} from '../../../buckets/post-fields.ts'
+} from '../../../buckets/posts/fields/post-fields.ts'
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
-import { sha256 } from '../../kernel/ids.ts'
-import { textNames } from '../../sync/document.ts'
+import { sha256 } from '../../common/ids.ts'
+import { textNames } from '../../common/collaboration/document.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
 import type { Vector } from './versions.ts'
 import { isDeletedEntry, revertInsertions } from './yjs-items.ts'

@@ -7,8 +7,8 @@ import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
-import { compress, decompress } from '../../kernel/compression.ts'
-import { encodeUpdate, encodeVector } from '../../sync/document.ts'
+import { compress, decompress } from '../../common/compression.ts'
+import { encodeUpdate, encodeVector } from '../../common/collaboration/document.ts'
 
 /** A new checkpoint is due when the changes have grown by this many base64 characters. */
 const changesCharsMax = 64_000

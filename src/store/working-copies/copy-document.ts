@@ -1,5 +1,5 @@
 /**
- * One epoch of a working copy: the editors' Yjs document (`src/sync/document.ts`), its base (`base.ts`), and
+ * One epoch of a working copy: the editors' Yjs document (`src/common/collaboration/document.ts`), its base (`base.ts`), and
  * `writers`, a Y.Map from each Yjs client with unsaved changes to its account.
  *
  * Invariant: every change advances the state vector, so a vector identifies a state. Yjs deletions do not, so each is
@@ -14,10 +14,10 @@ import { sortedUnique } from '../../../buckets/lattice.ts'
 import { mergeKeepingBoth, type CombinedText } from '../../../buckets/text/merge-both.ts'
 import { mergeText } from '../../../buckets/text/merge-text.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import type { Random } from '../../kernel/ports.ts'
-import { oneLine } from '../../kernel/text.ts'
-import { zoneName } from '../../kernel/time-zone.ts'
+import { groupBy } from '../../common/group-by.ts'
+import type { Random } from '../../common/ports.ts'
+import { oneLine } from '../../common/text.ts'
+import { zoneName } from '../../common/time-zone.ts'
 import {
   applyUpdate,
   encodeUpdate,
@@ -31,8 +31,8 @@ import {
   textNames,
   writeFieldEntries,
   type TextName,
-} from '../../sync/document.ts'
-import type { DocumentUpdate, FieldValues, SyncState } from '../../sync/protocol.ts'
+} from '../../common/collaboration/document.ts'
+import type { DocumentUpdate, FieldValues, SyncState } from '../../common/collaboration/protocol.ts'
 import type { PostFormValues } from '../blog/form-values.ts'
 import {
   formatBase,

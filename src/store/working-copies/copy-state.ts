@@ -3,12 +3,16 @@
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { isEmptyDraft } from '../../../buckets/posts/schema.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
-import { reason } from '../../kernel/faults.ts'
-import { limits } from '../../kernel/limits.ts'
-import { zoneName } from '../../kernel/time-zone.ts'
-import { isFieldEntry } from '../../sync/document.ts'
-import type { DocumentUpdate, FieldValues, SyncRequest } from '../../sync/protocol.ts'
+import { InvalidInputError } from '../../common/errors.ts'
+import { reason } from '../../common/faults.ts'
+import { limits } from '../../common/limits.ts'
+import { zoneName } from '../../common/time-zone.ts'
+import { isFieldEntry } from '../../common/collaboration/document.ts'
+import type {
+  DocumentUpdate,
+  FieldValues,
+  SyncRequest,
+} from '../../common/collaboration/protocol.ts'
 import type { PreparedSave, WorkingCopyEdit } from '../blog/blog.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
 import { unsettled } from '../objects/cluster-state.ts'

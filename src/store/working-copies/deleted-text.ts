@@ -9,7 +9,7 @@ import * as Y from 'yjs'
 import { z } from 'zod'
 
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
-import { groupBy } from '../../kernel/group-by.ts'
+import { groupBy } from '../../common/group-by.ts'
 import { listWinningSteps } from './base.ts'
 
 /** Successive characters, with the Yjs id of the first one and whether a step had inserted them. */

@@ -5,9 +5,9 @@
  * A repair would have to guess, so the working copy restarts from the saved post.
  */
 
-import { normaliseText } from '../../../buckets/post-fields.ts'
+import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
-import { groupBy } from '../../kernel/group-by.ts'
+import { groupBy } from '../../common/group-by.ts'
 import { listWords } from './merge-base.ts'
 
 interface Change {

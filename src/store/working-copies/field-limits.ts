@@ -1,13 +1,13 @@
 /** Limits on new input in a working copy's form fields. What is stored already is never rejected. */
 
-import { textFields } from '../../../buckets/post-fields.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
-import { reason, type Reason } from '../../kernel/faults.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { limits } from '../../kernel/limits.ts'
-import { parseTagList } from '../../kernel/tag-list.ts'
-import { trimmedParts } from '../../kernel/text.ts'
-import type { FieldEntry } from '../../sync/document.ts'
+import { textFields } from '../../../buckets/posts/fields/post-fields.ts'
+import { InvalidInputError } from '../../common/errors.ts'
+import { reason, type Reason } from '../../common/faults.ts'
+import { groupBy } from '../../common/group-by.ts'
+import { limits } from '../../common/limits.ts'
+import { parseTagList } from '../../common/tag-list.ts'
+import { trimmedParts } from '../../common/text.ts'
+import type { FieldEntry } from '../../common/collaboration/document.ts'
 
 /** A value may exceed a post's limit by this factor, so that autosave continues while an author shortens it. */
 const headroom = 10

@@ -4,14 +4,18 @@
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
-import { defaultFields, type PostFields } from '../../../buckets/post-fields.ts'
+import { defaultFields, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergeSides, type Side } from '../../../buckets/posts/merge-fields.ts'
 import { statedRetractions, tagRetractions } from '../../../buckets/posts/retractions.ts'
-import { groupBy } from '../../kernel/group-by.ts'
-import { trimmedParts } from '../../kernel/text.ts'
-import { zoneName } from '../../kernel/time-zone.ts'
-import { hashFieldValue, readFieldBase, type FieldEntry } from '../../sync/document.ts'
-import type { FieldValues } from '../../sync/protocol.ts'
+import { groupBy } from '../../common/group-by.ts'
+import { trimmedParts } from '../../common/text.ts'
+import { zoneName } from '../../common/time-zone.ts'
+import {
+  hashFieldValue,
+  readFieldBase,
+  type FieldEntry,
+} from '../../common/collaboration/document.ts'
+import type { FieldValues } from '../../common/collaboration/protocol.ts'
 import { applyFormValues, emptyFormValues, toFormValues } from '../blog/form-values.ts'
 import { formatBase, type Base } from './base.ts'
 import { findExceededLimit, isListField } from './field-limits.ts'

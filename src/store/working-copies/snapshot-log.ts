@@ -10,8 +10,8 @@ import {
   type SnapshotEntry,
   type SnapshotValue,
 } from '../../../buckets/collaboration/copies.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
-import { groupBy } from '../../kernel/group-by.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
 import type { Content, CopyDocument } from './copy-document.ts'

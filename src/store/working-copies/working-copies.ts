@@ -10,8 +10,8 @@ import {
   snapshotKey,
   snapshots,
 } from '../../../buckets/collaboration/copies.ts'
-import { ErasedPostError, ignoreStoreError, OperationError } from '../../kernel/errors.ts'
-import { createLruCache } from '../../kernel/promise-cache.ts'
+import { ErasedPostError, ignoreStoreError, OperationError } from '../../common/errors.ts'
+import { createLruCache } from '../../common/promise-cache.ts'
 import type { WorkingCopies } from '../blog/blog.ts'
 import { openRooms, type RoomOptions } from '../presence/rooms.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'

@@ -1,8 +1,8 @@
 /** CPU time budget for rejecting deeply nested front matter. */
 
 import { expect, test } from 'vitest'
-import { markdownSource } from '../../../src/import/markdown/markdown-source.ts'
-import { openSourceFolder } from '../../../src/import/source/source-folder.ts'
+import { markdownSource } from '../../../src/import-export/import/markdown/markdown-source.ts'
+import { openSourceFolder } from '../../../src/import-export/import/source/source-folder.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { readImageSize } from '../../../src/http/markdown/image-sizes.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { readImageSize } from '../../../src/web/http/rendering/image-sizes.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
 import { gif, png, svg, rotatedJpeg, webp } from '../../support/image-headers.ts'
 

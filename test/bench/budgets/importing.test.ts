@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
-import { convertMdx } from '../../../src/import/markdown/mdx.ts'
-import { convertCallouts } from '../../../src/import/markdown/callouts.ts'
-import { convertDialect } from '../../../src/import/text/dialects.ts'
-import { rewriteProse } from '../../../src/import/text/literals.ts'
-import { convertPluginShortcodes } from '../../../src/import/old-blog/plugin-shortcodes.ts'
-import { restToMarkdown } from '../../../src/import/rest/rest-to-markdown.ts'
+import { convertMdx } from '../../../src/import-export/import/markdown/mdx.ts'
+import { convertCallouts } from '../../../src/import-export/import/markdown/callouts.ts'
+import { convertDialect } from '../../../src/import-export/import/text/dialects.ts'
+import { rewriteProse } from '../../../src/import-export/import/text/literals.ts'
+import { convertPluginShortcodes } from '../../../src/import-export/import/old-blog/plugin-shortcodes.ts'
+import { restToMarkdown } from '../../../src/import-export/import/rest/rest-to-markdown.ts'
 
 test.each(['<A {', '<A "', "<A '", '<A>', '</A>', '<A x={', '{/*', '{"', '<A b="c" ', '`<A>'])(
   'converts MDX that repeats %j',

@@ -6,7 +6,7 @@ import { addRevision, newPost } from '../../../buckets/posts/bucket.ts'
 import { type PostFields, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
 import { type View, neededBases, view } from '../../../buckets/posts/view.ts'
 import { readBases, revisionOf, rootFields } from '../../support/histories.ts'
-import { findPostLinks } from '../../../buckets/relations.ts'
+import { findPostLinks } from '../../../buckets/posts/fields/relations.ts'
 import { diffTexts } from '../../../buckets/text/diff.ts'
 import { mergeText } from '../../../buckets/text/merge-text.ts'
 

@@ -2,12 +2,15 @@
 
 import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
-import { renderCommentMarkdown, renderPostMarkdown } from '../../../src/http/markdown/markdown.ts'
+import {
+  renderCommentMarkdown,
+  renderPostMarkdown,
+} from '../../../src/content/markdown/markdown.ts'
 import { readableText } from '../../../src/search/text/readable-text.ts'
 import {
   passwordCharsChecked,
   findPasswordWeakness,
-} from '../../../src/runtime/password-strength.ts'
+} from '../../../src/common/adapters/password-strength.ts'
 import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
 
 const userInputs = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']

@@ -1,6 +1,6 @@
 /** The cases of one write: each fault at each of its Riak requests, with and without a retry on another server. */
 
-import { OperationError } from '../../../src/kernel/errors.ts'
+import { OperationError } from '../../../src/common/errors.ts'
 import { runOnFallbacks, type Interceptor, type RiakRequest } from './connection.ts'
 import { keyOf, Store } from './store.ts'
 import type { Operation, Scene } from './subject.ts'

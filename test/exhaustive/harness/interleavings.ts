@@ -8,7 +8,7 @@
 import assert from 'node:assert/strict'
 import { appendFileSync } from 'node:fs'
 
-import { OperationError } from '../../../src/kernel/errors.ts'
+import { OperationError } from '../../../src/common/errors.ts'
 import type { Connection, RiakRequest } from './connection.ts'
 import type { World } from './world.ts'
 

@@ -1,14 +1,14 @@
 /** The servers and the virtual time of one case. No background job runs unless a request starts it. */
 
 // Otherwise virtual time passes while zlib waits for a thread.
-import '../../../src/simulator/world/synchronous-zlib.ts'
+import '../../../src/testing/simulator/world/synchronous-zlib.ts'
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 
-import { createApp, type AppWithParts } from '../../../src/http/app.tsx'
-import type { Clock } from '../../../src/kernel/ports.ts'
-import { cheapPasswords } from '../../../src/simulator/world/cheap-passwords.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { createApp, type AppWithParts } from '../../../src/web/http/app.tsx'
+import type { Clock } from '../../../src/common/ports.ts'
+import { cheapPasswords } from '../../../src/testing/simulator/world/cheap-passwords.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { assembleBlog } from '../../../src/store/open-blog.ts'
 import { scriptedCheck } from '../../support/spam-checks.ts'

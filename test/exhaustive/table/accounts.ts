@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict'
 
-import { createResetUrl } from '../../../src/http/admin/users/invitation.ts'
-import type { AppContext } from '../../../src/http/context/app-context.ts'
+import { createResetUrl } from '../../../src/web/http/admin/users/invitation.ts'
+import type { AppContext } from '../../../src/web/http/context/app-context.ts'
 import * as authenticator from '../../support/authenticator.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
 import { NotOffered, type HttpRequest, type User } from '../harness/user.ts'

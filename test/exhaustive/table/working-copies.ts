@@ -1,9 +1,9 @@
 /** The rows for text that has been typed but not saved as a revision. */
 
-import { unescapeHtml } from '../../../src/kernel/text.ts'
-import { SyncClient } from '../../../src/sync/client.ts'
-import { encodeUpdate } from '../../../src/sync/document.ts'
-import type { SyncResponse, SyncState } from '../../../src/sync/protocol.ts'
+import { unescapeHtml } from '../../../src/common/text.ts'
+import { SyncClient } from '../../../src/common/collaboration/client.ts'
+import { encodeUpdate } from '../../../src/common/collaboration/document.ts'
+import type { SyncResponse, SyncState } from '../../../src/common/collaboration/protocol.ts'
 import { defineSubject, type Facts, type Operation, type Subject } from '../harness/subject.ts'
 import type { Fields, User } from '../harness/user.ts'
 import * as post from './post-fixture.ts'

@@ -13,7 +13,7 @@ import { pathToFileURL } from 'node:url'
 import type { Blog, Location, RiakKv } from '../../../src/index.ts'
 import type * as Package from '../../../src/index.ts'
 import { freePort, run, runToEnd, until } from '../../support/program.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { realClock } from '../../support/real-clock.ts'
 import {
   accounts,

@@ -6,8 +6,8 @@ import {
   type Messages,
   decodeMessage,
   encodeFrame,
-} from '../../../src/wire/messages.ts'
-import type { Message } from '../../../src/wire/fields.ts'
+} from '../../../src/riak/protocol/messages.ts'
+import type { Message } from '../../../src/riak/protocol/fields.ts'
 import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { pbConnect, type Frame, type PbSocket } from '../../support/pb-socket.ts'
 

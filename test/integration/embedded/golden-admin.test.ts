@@ -26,8 +26,8 @@ const differences: readonly (readonly [name: RegExp, what: RegExp, reason: strin
 
 /** Captures that are not replayed, with the reason. */
 const skipped: Readonly<Record<string, string>> = {
-  'admin-cluster/20-aae-status': 'timings differ: see src/embedded/test/console/vnode-reports',
-  'admin-cluster/26-vnode-status': 'IDs differ: see src/embedded/test/console/vnode-reports',
+  'admin-cluster/20-aae-status': 'timings differ: see test/unit/embedded/console/vnode-reports',
+  'admin-cluster/26-vnode-status': 'IDs differ: see test/unit/embedded/console/vnode-reports',
   'admin-membership/134c-plan-leave-while-pending': 'captured during handoff',
   'admin-membership/134d-resize-while-pending': 'ring resizing is unsupported',
   'admin-membership/137-ring-status-after': 'captured during handoff',

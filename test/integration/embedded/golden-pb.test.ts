@@ -4,7 +4,7 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
+import { decodeMessage, encodeFrame } from '../../../src/riak/protocol/messages.ts'
 import { replayExchange, compareFrame } from '../../support/golden-pb.ts'
 import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { readExchanges, type CapturedExchange } from '../../support/pb-captures.ts'

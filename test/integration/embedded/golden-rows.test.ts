@@ -4,13 +4,13 @@
  */
 
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
-import { blogTenant } from '../../../src/commands/store/tenant.ts'
+import { blogTenant } from '../../../src/cli/commands/store/tenant.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
 import { openJavascriptEngine } from '../../../src/embedded/javascript/open-javascript-engine.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { connectRiak } from '../../../src/riak/client/connect-riak.ts'
-import { systemClock } from '../../../src/runtime/system-clock.ts'
-import { workerThreads } from '../../../src/runtime/worker-threads.ts'
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
+import { workerThreads } from '../../../src/common/adapters/worker-threads.ts'
 import { describeGoldenTable, type GoldenCluster } from '../../support/golden-rows.ts'
 import { openListeningNode } from '../../support/listening-node.ts'
 import { recordingLog } from '../../support/open-blog.ts'

@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { openJavascriptEngine } from '../../../src/embedded/javascript/open-javascript-engine.ts'
 import type { JavascriptEngine } from '../../../src/embedded/javascript/javascript-engine.ts'
-import { systemClock } from '../../../src/runtime/system-clock.ts'
-import { workerThreads } from '../../../src/runtime/worker-threads.ts'
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
+import { workerThreads } from '../../../src/common/adapters/worker-threads.ts'
 import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
 import { until } from '../../support/program.ts'
 

@@ -14,8 +14,8 @@ import type {
 } from '../../../src/embedded/javascript/javascript-engine.ts'
 import { openJavascriptEngine } from '../../../src/embedded/javascript/open-javascript-engine.ts'
 import type { EngineOptions } from '../../../src/embedded/javascript/open-javascript-engine.ts'
-import { systemClock } from '../../../src/runtime/system-clock.ts'
-import { workerThreads } from '../../../src/runtime/worker-threads.ts'
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
+import { workerThreads } from '../../../src/common/adapters/worker-threads.ts'
 import { compileSources, type CompiledSources } from '../../support/compiled-sources.ts'
 import { until } from '../../support/program.ts'
 import { rounds } from '../../support/rounds.ts'
@@ -25,8 +25,8 @@ let engine: JavascriptEngine
 
 beforeAll(() => {
   compiled = compileSources([
-    ...['src/embedded/javascript', 'src/kernel'],
-    ...['src/runtime/system-clock.ts', 'src/runtime/worker-threads.ts'],
+    ...['src/embedded/javascript', 'src/common'],
+    ...['src/common/adapters/system-clock.ts', 'src/common/adapters/worker-threads.ts'],
   ])
 })
 afterAll(() => {
@@ -138,8 +138,8 @@ describe('the server process', () => {
     writeFileSync(
       script,
       `import { openJavascriptEngine } from './src/embedded/javascript/open-javascript-engine.js'
-      import { systemClock } from './src/runtime/system-clock.js'
-      import { workerThreads } from './src/runtime/worker-threads.js'
+      import { systemClock } from './src/common/adapters/system-clock.js'
+      import { workerThreads } from './src/common/adapters/worker-threads.js'
       const alive = setInterval(() => undefined, 1_000)
       const log = { write: () => undefined }
       const engine = openJavascriptEngine({ clock: systemClock(), log, threads: workerThreads() })

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createBackupCommands } from '../../../src/embedded/commands/backup.ts'
-import { readEnvironment } from '../../../src/bootstrap/environment.ts'
+import { readEnvironment } from '../../../src/cli/startup/environment.ts'
 import {
   LongRunningCommands,
   startControlListener,
@@ -12,14 +12,14 @@ import {
 import { writeNodeFile } from '../../../src/embedded/commands/node-file.ts'
 import { riakAdmin } from '../../../src/embedded/commands/riak-admin.ts'
 import { encodeVclock } from '../../../src/embedded/objects/vclock.ts'
-import { systemClock } from '../../../src/runtime/system-clock.ts'
-import { tcpNetwork } from '../../../src/runtime/tcp-network.ts'
-import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
+import { tcpNetwork } from '../../../src/common/adapters/tcp-network.ts'
+import { decodeMessage, encodeFrame } from '../../../src/riak/protocol/messages.ts'
 import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { bucketId, bytes, text, withType } from '../../support/open-embedded.ts'
 import { pbConnect } from '../../support/pb-socket.ts'
 import { freshFolder } from '../../support/program.ts'
-import type { Listening } from '../../../src/kernel/ports.ts'
+import type { Listening } from '../../../src/common/ports.ts'
 
 const secret = 'only for this test'
 let embedded: ListeningNode

@@ -252,8 +252,8 @@ describe('hung nodes', () => {
 describe('process lifecycle', () => {
   const program = (nodes: readonly string[]): string => `
     import { connectRiak } from './src/riak/client/connect-riak.ts'
-    import { seededRandom } from './src/simulator/world/seeded-random.ts'
-    import { systemClock } from './src/runtime/system-clock.ts'
+    import { seededRandom } from './src/testing/simulator/world/seeded-random.ts'
+    import { systemClock } from './src/common/adapters/system-clock.ts'
     const kv = await connectRiak({
       nodes: ${JSON.stringify(nodes)}, clock: systemClock(), random: seededRandom(1),
       log: { write: () => undefined },

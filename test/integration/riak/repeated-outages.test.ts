@@ -3,8 +3,8 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Clock } from '../../../src/kernel/ports.ts'
-import { systemClock } from '../../../src/runtime/system-clock.ts'
+import type { Clock } from '../../../src/common/ports.ts'
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import { connect } from '../../support/riak-client.ts'
 import { openStubRiak, type StubRiak } from '../../support/stub-riak.ts'
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { jobInputs, jobPhases } from '../../../mapreduce/job.ts'
-import { JobRefusedError } from '../../../src/kernel/errors.ts'
+import { JobRefusedError } from '../../../src/common/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { readExchanges } from '../../support/pb-captures.ts'

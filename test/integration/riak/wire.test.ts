@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { causalContext } from '../../../src/riak/client/requests.ts'
-import type { Message } from '../../../src/wire/fields.ts'
-import type { Messages, MessageName } from '../../../src/wire/messages.ts'
+import type { Message } from '../../../src/riak/protocol/fields.ts'
+import type { Messages, MessageName } from '../../../src/riak/protocol/messages.ts'
 import { connect, stub } from '../../support/riak-client.ts'
 import type { StubRiak } from '../../support/stub-riak.ts'
 

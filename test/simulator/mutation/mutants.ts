@@ -13,7 +13,7 @@ export interface Mutant {
 /** Reads only the newest sibling of the objects whose `<bucket type>/<key>` matches. */
 const lastWriteWins = (pattern: RegExp, ...workloads: string[]): Mutant => ({
   workloads,
-  file: 'src/store/objects/read-merge-write.ts',
+  file: 'src/store/objects/objects.ts',
   find: 'resolveSiblings(bucket, fetched.siblings)',
   replace: `${pattern}.test(bucket.type + '/' + key)
     ? {
@@ -137,7 +137,7 @@ const regressions = {
   },
   'stale-undo': {
     workloads: ['undo'],
-    file: 'src/http/admin/editor/bulk-actions.tsx',
+    file: 'src/web/http/admin/editor/bulk-actions.tsx',
     find: 'await reversesUnseenStatus(context.web.blog.posts, post, status, seen)',
     replace: 'false',
   },
@@ -231,7 +231,7 @@ const blind = {
   },
   'conditional-read-before-write': {
     workloads: ['posts'],
-    file: 'src/store/objects/read-merge-write.ts',
+    file: 'src/store/objects/objects.ts',
     find: 'isPage && known',
     replace: 'known',
   },
@@ -253,7 +253,7 @@ const checks = {
   },
   'crosspost-of-retracted-original': {
     workloads: ['crossposts'],
-    file: 'src/http/page-data/crossposts.ts',
+    file: 'src/web/http/page-data/crossposts.ts',
     find: 'isListed(original, clock.nowMs())',
     replace: 'true',
   },
@@ -265,7 +265,7 @@ const checks = {
   },
   'publication-without-confirmation': {
     workloads: ['publishing'],
-    file: 'src/http/admin/publishing/publish.ts',
+    file: 'src/web/http/admin/publishing/publish.ts',
     find: 'await confirm(context, saves, stepOptions)',
     replace: 'saves',
   },

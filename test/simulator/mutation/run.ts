@@ -7,10 +7,10 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 
-import type * as Planning from '../../../src/simulator/generate-plan.ts'
-import type { Plan } from '../../../src/simulator/model/plan.ts'
-import type { Violation } from '../../../src/simulator/model/report.ts'
-import type * as Simulation from '../../../src/simulator/simulation.ts'
+import type * as Planning from '../../../src/testing/simulator/generate-plan.ts'
+import type { Plan } from '../../../src/testing/simulator/model/plan.ts'
+import type { Violation } from '../../../src/testing/simulator/model/report.ts'
+import type * as Simulation from '../../../src/testing/simulator/simulation.ts'
 import { findUndeclaredNames } from '../../security/mutate.ts'
 import { instrument } from './instrument.ts'
 import { mutants, type Mutant } from './mutants.ts'
@@ -48,7 +48,7 @@ for (const file of new Set(selected.map(([, mutant]) => mutant.file))) {
 }
 
 const load = (name: string): Promise<unknown> =>
-  import(pathToFileURL(`${folder}/src/simulator/${name}.js`).href)
+  import(pathToFileURL(`${folder}/src/testing/simulator/${name}.js`).href)
 const { simulate } = (await load('simulation')) as typeof Simulation
 const { generatePlan } = (await load('generate-plan')) as typeof Planning
 

@@ -2,9 +2,9 @@
 
 import { expect } from 'vitest'
 
-import { derivedId } from '../../../src/kernel/ids.ts'
-import { limits } from '../../../src/kernel/limits.ts'
-import { moderatorEmailIntervalMs } from '../../../src/mail/comment-mail.ts'
+import { derivedId } from '../../../src/common/ids.ts'
+import { limits } from '../../../src/common/limits.ts'
+import { moderatorEmailIntervalMs } from '../../../src/deliveries/mail/comment-mail.ts'
 import type { PostView, SentWebhook, TestCluster } from '../../../src/testing/index.ts'
 import { sentForm } from '../../support/sent-form.ts'
 import { Transcript, User } from './transcript.ts'

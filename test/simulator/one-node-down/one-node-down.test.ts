@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { startCluster } from '../../../src/testing/index.ts'
 import { isFullRun, variants } from '../../support/rounds.ts'
 import { BlogActivity } from './blog-activity.ts'

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 
-import { ignoreUnsettled } from '../../../src/kernel/errors.ts'
+import { ignoreUnsettled } from '../../../src/common/errors.ts'
 import { startCluster } from '../../../src/testing/index.ts'
 
 test('a node that restarts between two probes gives no evidence while another is down', async () => {

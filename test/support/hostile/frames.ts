@@ -4,8 +4,8 @@
  */
 
 import fc from 'fast-check'
-import { fieldTable, type FieldSpec } from '../../../src/wire/fields.ts'
-import { messageCodes, type MessageName, encodeFrame } from '../../../src/wire/messages.ts'
+import { fieldTable, type FieldSpec } from '../../../src/riak/protocol/fields.ts'
+import { messageCodes, type MessageName, encodeFrame } from '../../../src/riak/protocol/messages.ts'
 import { anyJob } from './jobs.ts'
 
 const texts = (...words: string[]): fc.Arbitrary<Buffer> =>

@@ -4,7 +4,7 @@
  * @example kv.faults.inject({ call: 'put', type: 'slugs' }, { kind: 'lose-answer' })
  */
 
-import type { StoreError } from '../../../src/kernel/errors.ts'
+import type { StoreError } from '../../../src/common/errors.ts'
 import type { CallKind } from '../../../src/riak/riak-kv.ts'
 
 export type Fault =

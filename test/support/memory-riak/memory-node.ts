@@ -5,12 +5,12 @@
  */
 
 import { EventEmitter } from 'node:events'
-import { blogTenant } from '../../../src/commands/store/tenant.ts'
+import { blogTenant } from '../../../src/cli/commands/store/tenant.ts'
 import { PbConnection } from '../../../src/embedded/listen/pb/pb-connection.ts'
 import type { RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { openRiakNode, type RiakNode } from '../../../src/embedded/node/node.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
-import type { Clock, Disk } from '../../../src/kernel/ports.ts'
+import type { Clock, Disk } from '../../../src/common/ports.ts'
 import {
   ResponseDecoder,
   type Command,
@@ -18,8 +18,8 @@ import {
 } from '../../../src/riak/client/connection.ts'
 import { connectRiak } from '../../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
-import { MemoryDisk } from '../../../src/runtime/memory-disk.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { MemoryDisk } from '../../../src/common/adapters/memory-disk.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 
 export interface MemoryNodeOptions {
   /** Provides timestamps for stored objects. */

@@ -1,8 +1,8 @@
 /** The `RiakKv` used by store tests: an in-memory embedded node with fault injection. */
 
-import { OperationError, type StoreError } from '../../../src/kernel/errors.ts'
-import type { Location } from '../../../src/kernel/location.ts'
-import type { Clock, Random, Disk } from '../../../src/kernel/ports.ts'
+import { OperationError, type StoreError } from '../../../src/common/errors.ts'
+import type { Location } from '../../../src/common/location.ts'
+import type { Clock, Random, Disk } from '../../../src/common/ports.ts'
 import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { checkTimeout } from '../../../src/riak/client/connect-riak.ts'
 import { type CallKind, noCalls, callKinds } from '../../../src/riak/riak-kv.ts'

@@ -1,16 +1,16 @@
 /** The production save and merge code on a map of objects: one side of a partition, without a cluster. */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { KeyedQueue } from '../../../src/kernel/async.ts'
+import { KeyedQueue } from '../../../src/common/async.ts'
 import type { Posts } from '../../../src/store/blog/blog.ts'
 import { unsettled, type ClusterState } from '../../../src/store/objects/cluster-state.ts'
-import type { Objects } from '../../../src/store/objects/read-merge-write.ts'
+import type { Objects } from '../../../src/store/objects/objects.ts'
 import { History } from '../../../src/store/posts/history.ts'
 import type { MergedPost } from '../../../src/store/posts/merged-post.ts'
 import { PostSource } from '../../../src/store/posts/post-source.ts'
 import { PostWriter } from '../../../src/store/posts/post-writer.ts'
 import { openPosts, type PostsOptions } from '../../../src/store/posts/posts.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { realClock } from '../real-clock.ts'
 
 interface StoredObject {

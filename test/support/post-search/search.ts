@@ -1,6 +1,6 @@
 /** Searches histories of one post for a violation of `model.ts`: all short ones, or random longer ones. */
 
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { actions, defaultActionNames, type ActionName } from './model.ts'
 import { createWorld, findViolation, runStep, type Setup, type Step, type World } from './world.ts'
 

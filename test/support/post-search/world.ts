@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 
 import type { PostView } from '../../../src/store/blog/blog.ts'
-import { ignoreUnsettled } from '../../../src/kernel/errors.ts'
+import { ignoreUnsettled } from '../../../src/common/errors.ts'
 import {
   actions,
   checkHealed,

@@ -96,7 +96,9 @@ describe('bucket types', () => {
 
   test('every bucket type has a folder, except counters and revisions, and the README names every folder', () => {
     const folders = readdirSync('buckets', { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && !['text', 'registry'].includes(entry.name))
+      .filter(
+        (entry) => entry.isDirectory() && !['text', 'listings', 'registry'].includes(entry.name),
+      )
       .map((entry) => entry.name)
     const withoutFolder = bucketTypes
       .map(({ type }) => type)

@@ -9,7 +9,7 @@ import {
   activeAutosaves,
   type DraftValue,
 } from '../../../buckets/drafts/bucket.ts'
-import { defaultFields } from '../../../buckets/post-fields.ts'
+import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
 const identity = { postId: 'post', author: 'ana' }

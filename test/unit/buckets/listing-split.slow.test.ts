@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { storedBytes } from '../../../buckets/canonical-json.ts'
-import { planPage, assemblePage } from '../../../buckets/listing-pages.ts'
+import { planPage, assemblePage } from '../../../buckets/listings/listing-pages.ts'
 import {
   planRelocation,
   applyRelocation,
   segmentSizeLimit,
-} from '../../../buckets/listing-split.ts'
+} from '../../../buckets/listings/listing-split.ts'
 import {
   compareFreshness,
   emptyDirectory,
@@ -19,9 +19,9 @@ import {
   putEntries,
   segmentId,
   sortKey,
-} from '../../../buckets/listing.ts'
-import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+} from '../../../buckets/listings/listing.ts'
+import type { Directory, Entry } from '../../../buckets/listings/listing-schema.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { interleave, ListingModel, type Row } from '../../support/listing-model.ts'
 
 const bytesMax = 500

@@ -6,8 +6,8 @@ import {
   assemblePage,
   type Page,
   type PageRequest,
-} from '../../../buckets/listing-pages.ts'
-import { planRelocation, applyRelocation } from '../../../buckets/listing-split.ts'
+} from '../../../buckets/listings/listing-pages.ts'
+import { planRelocation, applyRelocation } from '../../../buckets/listings/listing-split.ts'
 import {
   tombstoneRetentionMs,
   compact,
@@ -20,8 +20,13 @@ import {
   segmentId,
   sortKey,
   sortTime,
-} from '../../../buckets/listing.ts'
-import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
+} from '../../../buckets/listings/listing.ts'
+import type {
+  Directory,
+  Entry,
+  Listing,
+  Segment,
+} from '../../../buckets/listings/listing-schema.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
 const texts = fc.constantFrom('', 'a', 'b', 'c')

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { defaultFields, normaliseFields } from '../../../buckets/post-fields.ts'
+import { defaultFields, normaliseFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { slugify, slugKey, tagDisplayNames, normaliseTags, tagKey } from '../../../buckets/names.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 
 describe('tag keys', () => {
   test.each([

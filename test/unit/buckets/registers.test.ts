@@ -27,7 +27,7 @@ import {
 import { withUnknown, type Register } from '../../../buckets/lattice.ts'
 import { mergeMedia, type MediaValue } from '../../../buckets/media/bucket.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { defaultFields } from '../../../buckets/post-fields.ts'
+import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   mergeQuarantine,
   quarantineKey,
@@ -53,7 +53,7 @@ import {
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
 import { allows, isLive, mergeTokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
 const clock = fc.nat(4)

@@ -19,7 +19,7 @@ import {
   matchKinds,
 } from '../../../buckets/registry/lookup.ts'
 import { exportedTypes } from '../../../buckets/registry/record-kind.ts'
-import { deletionRules } from '../../../src/migrate/deletions.ts'
+import { deletionRules } from '../../../src/import-export/migrate/deletions.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { examplesFolder, listExamples, storedExamples } from '../../support/stored-examples.ts'
 

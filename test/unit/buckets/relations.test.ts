@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { defaultFields } from '../../../buckets/post-fields.ts'
+import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergeSides, type Side } from '../../../buckets/posts/merge-fields.ts'
 import {
   parseRelation,
@@ -9,7 +9,7 @@ import {
   findPostLinks,
   relationSet,
   type Relation,
-} from '../../../buckets/relations.ts'
+} from '../../../buckets/posts/fields/relations.ts'
 
 describe('parseRelation', () => {
   test.each([

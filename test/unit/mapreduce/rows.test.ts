@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { newComment, textHash } from '../../../buckets/comments/bucket.ts'
-import { sortKey } from '../../../buckets/listing.ts'
-import { defaultFields, type PostFields } from '../../../buckets/post-fields.ts'
+import { sortKey } from '../../../buckets/listings/listing.ts'
+import { defaultFields, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   commentRows,
   heldThreadName,

@@ -1,10 +1,10 @@
 /** Requests while all nodes are down, using fake sockets and a fake clock. */
 
 import { describe, expect, test } from 'vitest'
-import type { StoreError } from '../../../src/kernel/errors.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import type { StoreError } from '../../../src/common/errors.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { riakBackoffMsMin } from '../../../src/riak/client/node-pool.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { serverInfo } from '../../../src/riak/client/requests.ts'

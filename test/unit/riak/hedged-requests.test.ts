@@ -1,9 +1,9 @@
 /** Hedged requests and node selection, using fake sockets and a fake clock. */
 
 import { describe, expect, test } from 'vitest'
-import type { StoreError } from '../../../src/kernel/errors.ts'
+import type { StoreError } from '../../../src/common/errors.ts'
 import { riakLateMsMax, riakSlowMs } from '../../../src/riak/client/hedging.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { Dispatcher, riakQueueMax } from '../../../src/riak/client/dispatcher.ts'
 import { riakConnectionsPerNodeMax } from '../../../src/riak/client/node-pool.ts'
 import type { CallKind } from '../../../src/riak/riak-kv.ts'

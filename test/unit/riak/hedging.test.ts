@@ -6,7 +6,7 @@ import {
   riakLateMsMax,
 } from '../../../src/riak/client/hedging.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
-import type { Timer } from '../../../src/kernel/ports.ts'
+import type { Timer } from '../../../src/common/ports.ts'
 
 describe('LatencyHistogram', () => {
   test('estimates quantiles within 20%', () => {

@@ -9,7 +9,7 @@ import {
   riakBackoffMsMax,
   NodePool,
 } from '../../../src/riak/client/node-pool.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import type { Exchange } from '../../../src/riak/client/connection.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { serverInfo } from '../../../src/riak/client/requests.ts'

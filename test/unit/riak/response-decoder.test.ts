@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ResponseDecoder } from '../../../src/riak/client/connection.ts'
-import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
+import { decodeMessage, encodeFrame } from '../../../src/riak/protocol/messages.ts'
 
 /** Encodes a get response with one value. */
 function getResponse(value: Uint8Array): Buffer {

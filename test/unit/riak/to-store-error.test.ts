@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { JobRefusedError, QuorumUnmetError } from '../../../src/kernel/errors.ts'
-import type { Outcome, StoreErrorCode } from '../../../src/kernel/errors.ts'
+import { JobRefusedError, QuorumUnmetError } from '../../../src/common/errors.ts'
+import type { Outcome, StoreErrorCode } from '../../../src/common/errors.ts'
 import { toStoreError } from '../../../src/riak/to-store-error.ts'
 
 describe('toStoreError', () => {

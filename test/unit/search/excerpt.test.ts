@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { buildExcerpt as excerptOfText, highlight } from '../../../src/search/query/excerpt.ts'
 import type { Piece } from '../../../src/search/query/excerpt.ts'
 import { PreparedQuery, PreparedText } from '../../../src/search/query/passages.ts'

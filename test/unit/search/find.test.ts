@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { SearchEngine } from '../../../src/search/engine.ts'
 import type { SearchPost } from '../../../src/search/index/search-index.ts'
 import { readFullLimit } from '../../../src/search/index/snapshot.ts'

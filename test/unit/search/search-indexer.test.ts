@@ -1,11 +1,14 @@
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
-import { OperationError } from '../../../src/kernel/errors.ts'
+import { OperationError } from '../../../src/common/errors.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Search } from '../../../src/search/search.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog, type LogLine } from '../../support/open-blog.ts'
-import { searchThreads, type SearchThreads } from '../../../src/simulator/world/search-threads.ts'
+import {
+  searchThreads,
+  type SearchThreads,
+} from '../../../src/testing/simulator/world/search-threads.ts'
 import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
 import { until } from '../../support/program.ts'
 import { realClock } from '../../support/real-clock.ts'

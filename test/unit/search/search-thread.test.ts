@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import {
   startSearchThread,
   searchInFlightMax,

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { fold } from '../../../src/kernel/text.ts'
+import { fold } from '../../../src/common/text.ts'
 import { toPositions } from '../../../src/search/opensearch/documents.ts'
 import { parseQuery, searchWordsMax } from '../../../src/search/query/parse-query.ts'
 import { prepareMarkdown } from '../../../src/search/text/readable-text.ts'
@@ -51,7 +51,7 @@ test.each([
   }
 })
 
-const locales = new URL('../../../src/http/locales/', import.meta.url)
+const locales = new URL('../../../locales/', import.meta.url)
 
 test.each(readdirSync(locales).filter((name) => name.endsWith('.json')))(
   'every word in %s has a stem',

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { InvalidInputError, OperationError } from '../../../src/kernel/errors.ts'
-import { limits } from '../../../src/kernel/limits.ts'
-import { reservedNames } from '../../../src/kernel/reserved-names.ts'
+import { InvalidInputError, OperationError } from '../../../src/common/errors.ts'
+import { limits } from '../../../src/common/limits.ts'
+import { reservedNames } from '../../../src/common/reserved-names.ts'
 import { sessionIdleMs } from '../../../src/store/accounts/sessions.ts'
 import { tokenCacheMs, outageGraceMs } from '../../../src/store/accounts/credentials.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -10,7 +10,7 @@ import type { AuthorView, Blog } from '../../../src/store/blog/blog.ts'
 import {
   cheapPasswords,
   type CheapPasswords,
-} from '../../../src/simulator/world/cheap-passwords.ts'
+} from '../../../src/testing/simulator/world/cheap-passwords.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 

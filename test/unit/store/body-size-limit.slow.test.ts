@@ -1,7 +1,7 @@
 /** The body limit counts UTF-8 bytes, regardless of JSON escaping in storage. */
 import { describe, expect, test } from 'vitest'
 
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 const bodyBytesMax = limits.postBodyBytesMax

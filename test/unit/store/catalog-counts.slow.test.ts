@@ -1,7 +1,7 @@
 /** Tag and month counts with scheduled posts. */
 
 import { describe, expect, test } from 'vitest'
-import type { Clock } from '../../../src/kernel/ports.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import type { Clock } from '../../../src/kernel/ports.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import { lookbackMs } from '../../../src/store/follower/subscription.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { emptyUpdate } from '../../../buckets/legacy/shared-document.ts'
-import type { Clock } from '../../../src/kernel/ports.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
@@ -14,7 +14,7 @@ import { sharedDocumentIdleMs } from '../../../src/store/legacy/collaboration.ts
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { SharedWindow } from '../../../src/simulator/clients/shared-window.ts'
+import { SharedWindow } from '../../../src/testing/simulator/clients/shared-window.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'

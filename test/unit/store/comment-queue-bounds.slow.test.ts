@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { newComment, comments as commentBucket } from '../../../buckets/comments/bucket.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import {
   queueSearchBatch,
   queueCountMax,

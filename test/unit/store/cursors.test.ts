@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { createApp } from '../../../src/http/app.tsx'
+import { createApp } from '../../../src/web/http/app.tsx'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
 import { resolveSiblings } from '../../../buckets/bucket.ts'
-import type { Directory } from '../../../buckets/listing-schema.ts'
-import { putEntries, sortKey, sortTime } from '../../../buckets/listing.ts'
+import type { Directory } from '../../../buckets/listings/listing-schema.ts'
+import { putEntries, sortKey, sortTime } from '../../../buckets/listings/listing.ts'
 import { threads, type ThreadRow } from '../../../buckets/threads/bucket.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { partitionedBlogs } from '../../support/partitioned-blogs.ts'

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { emptyUpdate, sharedDocuments } from '../../../buckets/legacy/shared-document.ts'
-import { OperationError } from '../../../src/kernel/errors.ts'
+import { OperationError } from '../../../src/common/errors.ts'
 import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import type { EraseFromSearch } from '../../../src/store/blog/erasure-operations.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'
@@ -12,7 +12,7 @@ import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { SharedWindow } from '../../../src/simulator/clients/shared-window.ts'
+import { SharedWindow } from '../../../src/testing/simulator/clients/shared-window.ts'
 import { splitOff } from '../../support/split-blog.ts'
 import { findObjectsContaining } from '../../support/stored-bytes.ts'
 

@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest'
 
-import { ErasedPostError, OperationError } from '../../../src/kernel/errors.ts'
+import { ErasedPostError, OperationError } from '../../../src/common/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, ExportRecord } from '../../../src/store/blog/blog.ts'
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { by, fillErasable, word, type FilledBlog } from '../../support/erasable-blog.ts'
 import { blogOn } from '../../support/open-blog.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { findObjectsContaining } from '../../support/stored-bytes.ts'
 

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { readerObjectKey, hashEmail, readers } from '../../../buckets/subscribers/reader.ts'
-import { KeyedQueue } from '../../../src/kernel/async.ts'
+import { KeyedQueue } from '../../../src/common/async.ts'
 import { writeTombstones } from '../../../src/store/erasing/person-tombstones.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import type { StoreCore } from '../../../src/store/objects/core.ts'
-import { Objects } from '../../../src/store/objects/read-merge-write.ts'
+import { Objects } from '../../../src/store/objects/objects.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
 

@@ -5,7 +5,7 @@ import {
   createIndexRun,
   type SourceReader,
 } from '../../../src/store/maintenance/expectations.ts'
-import { sortKey } from '../../../buckets/listing.ts'
+import { sortKey } from '../../../buckets/listings/listing.ts'
 import type { PostRow } from '../../../mapreduce/rows.ts'
 
 test('collectExpectations shares one entry object across all listings of a post', async () => {

@@ -2,8 +2,8 @@
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { limits } from '../../../src/kernel/limits.ts'
-import { dayMs } from '../../../src/kernel/time-zone.ts'
+import { limits } from '../../../src/common/limits.ts'
+import { dayMs } from '../../../src/common/time-zone.ts'
 import type { Blog, ChangeConsumer } from '../../../src/store/blog/blog.ts'
 import { recentObjects } from '../../../src/store/follower/recent-range.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'

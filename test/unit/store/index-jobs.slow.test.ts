@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { JsonValue } from '../../../src/kernel/json.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import type { JsonValue } from '../../../src/common/json.ts'
+import { limits } from '../../../src/common/limits.ts'
 import type { IndexPage, IndexQuery } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import type { Entry, Listing } from '../../../buckets/listing-schema.ts'
-import { segmentKey, sortKey } from '../../../buckets/listing.ts'
+import type { Entry, Listing } from '../../../buckets/listings/listing-schema.ts'
+import { segmentKey, sortKey } from '../../../buckets/listings/listing.ts'
 import { unindexedKeys } from '../../../src/riak/index-pages.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import { firstVerifyDelayMs } from '../../../src/store/maintenance/index-scheduler.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
-import { OperationError } from '../../../src/kernel/errors.ts'
-import { jobTable } from '../../../src/kernel/job-table.ts'
+import { OperationError } from '../../../src/common/errors.ts'
+import { jobTable } from '../../../src/common/job-table.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest'
 
 import { checkProfile } from '../../../src/store/blog/account-input.ts'
 import { checkCommentInput } from '../../../src/store/blog/comment-input.ts'
-import { Issues } from '../../../src/kernel/input-issues.ts'
+import { Issues } from '../../../src/common/input-issues.ts'
 import { checkSettings } from '../../../src/store/site/site-input.ts'
-import { commentAuthor } from '../../../src/import/html/post-html.ts'
+import { commentAuthor } from '../../../src/import-export/import/html/post-html.ts'
 
 /** The URL as each entry point stores it, or undefined if it is rejected or dropped. */
 function normaliseEverywhere(url: string): readonly (string | undefined)[] {

@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createStore } from '../../../src/library/create-store.ts'
 import type { Post, Store } from '../../../src/library/store.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { OperationError } from '../../../src/kernel/errors.ts'
-import { systemClock } from '../../../src/runtime/system-clock.ts'
+import { OperationError } from '../../../src/common/errors.ts'
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 const unknownId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { OperationError } from '../../../src/kernel/errors.ts'
+import { OperationError } from '../../../src/common/errors.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 

@@ -3,7 +3,7 @@
 import { beforeAll, expect, test } from 'vitest'
 
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { normaliseFields } from '../../../buckets/post-fields.ts'
+import { normaliseFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { newPost, posts } from '../../../buckets/posts/bucket.ts'
 import { makeRevision, revisions, type Revision } from '../../../buckets/posts/schema.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { InvalidInputError } from '../../../src/kernel/errors.ts'
+import { InvalidInputError } from '../../../src/common/errors.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 const garden = { name: 'garden', url: 'https://garden.example' }

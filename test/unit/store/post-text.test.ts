@@ -5,7 +5,7 @@ import { join } from 'node:path'
 
 import { afterAll, describe, expect, test } from 'vitest'
 
-import { textFieldNames } from '../../../buckets/post-fields.ts'
+import { textFieldNames } from '../../../buckets/posts/fields/post-fields.ts'
 import { toSearchPost } from '../../../src/search/search-post.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { readMediaBytes } from '../../support/read-media-bytes.ts'

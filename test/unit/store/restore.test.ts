@@ -2,8 +2,8 @@
 
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
 
-import { checkRestore } from '../../../src/commands/checks/restore.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import { checkRestore } from '../../../src/cli/commands/checks/restore.ts'
+import { limits } from '../../../src/common/limits.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { memoryRiak } from '../../support/open-blog.ts'
 import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'

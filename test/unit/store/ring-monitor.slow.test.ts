@@ -5,9 +5,9 @@ import {
   OperationError,
   ProvisionalAbsenceError,
   QuorumUnmetError,
-} from '../../../src/kernel/errors.ts'
-import { limits } from '../../../src/kernel/limits.ts'
-import type { Clock } from '../../../src/kernel/ports.ts'
+} from '../../../src/common/errors.ts'
+import { limits } from '../../../src/common/limits.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import { ringWaitMs, ringFirstWaitMs } from '../../../src/store/ring/ring-monitor.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { JobRefusedError, OperationError, type StoreError } from '../../../src/kernel/errors.ts'
-import type { JsonValue } from '../../../src/kernel/json.ts'
-import { limits } from '../../../src/kernel/limits.ts'
+import { JobRefusedError, OperationError, type StoreError } from '../../../src/common/errors.ts'
+import type { JsonValue } from '../../../src/common/json.ts'
+import { limits } from '../../../src/common/limits.ts'
 import type { MapReduceJob, RiakKv } from '../../../src/riak/riak-kv.ts'
 import { RowJobs, postJob, jobKeysMin } from '../../../src/store/maintenance/row-jobs.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'

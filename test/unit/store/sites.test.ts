@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { InvalidInputError } from '../../../src/kernel/errors.ts'
+import { InvalidInputError } from '../../../src/common/errors.ts'
 import type { SiteSettings, StoreChange } from '../../../src/store/blog/blog.ts'
 import { parseSetting, settingNames, formatSetting } from '../../../src/store/blog/settings-text.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'

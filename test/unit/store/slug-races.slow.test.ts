@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { interleaveReplicas, type Choose } from '../../support/interleaved-replicas.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { OperationError } from '../../../src/kernel/errors.ts'
+import { OperationError } from '../../../src/common/errors.ts'
 import {
   spamReportPauseMsMin,
   spamReportPauseMsMax,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { OperationError, QuorumUnmetError } from '../../../src/kernel/errors.ts'
+import { OperationError, QuorumUnmetError } from '../../../src/common/errors.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'

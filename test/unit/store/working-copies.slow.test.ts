@@ -11,7 +11,7 @@ import {
   type CopyValue,
 } from '../../../buckets/collaboration/copies.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
-import type { Clock } from '../../../src/kernel/ports.ts'
+import type { Clock } from '../../../src/common/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
@@ -21,7 +21,7 @@ import {
   snapshotIntervalMs,
   snapshotsPerReasonMax,
 } from '../../../src/store/working-copies/snapshot-log.ts'
-import { SyncClient } from '../../../src/sync/client.ts'
+import { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'

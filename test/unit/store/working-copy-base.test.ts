@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
-import { limits } from '../../../src/kernel/limits.ts'
+import { limits } from '../../../src/common/limits.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { overrideLimits } from '../../support/limits.ts'

@@ -3,9 +3,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { PostView } from '../../../src/store/blog/blog.ts'
 import { CopyDocument } from '../../../src/store/working-copies/copy-document.ts'
 import { emptyContent, toBase } from '../../../src/store/working-copies/base.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
-import type { SyncClient } from '../../../src/sync/client.ts'
-import { getFieldArray } from '../../../src/sync/document.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
+import type { SyncClient } from '../../../src/common/collaboration/client.ts'
+import { getFieldArray } from '../../../src/common/collaboration/document.ts'
 import { EditorServers, postId } from '../../support/editor-servers.ts'
 
 const servers = new EditorServers()

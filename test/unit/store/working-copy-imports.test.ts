@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { EditorServers, postId } from '../../support/editor-servers.ts'
 import { rounds } from '../../support/rounds.ts'
 

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { EditorServers } from '../../support/editor-servers.ts'
 import { rounds } from '../../support/rounds.ts'
 

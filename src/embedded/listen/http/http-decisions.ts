@@ -20,7 +20,7 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import type { HttpResponse } from '../../../kernel/ports.ts'
+import type { HttpResponse } from '../../../common/ports.ts'
 import { RiakError } from '../../objects/requests.ts'
 import {
   MalformedError,
@@ -34,7 +34,7 @@ import {
 } from './http-reply.ts'
 import { chooseCoding, chooseMediaType, parseMediaType } from './http-negotiate.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { trimmedParts } from '../../../kernel/text.ts'
+import { trimmedParts } from '../../../common/text.ts'
 
 /** A status code that ends the request early, or undefined to continue. */
 export type HaltStatus = number | undefined

@@ -6,7 +6,7 @@
  * Source: basho/riak_kv src/riak_kv_wm_index.erl.
  */
 
-import type { Random } from '../../../kernel/ports.ts'
+import type { Random } from '../../../common/ports.ts'
 import { ContinuationError, indexBatches, type IndexBatch } from '../../query/index-query.ts'
 import { InvalidQueryError } from '../../query/term-filter.ts'
 import {
@@ -25,7 +25,7 @@ import { errorJson } from './http-lists.ts'
 import { parseInteger } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
+import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
 
 /** @param at - the index of the path segment with the field. */
 export function indexQuery(

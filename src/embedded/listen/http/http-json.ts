@@ -5,7 +5,7 @@
 
 import { CrashError } from '../shared/crash-text.ts'
 import { asciiJson } from '../../mapreduce/json-writer.ts'
-import { limits } from '../../../kernel/limits.ts'
+import { limits } from '../../../common/limits.ts'
 import { RiakError } from '../../objects/requests.ts'
 
 export function riakJson(value: unknown): string {

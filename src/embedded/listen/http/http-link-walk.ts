@@ -7,9 +7,9 @@
  * Source: basho/riak_kv src/riak_kv_wm_link_walker.erl.
  */
 
-import { mapConcurrent } from '../../../kernel/async.ts'
-import { limits } from '../../../kernel/limits.ts'
-import type { Random } from '../../../kernel/ports.ts'
+import { mapConcurrent } from '../../../common/async.ts'
+import { limits } from '../../../common/limits.ts'
+import type { Random } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { ObjectValue, RiakObject } from '../../objects/riak-object.ts'
 import { makeKey } from '../../node/stamps.ts'
@@ -17,8 +17,8 @@ import type { HttpResource } from './http-decisions.ts'
 import { encodeMultipartBody, valuePart, vclockHeader } from './http-object-body.ts'
 import type { ObjectPath } from './http-object.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
-import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
-import { unquote } from '../../../kernel/text.ts'
+import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
+import { unquote } from '../../../common/text.ts'
 
 type Link = NonNullable<ObjectValue['links']>[number]
 

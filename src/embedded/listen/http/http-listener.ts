@@ -5,12 +5,12 @@
  *                                           └────▶ POST /mapred
  *
  * Invariant: every request gets exactly one response, and no error escapes this module.
- * The network layer handles sockets, slow clients and size limits (`runtime/http-network.ts`).
+ * The network layer handles sockets, slow clients and size limits (`src/common/adapters/http-network.ts`).
  *
  * Source: basho/riak_api src/riak_api_web.erl; basho/webmachine src/webmachine_mochiweb.erl.
  */
 
-import { noBytes } from '../../../kernel/bytes.ts'
+import { noBytes } from '../../../common/bytes.ts'
 import { VclockError } from '../../objects/vclock.ts'
 import type {
   Clock,
@@ -20,7 +20,7 @@ import type {
   HttpRequest,
   Log,
   Listening,
-} from '../../../kernel/ports.ts'
+} from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError } from '../shared/crash-text.ts'
 import { decide } from './http-decisions.ts'
@@ -30,7 +30,7 @@ import { handleMapReduce } from './http-mapred.ts'
 import { parseRequest, type ParsedRequest } from './http-request.ts'
 import { route } from './http-router.ts'
 import { statsJson } from './http-stats.ts'
-import { parseUrl } from '../../../kernel/text.ts'
+import { parseUrl } from '../../../common/text.ts'
 
 /** The request body limit: Riak's maximum object size plus headroom. */
 export const riakHttpBodyBytesMax = 54_525_952

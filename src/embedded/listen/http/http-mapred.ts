@@ -11,7 +11,7 @@
  */
 
 import { Readable } from 'node:stream'
-import { toBytes } from '../../../kernel/bytes.ts'
+import { toBytes } from '../../../common/bytes.ts'
 import { structFrom, struct } from '../../mapreduce/proplists.ts'
 import {
   tuple,
@@ -22,7 +22,7 @@ import {
   isAtomNamed,
   type Term,
 } from '../../terms/external-term.ts'
-import type { Random, HttpResponse, Log } from '../../../kernel/ports.ts'
+import type { Random, HttpResponse, Log } from '../../../common/ports.ts'
 import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/job-errors.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
 import type { JobRun } from '../../mapreduce/map-reduce.ts'

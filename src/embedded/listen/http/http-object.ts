@@ -10,7 +10,7 @@
 
 import { VclockError, decodeVclock, equalVclocks } from '../../objects/vclock.ts'
 import { decodeTerm, UnsupportedTermError } from '../../terms/external-term.ts'
-import type { Random } from '../../../kernel/ports.ts'
+import type { Random } from '../../../common/ports.ts'
 import {
   RiakError,
   type BucketId,
@@ -45,7 +45,7 @@ import {
 } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
-import { latin1, noBytes } from '../../../kernel/bytes.ts'
+import { latin1, noBytes } from '../../../common/bytes.ts'
 
 export interface ObjectPath {
   readonly of: BucketId

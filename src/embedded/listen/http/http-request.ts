@@ -7,9 +7,9 @@
  * Source: OTP erts/emulator/beam/packet_parser.c; mochi/mochiweb src/mochiweb_headers.erl.
  */
 
-import type { HttpRequest } from '../../../kernel/ports.ts'
-import { unquote, compareText } from '../../../kernel/text.ts'
-import { latin1, toBytes } from '../../../kernel/bytes.ts'
+import type { HttpRequest } from '../../../common/ports.ts'
+import { unquote, compareText } from '../../../common/text.ts'
+import { latin1, toBytes } from '../../../common/bytes.ts'
 
 export interface ParsedRequest {
   readonly method: string

@@ -3,8 +3,8 @@
  * Source: basho/riak_kv src/riak_kv_web.erl `raw_dispatch/1`.
  */
 
-import { toBytes } from '../../../kernel/bytes.ts'
-import type { Random } from '../../../kernel/ports.ts'
+import { toBytes } from '../../../common/bytes.ts'
+import type { Random } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { defaultType } from '../../ring/preflist.ts'
 import { counter, dataType } from './http-data-type.ts'

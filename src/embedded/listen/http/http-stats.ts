@@ -3,9 +3,9 @@
  * Source: basho/riak_kv src/riak_kv_wm_ping.erl, riak_kv_wm_stats.erl, riak_kv_http_cache.erl.
  */
 
-import { toBytes } from '../../../kernel/bytes.ts'
-import type { Clock } from '../../../kernel/ports.ts'
-import { compareText } from '../../../kernel/text.ts'
+import { toBytes } from '../../../common/bytes.ts'
+import type { Clock } from '../../../common/ports.ts'
+import { compareText } from '../../../common/text.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { prettyJson, riakJson } from './http-json.ts'
 import type { HttpResource } from './http-decisions.ts'

@@ -4,8 +4,13 @@
  * src/riak_core_pb_bucket.erl, riak_core_pb_bucket_type.erl, riak_api_basic_pb_service.erl.
  */
 
-import { limits } from '../../../kernel/limits.ts'
-import { encodeFrame, decodeQuorum, encodeQuorum, type WireQuorum } from '../../../wire/messages.ts'
+import { limits } from '../../../common/limits.ts'
+import {
+  encodeFrame,
+  decodeQuorum,
+  encodeQuorum,
+  type WireQuorum,
+} from '../../../riak/protocol/messages.ts'
 import { RiakError, ignoreRiakError } from '../../objects/requests.ts'
 import { functionClause } from '../shared/crash-text.ts'
 import {
@@ -16,9 +21,9 @@ import {
   type FrameStream,
   type Handler,
 } from './pb-session.ts'
-import type { Message } from '../../../wire/fields.ts'
+import type { Message } from '../../../riak/protocol/fields.ts'
 import type { BucketPropsMap, PropValue } from '../../ring/bucket-props.ts'
-import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
+import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
 
 export const ping: Handler = () => encodeFrame('RpbPingResp', {})
 

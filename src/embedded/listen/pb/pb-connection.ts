@@ -18,12 +18,12 @@
  * Source: basho/riak_api src/riak_api_pb_server.erl.
  */
 
-import { toBytes } from '../../../kernel/bytes.ts'
+import { toBytes } from '../../../common/bytes.ts'
 import { VclockError } from '../../objects/vclock.ts'
-import { limits } from '../../../kernel/limits.ts'
-import type { Clock, Connection, Log, Timer } from '../../../kernel/ports.ts'
-import { FrameDecoder } from '../../../wire/frame.ts'
-import { encodeFrame } from '../../../wire/messages.ts'
+import { limits } from '../../../common/limits.ts'
+import type { Clock, Connection, Log, Timer } from '../../../common/ports.ts'
+import { FrameDecoder } from '../../../riak/protocol/frame.ts'
+import { encodeFrame } from '../../../riak/protocol/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError, PrintedCrashError, crashText, type Stage } from '../shared/crash-text.ts'

@@ -7,16 +7,21 @@
  * Source: basho/riak_kv src/riak_kv_app.erl (the services and their codes).
  */
 
-import { messageCodes, nameOfCode, type MessageName, encodeFrame } from '../../../wire/messages.ts'
+import {
+  messageCodes,
+  nameOfCode,
+  type MessageName,
+  encodeFrame,
+} from '../../../riak/protocol/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import { functionClause, printBinary } from '../shared/crash-text.ts'
 import { counterGet, counterUpdate, dtFetch, dtUpdate } from './pb-dt-requests.ts'
 import { index } from './pb-index-requests.ts'
 import { mapReduce } from './pb-mapred-requests.ts'
 import { type Handler, decodeRequest, type Session, typeOrDefault } from './pb-session.ts'
-import { sleep } from '../../../kernel/async.ts'
-import { noBytes, utf8 } from '../../../kernel/bytes.ts'
-import type { Clock } from '../../../kernel/ports.ts'
+import { sleep } from '../../../common/async.ts'
+import { noBytes, utf8 } from '../../../common/bytes.ts'
+import type { Clock } from '../../../common/ports.ts'
 import type { Security } from '../../security/security.ts'
 import type { Permission } from '../../security/permissions.ts'
 import * as buckets from './pb-bucket-requests.ts'

@@ -12,8 +12,8 @@
  * Source: basho/riak_kv src/riak_kv_pb_crdt.erl.
  */
 
-import type { Message } from '../../../wire/fields.ts'
-import { encodeFrame } from '../../../wire/messages.ts'
+import type { Message } from '../../../riak/protocol/fields.ts'
+import { encodeFrame } from '../../../riak/protocol/messages.ts'
 import {
   readCrdtResult,
   type CrdtResult,
@@ -35,7 +35,7 @@ import {
   type Handler,
   type Session,
 } from './pb-session.ts'
-import { limits } from '../../../kernel/limits.ts'
+import { limits } from '../../../common/limits.ts'
 import {
   fieldRemoval,
   fieldUpdate,
@@ -45,7 +45,7 @@ import {
 } from '../../datatype/data-map.ts'
 import { setOperation } from '../../datatype/data-set.ts'
 import { atom, integer, type Term } from '../../terms/external-term.ts'
-import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
+import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
 
 export const dtFetch: Handler = async (session, body) => {
   const request = decodeRequest('DtFetchReq', body)

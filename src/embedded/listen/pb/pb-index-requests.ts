@@ -7,14 +7,14 @@
  * Source: basho/riak_kv src/riak_kv_pb_index.erl.
  */
 
-import { limits } from '../../../kernel/limits.ts'
-import type { Message } from '../../../wire/fields.ts'
-import { encodeFrame } from '../../../wire/messages.ts'
+import { limits } from '../../../common/limits.ts'
+import type { Message } from '../../../riak/protocol/fields.ts'
+import { encodeFrame } from '../../../riak/protocol/messages.ts'
 import { ContinuationError, indexBatches } from '../../query/index-query.ts'
 import { RiakError, type NodeIndexQuery, type NodeIndexResult } from '../../objects/requests.ts'
 import { CrashError, indexFieldCrash, printBinary } from '../shared/crash-text.ts'
 import { bucketId, decodeRequest, type FrameStream, type Handler } from './pb-session.ts'
-import { latin1, noBytes } from '../../../kernel/bytes.ts'
+import { latin1, noBytes } from '../../../common/bytes.ts'
 
 const exact = 0
 const range = 1

@@ -8,8 +8,8 @@
  * Source: basho/riak_api src/riak_api_pb_listener.erl.
  */
 
-import { limits } from '../../../kernel/limits.ts'
-import type { Clock, Connection, Log, Network, Listening } from '../../../kernel/ports.ts'
+import { limits } from '../../../common/limits.ts'
+import type { Clock, Connection, Log, Network, Listening } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { PbConnection } from './pb-connection.ts'
 

@@ -9,7 +9,7 @@
  */
 
 import { atom, encodeTerm, tuple, type Term } from '../../terms/external-term.ts'
-import { encodeFrame } from '../../../wire/messages.ts'
+import { encodeFrame } from '../../../riak/protocol/messages.ts'
 import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/job-errors.ts'
 import type { JobResults } from '../../mapreduce/flow.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
@@ -22,7 +22,7 @@ import { RiakError } from '../../objects/requests.ts'
 import { PrintedCrashError } from '../shared/crash-text.ts'
 import { jobPermissions, crashLine, formatJobTerm } from '../shared/job-requests.ts'
 import { decodeRequest, type Handler } from './pb-session.ts'
-import { latin1, noBytes } from '../../../kernel/bytes.ts'
+import { latin1, noBytes } from '../../../common/bytes.ts'
 
 /** Results are buffered until a message reaches this size. */
 const messageBytes = 65_536

@@ -10,8 +10,8 @@ import {
   decodeMessage,
   MalformedMessageError,
   decodeQuorum,
-} from '../../../wire/messages.ts'
-import type { Message } from '../../../wire/fields.ts'
+} from '../../../riak/protocol/messages.ts'
+import type { Message } from '../../../riak/protocol/fields.ts'
 import {
   RiakError,
   type BucketId,

@@ -17,7 +17,7 @@ import {
   posts,
 } from '../../../../buckets/posts/bucket.ts'
 import { isReference, type PostValue } from '../../../../buckets/posts/schema.ts'
-import { limits } from '../../../../src/kernel/limits.ts'
+import { limits } from '../../../../src/common/limits.ts'
 import { descends, histories, revisionOf } from '../../../support/histories.ts'
 import { mergeLaws } from '../../../support/laws.ts'
 

@@ -3,8 +3,11 @@ import { describe, expect, test } from 'vitest'
 
 import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
 import { mergeText, sliceLines } from '../../../../buckets/text/merge-text.ts'
-import { generatePair } from '../../../../src/simulator/model/merge-oracle/edits.ts'
-import { classify, isAmbiguous } from '../../../../src/simulator/model/merge-oracle/oracle.ts'
+import { generatePair } from '../../../../src/testing/simulator/model/merge-oracle/edits.ts'
+import {
+  classify,
+  isAmbiguous,
+} from '../../../../src/testing/simulator/model/merge-oracle/oracle.ts'
 
 const paragraphs: Record<string, string> = {
   a: 'The harbour reopened on Friday.',

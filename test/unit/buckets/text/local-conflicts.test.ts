@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 
 import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
 import { mergeText, sliceLines } from '../../../../buckets/text/merge-text.ts'
-import { unwrap, wrap } from '../../../../src/simulator/model/merge-oracle/documents.ts'
-import { generatePair } from '../../../../src/simulator/model/merge-oracle/edits.ts'
+import { unwrap, wrap } from '../../../../src/testing/simulator/model/merge-oracle/documents.ts'
+import { generatePair } from '../../../../src/testing/simulator/model/merge-oracle/edits.ts'
 import { rounds } from '../../../support/rounds.ts'
 
 const vocabulary =

@@ -11,7 +11,7 @@ import {
 } from '../../../../buckets/text/hunks.ts'
 import { lineMap, sliceLines, mergeText } from '../../../../buckets/text/merge-text.ts'
 import { findRegions } from '../../../../buckets/text/regions.ts'
-import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
+import { seededRandom } from '../../../../src/testing/simulator/world/seeded-random.ts'
 
 /** Few distinct lines, so that edits often overlap. */
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat', 'x')

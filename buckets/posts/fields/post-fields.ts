@@ -1,0 +1,427 @@
+/** The post fields shared by posts, revisions and autosaves. */
+
+import { z } from 'zod'
+
+import { assert } from '../../../src/common/errors.ts'
+import { limits } from '../../../src/common/limits.ts'
+import { compareText, oneLine } from '../../../src/common/text.ts'
+import { timeTextSchema } from '../../bucket.ts'
+import { sortedUnique } from '../../lattice.ts'
+import { relationSet, type Relation } from './relations.ts'
+import { slugKey, slugify, tagDisplayNames, normaliseTags } from '../../names.ts'
+
+/** The value of a custom field, such as a recipe's ingredients. */
+export type DataValue = string | number | boolean | readonly string[]
+/** Custom field values by name. Unknown fields are preserved, because another server may have a newer content type. */
+export type PostData = Readonly<Record<string, DataValue>>
+
+export const dataValueSchema: z.ZodType<DataValue> = z.union([
+  z.string(),
+  z.number(),
+  z.boolean(),
+  z.array(z.string()),
+])
+export const postDataSchema: z.ZodType<PostData> = z.record(z.string(), dataValueSchema)
+
+/** Sorts by name and drops empty values, so that equal data serialises identically. */
+export function normaliseData(data: PostData): PostData {
+  const nonEmpty = Object.entries(data).filter(([, value]) => value !== '' && !isEmptyList(value))
+  return Object.fromEntries(nonEmpty.sort(([a], [b]) => compareText(a, b)))
+}
+
+function isEmptyList(value: DataValue): boolean {
+  return typeof value === 'object' && value.length === 0
+}
+
+/**
+ * Plain-text post fields. Adding one here and to `textFields` makes it available in the store, API, editor, history,
+ * search and exports. The compiler and `text-fields.test.ts` report the remaining steps.
+ *
+ * New fields must be optional, because existing posts lack them.
+ */
+export interface TextFields {
+  readonly summary: string
+}
+
+export type TextFieldName = keyof TextFields
+
+export const textFields: Readonly<Record<TextFieldName, { readonly charsMax: number }>> = {
+  summary: { charsMax: limits.summaryCharsMax },
+}
+
+export const textFieldNames: readonly TextFieldName[] = Object.keys(
+  textFields,
+) as readonly TextFieldName[]
+
+export function isTextField(name: string): name is TextFieldName {
+  return name in textFields
+}
+
+/** Builds a record with one value per text field. */
+export function mapTextFields<T>(create: (name: TextFieldName) => T): Record<TextFieldName, T> {
+  const entries = textFieldNames.map((name) => [name, create(name)])
+  return Object.fromEntries(entries) as Record<TextFieldName, T>
+}
+
+/** Returns all text fields, with `""` for missing ones. */
+export function pickTextFields(fields: {
+  readonly [K in TextFieldName]?: string | undefined
+}): Record<TextFieldName, string> {
+  return mapTextFields((name) => fields[name] ?? '')
+}
+
+/**
+ * Boolean post fields, false if absent. Adding one here and to `flagDescriptions` makes it available in the store, API,
+ * editor, history and exports. A PUT that omits a flag leaves it unchanged.
+ */
+export interface Flags {
+  readonly commentsClosed?: boolean
+  readonly pinned?: boolean
+  readonly unlisted?: boolean
+  readonly math?: boolean
+}
+
+export type FlagName = keyof Flags
+
+/** Used in the OpenAPI document. */
+export const flagDescriptions: Readonly<Record<FlagName, string>> = {
+  commentsClosed:
+    'Closes the post to new comments. If false, the `comments` and `commentDays` settings apply.',
+  pinned: 'Shows the post first on the home page.',
+  unlisted:
+    'Excludes the post from listings, feeds, the sitemap, search and email. Its URL still works.',
+  math: 'Renders `$…$`, `\\(…\\)`, `\\[…\\]` and TeX environments as math. `$$…$$` and `math` fences always render.',
+}
+
+export const flagNames: readonly FlagName[] = Object.keys(flagDescriptions) as readonly FlagName[]
+
+export function isFlag(name: string): name is FlagName {
+  return name in flagDescriptions
+}
+
+export function mapFlags<T>(create: (name: FlagName) => T): Record<FlagName, T> {
+  return Object.fromEntries(flagNames.map((name) => [name, create(name)])) as Record<FlagName, T>
+}
+
+export function pickFlags(fields: Flags): Required<Flags> {
+  return mapFlags((name) => fields[name] === true)
+}
+
+export type PostStatus = 'draft' | 'published' | 'deleted'
+export type PostKind = 'post' | 'page'
+
+/** A reference to a post on another site, which supplies the body. The title and summary can be overridden. */
+export interface Crosspost {
+  /** The name of the source site. */
+  readonly site: string
+  /** The post's id on the source site. */
+  readonly post: string
+  /**
+   * The source title at the time of crossposting. While the post's `title` equals it, readers see the current source
+   * title.
+   */
+  readonly title: string
+}
+
+/** Times are ISO 8601 UTC. */
+export interface PostFields extends TextFields, Flags {
+  readonly title: string
+  /** Markdown, LF line ends. */
+  readonly body: string
+  /** Tag keys (`names.ts`), sorted, unique. */
+  readonly tags: readonly string[]
+  /** Tag display names that differ from their keys, sorted. */
+  readonly tagNames?: readonly string[]
+  /** The requested slug. The `slugs` bucket decides which post owns it. */
+  readonly slug: string
+  readonly status: PostStatus
+  readonly kind: PostKind
+  /** A BCP 47 tag. If absent, the post is in the site's language. */
+  readonly language?: string
+  /** The byline. */
+  readonly author: string
+  /** Set at the first publication or by the author; null on a draft that has none. */
+  readonly publishedAt: string | null
+  /** Imported URL paths that redirect to this post, without the leading slash. */
+  readonly aliases: readonly string[]
+  /** Typed links to other posts, tags, people and external pages. */
+  readonly relations?: readonly Relation[]
+  /** The source post, if this is a crosspost. */
+  readonly carries?: Crosspost
+  /** When a deleted post was withdrawn: a concurrent edit does not turn it into a draft. */
+  readonly withdrawn?: string
+  /**
+   * The Atom `id` or RSS `guid` of an imported post, preserved so that feed readers recognise it. By default, feeds
+   * derive an id from the post id.
+   */
+  readonly feedId?: string
+  /** The modification time of an imported post. Removed by the first local edit. */
+  readonly revisedAt?: string
+  /** The publisher chose not to email the post. This is a retraction (`posts/retractions.ts`). */
+  readonly webOnly?: boolean
+  /** The draft was submitted for review. */
+  readonly inReview?: boolean
+  /**
+   * Whether a draft's slug follows its `title` in the editor, or a `user` has typed it. Stored only if the other fields
+   * suggest the opposite (`src/store/blog/draft-slug.ts`), and removed on publication.
+   */
+  readonly slugSource?: string
+  /** The name of its custom content type, such as `recipe` (`sites/content-types.ts`). */
+  readonly type?: string
+  /** The values of the content type's custom fields. */
+  readonly data?: PostData
+}
+
+/** Fields that the server, an import or an action such as publishing sets. They are not in the editor's form. */
+const systemFieldNames = [
+  'carries',
+  'withdrawn',
+  'feedId',
+  'revisedAt',
+  'webOnly',
+  'inReview',
+  'slugSource',
+] as const
+export type SystemFields = Pick<PostFields, (typeof systemFieldNames)[number]>
+
+export type EditableFields = Omit<PostFields, keyof SystemFields>
+
+export function pickSystemFields(source: SystemFields): SystemFields {
+  const picked = systemFieldNames.map((name) => [name, source[name]] as const)
+  return Object.fromEntries(picked.filter(([, value]) => value !== undefined))
+}
+
+/** The values for a new post, and for fields that a PUT resets. */
+export const defaultFields: PostFields = {
+  title: '',
+  body: '',
+  summary: '',
+  tags: [],
+  slug: '',
+  status: 'draft',
+  kind: 'post',
+  author: '',
+  publishedAt: null,
+  aliases: [],
+}
+
+/** The defaults, including optional fields. */
+const emptyFields: Required<EditableFields> = {
+  ...defaultFields,
+  ...pickTextFields({}),
+  tagNames: [],
+  relations: [],
+  language: '',
+  type: '',
+  data: {},
+  ...pickFlags({}),
+}
+
+/** Returns every editable field, with defaults filled in. `tagNames` holds the display names of all tags. */
+export function pickEditableFields(fields: PostFields): Required<EditableFields> {
+  const names = Object.keys(emptyFields) as readonly (keyof EditableFields)[]
+  const picked = names.map((name) => [name, fields[name] ?? emptyFields[name]])
+  return {
+    ...Object.fromEntries(picked),
+    tagNames: tagDisplayNames(fields),
+  } as Required<EditableFields>
+}
+
+/** Posts from before a text field was added do not have it. */
+const storedTexts = mapTextFields((name) =>
+  name in defaultFields ? z.string() : z.string().exactOptional(),
+) as Record<TextFieldName, z.ZodString>
+
+export const relationsSchema: z.ZodType<readonly Relation[]> = z.array(
+  z.looseObject({
+    type: z.string(),
+    to: z.string(),
+    properties: z.record(z.string(), z.union([z.string(), z.number()])).exactOptional(),
+  }),
+)
+export const crosspostSchema: z.ZodType<Crosspost> = z.looseObject({
+  site: z.string(),
+  post: z.string(),
+  title: z.string(),
+})
+
+/** Checks only the structure of stored values. The store validates user input against `limits.ts`. */
+const stored = {
+  title: z.string(),
+  body: z.string(),
+  ...storedTexts,
+  tags: z.array(z.string()),
+  slug: z.string(),
+  status: z.enum(['draft', 'published', 'deleted']),
+  kind: z.enum(['post', 'page']),
+  author: z.string(),
+  publishedAt: timeTextSchema.nullable(),
+  aliases: z.array(z.string()),
+  tagNames: z.array(z.string()).exactOptional(),
+  relations: relationsSchema.exactOptional(),
+  carries: crosspostSchema.exactOptional(),
+  withdrawn: timeTextSchema.exactOptional(),
+  feedId: z.string().exactOptional(),
+  revisedAt: timeTextSchema.exactOptional(),
+  webOnly: z.boolean().exactOptional(),
+  inReview: z.boolean().exactOptional(),
+  slugSource: z.string().exactOptional(),
+  language: z.string().exactOptional(),
+  type: z.string().exactOptional(),
+  data: postDataSchema.exactOptional(),
+  ...mapFlags(() => z.boolean().exactOptional()),
+} satisfies { readonly [Name in keyof PostFields]-?: z.ZodType }
+
+export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)
+
+export const partialFieldsSchema = z.looseObject(stored).partial() as z.ZodType<Partial<PostFields>>
+
+/** Extends the post fields schema. */
+export function postFieldsWith<More>(more: {
+  readonly [Name in keyof More]-?: z.ZodType<More[Name]>
+}): z.ZodType<PostFields & More> {
+  return z.looseObject({ ...stored, ...more }) as unknown as z.ZodType<PostFields & More>
+}
+
+export const allFieldNames = Object.keys(stored) as readonly (keyof PostFields)[]
+
+/** Fields that conflicts and the revision history omit or report under another name. */
+const unreportedFields = [
+  'tagNames',
+  'relations',
+  'carries',
+  'withdrawn',
+  'feedId',
+  'revisedAt',
+  'webOnly',
+  'inReview',
+  'slugSource',
+  'type',
+  'data',
+] as const
+
+export type PostFieldName = Exclude<keyof PostFields, (typeof unreportedFields)[number]>
+
+export const postFieldNames: readonly PostFieldName[] = allFieldNames.filter(
+  (name): name is PostFieldName => !(unreportedFields as readonly string[]).includes(name),
+)
+
+export const postFieldNameSchema: z.ZodType<PostFieldName> = z.enum(postFieldNames)
+
+/**
+ * The values of a stored conflict's `field`. Older servers quarantine a post with any other value, so this list must not
+ * grow. Conflicts in newer fields use `part` (`posts/changed-fields.ts`).
+ */
+export const conflictFieldNames: readonly PostFieldName[] = [
+  'title',
+  'body',
+  'summary',
+  'tags',
+  'slug',
+  'status',
+  'kind',
+  'author',
+  'publishedAt',
+  'aliases',
+  'commentsClosed',
+  'pinned',
+  'unlisted',
+]
+
+export const conflictFieldSchema: z.ZodType<PostFieldName> = z.enum(conflictFieldNames)
+
+/** Picks the post fields from a larger object, such as a loaded or imported post. */
+export function pickPostFields(source: PostFields): PostFields {
+  const picked: Partial<Record<keyof PostFields, unknown>> = {}
+  for (const name of allFieldNames) if (source[name] !== undefined) picked[name] = source[name]
+  return picked as PostFields
+}
+
+/**
+ * Converts fields to their canonical stored form, so that all servers compute the same hash.
+ *
+ * Text is well-formed with LF line endings. The title and author are single-line NFC. Tags and aliases are sorted sets.
+ * An empty slug is derived from the title. Empty optional fields are removed, so that submitting an unchanged form
+ * changes nothing.
+ */
+export function normaliseFields(
+  input: Partial<PostFields>,
+  base: PostFields = defaultFields,
+): PostFields {
+  const fields = { ...base, ...input }
+  const { status, type = '', data = {}, relations = [] } = fields
+  const title = oneLine(fields.title)
+  const texts = pickTextFields(fields)
+  const normal: PostFields = {
+    ...fields,
+    title,
+    body: normaliseText(fields.body),
+    ...mapTextFields((name) => normaliseText(texts[name]).trim()),
+    tagNames: [],
+    ...normaliseTags(fields.tags, fields.tagNames),
+    slug: slugKey(fields.slug) || slugify(title),
+    author: oneLine(fields.author),
+    publishedAt: fields.publishedAt === null ? null : toIsoTime(fields.publishedAt),
+    aliases: sortedUnique(fields.aliases.map(aliasKey).filter((alias) => alias !== '')),
+    relations: relationSet(relations),
+    // Restoring a post clears its withdrawal.
+    ...(status === 'deleted' ? {} : { withdrawn: '' }),
+    ...(status === 'draft' ? {} : { inReview: false }),
+    ...(status === 'published' ? { slugSource: '' } : {}),
+    data: type === '' ? {} : normaliseData(data),
+  }
+  const empty = allFieldNames.filter(
+    (name) => !(name in defaultFields) && isEmptyValue(normal[name]),
+  )
+  return Object.fromEntries(
+    Object.entries(normal).filter(([name]) => !(empty as readonly string[]).includes(name)),
+  ) as unknown as PostFields
+}
+
+function isEmptyValue(value: unknown): boolean {
+  if (typeof value === 'object' && value !== null) return Object.keys(value).length === 0
+  return value === undefined || value === '' || value === false
+}
+
+/** Converts line endings to LF, and replaces lone surrogates and NUL. */
+export function normaliseText(text: string): string {
+  return wellFormed(text).replace(/\r\n?/g, '\n').replaceAll('\u0000', '\ufffd')
+}
+
+/** A path part without slashes around it. */
+function aliasKey(text: string): string {
+  return wellFormed(text)
+    .normalize('NFC')
+    .trim()
+    .replace(/^\/+|\/+$/g, '')
+}
+
+function toIsoTime(text: string): string {
+  const ms = Date.parse(text)
+  assert(!Number.isNaN(ms), 'timestamps must be validated before they are normalised')
+  return new Date(ms).toISOString()
+}
+
+function wellFormed(text: string): string {
+  return text.toWellFormed()
+}
+
+export interface Publication extends Pick<PostFields, 'status' | 'publishedAt'> {
+  /** The date was set by the saving server's clock, so the post is not scheduled. */
+  readonly isDatedBySave?: true
+  /** Only a deferred save is readable, so the post's visibility is unknown. */
+  readonly isUnconfirmed?: true
+}
+
+/** Whether the post is published and not scheduled for the future. */
+export function isPublic(post: Publication, nowMs: number): boolean {
+  if (post.status !== 'published' || post.isUnconfirmed === true) return false
+  // Another server's clock may be ahead of ours.
+  if (post.publishedAt === null || post.isDatedBySave === true) return true
+  return Date.parse(post.publishedAt) <= nowMs
+}
+
+/** Whether the post may appear in listings, feeds, search results, emails and notifications to other sites. */
+export function isListed(post: Publication & Pick<Flags, 'unlisted'>, nowMs: number): boolean {
+  return post.unlisted !== true && isPublic(post, nowMs)
+}

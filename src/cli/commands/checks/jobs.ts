@@ -1,0 +1,259 @@
+/**
+ * Checks that every node can run the MapReduce index jobs, and in which language.
+ *
+ *     the coordinating node        rejects an unknown function immediately
+ *     the node that owns the key   runs the map function, and fails if it lacks the module
+ *
+ * The quick check runs a job on a missing key through each address. The thorough check stores a probe post on each
+ * member and compares the resulting rows, which reveals a different module version.
+ */
+
+import { nextClock } from '../../../../buckets/lattice.ts'
+import { defaultFields } from '../../../../buckets/posts/fields/post-fields.ts'
+import { newPost, posts as postBucket } from '../../../../buckets/posts/bucket.ts'
+import { makeRevision } from '../../../../buckets/posts/schema.ts'
+import { jobInputs, jobPhases, parsePostRows, type JobLanguage } from '../../../../mapreduce/job.ts'
+import { ringpostModule, ringpostModuleName } from '../../../../mapreduce/ringpost-mapreduce.ts'
+import { mapConcurrent } from '../../../common/async.ts'
+import { JobRefusedError, StoreError, type JobFailureReason } from '../../../common/errors.ts'
+import { limits } from '../../../common/limits.ts'
+import type { RiakKv } from '../../../riak/riak-kv.ts'
+import { withProbe, type CheckContext, createProbeLocation } from './check.ts'
+import { isOutageError } from './outage.ts'
+import type { Location } from '../../../common/location.ts'
+import {
+  toSingleLine,
+  formatNames,
+  note,
+  ok,
+  withOutageRole,
+  wrong,
+  type Finding,
+  type Findings,
+} from './finding.ts'
+
+/** The result of a job. `differs` means that it returned unexpected rows. */
+export type JobResult =
+  | { readonly kind: 'runs' }
+  | { readonly kind: 'differs' }
+  | { readonly kind: 'refused'; readonly reason: JobFailureReason; readonly message: string }
+
+/** The results at one member. */
+export interface JobFacts {
+  readonly node: string
+  readonly erlang: JobResult
+  /** Only tried if Erlang does not work. */
+  readonly javascript: JobResult | undefined
+}
+
+/** A key for a job, and the connection to use. */
+interface Target {
+  readonly node: string
+  readonly via: RiakKv
+  readonly at: Location
+}
+
+export async function checkJobs(context: CheckContext): Promise<Findings> {
+  return assessJobs(await (context.isThorough ? probeMembers(context) : probeAddresses(context)))
+}
+
+const { type } = postBucket
+
+function listAddressTargets({ reachable, random }: CheckContext): readonly Target[] {
+  return reachable.map(({ node, riak }) => ({
+    node,
+    via: riak,
+    at: createProbeLocation(type, 'job', random),
+  }))
+}
+
+function probeAddresses(context: CheckContext): Promise<readonly JobFacts[]> {
+  const isExpected = (rows: readonly unknown[]): boolean => parsePostRows(rows).unknown.length === 0
+  return Promise.all(
+    listAddressTargets(context).map((target) => probeLanguages(target, isExpected)),
+  )
+}
+
+async function probeMembers(context: CheckContext): Promise<readonly JobFacts[]> {
+  const targets = await findMemberTargets(context)
+  const bytes = samplePost(context.clock.nowMs())
+  return mapConcurrent(targets, limits.storeConcurrency, (target) => {
+    const { at } = target
+    const values = [{ value: bytes, isTombstone: false }]
+    const expected = serialiseRows(ringpostModule.map.map_posts({ ...at, values }))
+    return withProbe(target.via, at, async () => {
+      await target.via.put(at, { value: bytes, contentType: 'application/json' }, { w: 'all' })
+      return probeLanguages(target, (rows) => serialiseRows(rows) === expected)
+    })
+  })
+}
+
+/**
+ * For each live member, finds a key whose first replica it owns. Uses the member's own connection if it is in
+ * RIAK_NODES.
+ */
+async function findMemberTargets(context: CheckContext): Promise<readonly Target[]> {
+  const { reachable, random } = context
+  const targets = new Map<string, Target>()
+  const [any] = reachable
+  if (any === undefined) return []
+  for (let tried = 0; tried < limits.checkKeysTried; tried++) {
+    const at = createProbeLocation(type, 'job', random)
+    const [first] = await any.riak.preflist(at).catch(() => [])
+    if (first === undefined || targets.has(first.node)) continue
+    const known = reachable.find(({ node }) => node === first.node)
+    // If the owner is down, another node would run the job.
+    if (known === undefined && !(await isUp(any.riak, at))) continue
+    targets.set(first.node, { node: first.node, via: (known ?? any).riak, at })
+  }
+  return targets.size > 0 ? [...targets.values()] : listAddressTargets(context)
+}
+
+/** Whether all owners of a key are up. */
+function isUp(riak: RiakKv, at: Location): Promise<boolean> {
+  return riak.get(at, { pr: 'all' }).then(
+    () => true,
+    () => false,
+  )
+}
+
+async function probeLanguages(
+  target: Target,
+  isExpected: (rows: readonly unknown[]) => boolean,
+): Promise<JobFacts> {
+  const erlang = await runJob(target, 'erlang', isExpected)
+  const javascript =
+    erlang.kind === 'runs' ? undefined : await runJob(target, 'javascript', isExpected)
+  return { node: target.node, erlang, javascript }
+}
+
+async function runJob(
+  { via, at: { key, ...bucket } }: Target,
+  language: JobLanguage,
+  isExpected: (rows: readonly unknown[]) => boolean,
+): Promise<JobResult> {
+  try {
+    const rows = await via.mapReduce({
+      inputs: jobInputs(bucket, [key]),
+      query: jobPhases(language, 'map_posts', bucket),
+      timeoutMs: limits.riakTimeoutMsDefault,
+    })
+    return { kind: isExpected(rows) ? 'runs' : 'differs' }
+  } catch (error) {
+    if (!(error instanceof StoreError) || error.code === 'BLOG_NO_BUCKET_TYPE') throw error
+    // These say nothing about the module.
+    if (isOutageError(error) || error.code === 'BLOG_OVERLOADED') throw error
+    const reason = error instanceof JobRefusedError ? error.reason : 'failed'
+    return { kind: 'refused', reason, message: error.message }
+  }
+}
+
+/** A post that uses all kinds of rows, so that any difference between the versions shows. */
+function samplePost(nowMs: number): Uint8Array {
+  const atMs = Date.UTC(2026, 0, 2, 3, 4, 5)
+  const revision = makeRevision({
+    parents: [],
+    fields: {
+      ...defaultFields,
+      title: 'A probe of ringpost doctor',
+      slug: 'a-probe',
+      tags: ['probe'],
+      author: 'A Probe',
+      pinned: true,
+      status: 'published',
+      publishedAt: new Date(atMs).toISOString(),
+      aliases: ['old/probe'],
+    },
+    author: 'doctor',
+    conflicts: [],
+    clock: nextClock(nowMs, []),
+    savedAtMs: nowMs,
+  })
+  const post = newPost('00000000000000000000000000', revision)
+  return postBucket.encode({
+    ...post,
+    slugs: [{ slug: 'a-probe', sinceMs: atMs }],
+    places: [{ index: 'tag/gone', atMs }],
+  })
+}
+
+function serialiseRows(rows: readonly unknown[]): string {
+  return rows
+    .map((row) => JSON.stringify(row))
+    .sort()
+    .join('\n')
+}
+
+const installAdvice =
+  'cluster/install-module.sh installs it on every node without a restart (set RIAK_ADMIN to your riak admin command)'
+
+export function assessJobs(facts: readonly JobFacts[]): Findings {
+  if (facts.length === 0) return []
+  const names = (kind: (member: JobFacts) => boolean): readonly string[] =>
+    facts.filter(kind).map(({ node }) => node)
+  const erlang = names((member) => member.erlang.kind === 'runs')
+  if (erlang.length === facts.length) {
+    return [ok(`index jobs run in Erlang on ${formatNames(erlang)} (${ringpostModuleName})`)]
+  }
+  const findings: Finding[] = []
+  const others = names((member) => member.erlang.kind === 'differs')
+  if (others.length > 0) {
+    const message = `${ringpostModuleName} on ${formatNames(others)} is a different version: it returns unexpected rows`
+    findings.push(wrong(message, installAdvice))
+  }
+  const forbidden = facts.filter((member) => isRejected(member.erlang, 'not-allowed'))
+  if (forbidden.length > 0) {
+    const message = `index jobs are not allowed on ${formatNames(forbidden.map(({ node }) => node))}: objects are read one by one`
+    const advice =
+      'cluster.job.riak_kv.map_reduce = enabled in riak.conf; with add_paths in advanced.config (mapreduce/README.md)'
+    findings.push(wrong(message, advice))
+  }
+  const lacking = facts.filter(
+    ({ erlang: result }) => result.kind === 'refused' && result.reason !== 'not-allowed',
+  )
+  if (lacking.length === 0) return findings
+  const missing = assessMissingModule(lacking, erlang, facts)
+  // A job also crashes if one of its vnodes goes down.
+  const hasCrashed = lacking.every((member) => isRejected(member.erlang, 'failed'))
+  const isInconclusive = hasCrashed && missing.state === 'wrong'
+  return [...findings, isInconclusive ? withOutageRole('unchecked', missing) : missing]
+}
+
+/** Members without the module, or on which it fails. */
+function assessMissingModule(
+  lacking: readonly JobFacts[],
+  erlang: readonly string[],
+  facts: readonly JobFacts[],
+): Finding {
+  const names = formatNames(lacking.map(({ node }) => node))
+  if (erlang.length > 0) {
+    const failed = lacking.find((member) => isRejected(member.erlang, 'failed'))
+    const detail = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
+    return wrong(
+      `${ringpostModuleName} runs on ${formatNames(erlang)}, but not on ${names}${detail}: jobs on keys stored there fail, and the objects are read one by one`,
+      installAdvice,
+    )
+  }
+  if (facts.every((member) => member.javascript?.kind === 'runs')) {
+    return ok('index jobs run in JavaScript (Riak 2.x): nothing needs to be installed')
+  }
+  const failing = facts.find(
+    (member) => isRejected(member.erlang, 'failed') && member.javascript?.kind !== 'runs',
+  )
+  if (failing !== undefined) {
+    const message = `index jobs fail on ${failing.node}: ${toSingleLine(getErrorMessage(failing.erlang))}`
+    return wrong(message, installAdvice)
+  }
+  return note(
+    `index jobs do not run on this cluster (no ${ringpostModuleName}, no JavaScript): verify and rebuild read every object instead, which costs three times the work and the traffic; pages do not need them`,
+    installAdvice,
+  )
+}
+
+function isRejected(result: JobResult, reason: JobFailureReason): boolean {
+  return result.kind === 'refused' && result.reason === reason
+}
+
+function getErrorMessage(result: JobResult): string {
+  return result.kind === 'refused' ? result.message : ''
+}

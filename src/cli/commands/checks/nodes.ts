@@ -1,0 +1,173 @@
+/** Checks that each node in RIAK_NODES is reachable and runs a supported Riak version. */
+
+import { formatMs } from '../../../common/text.ts'
+import type { StoreError } from '../../../common/errors.ts'
+import { connectFailures } from '../../../riak/riak-kv.ts'
+import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
+import type { CheckContext } from './check.ts'
+import { groupBy } from '../../../common/group-by.ts'
+import {
+  ok,
+  withOutageRole,
+  wrong,
+  type Finding,
+  formatNames,
+  note,
+  type Findings,
+} from './finding.ts'
+
+export function assessNodes(
+  nodes: readonly NodeFacts[],
+  context: Pick<CheckContext, 'isEmbedded' | 'admin'>,
+): Findings {
+  const labAdvice = adviseLabRestart(nodes.filter((node) => node.kind === 'answers'))
+  return nodes.map((node) => {
+    if (node.kind === 'answers') {
+      const { address, node: name, version, roundTripMs } = node
+      const kind = context.isEmbedded ? 'the embedded node' : 'node'
+      return ok(
+        `${kind} ${address}: ${name}, Riak ${version}, responds in ${formatMs(roundTripMs)}`,
+      )
+    }
+    return reportUnreachable(node.address, node.error, context, labAdvice)
+  })
+}
+
+/** Embedded nodes report themselves as Riak, so only their names suggest a Lab. @returns undefined for other clusters. */
+export function adviseLabRestart(
+  reachable: readonly Pick<ReachableNode, 'node'>[],
+): string | undefined {
+  const isLab =
+    reachable.length > 0 && reachable.every(({ node }) => /^dev\d+@127\.0\.0\.1$/.test(node))
+  return isLab
+    ? 'for a Lab cluster, run ringpost riak status in its folder, then ringpost riak start NODE, or ringpost riak resume NODE if the node is paused'
+    : undefined
+}
+
+function reportUnreachable(
+  address: string,
+  error: StoreError,
+  { isEmbedded, admin }: Pick<CheckContext, 'isEmbedded' | 'admin'>,
+  labAdvice: string | undefined,
+): Finding {
+  if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
+    const message = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
+    const advice =
+      'set RIAK_USER and its credentials (docs/cluster.md), or disable security from any ' +
+      `node: ${admin} security disable`
+    return { check: 'security', ...wrong(message, advice) }
+  }
+  const reason = extractReason(error, address)
+  const message = `node ${address} is unreachable: ${reason}`
+  const advice = isEmbedded ? 'start it: npm start' : adviceFor(reason, address, labAdvice)
+  return withOutageRole('unreachable', wrong(message, advice))
+}
+
+/** The message of the error contains the reason for each address. */
+function extractReason(error: StoreError, address: string): string {
+  const { message } = error
+  const prefix = `${address} (`
+  const from = message.indexOf(prefix)
+  return from < 0 ? message : message.slice(from + prefix.length).replace(/\)$/, '')
+}
+
+function adviceFor(reason: string, address: string, labAdvice: string | undefined): string {
+  if (/ENOTFOUND|EAI_AGAIN/.test(reason)) {
+    return 'the host name does not resolve: correct RIAK_NODES or DNS'
+  }
+  if (/CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/.test(reason)) {
+    return (
+      'give it a new certificate (ssl.certfile in its riak.conf), and restart it; if the old one is still valid, ' +
+      'the clock of this machine is wrong: date'
+    )
+  }
+  // Riak drops the connection when it rejects a certificate. With TLS 1.3 it sends an alert first.
+  if (/before secure TLS|_ALERT_/.test(reason)) {
+    return (
+      'the node rejects the certificate in RIAK_TLS_CERT: it must be valid and signed by an authority that the node ' +
+      'trusts (ssl.cacertfile in its riak.conf)'
+    )
+  }
+  if (/certificate|_CERT|SELF_SIGNED|ERR_TLS/i.test(reason)) {
+    return (
+      `its certificate must name ${address.replace(/:\d+$/, '')}, as RIAK_NODES does, and be signed by an ` +
+      'authority in the file RIAK_TLS_CA'
+    )
+  }
+  if (reason.includes(connectFailures.signInRefused)) {
+    return 'compare RIAK_USER with riak admin security print-users, and this machine’s address with print-sources'
+  }
+  if (reason.includes(connectFailures.securityOff)) {
+    return 'riak admin security enable; or RIAK_TLS=optional until you have done so'
+  }
+  if (/ECONNREFUSED/.test(reason)) {
+    return (
+      labAdvice ??
+      'nothing is listening: run riak ping and riak start on that machine; if it has left the cluster, remove ' +
+        `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
+    )
+  }
+  if (reason.includes(connectFailures.otherProtocol)) {
+    return 'use the port of listener.protobuf.internal in its riak.conf: usually 8087, not the HTTP port 8098'
+  }
+  if (/EHOSTUNREACH|ENETUNREACH/.test(reason)) {
+    return 'the machine cannot be reached: is it up, and is there a route from here?'
+  }
+  return (
+    labAdvice ??
+    'the node hangs, or packets are being dropped: run riak ping on that machine; if that fails, restart the node, ' +
+      `otherwise check the network between here and ${address}`
+  )
+}
+
+/** @returns `[2, 2]` for `2.2.3`; undefined if it is not a version. */
+function parseVersion(version: string): readonly [number, number] | undefined {
+  const found = /^\D{0,8}(\d{1,4})\.(\d{1,4})/.exec(version)
+  return found === null ? undefined : [Number(found[1]), Number(found[2])]
+}
+
+export function assessVersions(
+  nodes: readonly Pick<ReachableNode, 'node' | 'version'>[],
+): Findings {
+  const findings: Finding[] = []
+  const byVersion = [...groupBy(nodes, ({ version }) => version)].map(
+    ([version, facts]) => [version, facts.map(({ node }) => node)] as const,
+  )
+  for (const [version, names] of byVersion) {
+    const parsed = parseVersion(version)
+    if (parsed === undefined) {
+      findings.push(note(`${formatNames(names)}: an unknown version of Riak ("${version}")`))
+    } else if (parsed[0] < 2 || (parsed[0] === 2 && parsed[1] < 1)) {
+      findings.push(
+        wrong(
+          `${formatNames(names)}: Riak ${version} lacks required features (preflists, index pagination)`,
+          'upgrade it, one node at a time: OpenRiak KV 3.2 or 3.4 (2.2.3 works)',
+        ),
+      )
+    } else if (parsed[0] > 3) {
+      findings.push(
+        note(`${formatNames(names)}: Riak ${version} is newer than the tested versions`),
+      )
+    }
+  }
+  if (byVersion.length > 1) {
+    const mixed = byVersion.map(([version, names]) => `${version} on ${formatNames(names)}`)
+    findings.push(
+      note(
+        `the nodes run different versions: ${mixed.join('; ')}`,
+        'this is normal during an upgrade: finish it, one node at a time',
+      ),
+    )
+  }
+  const [only] = byVersion
+  if (findings.length === 0 && only !== undefined) {
+    findings.push(ok(`Riak ${only[0]} on ${nodes.length === 1 ? 'the node' : 'all nodes'}`))
+  }
+  return findings
+}
+
+/** Riak 2.x uses `riak-admin` and cannot report whether it syncs writes. An unknown version counts as 3.x. */
+export function isRiak2(node: Pick<ReachableNode, 'version'> | undefined): boolean {
+  const [major = 3] = parseVersion(node?.version ?? '') ?? []
+  return major < 3
+}

@@ -1,0 +1,76 @@
+/** Probes each address in RIAK_NODES on a separate connection. */
+
+import { StoreError } from '../../../common/errors.ts'
+import type { Log } from '../../../common/ports.ts'
+import { connectRiak, type ConnectOptions } from '../../../riak/client/connect-riak.ts'
+import type { RiakKv } from '../../../riak/riak-kv.ts'
+
+export interface ReachableNode {
+  readonly kind: 'answers'
+  /** The address as written in RIAK_NODES. */
+  readonly address: string
+  /** A client connected only to this node. */
+  readonly riak: RiakKv
+  /** The Erlang node name, e.g. `riak@10.0.0.1`. */
+  readonly node: string
+  readonly version: string
+  /** The fastest of a few pings. */
+  readonly roundTripMs: number
+}
+
+export interface UnreachableNode {
+  readonly kind: 'silent'
+  readonly address: string
+  readonly error: StoreError
+}
+
+export type ProbedNode = ReachableNode | UnreachableNode
+
+/** A probe result without its connection. */
+export type NodeFacts = Omit<ReachableNode, 'riak'> | UnreachableNode
+
+const pings = 3
+
+/** Errors of these connections are reported as findings, not in the log. */
+export const quietLog: Log = { write: () => undefined }
+
+type ProbeOptions = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
+
+/**
+ * Resolves when every node has responded or failed, which takes about 4 s on a timeout. The caller closes the
+ * connections.
+ */
+export function probeNodes(
+  addresses: readonly string[],
+  options: ProbeOptions,
+): Promise<ProbedNode[]> {
+  return Promise.all(
+    addresses.map(async (address) => {
+      const node = await probeNode(address, options)
+      // Retry once, because the first connection can time out on a busy machine.
+      return node.kind === 'silent' ? probeNode(address, options) : node
+    }),
+  )
+}
+
+async function probeNode(
+  address: string,
+  { clock, random, login }: ProbeOptions,
+): Promise<ProbedNode> {
+  let riak: RiakKv | undefined
+  try {
+    riak = await connectRiak({ nodes: [address], clock, random, log: quietLog, login })
+    const { node, version } = await riak.serverInfo()
+    let roundTripMs = Infinity
+    for (let attempt = 0; attempt < pings; attempt++) {
+      const sentMs = clock.monotonicMs()
+      await riak.ping()
+      roundTripMs = Math.min(roundTripMs, clock.monotonicMs() - sentMs)
+    }
+    return { kind: 'answers', address, riak, node, version, roundTripMs }
+  } catch (error) {
+    await riak?.stop()
+    if (!(error instanceof StoreError)) throw error
+    return { kind: 'silent', address, error }
+  }
+}

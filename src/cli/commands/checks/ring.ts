@@ -1,0 +1,100 @@
+/** Checks based on the ring monitor (`src/store/ring`). */
+
+import { limits } from '../../../common/limits.ts'
+import type { CheckContext } from './check.ts'
+import type { RingState } from '../../../store/blog/blog.ts'
+import {
+  note,
+  ok,
+  withOutageRole,
+  wrong,
+  formatNames,
+  formatAge,
+  type Findings,
+} from './finding.ts'
+
+export async function checkSettled({ blog }: CheckContext): Promise<Findings> {
+  return assessSettled({
+    ...(await blog.health()),
+    troubleAgeMs: blog.ring.state().troubleAgeMs,
+    isRebalancing: blog.monitoring.status().state === 'rebalancing',
+  })
+}
+
+export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
+  return isEmbedded ? [] : assessIncompleteNodes(blog.ring.state().incompleteNodes ?? [])
+}
+
+interface SettledFacts {
+  readonly answers: boolean
+  readonly isSettled: boolean
+  readonly isRebalancing?: boolean
+  /** The time since any server saw a node fail or recover, if one has. */
+  readonly troubleAgeMs?: number | undefined
+}
+
+/** Whether a node is down, or was in the last minutes. */
+export function assessSettled(facts: SettledFacts): Findings {
+  if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
+  if (facts.isSettled) return [ok('the store is reachable, and no node has been down recently')]
+  const { troubleAgeMs: ageMs } = facts
+  const seen = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
+  const minutes = limits.unsettledMs / 60_000
+  if (facts.isRebalancing === true) {
+    const advice = `this clears automatically ${minutes} minutes after the last transfer`
+    return [
+      note('partitions have changed owner: missing pages may return 503 instead of 404', advice),
+    ]
+  }
+  return [
+    withOutageRole(
+      'effect',
+      note(
+        `the store is reachable, but a node is down or recovering${seen}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
+        `this clears automatically ${minutes} minutes after the node recovers`,
+      ),
+    ),
+  ]
+}
+
+/** @param nodes - nodes that lost data because their disk was restored or replaced. */
+export function assessIncompleteNodes(nodes: readonly string[]): Findings {
+  if (nodes.length === 0) return [ok('no node has lost data')]
+  const [lacks, disks] =
+    nodes.length === 1 ? ['lacks', 'its disk was'] : ['lack', 'their disks were']
+  return [
+    wrong(
+      `${formatNames(nodes)} ${lacks} previously stored data: ${disks} restored from an old backup, or replaced; pages are read from the other replicas`,
+      'follow "A node with an old disk" in cluster/README.md now; do not stop or replace another node until that is complete',
+    ),
+  ]
+}
+
+/** Checks that writes from other data centres replicate to this one. */
+export function assessCentres({
+  centre,
+  otherCentres = [],
+}: Pick<RingState, 'centre' | 'otherCentres'>): Findings {
+  if (centre === undefined) {
+    if (otherCentres.length === 0) return []
+    const names = formatNames(otherCentres.map(({ name }) => name))
+    return [
+      wrong(
+        `this cluster replicates with the data centre ${names}, but this server has no data centre name`,
+        'set RINGPOST_CENTRE on every server to a name that is unique to this data centre',
+      ),
+    ]
+  }
+  if (otherCentres.length === 0) {
+    const message = `nothing has replicated to ${centre} from another data centre yet`
+    return [note(message, 'see docs/data-centres.md to set up replication')]
+  }
+  return otherCentres.map(({ name, ageMs, isSilent }) =>
+    isSilent
+      ? wrong(
+          `no replication from the data centre ${name}: the last update was ${formatAge(ageMs)}`,
+          'run cluster/health.sh in both data centres to find the fault; no writes are lost, and they merge when replication resumes',
+        )
+      : ok(`replication from the data centre ${name} is working`),
+  )
+}

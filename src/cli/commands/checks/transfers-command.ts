@@ -1,0 +1,41 @@
+/** Runs RIAK_TRANSFERS_COMMAND. Only `riak admin` knows the planned ownership and the transfers in progress. */
+
+import { spawn } from 'node:child_process'
+
+import type { CommandOutput } from '../../../web/http/app.tsx'
+import type { Clock } from '../../../common/ports.ts'
+
+/** Each `riak admin` call starts an Erlang VM. */
+const timeoutMs = 10_000
+const outputCharsMax = 65_536
+
+export function runTransfersCommand(command: string, clock: Clock): Promise<CommandOutput> {
+  // It gets its own process group, because killing only the shell would leave a hanging `ssh` behind.
+  const child = spawn(command, { shell: true, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
+  const output = { stdout: '', stderr: '' }
+  return new Promise((resolve) => {
+    const finish = (hasFailed: boolean): void => {
+      timer.cancel()
+      const text = output.stdout + (hasFailed ? output.stderr : '')
+      resolve({ text: text.slice(0, outputCharsMax).trim(), hasFailed })
+    }
+    const abort = (): void => {
+      finish(true)
+      child.stdout.destroy()
+      child.stderr.destroy()
+      try {
+        if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL')
+      } catch {
+        // It has already exited, or runs as another user.
+      }
+    }
+    const timer = clock.after(timeoutMs, abort)
+    child.on('error', () => finish(true)).on('close', (code) => finish(code !== 0))
+    for (const stream of ['stdout', 'stderr'] as const) {
+      child[stream].setEncoding('utf8').on('data', (text: string) => {
+        output[stream] += text
+        if (output[stream].length > outputCharsMax) abort()
+      })
+    }
+  })
+}

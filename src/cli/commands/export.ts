@@ -1,0 +1,132 @@
+/** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
+
+import { pluralise } from '../../common/text.ts'
+import { exportTo, outageGap } from '../../import-export/export/export-to.ts'
+import type { Layout, Manifest } from '../../import-export/export/format.ts'
+import { DestinationInUseError } from '../../import-export/export/workspace.ts'
+import { diskFull, StoreError, systemCode } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import { publicUrl } from '../startup/environment.ts'
+import { isAlive } from '../../common/terminal/processes.ts'
+import { exportOmissions } from './export-omissions.ts'
+import { openStore, type OpenStore, type StoreRequest } from './store/open-store.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
+import { showProgress } from '../../common/terminal/progress.ts'
+
+export interface ExportFlags {
+  readonly format: Layout
+  readonly withoutAddresses?: boolean
+  readonly replace?: boolean
+  /** The Ringpost version. */
+  readonly version: string
+}
+
+/**
+ * @param destination - a folder, or a file that ends in `.zip`.
+ * @throws CommandError (2) if the destination is unusable, (1) if the store fails or the export is incomplete.
+ */
+export async function runExport(
+  request: StoreRequest,
+  destination: string,
+  flags: ExportFlags,
+): Promise<void> {
+  const store = await openStore(request)
+  const result = await writeExport(request, store, destination, flags).finally(() => store.close())
+  printSummary(destination, result, request.terminal)
+}
+
+interface ExportResult {
+  readonly manifest: Manifest
+  /** The number of posts written, including drafts that have no revision. */
+  readonly posts: number
+}
+
+async function writeExport(
+  { environment, machine, terminal }: StoreRequest,
+  { blog, isShared }: OpenStore,
+  destination: string,
+  { format, withoutAddresses = false, replace = false, version }: ExportFlags,
+): Promise<ExportResult> {
+  const progress = showProgress(terminal, machine.clock, 'posts')
+  let posts = 0
+  const done = (count: number): void => {
+    posts = count
+    progress.reached(count)
+  }
+  let missingCount = 0
+  const missing = (label: string): void => {
+    missingCount += 1
+    if (missingCount <= limits.exportMissingListedMax) progress.printLine(`missing: ${label}`)
+  }
+  const manifest = await exportTo(destination, {
+    layout: format,
+    replace,
+    addresses: !withoutAddresses,
+    program: version,
+    blog,
+    clock: machine.clock,
+    isAlive,
+    isPaced: isShared,
+    url: publicUrl(environment),
+    listener: { found: progress.begin, done, missing },
+  })
+    .catch((error: unknown) => {
+      throw toCommandError(destination, error)
+    })
+    .finally(progress.end)
+  if (!manifest.complete) return { manifest, posts }
+  // Recording the export is optional: an export matters most when the store's disk rejects writes.
+  await blog.backups.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
+    if (!(error instanceof StoreError)) throw error
+    terminal.printStderr(
+      `the export is complete, but could not be recorded for ringpost doctor: ${error.message}`,
+    )
+  })
+  return { manifest, posts }
+}
+
+function toCommandError(destination: string, error: unknown): unknown {
+  if (!(error instanceof Error)) return error
+  if (error instanceof DestinationInUseError) {
+    return new CommandError(`cannot export to ${destination}: ${error.message}`, 2, {
+      cause: error,
+    })
+  }
+  if (error instanceof StoreError) {
+    return new CommandError(`the store failed (${error.message}): nothing was exported`, 1, {
+      cause: error,
+    })
+  }
+  if (systemCode(error) === undefined) return error
+  if (diskFull.test(error.message)) {
+    const message = `cannot write ${destination}: the disk is full. Nothing was changed there; free up space or choose another destination`
+    return new CommandError(message, 1, { cause: error })
+  }
+  return new CommandError(`cannot write ${destination}: ${error.message}`, 1, { cause: error })
+}
+
+function printSummary(
+  destination: string,
+  { manifest, posts }: ExportResult,
+  terminal: Terminal,
+): void {
+  const { revisions, comments, media } = manifest.counts
+  terminal.printStderr(exportOmissions)
+  terminal.print(
+    `exported ${pluralise(posts, 'post')}, ${pluralise(revisions, 'older revision')}, ` +
+      `${pluralise(comments, 'comment')}, ${pluralise(media, 'file')} of media`,
+  )
+  if (manifest.complete) return
+  if (manifest.gaps.every((gap) => gap === outageGap)) {
+    throw new CommandError(
+      `the export in ${destination} can be imported, but may be incomplete because a Riak node is down or recovering. ` +
+        'Keep your previous export too, and export again once all nodes have been up for five minutes. ' +
+        'To check the nodes, run `ringpost doctor`',
+    )
+  }
+  throw new CommandError(
+    `the export in ${destination} is incomplete: missing objects are listed above and in its manifest. ` +
+      'Run `ringpost doctor`, then export again',
+  )
+}

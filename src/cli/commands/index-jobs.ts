@@ -1,0 +1,49 @@
+/** `ringpost index rebuild` and `ringpost index verify`. */
+
+import { pluralise } from '../../common/text.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import type { BlogCommand } from './store/open-store.ts'
+import { rebuildSearchIndex } from './rebuild-search.ts'
+import { showProgress, type Progress } from '../../common/terminal/progress.ts'
+
+export async function rebuildIndexes(command: BlogCommand): Promise<void> {
+  const { posts, written } = await runJob(command, (onProgress) =>
+    command.blog.jobs.rebuild(onProgress),
+  )
+  command.terminal.print(`${pluralise(posts, 'post')} looked at, ${pluralise(written, 'repair')}`)
+  await rebuildSearchIndex(command)
+}
+
+/** Prints each difference. @throws CommandError (1) if there is one. */
+export async function verifyIndexes(command: BlogCommand): Promise<void> {
+  const { blog, terminal } = command
+  const differences = await runJob(command, (onProgress) => blog.jobs.verify(onProgress))
+  const { isSettled } = await blog.health()
+  for (const { kind, object, id, detail } of differences) {
+    terminal.print(`${kind}  ${object}  ${id}  ${detail}`)
+  }
+  if (differences.length === 0) {
+    terminal.print('no differences')
+    return
+  }
+  if (!isSettled) {
+    throw new CommandError(
+      `${pluralise(differences.length, 'difference')}, but a node is down or recovering, so its data may not be visible yet: ` +
+        'verify again five minutes after it recovers, and rebuild only if differences remain',
+    )
+  }
+  throw new CommandError(
+    `${pluralise(differences.length, 'difference')} between the indexes and the posts and comments: ` +
+      'a running server repairs recent changes within a minute and the rest overnight; ' +
+      'to repair now: ringpost index rebuild',
+  )
+}
+
+function runJob<T>(
+  { terminal, machine }: BlogCommand,
+  run: (onProgress: Progress['reached']) => Promise<T>,
+): Promise<T> {
+  const progress = showProgress(terminal, machine.clock, 'checked')
+  progress.begin(0)
+  return run(progress.reached).finally(progress.end)
+}

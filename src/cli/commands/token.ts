@@ -1,0 +1,65 @@
+/** `ringpost token …`: tokens for the JSON API. `create` prints only the token on stdout. */
+
+import type { TokenInput, TokenView } from '../../store/blog/blog.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import type { BlogCommand } from './store/open-store.ts'
+import { reportUnread } from './report-unread.ts'
+
+export async function createToken(
+  { blog, terminal }: BlogCommand,
+  flags: Pick<TokenInput, 'name' | 'scope'> & { readonly expires?: string },
+): Promise<void> {
+  const input = { name: flags.name, scope: flags.scope, expiresAt: flags.expires ?? null }
+  const { name, scope, expiresAt, token } = await blog.tokens.create(input)
+  const until = expiresAt === null ? '' : ` until ${expiresAt}`
+  terminal.printStderr(
+    `Created a token for "${name}" with scope ${scope}${until}. It is shown only once:`,
+  )
+  terminal.print(token)
+}
+
+export async function listTokens({ blog, terminal }: BlogCommand): Promise<void> {
+  const { isSettled } = await blog.health()
+  const unread: string[] = []
+  const tokens = await blog.tokens.list(unread)
+  reportUnread(terminal, unread)
+  for (const token of tokens) terminal.print(formatToken(token))
+  if (tokens.length + unread.length === 0)
+    terminal.printStderr('No tokens: ringpost token create --name NAME')
+  if (!isSettled) terminal.printStderr('A node is down or recovering: tokens may be missing.')
+}
+
+/** @param prefix - a unique prefix of the token's id. */
+export async function revokeToken({ blog, terminal }: BlogCommand, prefix: string): Promise<void> {
+  const all = await blog.tokens.list()
+  const found = all.filter(({ id }) => id.startsWith(prefix.toLowerCase()))
+  const [token] = found
+  if (token === undefined || prefix === '') {
+    throw new CommandError(`no token has the id ${prefix}. See: ringpost token list`)
+  }
+  if (found.length > 1) {
+    throw new CommandError(`${found.length} tokens begin with ${prefix}: type more of the id`)
+  }
+  await blog.tokens.revoke(token.id)
+  terminal.print(
+    `Revoked the token for "${token.name}". This takes effect on every server within seconds.`,
+  )
+}
+
+/** 48 bits: enough to be unique. */
+const idCharsShown = 12
+
+function formatToken({ id, scope, createdAt, usedAt, expiresAt, name, app }: TokenView): string {
+  const formatDay = (time: string | null): string => time?.slice(0, 10) ?? 'never'
+  const used = `used ${formatDay(usedAt)}`
+  const ends = `ends ${formatDay(expiresAt)}`
+  const holder = app === undefined ? name : `${name}, in ${app}`
+  return [
+    id.slice(0, idCharsShown),
+    scope,
+    `made ${formatDay(createdAt)}`,
+    used,
+    ends,
+    holder,
+  ].join('\t')
+}

@@ -1,0 +1,329 @@
+/**
+ * An HTTP client restricted to the public internet, to prevent SSRF.
+ *
+ *     URL ──▶ DNS lookup ──▶ all IP addresses public? ──▶ connect to those only ──▶ body
+ *      ▲                                                          │
+ *      └───────────────── redirect (at most five) ◀───────────────┘
+ *
+ * Invariant: every IP address is checked before a socket is opened. The check runs in the connection's own DNS lookup,
+ * which prevents DNS rebinding. No cookies, credentials or referrer are sent, and no proxy is used.
+ */
+
+import { lookup } from 'node:dns/promises'
+import { request as httpRequest, type IncomingMessage } from 'node:http'
+import { request as httpsRequest } from 'node:https'
+import { isIP, type LookupFunction, BlockList } from 'node:net'
+import { promisify } from 'node:util'
+import { brotliDecompress, inflateRaw, unzip } from 'node:zlib'
+
+import { systemCode } from '../errors.ts'
+import { limits } from '../limits.ts'
+import type { FetchOptions, FetchFailure, PostContent, PublicWeb } from '../ports.ts'
+import { parseUrl } from '../text.ts'
+import { ipBytes } from '../ip-bytes.ts'
+
+/** The total timeout of a download. */
+const fetchMs = 120_000
+/** The inactivity timeout. */
+const fetchIdleMs = 15_000
+
+interface Address {
+  readonly address: string
+  readonly family: number
+}
+
+export interface DownloadOptions extends FetchOptions {
+  /** Overrides for DNS resolution and the public address check, for tests. */
+  readonly resolve?: (host: string) => Promise<readonly Address[]>
+  readonly isAllowed?: (address: string) => boolean
+  /** The inactivity timeout. Defaults to `fetchIdleMs`. */
+  readonly idleTimeoutMs?: number
+}
+
+/** An error with a user-facing message. */
+class DownloadError extends Error {
+  readonly status: number | undefined
+
+  constructor(reason: string, status?: number) {
+    super(reason)
+    this.status = status
+  }
+}
+
+interface RequestOptions extends DownloadOptions {
+  /** Sent with POST, including after a redirect. */
+  readonly content?: PostContent
+}
+
+export function publicDownloads(options: DownloadOptions = {}): PublicWeb {
+  const exchange = (url: string, bytesMax: number, all: RequestOptions) =>
+    withTimeout(all, (signal) => fetchWithRedirects(url, bytesMax, signal, all))
+  return {
+    get: (url, bytesMax, overrides) => exchange(url, bytesMax, { ...options, ...overrides }),
+    async post(url, form, overrides) {
+      const headers = { 'Content-Type': 'application/x-www-form-urlencoded' }
+      const content = { headers, body: form.toString() }
+      const outcome = await exchange(url, 0, { ...options, ...overrides, content })
+      return outcome instanceof Uint8Array ? undefined : outcome
+    },
+  }
+}
+
+/** Implements `WebhookClient.post`. */
+export function postWithoutRedirects(
+  href: string,
+  content: PostContent,
+  options: DownloadOptions,
+): Promise<number | FetchFailure> {
+  return withTimeout(options, async (signal) => {
+    const url = allowedUrl(href, undefined, options)
+    const response = await sendRequest(url, signal, { ...options, content })
+    response.destroy()
+    const [status, retryAfter] = [response.statusCode ?? 0, response.headers['retry-after']]
+    if (status < 300 || retryAfter === undefined) return status
+    return { reason: `the server returned ${status}`, isUnreachable: false, status, retryAfter }
+  })
+}
+
+/** Whether the guard would reject a connection now. False if the DNS lookup fails. */
+export async function isPrivateHost(url: URL, options: DownloadOptions): Promise<boolean> {
+  const { resolve = resolveHost, isAllowed = isPublicAddress } = options
+  const host = bareHost(url)
+  const found = isIP(host) === 0 ? await resolve(host).catch(() => []) : [{ address: host }]
+  return found.some(({ address }) => !isAllowed(address))
+}
+
+const resolveHost = (host: string): Promise<readonly Address[]> => lookup(host, { all: true })
+const bareHost = (url: URL): string => url.hostname.replace(/^\[|\]$/g, '')
+
+async function withTimeout<T>(
+  options: DownloadOptions,
+  request: (signal: AbortSignal) => Promise<T>,
+): Promise<T | FetchFailure> {
+  const timeout = AbortSignal.timeout(options.wholeMs ?? fetchMs)
+  const signal = options.signal === undefined ? timeout : AbortSignal.any([timeout, options.signal])
+  try {
+    return await request(signal)
+  } catch (error) {
+    // This reference keeps `timeout` alive. Node.js 20 garbage-collects a signal that only `AbortSignal.any` refers to.
+    return toFetchFailure(error, timeout.aborted ? timeout : signal)
+  }
+}
+
+function toFetchFailure(error: unknown, signal: AbortSignal): FetchFailure {
+  if (error instanceof DownloadError) {
+    const { message: reason, status } = error
+    return { reason, isUnreachable: false, ...(status === undefined ? {} : { status }) }
+  }
+  if (signal.aborted) return { reason: 'the request timed out', isUnreachable: true }
+  const code = systemCode(error)
+  const reasons: Readonly<Record<string, string>> = {
+    ENOTFOUND: 'the host was not found',
+    EAI_AGAIN: 'the DNS lookup failed',
+    ECONNREFUSED: 'the connection was refused',
+    ECONNRESET: 'the connection was reset',
+  }
+  const message = error instanceof Error ? error.message : String(error)
+  return {
+    reason: reasons[code ?? ''] ?? `the request failed (${code ?? message})`,
+    isUnreachable: true,
+  }
+}
+
+async function fetchWithRedirects(
+  href: string,
+  bytesMax: number,
+  signal: AbortSignal,
+  options: RequestOptions,
+): Promise<Uint8Array> {
+  let url = allowedUrl(href, undefined, options)
+  for (let redirects = 0; redirects <= limits.fetchRedirectsMax; redirects++) {
+    const response = await sendRequest(url, signal, options)
+    const status = response.statusCode ?? 0
+    const { location } = response.headers
+    if (options.content !== undefined && ((status >= 200 && status < 300) || status === 303)) {
+      response.destroy()
+      return new Uint8Array()
+    }
+    if (status >= 300 && status < 400 && location !== undefined) {
+      response.destroy()
+      url = allowedUrl(location, url, options)
+      continue
+    }
+    try {
+      if (status !== 200) throw new DownloadError(`the server returned ${status}`, status)
+      const { 'content-type': type = '', link = [] } = response.headers
+      options.onAnswer?.(url.href, type, [link].flat().join(', '))
+      return await readBody(response, bytesMax)
+    } finally {
+      response.destroy()
+    }
+  }
+  throw new DownloadError(`more than ${limits.fetchRedirectsMax} redirects`)
+}
+
+/** @throws DownloadError for a URL that may not be fetched. */
+function allowedUrl(href: string, base: URL | undefined, options: DownloadOptions): URL {
+  const url = parseUrl(href, base)
+  if (url === undefined) throw new DownloadError('the URL is invalid')
+  if (url.protocol !== 'http:' && url.protocol !== 'https:') {
+    throw new DownloadError(`the URL uses ${url.protocol}, not http or https`)
+  }
+  if (url.username !== '' || url.password !== '')
+    throw new DownloadError('the URL contains credentials')
+  // IP literals bypass the DNS lookup, so check them here. `URL` has normalised forms such as `0x7f.1`.
+  const host = bareHost(url)
+  if (isIP(host) !== 0) assertAllowed(host, options)
+  return url
+}
+
+function assertAllowed(address: string, { isAllowed = isPublicAddress }: DownloadOptions): void {
+  if (!isAllowed(address)) throw new DownloadError(`${address} is not a public IP address`)
+}
+
+function createGuardedLookup(options: DownloadOptions): LookupFunction {
+  const resolve = options.resolve ?? resolveHost
+  const checked = async (host: string): Promise<[Address, ...Address[]]> => {
+    const [first, ...others] = await resolve(host)
+    if (first === undefined) throw new DownloadError('the host has no IP address')
+    for (const { address } of [first, ...others]) assertAllowed(address, options)
+    return [first, ...others]
+  }
+  return (host, { all }, callback) => {
+    checked(host).then(
+      (found) =>
+        all === true ? callback(null, found) : callback(null, found[0].address, found[0].family),
+      (error: unknown) => callback(error instanceof Error ? error : new Error(String(error)), []),
+    )
+  }
+}
+
+function sendRequest(
+  url: URL,
+  signal: AbortSignal,
+  options: RequestOptions,
+): Promise<IncomingMessage> {
+  const { content, idleTimeoutMs = fetchIdleMs } = options
+  return new Promise((resolve, reject) => {
+    const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
+      method: content === undefined ? 'GET' : 'POST',
+      agent: false,
+      lookup: createGuardedLookup(options),
+      signal,
+      timeout: idleTimeoutMs,
+      headers: {
+        Accept: options.accept ?? '*/*',
+        'Accept-Encoding': 'identity',
+        'User-Agent': options.agent ?? 'ringpost-import',
+        ...content?.headers,
+      },
+    })
+    request.on('timeout', () => {
+      request.destroy(new Error(`no data received for ${idleTimeoutMs / 1_000} s`))
+    })
+    request.on('error', reject)
+    request.on('response', resolve)
+    // After a 101 response, Node.js emits neither of these events.
+    request.on('close', () => reject(new Error('the connection was closed')))
+    request.end(content?.body)
+  })
+}
+
+const unzipAsync = promisify(unzip)
+const inflateRawAsync = promisify(inflateRaw)
+const brotliDecompressAsync = promisify(brotliDecompress)
+
+/** Some servers compress the body despite `Accept-Encoding: identity`. */
+async function decompress(bytes: Buffer, encoding: string, bytesMax: number): Promise<Uint8Array> {
+  const bounds = { maxOutputLength: bytesMax }
+  switch (encoding.trim().toLowerCase()) {
+    case 'identity':
+      return bytes
+    case 'gzip':
+    case 'x-gzip':
+      return unzipAsync(bytes, bounds)
+    case 'deflate':
+      // Some servers omit the zlib header (RFC 1950 §2.2) and send raw deflate data.
+      return ((bytes[0] ?? 0) & 0x0f) === 8
+        ? unzipAsync(bytes, bounds)
+        : inflateRawAsync(bytes, bounds)
+    case 'br':
+      return brotliDecompressAsync(bytes, bounds)
+    default:
+      throw new DownloadError(`unsupported content encoding “${encoding}”`)
+  }
+}
+
+async function readBody(response: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
+  const tooLarge = (): DownloadError => new DownloadError(`it is larger than ${bytesMax} bytes`)
+  if (Number(response.headers['content-length'] ?? 0) > bytesMax) throw tooLarge()
+  const parts: Uint8Array[] = []
+  let bytes = 0
+  for await (const part of response) {
+    bytes += (part as Uint8Array).length
+    if (bytes > bytesMax) throw tooLarge()
+    parts.push(part as Uint8Array)
+  }
+  try {
+    const encoding = response.headers['content-encoding'] ?? 'identity'
+    return await decompress(Buffer.concat(parts), encoding, bytesMax)
+  } catch (error) {
+    if (systemCode(error) === 'ERR_BUFFER_TOO_LARGE') throw tooLarge()
+    throw error instanceof DownloadError
+      ? error
+      : new DownloadError('the response cannot be decompressed')
+  }
+}
+
+function subnets(family: 'ipv4' | 'ipv6', nets: readonly (readonly [string, number])[]): BlockList {
+  const list = new BlockList()
+  for (const [net, bits] of nets) list.addSubnet(net, bits, family)
+  return list
+}
+
+const special4 = subnets('ipv4', [
+  ['0.0.0.0', 8],
+  ['10.0.0.0', 8],
+  ['100.64.0.0', 10],
+  ['127.0.0.0', 8],
+  ['169.254.0.0', 16],
+  ['172.16.0.0', 12],
+  ['192.0.0.0', 24],
+  ['192.0.2.0', 24],
+  ['192.88.99.0', 24],
+  ['192.168.0.0', 16],
+  ['198.18.0.0', 15],
+  ['198.51.100.0', 24],
+  ['203.0.113.0', 24],
+  // Multicast, and addresses that were never assigned.
+  ['224.0.0.0', 3],
+])
+
+/** All assigned IPv6 addresses; loopback, unique local, link-local, mapped and multicast ones are outside. */
+const global6 = subnets('ipv6', [['2000::', 3]])
+const special6 = subnets('ipv6', [
+  // Teredo and other protocols; documentation; 6to4, which has an IPv4 address inside.
+  ['2001::', 23],
+  ['2001:db8::', 32],
+  ['2002::', 16],
+  ['3fff::', 20],
+])
+
+/** The NAT64 prefix. The last 32 bits are an IPv4 address (RFC 6052 §2.1). */
+const nat64 = subnets('ipv6', [['64:ff9b::', 96]])
+
+/**
+ * Whether an IP address is on the public internet. Returns false for anything that is not an IP address.
+ *
+ * Source: IANA IPv4 and IPv6 Special-Purpose Address Registries.
+ */
+export function isPublicAddress(address: string): boolean {
+  const family = isIP(address)
+  if (family === 4) return !special4.check(address, 'ipv4')
+  // `%` introduces a zone id, which names a local interface.
+  if (family !== 6 || address.includes('%')) return false
+  if (nat64.check(address, 'ipv6')) {
+    return isPublicAddress(ipBytes(address)?.subarray(12).join('.') ?? '')
+  }
+  return global6.check(address, 'ipv6') && !special6.check(address, 'ipv6')
+}

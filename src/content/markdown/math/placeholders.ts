@@ -1,0 +1,84 @@
+/**
+ * Keeps formulas away from Markdown and the sanitiser, which allows no MathML.
+ *
+ *     source ──extract──▶ placeholders ──marked, sanitize──▶ HTML ──render──▶ HTML with Temml's MathML
+ */
+
+import { sha256 } from '../../../common/ids.ts'
+import { findFormulas } from '../../syntax/tex.ts'
+import { escapeHtml } from '../../../common/text.ts'
+import { renderFormulas, type TexInput } from './render-tex.ts'
+
+interface SourceFormula extends TexInput {
+  /** The formula as typed, including its delimiters. */
+  readonly source: string
+}
+
+export interface TexError {
+  /** The formula as typed, including its delimiters. */
+  readonly source: string
+  /** The TeX renderer's message, in English. */
+  readonly message: string
+}
+
+export class MathPlaceholders {
+  /** The formulas that `render` showed as source, in document order. */
+  readonly errors: TexError[] = []
+  readonly #markdown: string
+  readonly #formulas = new Map<string, SourceFormula>()
+  #prefix: string | undefined
+
+  constructor(markdown: string) {
+    this.#markdown = markdown
+  }
+
+  /** @param hasMath - the post's `math` setting. @returns the Markdown with placeholders. */
+  extract(hasMath: boolean): string {
+    const text = this.#markdown
+    let output = ''
+    let at = 0
+    for (const { start, end, ...formula } of findFormulas(text, hasMath)) {
+      output += text.slice(at, start) + this.add({ ...formula, source: text.slice(start, end) })
+      at = end
+    }
+    return output + text.slice(at)
+  }
+
+  /** @returns an alphanumeric placeholder. It includes the text's hash, so the text cannot contain it. */
+  add(formula: SourceFormula): string {
+    this.#prefix ??= `tex${sha256(this.#markdown).slice(0, 16)}`
+    const placeholder = `${this.#prefix}${this.#formulas.size}x`
+    this.#formulas.set(placeholder, formula)
+    return placeholder
+  }
+
+  /** Replaces placeholders with their escaped source. */
+  restore(html: string): string {
+    if (this.#prefix === undefined) return html
+    return html.replace(new RegExp(`${this.#prefix}\\d+x`, 'g'), (placeholder) =>
+      escapeHtml(this.#formulas.get(placeholder)?.source ?? ''),
+    )
+  }
+
+  /** Replaces placeholders with MathML, except in attributes and code. @param html - the output of `sanitize.ts`. */
+  render(html: string): string {
+    if (this.#prefix === undefined) return html
+    const parts = html
+      .replace(/<(pre|code|kbd|samp)[ >].*?<\/\1>|<[^>]*>/gs, (literal) => this.restore(literal))
+      .split(new RegExp(`(${this.#prefix}\\d+x)`))
+    const results = renderFormulas(parts.flatMap((part) => this.#formulas.get(part) ?? []))
+    const rendered = parts.map((part) => {
+      const formula = this.#formulas.get(part)
+      if (formula === undefined) return part
+      const result = results.get(formula) ?? ''
+      if (typeof result === 'string') return result
+      const message = result.message
+        .replace(/ at (?:position|end).*/s, '')
+        .trim()
+        .slice(0, 200)
+      this.errors.push({ source: formula.source, message })
+      return `<code class="tex" title="${escapeHtml(message)}">${escapeHtml(formula.source)}</code>`
+    })
+    return rendered.join('')
+  }
+}

@@ -1,0 +1,321 @@
+/**
+ * Makes HTML safe: an allow-list of elements, attributes and URL schemes, applied to everything that marked renders, so
+ * that nothing in a post, a comment or an import can run.
+ *
+ * In the same pass headings get consecutive levels below the page's own, ids are made unique, a heading's link to
+ * itself follows its id, images are loaded lazily, and embeds become links, except for audio and video files.
+ */
+
+import sanitizeHtml from 'sanitize-html'
+
+import { parseMediaId } from '../../../buckets/media/urls.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
+import { describeElement } from '../syntax/render-result.ts'
+import { parseUrl } from '../../common/text.ts'
+import { findEmbedCard } from './embeds.ts'
+import { blocks, embeds, inline, knownTags, replacementTags } from './html-elements.ts'
+
+export type Flavour = 'post' | 'comment'
+
+/** Ids reserved by the page layout. None ends in a number, so a numeric suffix avoids them. */
+const pageIds =
+  /^(?:main|comments|(?:comments|respond|related|preview)-title|respond|(?:signup-)?fax|(?:author|email|url|body)(?:-(?:hint|error))?|comment-notice|comment-[0-9A-Z]{26}|side-[a-z]+)$/
+
+const safeImage = /^data:image\/(?:png|jpe?g|gif|webp|avif|bmp|svg\+xml)[;,]/i
+
+const postClasses: Record<string, string[]> = {
+  code: ['language-*'],
+  span: ['hljs-*', 'task'],
+  div: ['scroll', 'footnotes', 'gallery'],
+  figure: ['gallery', 'code'],
+  mark: ['line'],
+  ul: ['gallery'],
+  blockquote: ['alert', 'alert-*'],
+  p: ['alert-title'],
+  sup: ['fn'],
+  a: ['fn-back', 'embed', 'self'],
+  th: ['to-center', 'to-right'],
+  td: ['to-center', 'to-right'],
+}
+
+/** Styles are removed, but without its line, struck-out text would read as valid. */
+const lineThrough = /text-decoration[^;]{0,40}line-through/i
+
+const isHeading = /^h[1-6]$/
+
+/** For highlighted code. */
+const commentClasses: Record<string, string[]> = { code: ['language-*'], span: ['hljs-*'] }
+
+type Attributes = Record<string, string>
+
+/** Renumbers one document's headings to consecutive levels starting at 2. */
+function createOutline(): (level: number) => number {
+  const open: number[] = []
+  return (level) => {
+    while ((open.at(-1) ?? 0) >= level) open.pop()
+    open.push(level)
+    return Math.min(6, open.length + 1)
+  }
+}
+
+function createIds(): (preferred: string) => string {
+  const taken = new Set<string>()
+  /** The last suffix used for each id, so that thousands of identical headings do not each restart the search at 1. */
+  const lastSuffixes = new Map<string, number>()
+  return (preferred) => {
+    let n = lastSuffixes.get(preferred) ?? 0
+    let id = preferred
+    while (taken.has(id) || pageIds.test(id)) id = `${preferred}-${++n}`
+    lastSuffixes.set(preferred, n)
+    taken.add(id)
+    return id
+  }
+}
+
+function imageAttributes(attributes: Attributes, isFirst: boolean): Attributes {
+  const { src = '', alt = '', title, width, height, srcset, sizes } = attributes
+  const allowed: Attributes = {}
+  if (!src.trim().toLowerCase().startsWith('data:') || safeImage.test(src.trim()))
+    allowed['src'] = src
+  allowed['alt'] = alt
+  if (title !== undefined && title !== '') allowed['title'] = title
+  if (width !== undefined && /^\d{1,5}$/.test(width)) allowed['width'] = width
+  if (height !== undefined && /^\d{1,5}$/.test(height)) allowed['height'] = height
+  if (srcset !== undefined) allowed['srcset'] = srcset
+  if (sizes !== undefined && srcset !== undefined) allowed['sizes'] = sizes
+  // The first image is often above the fold, so it is loaded eagerly.
+  if (!isFirst) allowed['loading'] = 'lazy'
+  allowed['decoding'] = 'async'
+  return allowed
+}
+
+const playerFlags = ['loop', 'muted', 'playsinline']
+
+/** A poster loads with the page, so it must not be on another host. */
+const isLocalPoster = (url: string): boolean => /^\/(?![/\\])\S+$/.test(url)
+
+function playerOptions(attributes: Attributes): Attributes {
+  const options: Attributes = {}
+  for (const [name, value] of Object.entries(attributes)) {
+    const isSize = (name === 'width' || name === 'height') && /^\d{1,5}$/.test(value)
+    if (playerFlags.includes(name)) options[name] = ''
+    else if (isSize || (name === 'poster' && isLocalPoster(value))) options[name] = value
+  }
+  return options
+}
+
+/** @returns undefined unless the element is an audio or video player with a source that it can play. */
+function playerAttributes(tagName: string, attributes: Attributes): Attributes | undefined {
+  if (tagName !== 'audio' && tagName !== 'video') return undefined
+  const { src = '', 'data-bytes': bytes = '', 'data-type': type = '' } = attributes
+  if (parseMediaId(src) !== undefined)
+    return { src, controls: '', preload: tagName === 'video' ? 'metadata' : 'none' }
+  const url = parseUrl(src.replace(/^\/\//, 'https://'))
+  if (url === undefined || !/^https?:$/.test(url.protocol) || findEmbedCard(src) !== undefined)
+    return undefined
+  if ((type || contentTypeFromName(url.pathname))?.startsWith(tagName) === false) return undefined
+  return {
+    src: url.href,
+    controls: '',
+    // The browser contacts the other host only when the reader presses play.
+    preload: 'none',
+    ...(/^\d{1,12}$/.test(bytes) && { 'data-bytes': bytes }),
+    ...(/^audio\/[\w.+-]{1,40}$/.test(type) && { 'data-type': type }),
+  }
+}
+
+function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Transformer> {
+  const outline = createOutline()
+  const uniqueId = createIds()
+  let images = 0
+  let headingId: string | undefined
+  const withId = (attributes: Attributes): Attributes => {
+    const { id, ...rest } = attributes
+    return id !== undefined && /^[^\s"'<>&]{1,200}$/.test(id) ? { ...rest, id: uniqueId(id) } : rest
+  }
+  const embedAttributes = (href: string): Attributes => {
+    const player = flavour === 'post' ? findEmbedCard(href) : undefined
+    if (player === undefined) return {}
+    const { kind, iframeUrl } = player
+    return { 'data-card': kind, ...(iframeUrl === undefined ? {} : { 'data-frame': iframeUrl }) }
+  }
+  const embed: sanitizeHtml.Transformer = (tagName, attribs) => {
+    const href = attribs['src'] ?? attribs['data'] ?? ''
+    const player = flavour === 'post' ? playerAttributes(tagName, attribs) : undefined
+    if (player !== undefined) return { tagName, attribs: { ...player, ...playerOptions(attribs) } }
+    if (href === '') return { tagName: 'span', attribs: {} }
+    const text = findEmbedCard(href)?.name ?? href
+    // Providers' embed snippets use either the video's title or a generic player name.
+    const { title = 'player' } = attribs
+    const titled = /player$/i.test(title) ? {} : { title }
+    return {
+      tagName: 'a',
+      attribs: { href, class: 'embed', ...titled, ...embedAttributes(href) },
+      text,
+    }
+  }
+  return {
+    ...replacementTags,
+    ...Object.fromEntries(embeds.map((tag) => [tag, embed])),
+    // KaTeX's HTML duplicates its MathML. Renaming it to `option`, which is in `nonTextTags`, drops it.
+    span: (tagName, attribs) =>
+      /(?:^|\s)katex-html(?=\s|$)/.test(attribs['class'] ?? '')
+        ? { tagName: 'option', attribs: {} }
+        : { tagName: lineThrough.test(attribs['style'] ?? '') ? 's' : tagName, attribs },
+    img: (tagName, attribs) => ({ tagName, attribs: imageAttributes(attribs, images++ === 0) }),
+    a: (tagName, attribs) => {
+      // defence: embed-allow-list
+      const { name, 'data-frame': _, 'data-card': _kind, ...rest } = attribs
+      const anchored = name !== undefined && rest['id'] === undefined ? { ...rest, id: name } : rest
+      const rel = flavour === 'comment' ? { rel: 'nofollow ugc noopener' } : {}
+      const frame = attribs['class'] === 'embed' ? embedAttributes(attribs['href'] ?? '') : {}
+      return { tagName, attribs: { ...anchored, ...rel, ...frame } }
+    },
+    '*': (tagName, attribs) => {
+      const attributes = withId(attribs)
+      if (isHeading.test(tagName)) {
+        headingId = attributes['id']
+        return { tagName: `h${outline(Number(tagName.slice(1)))}`, attribs: attributes }
+      }
+      if (tagName !== 'a' || attributes['class'] !== 'self') return { tagName, attribs: attributes }
+      return { tagName, attribs: { ...attributes, href: `#${headingId ?? ''}` } }
+    },
+  }
+}
+
+const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
+  '*': ['id', 'lang', 'dir', 'title'],
+  a: ['href', 'rel', 'hreflang', 'class', 'aria-label', 'data-card', 'data-frame'],
+  img: ['src', 'srcset', 'sizes', 'alt', 'width', 'height', 'loading', 'decoding'],
+  audio: ['src', 'controls', 'preload', 'data-bytes', 'data-type', 'loop', 'muted'],
+  video: ['src', 'controls', 'preload', 'poster', 'width', 'height', ...playerFlags],
+  blockquote: ['cite'],
+  q: ['cite'],
+  del: ['datetime', 'cite'],
+  ins: ['datetime', 'cite'],
+  time: ['datetime'],
+  details: ['open'],
+  ol: ['start', 'reversed', { name: 'type', values: ['1', 'a', 'A', 'i', 'I'] }],
+  li: ['value'],
+  pre: [{ name: 'tabindex', values: ['0'] }],
+  div: [{ name: 'tabindex', values: ['0'] }],
+  span: ['role', 'aria-label'],
+  th: ['colspan', 'rowspan', { name: 'scope', values: ['col', 'row'] }],
+  td: ['colspan', 'rowspan'],
+  col: ['span'],
+  colgroup: ['span'],
+}
+
+/** Raw-text elements. An unclosed one would swallow the rest of the document. */
+const rawTextTags = new Set('script style title textarea template noscript option xmp'.split(' '))
+const openingTag = /<([a-z][\w.-]*)(?=[\s/>])([^<>]*)/gi
+const closingTag = /<\/([a-z][\w.-]*)/gi
+
+/** Escapes unclosed tags that are meant as prose, such as <title>, List<String> or <your name>. */
+function escapeProseTags(html: string): string {
+  const ends = new Map<string, number>()
+  for (const { 1: name = '', index } of html.matchAll(closingTag)) {
+    ends.set(name.toLowerCase(), index)
+  }
+  return html.replace(openingTag, (tag, rawName: string, rest: string, at: number) => {
+    const name = rawName.toLowerCase()
+    if (at < (ends.get(name) ?? -1)) return tag
+    const isNoElement = !knownTags.has(name) && !/=|\/\s*$/.test(rest)
+    return rawTextTags.has(name) || isNoElement ? `&lt;${tag.slice(1)}` : tag
+  })
+}
+
+const embedElement =
+  /<(iframe|video|audio)(\s[^<>]*)?(?<!\/)>((?:(?!<\/?\1\b)[^]){1,4000})<\/\1\s*>/gi
+const sourceAttribute = /<source\b[^<>]*?(\ssrc=(?:"[^"<>]*"|'[^'<>]*'))/i
+
+/** Removes the fallback content of iframes and media elements, and hoists `src` from a nested `<source>`. */
+function withoutFallbacks(html: string): string {
+  return html.replace(
+    embedElement,
+    (match, name: string, attributes: string | undefined, content: string) => {
+      const source = /\ssrc=/i.test(attributes ?? '') ? '' : sourceAttribute.exec(content)?.[1]
+      // Tracks are removed later, with a warning.
+      const tracks = content.match(/<track\s[^<>=]*=[^<>]*>/gi)?.join('') ?? ''
+      return source === undefined
+        ? match
+        : `<${name}${attributes ?? ''}${source}>${tracks}</${name}>`
+    },
+  )
+}
+
+/** Elements that only format, wrap or describe other content, so readers lose nothing when their tags are removed. */
+const wrapperTag =
+  /^(?:html|head|body|title|meta|link|base|font|nobr|acronym|blink|marquee|hgroup|label|data|picture|source|param|rb|menu|noscript|\w+:\w+)$/
+
+type RemovalListener = (element: string, reason?: string) => void
+
+function reportPlayerOptions(
+  name: string,
+  { poster = '', autoplay }: Attributes,
+  onRemove: RemovalListener,
+): void {
+  if (poster !== '' && !isLocalPoster(poster))
+    onRemove(`<${name} poster="${poster}">`, 'upload the poster to this site')
+  if (autoplay !== undefined)
+    onRemove(`<${name} autoplay>`, 'playback starts when the reader presses play')
+}
+
+/** Reports each removed element that may have shown something, but not the elements inside it. */
+function watchRemovals(onRemove: RemovalListener): sanitizeHtml.IOptions {
+  const open: string[] = []
+  let removedDepth = Number.POSITIVE_INFINITY
+  return {
+    onOpenTag(name, attributes) {
+      const { src, type = '', class: classes = '', 'aria-hidden': hidden } = attributes
+      const parent = open.at(-1)
+      open.push(name)
+      if (open.length > removedDepth) return
+      if (name === 'video' || name === 'audio') reportPlayerOptions(name, attributes, onRemove)
+      if (knownTags.has(name) || wrapperTag.test(name)) return
+      removedDepth = open.length
+      const isIcon = name === 'svg' && (parent === 'a' || classes.includes('icon'))
+      if (isIcon || hidden === 'true' || type.endsWith('json')) return
+      onRemove(
+        describeElement(name, src),
+        name === 'track' ? 'caption files are not supported' : undefined,
+      )
+    },
+    onCloseTag() {
+      if (open.length === removedDepth) removedDepth = Number.POSITIVE_INFINITY
+      open.pop()
+    },
+  }
+}
+
+/**
+ * @param onRemove - receives the opening tag of each element or player option that is removed from a post.
+ * @returns HTML that is well formed and safe to put into a page; elements are closed, text escaped.
+ */
+export function sanitize(html: string, flavour: Flavour, onRemove?: RemovalListener): string {
+  const isPost = flavour === 'post'
+  return sanitizeHtml(escapeProseTags(withoutFallbacks(html)), {
+    ...(onRemove && watchRemovals(onRemove)),
+    allowedTags: isPost
+      ? [...inline, ...blocks, 'audio', 'video']
+      : 'p br a em strong code pre blockquote ul ol li del hr span'.split(' '),
+    allowedAttributes: isPost
+      ? postAttributes
+      : { a: ['href', 'rel'], ol: ['start'], pre: [{ name: 'tabindex', values: ['0'] }] },
+    allowedClasses: isPost ? postClasses : commentClasses,
+    // defence: allowed-schemes
+    allowedSchemes: ['http', 'https', 'mailto', 'tel', 'ftp', 'irc', 'ircs', 'xmpp', 'gemini'],
+    allowedSchemesByTag: { img: ['http', 'https', 'data'] },
+    allowedSchemesAppliedToAttributes: ['href', 'src', 'cite', 'srcset'],
+    allowProtocolRelative: true,
+    // defence: allowed-elements
+    disallowedTagsMode: 'discard',
+    nonTextTags: ['script', 'style', 'textarea', 'option', 'noscript', 'template', 'title'],
+    transformTags: transforms(flavour),
+    // Without a source an image is an empty frame.
+    exclusiveFilter: (frame) => frame.tag === 'img' && (frame.attribs['src'] ?? '') === '',
+    nestingLimit: 64,
+    // Otherwise a JSX-style `<iframe … />` would swallow the rest of the document.
+    parser: { lowerCaseTags: true, recognizeSelfClosing: true },
+  })
+}

@@ -1,0 +1,41 @@
+/**
+ * Escapes TeX formulas such as `$x_i^*$`, so that Markdown does not interpret their `_`, `*` and backslashes. Readers
+ * and maths renderers then see them as typed.
+ *
+ * Runs in linear time. Currency amounts and code are left unchanged.
+ */
+
+import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
+import { replaceOutside, codeRanges } from './fences.ts'
+
+/** The first alternative skips indented code. */
+const formula =
+  /^(?: {4}|\t)[ \t]*(?!\$\$|[-*+\s]|\d+[.)]).*$|\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/gm
+
+/** Matches `\sum`, `x_1` and `x^{2}`, but not the prose between `$?` and `$*`. */
+const texSyntax = /\\\S|[_^][\w{*\\]/
+
+export function escapeFormulas(text: string): string {
+  if (!text.includes('$')) return text
+  return replaceOutside(text, codeRanges(text), formula, ([fullMatch, block, inLine]) => {
+    if (/\n[ \t]*\n/.test(fullMatch) || inLine?.includes('](') === true) return undefined
+    if (inLine !== undefined && texSyntax.test(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
+    return block === undefined ? undefined : escapeOnce(fullMatch, escapeBlock)
+  })
+}
+
+function escapeBlock(formula: string): string {
+  const [first = '', ...lines] = escapeMarkdown(formula).split('\n')
+  const isQuoted = lines.every((line) => /^\s*>/.test(line))
+  const further = lines.map((line) => {
+    const [quotePrefix = ''] = isQuoted ? (/^[\s>]*/.exec(line) ?? []) : []
+    return `\n${quotePrefix}${escapeLineStarts(line.slice(quotePrefix.length))}`
+  })
+  return first + further.join('')
+}
+
+/** Formulas from older imports and pasted pages may already be escaped. */
+function escapeOnce(formula: string, escape: (text: string) => string): string {
+  const bare = formula.replace(/\\([\\`*[\]~_<#>+=|:.)-])/g, '$1').replaceAll('&amp;', '&')
+  return escape(bare) === formula ? formula : escape(formula)
+}

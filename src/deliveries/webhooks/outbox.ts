@@ -1,0 +1,179 @@
+/** The state transitions of a webhook's outbox, as pure functions. */
+
+import type { Outbox, PendingEvent, StoredWebhook } from '../../../buckets/webhooks/bucket.ts'
+import { derivedId } from '../../common/ids.ts'
+import { backoffMs, type Backoff } from '../../common/backoff.ts'
+import type { ChangeEntry, ChangePage } from '../../store/blog/blog.ts'
+import { recentAttemptsMax, siteChangedType } from '../../store/blog/webhook-operations.ts'
+import type { SendResult } from './send-event.ts'
+
+/** Further changes wait in the feed. */
+const pendingMax = 200
+const retryBackoff: Backoff = { firstMs: 2_000, maxMs: 3_600_000 }
+/** About three days. */
+const attemptsMax = 84
+/** About half an hour. Events that are always rejected must not occupy the whole queue for days. */
+const attemptsMaxWhenCrowded = 11
+const creationsMax = 100
+const resyncType = 'site.resync'
+const gonePauseMs = 3_600_000
+/** The delays of `site.changed`. */
+const debounce = {
+  /** After the last change. It exceeds the 30 seconds that the feed may take to find an import's changes. */
+  afterChangeMs: 45_000,
+  /** After the feed reports a change, however old it is. */
+  afterReportMs: 15_000,
+  /** After the first change, so that continuous changes cannot postpone the event indefinitely. */
+  maxMs: 900_000,
+}
+
+export function countFreeSlots({ pending }: Outbox): number {
+  return Math.max(0, pendingMax - pending.length)
+}
+
+/** Queues a page of the feed and advances the cursor. */
+export function enqueue(
+  before: Outbox,
+  webhook: StoredWebhook,
+  page: ChangePage,
+  nowMs: number,
+): Outbox {
+  let outbox: Outbox = { ...before, cursor: page.next }
+  for (const change of page.changes) {
+    // An old timestamp may also be an import or a slow clock, so a skipped change requires a resync.
+    outbox =
+      change.changedMs < before.skipBeforeMs
+        ? { ...outbox, needsResync: true }
+        : enqueueSiteChanged(enqueueChange(outbox, webhook, change, page), webhook, change, nowMs)
+  }
+  // During a fault, a resync could read stale content.
+  if (page.hasMore || !page.isSettled) return outbox
+  if (outbox.needsResync) {
+    const id = `msg_${derivedId(webhook.id, resyncType, page.next, String(outbox.clock))}`
+    const resync = { id, type: resyncType, timestampMs: nowMs, data: {}, attempts: 0, dueMs: 0 }
+    const pending = [...outbox.pending.filter(({ type }) => type !== resyncType), resync]
+    outbox = { ...outbox, pending, needsResync: false }
+  }
+  return { ...outbox, skipBeforeMs: 0 }
+}
+
+function enqueueChange(
+  outbox: Outbox,
+  webhook: StoredWebhook,
+  change: ChangeEntry,
+  { isSettled }: ChangePage,
+): Outbox {
+  const { id, postId, eventId, nextRepeatMs = 0 } = change
+  const isRepeatedCreation = change.action === 'created' && outbox.creations.includes(id)
+  const action = isRepeatedCreation ? 'updated' : change.action
+  let { creations } = outbox
+  if (action === 'created') creations = [id, ...creations].slice(0, creationsMax)
+  if (action === 'deleted') creations = creations.filter((each) => each !== id)
+  const type = `${change.type}.${action}`
+  if (!webhook.events.includes(type)) return { ...outbox, creations }
+
+  const event = {
+    // A repeat keeps its id, except the planned repeats of a scheduled post: a slow server may have responded with 404.
+    id: `msg_${derivedId(webhook.id, eventId, String(nextRepeatMs))}`,
+    type,
+    timestampMs: change.changedMs,
+    data: { type: change.type, id, postId, action, eventId },
+    attempts: 0,
+    dueMs: 0,
+  }
+  // Retries reorder events, so one that contradicts this change must not be sent after it.
+  const consistent = outbox.pending.filter(
+    ({ data }) => data['id'] !== id || (data['action'] === 'deleted') === (action === 'deleted'),
+  )
+  const isQueued = consistent.some((queued) => queued.id === event.id)
+  return {
+    ...outbox,
+    pending: isQueued ? consistent : [...consistent, event],
+    creations,
+    // The receiver may fetch stale content now, and discard the repeat as a duplicate.
+    needsResync: outbox.needsResync || !isSettled,
+  }
+}
+
+/** Replaces the queued `site.changed` event with a later one. */
+function enqueueSiteChanged(
+  outbox: Outbox,
+  webhook: StoredWebhook,
+  change: ChangeEntry,
+  nowMs: number,
+): Outbox {
+  if (!webhook.events.includes(siteChangedType)) return outbox
+  const waiting = outbox.pending.find(isDebounced)
+  const timestampMs = waiting?.timestampMs ?? nowMs
+  const quietAtMs = Math.max(
+    Math.min(change.changedMs, nowMs) + debounce.afterChangeMs,
+    nowMs + debounce.afterReportMs,
+    waiting?.dueMs ?? 0,
+  )
+  const event = {
+    // The receiver may already have handled the replaced event, and would discard its id.
+    id: `msg_${derivedId(webhook.id, siteChangedType, change.eventId, outbox.cursor)}`,
+    type: siteChangedType,
+    timestampMs,
+    data: {},
+    attempts: 0,
+    dueMs: Math.min(quietAtMs, timestampMs + debounce.maxMs),
+  }
+  const others = outbox.pending.filter(({ type }) => type !== siteChangedType)
+  return { ...outbox, pending: [...others, event] }
+}
+
+function isDebounced({ type, attempts }: PendingEvent): boolean {
+  return type === siteChangedType && attempts === 0
+}
+
+/** Starts again from the end of the feed. Queued events are dropped, because a restore may have undone them. */
+export function restart(outbox: Outbox, nowMs: number): Outbox {
+  return { ...outbox, cursor: 'now', pending: [], skipBeforeMs: nowMs, needsResync: true }
+}
+
+/**
+ * Prefers the event with the fewest attempts, so that failing events do not block new ones.
+ *
+ * @param isFlush - whether `site.changed` is due without its delay.
+ */
+export function findDue(outbox: Outbox, nowMs: number, isFlush: boolean): PendingEvent | undefined {
+  const { pending, recent, pausedUntilMs = 0 } = outbox
+  // A pause that starts in the future, or an event that is further away than its delay, comes from a clock that is ahead.
+  if (nowMs >= (recent[0]?.atMs ?? 0) && nowMs < pausedUntilMs) return undefined
+  const debounceMs = isFlush ? 0 : debounce.afterChangeMs
+  const due = pending.filter((event) => {
+    const delayMs = isDebounced(event) ? debounceMs : backoffMs(retryBackoff, event.attempts)
+    return event.dueMs <= nowMs || event.dueMs > nowMs + delayMs
+  })
+  return due.sort((a, b) => a.attempts - b.attempts)[0]
+}
+
+/** Logs an attempt, and removes or reschedules its event. An abandoned event is replaced with a resync. */
+export function recordAttempt(
+  before: Outbox,
+  { attempt, retryAfterMs }: SendResult,
+  nowMs: number,
+): Outbox {
+  const isGone = attempt.status === 410
+  const pauseMs = Math.max(retryAfterMs, isGone ? gonePauseMs : 0)
+  const recent = [attempt, ...before.recent].slice(0, recentAttemptsMax)
+  const outbox = { ...before, recent, pausedUntilMs: pauseMs > 0 ? nowMs + pauseMs : 0 }
+  const others = outbox.pending.filter(({ id }) => id !== attempt.id)
+  if (attempt.error === null) return { ...outbox, pending: others }
+  const status = attempt.status ?? 0
+  const isRejected = status >= 400 && status < 500 && status !== 408 && status !== 429
+  const limit =
+    isRejected && outbox.pending.length > pendingMax / 2 ? attemptsMaxWhenCrowded : attemptsMax
+  if (attempt.attempt >= limit && attempt.type !== resyncType && !isGone) {
+    return { ...outbox, pending: others, needsResync: true }
+  }
+  const retry = {
+    attempts: attempt.attempt,
+    dueMs: nowMs + backoffMs(retryBackoff, attempt.attempt),
+  }
+  const pending = outbox.pending.map((event) =>
+    event.id === attempt.id ? { ...event, ...retry } : event,
+  )
+  return { ...outbox, pending }
+}

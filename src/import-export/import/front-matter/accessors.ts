@@ -1,0 +1,114 @@
+/** Accessors for front matter and configuration values: strings, lists, and the many forms of authors and tags. */
+
+import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
+import { unique } from '../../../common/text.ts'
+import type { SourceField } from '../text/attachments.ts'
+import { stripInlineHtml } from '../html/html-tree.ts'
+
+/** Joins all authors into one byline. The field may be a string, a list, or tables with a name. */
+export function readByline(metadata: MetadataTable): string {
+  for (const key of ['author', 'authors', 'byline', 'creator']) {
+    const names = unique(readNames(metadata.get(key)).map(stripInlineHtml))
+    if (names.length > 0) return names.join(', ')
+  }
+  return ''
+}
+
+/** Commas of any script (as in the editor), Pelican's semicolons (except in `&amp;`) and the `|` of CSV exports. */
+const tagSeparator = /[,،、，|]|(?<!&#?\w{1,8});/
+
+/** Reads tags and categories, including Zola's `[taxonomies]`. A string is split at separators or between hashtags. */
+export function readTags(metadata: MetadataTable): readonly string[] {
+  const taxonomies = metadata.get('taxonomies')
+  const tables = isTable(taxonomies) ? [metadata, taxonomies] : [metadata]
+  const keys = ['tags', 'tag', 'categories', 'category', 'topics', 'topic']
+  const texts = tables.flatMap((table) => keys.flatMap((key) => readNames(table.get(key))))
+  const split = texts.flatMap((text) =>
+    /^#\S+(?:\s+#\S+)+$/.test(text.trim()) ? text.trim().split(/\s+/) : text.split(tagSeparator),
+  )
+  // Strip the `#` from `#notes`, but not from `#1`.
+  return unique(split.map((text) => stripInlineHtml(text).replace(/^#+(?=\p{L})/u, '')))
+}
+
+/** Collects strings, and the names in tables such as `{name: …}` or `{title: …}`. */
+export function readNames(value: MetadataValue | undefined): readonly string[] {
+  if (value === undefined) return []
+  if (typeof value === 'string') return [value]
+  if (isTable(value)) {
+    const name = ['name', 'title', 'display_name', 'login', 'id', 'slug']
+      .map((key) => value.get(key))
+      .find((text) => typeof text === 'string')
+    return typeof name === 'string' ? [name] : []
+  }
+  return value.flatMap(readNames)
+}
+
+/** Maps the keys of an authors file to display names: `ann: {name: Ann Bee}` gives `ann` → `Ann Bee`. */
+export function authorNames(table: MetadataTable | undefined): ReadonlyMap<string, string> {
+  return new Map(
+    [...(table ?? [])].flatMap(([key, entry]) => {
+      const [name] = isTable(entry) ? readNames(entry.get('name')) : []
+      return name === undefined ? [] : [[key, name] as const]
+    }),
+  )
+}
+
+/** Replaces author keys with display names. */
+export function withAuthorNames(
+  metadata: MetadataTable,
+  names: ReadonlyMap<string, string>,
+): MetadataTable {
+  if (names.size === 0) return metadata
+  const named = ['author', 'authors'].flatMap((key) => {
+    const known = readNames(metadata.get(key)).map(
+      (name) => names.get(name.trim().toLowerCase()) ?? name,
+    )
+    return known.length === 0 ? [] : [[key, known] as const]
+  })
+  return new Map([...metadata, ...named])
+}
+
+/** Builds front matter from an object, omitting empty values. */
+export function createMetadata(entry: Readonly<Record<string, MetadataValue>>): MetadataTable {
+  return new Map(Object.entries(entry).filter(([, value]) => value !== ''))
+}
+
+export function getString(table: MetadataTable | undefined, name: string): string | undefined {
+  const value = table?.get(name)
+  return typeof value === 'string' ? value.trim() : undefined
+}
+
+export function getTable(
+  table: MetadataTable | undefined,
+  name: string,
+): MetadataTable | undefined {
+  const value = table?.get(name)
+  return isTable(value) ? value : undefined
+}
+
+export function getList(table: MetadataTable | undefined, name: string): readonly MetadataValue[] {
+  const value = table?.get(name)
+  if (value === undefined || isTable(value)) return []
+  return typeof value === 'string' ? [value] : value
+}
+
+export const getStrings = (table: MetadataTable | undefined, name: string): readonly string[] =>
+  getList(table, name).filter((item) => typeof item === 'string')
+
+export function isTrue(value: MetadataValue | undefined): boolean {
+  return typeof value === 'string' && /^(?:true|yes|on)$/i.test(value.trim())
+}
+
+/** Adds defaults for names that the front matter does not have. */
+export function withDefaults(metadata: MetadataTable, defaults: MetadataTable): MetadataTable {
+  return defaults.size === 0 ? metadata : new Map([...defaults, ...metadata])
+}
+
+/** Every string in front matter, with the path of its field. */
+export function flattenFields(value: MetadataValue, path = ''): readonly SourceField[] {
+  if (typeof value === 'string') return [[path, value]]
+  if (!isTable(value)) return value.flatMap((item) => flattenFields(item, path))
+  return [...value].flatMap(([name, item]) =>
+    flattenFields(item, path === '' ? name : `${path}.${name}`),
+  )
+}

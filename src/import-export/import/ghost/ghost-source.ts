@@ -1,0 +1,421 @@
+/** The import source for a Ghost export: one JSON document, kept in memory during the run. */
+
+import { limits } from '../../../common/limits.ts'
+import { compareText, parseUrl, oneLine } from '../../../common/text.ts'
+import { derivedId } from '../../../common/ids.ts'
+import type {
+  ImportSource,
+  OriginalPost,
+  SourceItem,
+  SourceListener,
+  TargetBlog,
+} from '../source/import-source.ts'
+import { createUploadFinder, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
+import type { FormatOptions, OldSite } from '../source/resolve-files.ts'
+import {
+  normalizeHost,
+  rewritePostLinks,
+  extractPath,
+  slugFromTitle,
+  uniqueSlugs,
+  postPath,
+} from '../text/slugs.ts'
+import type { MovedUrls } from '../text/slugs.ts'
+import { slugFromImportedName, type Tagged } from '../../../../buckets/names.ts'
+import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
+import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
+import { parse } from 'yaml'
+import { noteDraft, type Note } from '../text/notes.ts'
+import { tryParseJson, type JsonObject } from '../../../common/json.ts'
+import { parseTimeZone, readDate } from '../text/dates.ts'
+import { TagRedirects } from '../text/plain-text.ts'
+import { groupBy } from '../../../common/group-by.ts'
+import { feedIdentity, type SourcePost } from '../source/import-source.ts'
+import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
+import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
+import { readLexical } from './lexical.ts'
+import { readMobiledoc } from './mobiledoc.ts'
+import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
+import { type BodyPart } from './cards.ts'
+import { convertDialect } from '../text/dialects.ts'
+import { removeHiddenElements } from '../html/hidden-elements.ts'
+import { convertPostHtml } from '../html/post-html.ts'
+import type { PostKind } from '../../../../buckets/posts/fields/post-fields.ts'
+
+type PlannedPost = GhostPost & Pick<SourcePost, 'id' | 'slug' | 'aliases'>
+
+export async function openGhost(path: string, options: FormatOptions): Promise<ImportSource> {
+  const files = await openGhostFiles(path, options.media)
+  return {
+    progressUnit: 'files',
+    isFetching: options.fetched !== undefined,
+    close: () => files.close(),
+    plan: async (listener, { importedSlug }) => {
+      const { posts: all, settings } = readGhostExport(await files.json(), path)
+      listener.read(1, 1)
+      const [json, yaml, routes] = await Promise.all(
+        ['redirects.json', 'redirects.yaml', 'routes.yaml'].map(files.readConfig),
+      )
+      const redirects = readRedirects(json, yaml, (note) => listener.noted('redirects', note))
+      const permalinks = readPermalinks(routes, settings.get('permalinks'))
+      const planned = await planPosts(all, permalinks, redirects, listener, importedSlug)
+      const timeZone = parseTimeZone(settings.get('timezone') ?? settings.get('active_timezone'))
+      const tags = new TagRedirects()
+      for (const { slug, name } of planned.flatMap((post) => post.tags))
+        tags.add(asString(slug), asString(name))
+      // Ignore Ghost's default time zone, which the author did not choose.
+      return {
+        total: planned.length,
+        language: settings.get('locale') ?? settings.get('lang') ?? settings.get('default_locale'),
+        timeZone: timeZone === 'Etc/UTC' ? undefined : timeZone,
+        tagAddresses: tags.bySlug,
+        posts: () => posts(planned, files, options),
+      }
+    },
+  }
+}
+
+/** Ids and slugs are assigned in the order of the export, so that every run gives the same ones. */
+async function planPosts(
+  posts: readonly GhostPost[],
+  permalinks: readonly string[],
+  redirects: ReadonlyMap<string, string>,
+  listener: SourceListener,
+  importedSlug: TargetBlog['importedSlug'],
+): Promise<readonly PlannedPost[]> {
+  const claimSlug = uniqueSlugs()
+  const ids = new Set<string>()
+  const redirectsByTarget = groupBy(redirects.keys(), (from) => redirects.get(from))
+  const planned: PlannedPost[] = []
+  for (const [number, post] of posts.entries()) {
+    const { fields } = post
+    const sourceKey = asString(fields['uuid']) || asString(fields['id']) || asString(fields['slug'])
+    if (sourceKey === '') {
+      listener.failed(describePost(post), 'the post has neither an id nor a slug')
+      continue
+    }
+    let id = derivedId('import', 'ghost', sourceKey)
+    if (ids.has(id)) id = derivedId('import', 'ghost', sourceKey, String(number))
+    ids.add(id)
+    const preferredSlug =
+      slugFromImportedName(asString(fields['slug'])) ||
+      (await slugFromTitle(asString(fields['title']), id, importedSlug)) ||
+      id.toLowerCase()
+    const old = buildOldPaths(post, permalinks)
+    const redirected = old.flatMap((path) => redirectsByTarget.get(path) ?? [])
+    const aliases = [...new Set([...old, ...redirected])].filter(
+      (alias) => alias !== '' && !/\p{Cc}/u.test(alias),
+    )
+    planned.push({
+      ...post,
+      id,
+      slug: claimSlug(preferredSlug),
+      aliases: aliases.sort().slice(0, limits.aliasesMax),
+    })
+  }
+  return planned.sort((a, b) => compareText(getSortDate(a), getSortDate(b)))
+}
+
+const getSortDate = ({ fields }: GhostPost): string =>
+  parseGhostDate(fields['published_at']) ?? parseGhostDate(fields['created_at']) ?? ''
+
+/** The field that holds the body depends on the Ghost version. */
+const textFields = ['lexical', 'mobiledoc', 'html', 'markdown']
+
+// oxlint-disable-next-line typescript/require-await -- the posts are in memory, but the interface is asynchronous
+async function* posts(
+  planned: readonly PlannedPost[],
+  files: GhostFiles,
+  options: FormatOptions,
+): AsyncGenerator<SourceItem, void, undefined> {
+  const oldSite: OldSite = {
+    isUpload: (target) => /\/content\/(?:images|media|files)\//.test(target),
+    find: files.find,
+    fetched: options.fetched,
+    link: options.oldSite ?? '',
+  }
+  // Where two posts had one URL, the older keeps it.
+  const paths = new Map<string, string>()
+  for (const post of planned.toReversed()) {
+    for (const alias of post.aliases) paths.set(alias, postPath(getContentType(post), post.slug))
+  }
+  const host = parseUrl(options.oldSite ?? '')?.host
+  const hosts = new Set(host === undefined ? [] : [normalizeHost(host)])
+  for (const post of planned) {
+    const inline = new InlineFiles()
+    const fields = { ...post.fields }
+    for (const name of textFields) fields[name] = inline.extract(asString(fields[name]))
+    const read = readGhostPost({ ...post, fields }, { hosts, paths }, options.html)
+    yield {
+      post: read,
+      original: { ...readOriginal(fields), hosts },
+      resolveFiles: (storedBody) =>
+        resolveFiles(read.body, createUploadFinder(oldSite, read.body, storedBody), inline),
+    }
+  }
+}
+
+/** The HTML that Ghost rendered; without it, the Markdown or the strings in the editor's document. */
+function readOriginal(fields: JsonObject): OriginalPost {
+  const field = (name: string): string => asString(fields[name]).replace(siteUrlPlaceholder, '')
+  const html = field('html')
+  return {
+    text:
+      html ||
+      field('markdown') ||
+      extractJsonText(tryParseJson(field('lexical') || field('mobiledoc'))).join('\n'),
+    syntax: html === '' ? 'markdown' : 'html',
+    fields: [['feature_image', field('feature_image')]],
+  }
+}
+
+/** Ghost's default. */
+const defaultPermalink = '/{slug}/'
+
+/**
+ * Lists the site's permalink patterns, such as `/{year}/{slug}/`.
+ *
+ * @param routes - the contents of `routes.yaml`.
+ */
+function readPermalinks(
+  routes: string | undefined,
+  oldSetting: string | undefined,
+): readonly string[] {
+  const collections = Object.values(asObject(asObject(tryParseYaml(routes ?? ''))['collections']))
+  const configured = collections.map((item) => asString(asObject(item)['permalink']))
+  const old = (oldSetting ?? '').replace(/:(\w+)/g, '{$1}')
+  const all = [...configured, old, defaultPermalink].filter(
+    (pattern) => pattern.includes('{slug}') || pattern.includes('{id}'),
+  )
+  return [...new Set(all)]
+}
+
+/** Old paths of a post, without slashes at their ends. */
+function buildOldPaths(post: GhostPost, permalinks: readonly string[]): readonly string[] {
+  const slug = asString(post.fields['slug'])
+  if (slug === '') return []
+  const [year = '', month = '', day = ''] =
+    parseGhostDate(post.fields['published_at'])?.split(/\D/) ?? []
+  const values: Readonly<Record<string, string>> = {
+    slug,
+    id: asString(post.fields['id']),
+    year,
+    month,
+    day,
+    primary_tag: asString(post.tags[0]?.['slug']) || 'all',
+    author: asString(post.authors[0]?.['slug']),
+    primary_author: asString(post.authors[0]?.['slug']) || 'all',
+  }
+  const patterns = getContentType(post) === 'page' ? [defaultPermalink] : permalinks
+  const paths = patterns.map((pattern) => {
+    const path = pattern.replace(/\{(\w+)\}/g, (_match, name: string) => values[name] ?? '')
+    return path.includes('//') ? '' : extractPath(path)
+  })
+  return [...new Set(paths)].filter((path) => path !== '' && path.length <= limits.aliasCharsMax)
+}
+
+/** @returns targets keyed by old path. Pattern redirects are skipped with a note, because an alias is a single path. */
+function readRedirects(
+  json: string | undefined,
+  yaml: string | undefined,
+  note: (note: Note) => void,
+): ReadonlyMap<string, string> {
+  const rows = asArray(tryParseJson(json ?? '')).map(asObject)
+  const tables = Object.values(asObject(tryParseYaml(yaml ?? ''))).map(asObject)
+  const pairs = [
+    ...rows.map(({ from, to }) => [from, to]),
+    ...tables.flatMap(Object.entries<unknown>),
+  ]
+  const found = new Map<string, string>()
+  for (const [from = '', to = ''] of pairs.map((pair) => pair.map(asString))) {
+    const plain = from
+      .replace(/^\^/, '')
+      .replace(/(?:\/\?)?\$?$/, '')
+      .replace(/\\\//g, '/')
+    if (plain === '' || /[\\^$*+?()[\]{}|]/.test(plain)) {
+      const text = `${from.slice(0, 200)} → ${to.slice(0, 200)}`
+      note({ kind: 'skipped: pattern redirects', text })
+    } else found.set(extractPath(plain), extractPath(to))
+  }
+  return found
+}
+
+function tryParseYaml(text: string): unknown {
+  try {
+    return parse(text, { maxAliasCount: 100 })
+  } catch {
+    return undefined
+  }
+}
+
+const getContentType = ({ fields: { type, page } }: GhostPost): PostKind =>
+  type === 'page' || page === 1 || page === true ? 'page' : 'post'
+
+function describePost({ fields }: GhostPost): string {
+  const title = truncate(oneLine(asString(fields['title'])), 60) || 'untitled'
+  const slug = asString(fields['slug'])
+  return slug === '' ? `"${title}"` : `"${title}" (${truncate(slug, 60)})`
+}
+
+/** Before version 1 Ghost wrote epoch ms. */
+function parseGhostDate(value: unknown): string | undefined {
+  if (typeof value === 'number') {
+    return Number.isFinite(value) && Math.abs(value) < 8e15
+      ? new Date(value).toISOString()
+      : undefined
+  }
+  return typeof value === 'string' && value !== '' ? readDate(value)?.iso : undefined
+}
+
+function readGhostPost(post: PlannedPost, moved: MovedUrls, html: 'keep' | 'markdown'): SourcePost {
+  const { fields, id, slug, aliases } = post
+  const text = stringFields(fields)
+  const notes: Note[] = []
+  const status = resolveStatus(post, notes)
+  const publishedAt = parseGhostDate(fields['published_at'])
+  if (status === 'published' && publishedAt === undefined) {
+    notes.push({ kind: 'posts without a date', text: 'the date was set to 1 January 1970' })
+  }
+  noteUnsupportedFields(post, notes)
+  const title = postTitle(text('title'), notes, () => htmlToLine(text('html')))
+  // Ghost writes a placeholder for the site's URL.
+  const body = joinBodyParts(readBodyParts(post, notes), html, notes).replace(
+    siteUrlPlaceholder,
+    '',
+  )
+  return {
+    id,
+    origin: describePost(post),
+    title,
+    summary: truncate(oneLine(sanitizeText(text('custom_excerpt'), [])), limits.summaryCharsMax),
+    ...readTags(post, notes),
+    body: rewritePostLinks(body, moved, notes),
+    slug,
+    isSlugExplicit: asString(fields['slug']) !== '',
+    status,
+    kind: getContentType(post),
+    author: buildByline(post),
+    pinned: fields['featured'] === true || fields['featured'] === 1,
+    publishedAt: publishedAt ?? (status === 'draft' ? null : new Date(0).toISOString()),
+    dateSource: publishedAt === undefined && status === 'draft' ? 'none' : 'stated',
+    // Before version 1, ids were numeric and feeds used the UUID.
+    ...feedIdentity(
+      text(typeof fields['id'] === 'string' ? 'id' : 'uuid'),
+      parseGhostDate(fields['updated_at']),
+    ),
+    aliases,
+    notes,
+  }
+}
+
+/** Reads the editor's native format, falling back to the HTML that Ghost rendered. */
+function readBodyParts(post: GhostPost, notes: Note[]): readonly BodyPart[] {
+  const { fields } = post
+  const lexical = asString(fields['lexical'])
+  const mobiledoc = asString(fields['mobiledoc'])
+  const rendered = sanitizeText(asString(fields['html']), notes)
+  const native =
+    (lexical === '' ? undefined : readLexical(lexical, notes)) ??
+    (mobiledoc === '' ? undefined : readMobiledoc(mobiledoc, notes))
+  if (native === undefined && lexical + mobiledoc !== '') {
+    const text = "the editor's document is unreadable, so the rendered HTML was used"
+    notes.push({ kind: 'posts imported from their rendered HTML', text })
+  }
+  const markdown = asString(fields['markdown'])
+  const isMarkdown = rendered === '' && markdown !== ''
+  const fallback: BodyPart = isMarkdown
+    ? { kind: 'markdown', text: markdown }
+    : { kind: 'html', text: stripComments(rendered) }
+  const pieces = native ?? [fallback]
+  const clean = pieces.map(({ kind, text }): BodyPart => ({
+    kind,
+    text: sanitizeText(text, notes),
+  }))
+  return [...renderFeatureImage(post, clean), ...clean]
+}
+
+/** Removes comments such as `<!--kg-card-begin: html-->`. */
+const stripComments = (html: string): string => html.replace(/<!--[\s\S]*?-->/g, '')
+
+/** Returns the feature image, unless the body already contains it. */
+function renderFeatureImage(
+  { fields, meta }: GhostPost,
+  pieces: readonly BodyPart[],
+): readonly BodyPart[] {
+  const source = asString(fields['feature_image']) || asString(fields['image'])
+  if (source === '' || pieces.some(({ text }) => text.includes(escapeAttribute(source)))) return []
+  const alt = asString(meta['feature_image_alt'])
+  const caption = asString(meta['feature_image_caption'])
+  const under = htmlToLine(caption) === '' ? '' : `<p><em>${caption}</em></p>`
+  const text = `<p>${imageHtml(source, alt)}</p>${under}`
+  return [{ kind: 'html', text }]
+}
+
+const siteUrlPlaceholder = /(?:__GHOST_URL__|\\_\\_GHOST\\_URL\\_\\_)(?=\/)/g
+
+function resolveStatus(
+  { fields, isPasswordProtected }: GhostPost,
+  notes: Note[],
+): 'draft' | 'published' {
+  const status = asString(fields['status']) || 'published'
+  const visibility = asString(fields['visibility']) || 'public'
+  const toDraft = (description: string): 'draft' => noteDraft(description, notes)
+  if (status === 'draft') return 'draft'
+  if (status === 'scheduled') return toDraft('scheduled posts (their date is kept)')
+  if (status === 'sent') return toDraft('email-only posts')
+  if (status !== 'published') return toDraft('posts with an unknown status')
+  if (isPasswordProtected) return toDraft('posts of a password-protected site')
+  return visibility === 'public' ? 'published' : toDraft('members-only posts')
+}
+
+function readTags({ tags }: GhostPost, notes: Note[]): Tagged {
+  const isInternal = ({ name, visibility }: JsonObject): boolean =>
+    visibility === 'internal' || asString(name).startsWith('#')
+  if (tags.some(isInternal)) {
+    const text = tags.filter(isInternal).map(nameOrSlug).join(', ').slice(0, 200)
+    notes.push({ kind: 'skipped: internal tags', text })
+  }
+  return importTags(tags.filter((tag) => !isInternal(tag)).map(nameOrSlug), notes)
+}
+
+const nameOrSlug = ({ name, slug }: JsonObject): string => asString(name) || asString(slug)
+
+function buildByline({ authors }: GhostPost): string {
+  const names = authors.map((author) => oneLine(sanitizeText(nameOrSlug(author), [])))
+  return formatByline(names.filter((name) => name !== '').join(', '))
+}
+
+/** Reports fields that Ringpost does not support. */
+function noteUnsupportedFields({ fields }: GhostPost, notes: Note[]): void {
+  const scripts = [fields['codeinjection_head'], fields['codeinjection_foot']]
+  if (scripts.some((item) => asString(item).trim() !== '')) {
+    notes.push({ kind: 'skipped: code injection', text: 'the injected code was not imported' })
+  }
+  const canonical = asString(fields['canonical_url'])
+  if (canonical !== '') {
+    notes.push({ kind: 'skipped: canonical URLs', text: canonical.slice(0, 200) })
+  }
+}
+
+/** The Markdown dialect of Ghost's Markdown cards. */
+const dialect = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
+
+/** Joins adjacent pieces of HTML before converting them, as a list may extend over several. */
+export function joinBodyParts(
+  pieces: readonly BodyPart[],
+  html: 'keep' | 'markdown',
+  notes: Note[],
+): string {
+  const joined: BodyPart[] = []
+  for (const { kind, text } of pieces) {
+    const before = kind === 'html' && joined.at(-1)?.kind === kind ? joined.pop() : undefined
+    joined.push({ kind, text: before === undefined ? text : `${before.text}\n${text}` })
+  }
+  const blocks = joined.map(({ kind, text }) => {
+    if (kind === 'markdown')
+      return convertDialect(removeHiddenElements(text, 'markdown', notes).trim(), dialect)
+    return convertPostHtml(text, kind === 'raw html' ? 'keep' : html, notes).trim()
+  })
+  const body = blocks.filter((block) => block !== '').join('\n\n')
+  return body === '' ? '' : `${body}\n`
+}

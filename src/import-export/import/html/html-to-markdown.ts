@@ -1,0 +1,469 @@
+/**
+ * Converts HTML to Markdown that is readable in the editor.
+ *
+ *     <p>Ann <b>said</b>:</p><ul><li>one</li></ul>   ──▶   Ann **said**:
+ *                                                          ⏎
+ *                                                          - one
+ *
+ * Anything Markdown cannot express (`<sub>`, definition lists, tables with merged cells) stays HTML. Styles, scripts
+ * and form fields are dropped.
+ *
+ * Invariant: the rendered Markdown shows the same text as the HTML. Runs in linear time.
+ *
+ * Implemented here because libraries alter the text: on the random HTML of `round-trip.test.ts`, turndown does so in 27
+ * of 100 lines and rehype-remark in 31.
+ */
+
+import {
+  codeStart,
+  codeBlock,
+  codeSpan,
+  formatDestination,
+  escapeLine,
+  escapeLineStarts,
+  escapeLinkText,
+  escapeMarkdown,
+  imageStart,
+  resolvePlaceholders,
+  titlePart,
+} from '../../../content/syntax/escape-markdown.ts'
+import { marksByElement, wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
+import { parseGallery, imageMarkdown, tableRows, turnIntoFigure } from './gallery.ts'
+import {
+  blockNames,
+  attribute,
+  getChildren,
+  isElement,
+  isText,
+  invisibleElements,
+  openTag,
+  rawText,
+  parseHtml,
+  writeHtml,
+  hasContent,
+  hasOnlyImage,
+  flattenElements,
+  asElement,
+  soleNode,
+} from './html-tree.ts'
+import type { HtmlElement, HtmlNode } from './html-tree.ts'
+import { applyFallbacks } from './fallbacks.ts'
+import { convertGists } from '../text/links.ts'
+import { escapeMinimal } from './escape-html.ts'
+
+/** `post` allows inline HTML. `comment` is pure Markdown in which a newline is a line break. */
+export type Flavour = 'post' | 'comment'
+
+/** These stay as HTML tags, with Markdown inside. */
+const preservedInline = /^(?:sub|sup|abbr|kbd|mark|q|small|u|ins|samp|time|bdo|bdi|ruby|rt|rp)$/
+/** These stay HTML with all their content. */
+const preservedBlock = /^(?:dl|details|iframe|video|audio|embed|object)$/
+
+interface Context {
+  readonly flavour: Flavour
+  /** Ids that the text itself links to: their anchors are kept. */
+  readonly targets: ReadonlySet<string>
+  /** True inside a heading, cell or link, which cannot contain line breaks. */
+  readonly isLine: boolean
+  readonly isInLink: boolean
+  /** True if the paragraph contains only images, whose titles would be rendered as captions. */
+  readonly isImageOnly: boolean
+  /** Shared by nested elements, because whitespace collapses across element boundaries. */
+  readonly whitespace: { endsInSpace: boolean }
+}
+
+/** @returns undefined for HTML that is nested too deeply. */
+export function htmlToMarkdown(html: string, flavour: Flavour = 'post'): string | undefined {
+  const nodes = parseHtml(applyFallbacks(convertGists(html)))
+  if (nodes === undefined) return undefined
+  const targets = new Set(
+    [...html.matchAll(/href\s*=\s*["']?#([^"'\s>]+)/gi)].map(([, id = '']) => id),
+  )
+  return nodesToMarkdown(nodes, flavour, targets)
+}
+
+/** @param targets - ids whose anchors are kept. */
+export function nodesToMarkdown(
+  nodes: readonly HtmlNode[],
+  flavour: Flavour = 'post',
+  targets: ReadonlySet<string> = new Set(),
+): string {
+  const whitespace = { endsInSpace: true }
+  const initial = { isLine: false, isInLink: false, isImageOnly: false, whitespace }
+  return renderBlocks(nodes, { flavour, targets, ...initial }).join('\n\n')
+}
+
+/** Converts to blocks; text between block elements becomes paragraphs. */
+function renderBlocks(nodes: readonly HtmlNode[], context: Context): readonly string[] {
+  const output: string[] = []
+  let line: HtmlNode[] = []
+  const endLine = (): void => {
+    const text = renderParagraph(line, context)
+    if (text !== '') output.push(text)
+    line = []
+  }
+  for (const node of nodes.flatMap((item) => unwrap(item, context))) {
+    if (isElement(node) && containsBlock(node)) {
+      endLine()
+      for (const block of renderBlock(node, context)) if (block !== '') output.push(block)
+    } else line.push(node)
+  }
+  endLine()
+  return separateLists(output)
+}
+
+/** Whether it is a block element, or an inline element around one, such as `<a><div>`. */
+function containsBlock(node: HtmlNode): boolean {
+  if (!isElement(node)) return false
+  if (blockNames.has(node.name)) return true
+  if (invisibleElements.has(node.name) || node.name === 'button') return false
+  return node.children.some(containsBlock)
+}
+
+/** Drops an inline element around blocks, so that text at its edges joins the text beside it. */
+function unwrap(node: HtmlNode, context: Context): readonly HtmlNode[] {
+  const isWrapper =
+    isElement(node) &&
+    !blockNames.has(node.name) &&
+    containsBlock(node) &&
+    renderAnchor(node, context) === ''
+  return isWrapper ? node.children.flatMap((item) => unwrap(item, context)) : [node]
+}
+
+/** Gives the second of two adjacent lists a different marker, so that Markdown does not merge them. */
+function separateLists(parts: readonly string[]): readonly string[] {
+  const output: string[] = []
+  for (const block of parts) {
+    const before = output.at(-1) ?? ''
+    const isSame = [/^- /, /^\d+\. /].some((mark) => mark.test(before) && mark.test(block))
+    output.push(isSame ? block.replace(/^- /gm, '* ').replace(/^(\d+)\. /gm, '$1) ') : block)
+  }
+  return output
+}
+
+function renderBlock(node: HtmlElement, context: Context): readonly string[] {
+  const children = node.children
+  if (invisibleElements.has(node.name)) return []
+  if (context.flavour === 'post' && preservedBlock.test(node.name)) return [writeHtml([node])]
+  const gallery = context.flavour === 'post' ? parseGallery(node) : undefined
+  if (gallery !== undefined) return [gallery.images, ...renderBlocks(gallery.caption, context)]
+  if (/^h[1-6]$/.test(node.name)) return [renderHeading(node, context)]
+  switch (node.name) {
+    case 'hr':
+      return ['***']
+    case 'pre':
+      // A code block cannot contain images, so they are placed below it.
+      return [
+        preformatted(node),
+        ...flattenElements(children)
+          .filter(({ name }) => name === 'img')
+          .map((item) => renderParagraph([item], context)),
+      ]
+    case 'ul':
+    case 'ol':
+    case 'menu':
+    case 'dir':
+      return [renderList(node, context)]
+    case 'blockquote':
+      return [prefixLines(renderBlocks(children, context).join('\n\n'), '> ', '> ')]
+    case 'table':
+      return turnIntoFigure(node) ? renderFigure(node, context) : renderTable(node, context)
+    case 'figure':
+      return renderFigure(node, context)
+    default: {
+      const inner = renderBlocks(children, context)
+      const anchor = renderAnchor(node, context)
+      return anchor === '' || inner[0] === undefined
+        ? inner
+        : [anchor + inner[0], ...inner.slice(1)]
+    }
+  }
+}
+
+function renderParagraph(nodes: readonly HtmlNode[], context: Context): string {
+  const isImageOnly = rawText(nodes).trim() === ''
+  const lines = renderLine(nodes, { ...context, isImageOnly })
+    .trim()
+    .split('\n')
+    .map((line) => line.replace(/^[ \t]+|[ \t]+$/g, ''))
+    .join(context.flavour === 'post' ? '\\\n' : '\n')
+  return /^[\s\u00a0]*$/.test(lines) ? '' : escapeLineStarts(lines)
+}
+
+/** Renders a paragraph, heading or cell, and resolves its placeholders. */
+function renderLine(nodes: readonly HtmlNode[], context: Context): string {
+  const text = renderInline(nodes, { ...context, whitespace: { endsInSpace: true } })
+  const hasTags = context.flavour === 'post'
+  return resolveMarks(resolvePlaceholders(text, hasTags), hasTags)
+}
+
+/** Renders inline content with placeholders for marks. Newlines represent line breaks. */
+function renderInline(nodes: readonly HtmlNode[], context: Context): string {
+  const escape = context.isInLink ? escapeLinkText : escapeLine
+  const parts = nodes.map((node) => {
+    if (isText(node)) return escape(collapseWhitespace(node.data, context))
+    return isElement(node) && !invisibleElements.has(node.name)
+      ? renderInlineElement(node, context)
+      : ''
+  })
+  return parts.join('')
+}
+
+/** Collapses whitespace, including any at the end of the previous output. */
+function collapseWhitespace(content: string, { whitespace }: Context): string {
+  const text = content
+    .replace(/[ \t\n\r\f]+/g, ' ')
+    .replace(/^ /, whitespace.endsInSpace ? '' : ' ')
+  if (text !== '') whitespace.endsInSpace = text.endsWith(' ')
+  return text
+}
+
+function renderInlineElement(node: HtmlElement, context: Context): string {
+  const children = node.children
+  const mark = marksByElement[node.name]
+  if (mark !== undefined) {
+    const inner = renderInline(children, context)
+    // In a comment two line breaks end the paragraph, and emphasis with it.
+    const parts = context.flavour === 'comment' ? tidyMarks(inner).split(/(\n\s*\n)/) : [inner]
+    return parts.map((part, at) => (at % 2 === 0 ? wrapMark(mark, part) : part)).join('')
+  }
+  if (context.flavour === 'post' && preservedInline.test(node.name)) {
+    return wrapTrimmed(tidyMarks(renderInline(children, context)), openTag(node), `</${node.name}>`)
+  }
+  switch (node.name) {
+    case 'br':
+      context.whitespace.endsInSpace = true
+      return context.isLine ? ' ' : '\n'
+    case 'code':
+    case 'tt':
+      return renderInlineCode(rawText(children), context)
+    case 'img':
+      return renderImage(node, context)
+    case 'a':
+      return renderLink(node, context)
+    case 'math':
+      return renderMath(node, context)
+    case 'acronym': {
+      const title = attribute(node, 'title')
+      const inner = renderInline(children, context)
+      if (context.flavour === 'comment' || title === '') return inner
+      return wrapTrimmed(tidyMarks(inner), `<abbr title="${escapeMinimal(title)}">`, '</abbr>')
+    }
+    default:
+      return renderAnchor(node, context) + renderInline(children, context)
+  }
+}
+
+/** Keeps MathML. Characters that are special in Markdown become character references. */
+function renderMath(node: HtmlElement, context: Context): string {
+  if (context.flavour === 'comment') return renderInline(node.children, context)
+  context.whitespace.endsInSpace = false
+  const annotation = node.children
+    .flatMap(getChildren)
+    .filter(isElement)
+    .find((child) => attribute(child, 'encoding') === 'application/x-tex')
+  const tex = rawText(annotation?.children ?? [])
+    .replace(/\s+/g, ' ')
+    .trim()
+  if (tex !== '') return escapeMarkdown(`$$${tex}$$`)
+  return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (char) => `&#${char.codePointAt(0) ?? 0};`)
+}
+
+/** Wraps text in delimiters, leaving edge whitespace outside. A tag alone on a line would start an HTML block. */
+function wrapTrimmed(inner: string, open: string, close: string): string {
+  const [before, content, after] = splitEdges(inner)
+  return content === '' ? before : before + open + content + close + after
+}
+
+function splitEdges(text: string): readonly [before: string, words: string, after: string] {
+  const content = text.trim()
+  const at = text.indexOf(content)
+  return content === ''
+    ? [text, '', '']
+    : [text.slice(0, at), content, text.slice(at + content.length)]
+}
+
+/** Leading and trailing whitespace stays outside the span. */
+function renderInlineCode(code: string, context: Context): string {
+  const [before, inner, after] = splitEdges(code)
+  const leading = collapseWhitespace(before, context)
+  if (inner === '') return leading
+  context.whitespace.endsInSpace = false
+  // Within a link renderers do not find the end of code that contains backticks.
+  const isSpan = !context.isInLink || !inner.includes('`')
+  const rendered = isSpan ? codeStart + codeSpan(inner) : codeTag(inner, context.flavour)
+  return leading + rendered.replaceAll('!', imageStart) + collapseWhitespace(after, context)
+}
+
+/** Renders code inside a link. */
+function codeTag(source: string, flavour: Flavour): string {
+  const code = source.replace(/\s+/g, ' ')
+  if (flavour === 'comment') return escapeLinkText(code)
+  const content = code.replace(/[^\p{L}\p{N}\s]/gu, (char) => `&#${char.codePointAt(0) ?? 0};`)
+  return `<code>${content}</code>`
+}
+
+function renderLink(node: HtmlElement, context: Context): string {
+  const href = attribute(node, 'href').trim()
+  const content = renderInline(node.children, { ...context, isLine: true, isInLink: true })
+  const anchor = renderAnchor(node, context)
+  if (href === '' || /^(?:javascript|vbscript|data):/i.test(href)) return anchor + content
+  if (content.trim() === '') return anchor + content
+  const isAutolink = rawText(node.children).trim() === href && /^https?:\/\/[^\s<>]+$/.test(href)
+  const text = resolveMarks(content, context.flavour === 'post')
+  if (isAutolink && attribute(node, 'title') === '') {
+    const [before, , after] = splitEdges(text)
+    return `${before}${anchor}<${href}>${after}`
+  }
+  const end = `](${formatDestination(href)}${titlePart(attribute(node, 'title'))})`
+  return wrapTrimmed(text, `${anchor}[`, end)
+}
+
+function renderImage(node: HtmlElement, context: Context): string {
+  context.whitespace.endsInSpace = false
+  const src = attribute(node, 'src').trim()
+  const title = context.isImageOnly ? '' : attribute(node, 'title')
+  const content = attribute(node, 'alt') || (context.isImageOnly ? attribute(node, 'title') : '')
+  const alt = content.replace(/\s+/g, ' ').trim()
+  if (src === '') return ''
+  if (context.flavour === 'comment')
+    return `[${escapeMarkdown(alt || src)}](${formatDestination(src)})`
+  return `${imageStart}[${escapeMarkdown(alt)}](${formatDestination(src)}${titlePart(title)})`
+}
+
+/** An anchor for an element that the text links to. */
+function renderAnchor(node: HtmlElement, context: Context): string {
+  const id = attribute(node, 'id') || (node.name === 'a' ? attribute(node, 'name') : '')
+  if (context.flavour === 'comment' || !context.targets.has(id)) return ''
+  return `<a id="${id.replace(/&/g, '&amp;').replace(/"/g, '&quot;')}"></a>`
+}
+
+function renderHeading(node: HtmlElement, context: Context): string {
+  const content = renderLine(node.children, { ...context, isLine: true })
+    .replace(/\s+/g, ' ')
+    .trim()
+  if (content === '') return ''
+  const text = renderAnchor(node, context) + content.replace(/(#+)$/, '\\$1')
+  return `${'#'.repeat(Number(node.name.slice(1)))} ${text}`
+}
+
+function preformatted(node: HtmlElement): string {
+  const code = rawText(node.children)
+    .replace(/^(?:[ \t]*\n)+/, '')
+    .replace(/\s+$/, '')
+  return code.trim() === '' ? '' : codeBlock(code, detectLanguage(node))
+}
+
+/** The language of code, as set by WordPress, its plugins, Prism and highlight.js. */
+function detectLanguage(pre: HtmlElement): string {
+  const code = pre.children.flatMap((child) => asElement(child, 'code') ?? []).slice(0, 1)
+  const names = [pre, ...code].flatMap((node) => [
+    ...['data-lang', 'data-language', 'data-enlighter-language', 'lang'].map((name) =>
+      attribute(node, name),
+    ),
+    /(?:language|lang)[-:]([\w+#-]+)/.exec(attribute(node, 'class'))?.[1] ?? '',
+    /brush:\s*([\w+#-]+)/.exec(attribute(node, 'class'))?.[1] ?? '',
+  ])
+  return names.find((name) => /^[\w+#-]+$/.test(name))?.toLowerCase() ?? ''
+}
+
+function renderList(node: HtmlElement, context: Context): string {
+  const items = node.children.filter(hasContent)
+  const first = Number.parseInt(attribute(node, 'start') || '1', 10)
+  const isNumbered = node.name === 'ol'
+  let number = Number.isSafeInteger(first) && first >= 0 && first < 1e8 ? first : 1
+  const output = items.flatMap((item) => {
+    const isItem = isElement(item) && item.name === 'li'
+    const inner = renderBlocks(isItem ? getChildren(item) : [item], context)
+    // The markers of nested empty list items would be parsed as a thematic break.
+    if (inner.length === 0 && !(isItem && isNumbered)) return []
+    const mark = isNumbered ? `${number++}. ` : '- '
+    const box = isItem && context.flavour === 'post' ? readCheckbox(item) : ''
+    return [{ inner: withCheckbox(inner, box), mark }]
+  })
+  // A list is loose if an item has several blocks; a nested list does not count.
+  const isLoose = output.some(({ inner }) =>
+    inner.some((block, at) => at > 0 && !isListBlock(block)),
+  )
+  return output
+    .map(({ inner, mark }) => {
+      // In a tight list, all blocks but the first are lists.
+      const text = inner.join(isLoose ? '\n\n' : '\n')
+      return prefixLines(text, mark, ' '.repeat(mark.length)) || mark.trimEnd()
+    })
+    .join(isLoose ? '\n\n' : '\n')
+}
+
+/** The checkbox at the beginning of an item. */
+function readCheckbox(item: HtmlElement): '' | '[x] ' | '[ ] ' {
+  const first = asElement(item.children.find(hasContent), 'input')
+  if (first === undefined || attribute(first, 'type').toLowerCase() !== 'checkbox') return ''
+  return 'checked' in first.attribs ? '[x] ' : '[ ] '
+}
+
+function withCheckbox(inner: readonly string[], box: string): readonly string[] {
+  const [first, ...rest] = inner
+  return box === '' || first === undefined || isListBlock(first) ? inner : [box + first, ...rest]
+}
+
+function isListBlock(block: string): boolean {
+  return /^(?:[-*] |\d+[.)] )/.test(block)
+}
+
+/** @param first - the prefix for the first line. @param rest - the prefix for the other lines. */
+function prefixLines(text: string, first: string, rest: string): string {
+  if (text === '') return ''
+  return text
+    .split('\n')
+    .map((line, at) => (line === '' ? rest.trimEnd() : (at === 0 ? first : rest) + line))
+    .join('\n')
+}
+
+function renderTable(node: HtmlElement, context: Context): readonly string[] {
+  const rows = tableRows(node)
+  const isPlain = rows?.every((row) => row.every((cell) => !cell.children.some(containsBlock)))
+  if (context.flavour === 'comment') return renderBlocks(flattenCells(node), context)
+  if (rows === undefined || isPlain !== true) return [writeHtml([node])]
+  const width = Math.max(...rows.map((row) => row.length))
+  const lines = rows.map((row) => {
+    const cells = row.map((cell) => cellText(cell.children, context))
+    return `| ${[...cells, ...Array<string>(width - cells.length).fill('')].join(' | ')} |`
+  })
+  const hasHead = rows[0]?.every((cell) => cell.name === 'th') === true
+  const head = hasHead ? [] : [`|${'   |'.repeat(width)}`]
+  lines.splice(hasHead ? 1 : 0, 0, ...head, `|${' --- |'.repeat(width)}`)
+  return [lines.join('\n')]
+}
+
+/** A cell must fit on one line, so line breaks become `<br>`. */
+function cellText(nodes: readonly HtmlNode[], context: Context): string {
+  return renderLine(nodes, context)
+    .trim()
+    .replace(/[^\S\n]*\n\s*/g, '<br>')
+    .replace(/\s+/g, ' ')
+    .replace(/\|/g, '\\|')
+}
+
+/** The content of all cells, one after another. */
+function flattenCells(node: HtmlElement): readonly HtmlNode[] {
+  return node.children.flatMap((child) =>
+    isElement(child) && /^(?:t(?:head|body|foot|r)|caption)$/.test(child.name)
+      ? flattenCells(child)
+      : [child],
+  )
+}
+
+/**
+ * Renders a single image with its caption as the title, and any other figure as its content followed by the caption.
+ */
+function renderFigure(node: HtmlElement, context: Context): readonly string[] {
+  const caption = node.children.find((child) => asElement(child, 'figcaption'))
+  const bodyNodes = node.children.filter((child) => child !== caption && hasContent(child))
+  const captionNodes = caption === undefined ? [] : getChildren(caption)
+  const isComment = context.flavour === 'comment'
+  const only = asElement(soleNode(bodyNodes), 'img')
+  const isPlain = isComment || (captionNodes.length > 0 && captionNodes.every(isText))
+  if (only !== undefined && isPlain) return [imageMarkdown(only, captionNodes)]
+  if (!isComment && captionNodes.length > 0 && hasOnlyImage(bodyNodes)) return [writeHtml([node])]
+  return [...renderBlocks(bodyNodes, context), ...renderBlocks(captionNodes, context)]
+}

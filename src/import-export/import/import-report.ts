@@ -1,0 +1,96 @@
+/** Formats the notes of an import: losses first, identical findings once, and no longer than a screen. */
+
+import type { ImportReport } from './run/import-run.ts'
+import { skipReasons } from './sites/site.ts'
+import { lostUrls, missingFiles } from './source/import-source.ts'
+import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
+import { limits } from '../../common/limits.ts'
+
+export { CountedNotes } from './text/notes.ts'
+
+/** The command adds up to 7 lines of totals. Only the counts of very many kinds exceed this limit. */
+const summaryLinesMax = 23
+const kindsMax = 30
+const examplesMax = 3
+
+const losses: readonly string[] = [findings, missingFiles, lostUrls].flatMap((kinds) =>
+  Object.values(kinds),
+)
+/** Themes and repository files, which a site has by the dozen. */
+const countedOnly = new Set(
+  [skipReasons.outside, skipReasons.noFrontMatter].map((reason) => `skipped: ${reason}`),
+)
+
+function rank({ kind }: CountedKind): number {
+  if (losses.includes(kind)) return losses.indexOf(kind)
+  if (countedOnly.has(kind)) return losses.length + 2
+  return losses.length + (/^skipped|draft|conflict|rejected|not |nothing/.test(kind) ? 0 : 1)
+}
+
+/** One line for each distinct finding, the most frequent first. A field counts as one finding whatever its values. */
+function listExamples({ kind, examples }: CountedKind): readonly string[] {
+  const groups = new Map<string, { line: string; count: number }>()
+  for (const { origin, text } of examples) {
+    const line = `    ${origin}: ${text}`
+    const key = kind === findings.fields ? text.replace(/ = .*/, '') : isFinding(kind) ? text : line
+    const group = groups.get(key) ?? { line, count: 0 }
+    group.count += 1
+    groups.set(key, group)
+  }
+  return [...groups.values()]
+    .sort((a, b) => b.count - a.count)
+    .map(({ line, count }) => (count > 1 ? `${line} (${count} times)` : line))
+}
+
+/** @returns the lines, and whether they mention every note. */
+export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted' | 'incomplete'>): {
+  readonly lines: readonly string[]
+  readonly isComplete: boolean
+} {
+  // Omit the conversion's notes on template tags if the content check has listed the same tags.
+  const repeated: readonly string[] = noted.some(({ kind }) => kind === findings.tags)
+    ? Object.values(templateNotes)
+    : []
+  const kinds = noted
+    .filter(({ kind }) => !repeated.includes(kind))
+    .sort((a, b) => rank(a) - rank(b))
+  const sections = kinds.slice(0, kindsMax).map((counted) => ({
+    ...counted,
+    available: countedOnly.has(counted.kind) ? [] : listExamples(counted),
+    shown: 0,
+  }))
+  // Every kind gets its first example before any gets a second.
+  let linesLeft = summaryLinesMax - sections.length
+  for (let round = 0; round < examplesMax; round++)
+    for (const section of sections)
+      if (round < section.available.length && linesLeft-- > 0) section.shown += 1
+  const lines = sections.flatMap(({ kind, count, available, shown }) => [
+    `${kind}: ${count}`,
+    ...available.slice(0, shown),
+  ])
+  if (incomplete > 0)
+    lines.unshift(`posts with missing content or leftover template syntax: ${incomplete}`)
+  const isComplete =
+    kinds.length === sections.length && sections.every(({ count, shown }) => count === shown)
+  return { lines, isComplete }
+}
+
+/** The notes, one on each line as with `--verbose`, losses first. */
+export function listNotes({ noted }: Pick<ImportReport, 'noted'>): readonly string[] {
+  const lines = noted
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap(({ kind, examples }) =>
+      examples.map(({ origin, text }) => formatNote(origin, { kind, text })),
+    )
+  const more =
+    noted.reduce((sum, { count }) => sum + count, 0) - Math.min(lines.length, limits.importNotesMax)
+  return [
+    ...lines.slice(0, limits.importNotesMax),
+    ...(more > 0
+      ? [`… and ${more} more: to list them, run ringpost import --dry-run --verbose`]
+      : []),
+  ]
+}
+
+export const formatNote = (origin: string, { kind, text }: Note): string =>
+  `${kind}: ${origin}: ${text}`

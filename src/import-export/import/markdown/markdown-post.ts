@@ -1,0 +1,453 @@
+/**
+ * Converts one Markdown file to a post, or reports why it cannot be imported.
+ *
+ * `dateSource` and `notes` record anything guessed or skipped. See `images.ts` for images, `markdown-source.ts` for
+ * unique slugs and `../run/import-run.ts` for saving.
+ */
+
+import { limits } from '../../../common/limits.ts'
+import {
+  feedIdentity,
+  type OriginalPost,
+  type SourcePost,
+  type EncodingHint,
+} from '../source/import-source.ts'
+import type { Note } from '../text/notes.ts'
+import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
+import { removeHiddenElements } from '../html/hidden-elements.ts'
+import { applyFallbacks } from '../html/fallbacks.ts'
+import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
+import { isImagePath } from '../text/links.ts'
+import { oneLine } from '../../../common/text.ts'
+import {
+  formatByline,
+  truncate,
+  postTitle,
+  sanitizeText,
+  titleLine,
+  importTags,
+} from '../text/plain-text.ts'
+import { slugify } from '../../../../buckets/names.ts'
+import { mapTextFields } from '../../../../buckets/posts/fields/post-fields.ts'
+import {
+  derivePostPaths,
+  isOpaqueName,
+  readPermalink,
+  titleFromFile,
+} from '../front-matter/post-paths.ts'
+import { readFrontMatter } from '../front-matter/front-matter.ts'
+import type { FrontMatter, MetadataTable } from '../front-matter/parse-metadata.ts'
+import { readTextField } from '../front-matter/summary.ts'
+import { convertCodeCells } from './notebook.ts'
+import { withCodeLanguages } from './code-blocks.ts'
+import { pickLanguage } from '../text/translations.ts'
+import { convertMaskedDialect } from '../text/dialects.ts'
+import { convertCallouts } from './callouts.ts'
+import { withMarkdownInHtml } from '../text/html-blocks.ts'
+import { readLeadImage, type LeadImage } from './images.ts'
+import { convertCodeComponents, hasJsx, convertMdx } from './mdx.ts'
+import {
+  readByline,
+  flattenFields,
+  readTags,
+  isTrue,
+  createMetadata,
+} from '../front-matter/accessors.ts'
+import { isRest, restToMarkdown } from '../rest/rest-to-markdown.ts'
+import { markProtected, readFlags, resolveStatus } from '../front-matter/publication.ts'
+import { isNavigationFile, skipReasons, type ClassifiedFile, type Site } from '../sites/site.ts'
+import { isErrorPage } from '../sites/theme-pages.ts'
+import { LiquidScope, type LiquidValues } from './liquid.ts'
+import { fromPandoc } from './pandoc.ts'
+import { convertTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
+import {
+  readModifiedDate,
+  resolvePostDate,
+  type DateConventions,
+} from '../front-matter/post-date.ts'
+import { isHtmlName, isMarkdownName } from '../source/file-names.ts'
+import { findInlineTags, stripObsidianSyntax, convertWikiLinks } from './file-links.ts'
+import { derivedId } from '../../../common/ids.ts'
+import { replaceBlocks, isInside, type Range } from '../../../content/syntax/fences.ts'
+import { literalRanges, rewriteProse, type Literals } from '../text/literals.ts'
+import { stripTemplateComments } from './template-comments.ts'
+import { htmlToMarkdown } from '../html/html-to-markdown.ts'
+import { escapeText } from '../html/escape-html.ts'
+import { convertLeftoverShortcodes } from './theme-tags.ts'
+import { stripInlineHtml } from '../html/html-tree.ts'
+import type { FileTimes } from '../source/source-folder.ts'
+
+export interface SourceText extends FileTimes, DateConventions {
+  /** Relative to the imported folder, with `/` separators. */
+  readonly path: string
+  readonly text: string
+  /** The current time in epoch ms, used to detect scheduled and expired posts. */
+  readonly nowMs: number
+}
+
+export interface MarkdownPost {
+  readonly kind: 'post'
+  readonly post: SourcePost
+  readonly original: OriginalPost
+  /** True if neither the front matter nor the file name provides a slug. */
+  readonly isSlugFromTitle: boolean
+  /** Inserted above the body if the image file exists. */
+  readonly image: LeadImage | undefined
+  /** The URL on the old site. Empty if it cannot be derived, and undefined if the source has no URLs. */
+  readonly oldUrl: string | undefined
+  readonly otherUrls: readonly string[]
+  /** Set if it is not the site's default language. */
+  readonly language: string | undefined
+  /** Values that the post shares with its translations. */
+  readonly translationKeys: readonly string[]
+}
+
+export type ReadPost =
+  | MarkdownPost
+  | ({ readonly kind: 'unreadable'; readonly reason: string } & EncodingHint)
+  /** The file is not a post. `reason` is one of `skipReasons`. */
+  | { readonly kind: 'skipped'; readonly reason: string }
+
+const noMetadata: MetadataTable = new Map()
+
+/** @param site - the recognised site that the file belongs to. */
+export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
+  const notes: Note[] = []
+  const { path } = source
+  const content = sanitizeText(source.text.replace(/^\uFEFF/, ''), notes)
+  const isRestFile = isRest(path, content)
+  const text = isRestFile ? restToMarkdown(content, notes) : content
+  const read = site?.readMetadata?.(text, path) ?? readFrontMatter(text)
+  if (read.kind === 'none' && !isMarkdownName(path))
+    return { kind: 'skipped', reason: skipReasons.noFrontMatter }
+  if (read.kind === 'broken' && read.exceedsLimit)
+    return { kind: 'unreadable', reason: read.reason }
+  const { metadata: ownMetadata, body } = splitMetadata(read, notes)
+  if (isNavigationFile(path, body)) return { kind: 'skipped', reason: skipReasons.contents }
+  if (isPluginData(ownMetadata ?? noMetadata))
+    return { kind: 'skipped', reason: skipReasons.drawings }
+  const classified = site?.classify({ path, metadata: ownMetadata, body }) ?? {
+    metadata: ownMetadata ?? noMetadata,
+    kind: 'post',
+    path,
+  }
+  if (typeof classified === 'string') return { kind: 'skipped', reason: classified }
+  if (isErrorPage(classified)) return { kind: 'skipped', reason: skipReasons.errors }
+  if (text.trim() === '') return { kind: 'unreadable', reason: 'the file is empty' }
+  const evaluated = evaluateSource(path, classified.metadata, body, notes, site)
+  const fields = flattenFields(ownMetadata ?? noMetadata)
+  const original: OriginalPost = isRestFile
+    ? { text: content, syntax: 'rest', fields }
+    : { text: evaluated, syntax: isHtmlName(path) ? 'html' : 'markdown', fields }
+  return { ...buildPost(source, classified, evaluated, site, notes), original }
+}
+
+function buildPost(
+  source: SourceText,
+  classified: ClassifiedFile,
+  text: string,
+  site: Site | undefined,
+  notes: Note[],
+): Omit<MarkdownPost, 'original'> {
+  const { metadata, path, language } = classified
+  const plain = convertBody({ path: source.path, metadata, body: text }, notes, site)
+  const titled = extractTitle(metadata, plain) ?? deriveTitle(path, plain, notes)
+  const title = titleLine(titled.title, notes)
+  const status = resolveStatus(markProtected(metadata, text), source.path, source.nowMs, notes)
+  const urls = derivePostPaths(metadata, path)
+  const id = idFromPath(source.path)
+  const { publishedAt, dateSource, localTime } = resolvePostDate(
+    metadata,
+    path,
+    status,
+    source,
+    notes,
+  )
+  const kind = isPage(metadata) ? 'page' : classified.kind
+  const byline = readByline(metadata)
+  const siteAuthor = byline === '' && kind === 'post' ? stripInlineHtml(site?.author ?? '') : ''
+  const explicit = { title, slug: urls.isExplicit ? urls.slug : '', localTime }
+  const usesPermalink = urls.hasPermalink && site?.readsPermalinks !== true
+  const url = usesPermalink ? readPermalink(metadata) : (classified.buildUrl?.(explicit) ?? '')
+  const day = (localTime ?? publishedAt ?? '').slice(0, 10)
+  // Blog-to-Markdown converters record the post's feed id as `guid`.
+  const guid = metadata.get('guid') ?? (status === 'published' ? site?.buildFeedId?.(url, day) : '')
+  const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
+  const fields = flattenFields(metadata)
+  const inlineTags = site?.isVault === true ? findInlineTags(text) : []
+  return {
+    kind: 'post',
+    post: {
+      id,
+      origin: source.path,
+      title,
+      body: withExternalLink(withEnclosure(titled.body, findEnclosure(fields)), fields),
+      ...mapTextFields((field) => readTextField(field, metadata, notes, site?.isRubyLiquid)),
+      ...importTags([...readTags(metadata), ...inlineTags, language ?? ''], notes),
+      slug: urls.slug || slugify(title) || id.toLowerCase(),
+      isSlugExplicit: urls.isExplicit,
+      status,
+      ...readFlags(metadata),
+      ...pickLanguage(
+        language,
+        ...languageFields.map((name) => metadata.get(name)),
+        site?.language,
+      ),
+      kind,
+      author: formatByline(byline || siteAuthor),
+      ...(siteAuthor === '' ? {} : { isDefaultAuthor: true }),
+      publishedAt,
+      dateSource,
+      ...feedIdentity(feedId, readModifiedDate(metadata, source)),
+      aliases: urls.aliases.slice(0, limits.aliasesMax),
+      notes,
+    },
+    isSlugFromTitle: urls.slug === '',
+    image: readLeadImage(metadata, titled.body),
+    oldUrl: usesPermalink || 'buildUrl' in classified ? url : undefined,
+    otherUrls: classified.listOtherUrls?.(explicit) ?? [],
+    language,
+    translationKeys: [
+      ...fields
+        .filter(([name, value]) => translationField.test(name) && value !== '')
+        .map(([, value]) => `key:${value}`),
+      `path:${path}`,
+      // Pelican and Jekyll Polyglot match translations by slug.
+      ...(urls.slug === '' ? [] : [`slug:${urls.slug}`]),
+    ],
+  }
+}
+
+const languageFields = ['lang', 'language', 'locale']
+const translationField = /^(?:translation[_-]?(?:key|id)|(?:lang[_-]?)?ref|page_id)$/i
+
+/** Obsidian plugins such as Excalidraw and Kanban store their data in notes. */
+const isPluginData = (metadata: MetadataTable): boolean =>
+  [...metadata.keys()].some((name) => /^[\w-]+-plugin$|^tldraw-file$/.test(name))
+
+/** Unreadable front matter may have marked the post as private, so the post becomes a draft that starts with it. */
+function splitMetadata(
+  read: FrontMatter,
+  notes: Note[],
+): { metadata?: MetadataTable; body: string } {
+  if (read.kind === 'none') return read
+  if (read.kind === 'metadata') {
+    const kind = 'invalid YAML lines in front matter, read literally'
+    for (const line of read.invalidLines ?? [])
+      notes.push({ kind, text: truncate(oneLine(line), 100) })
+    return read
+  }
+  notes.push({ kind: 'posts with unreadable front matter, imported as drafts', text: read.reason })
+  const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
+  const title = line.replace(/[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
+  return {
+    metadata: createMetadata({ title, draft: 'true' }),
+    body: `${codeBlock(read.source.trim(), '')}\n\n${read.body}`,
+  }
+}
+
+const isPandocFile = (path: string, site: Site | undefined): boolean =>
+  /\.(?:qmd|rmd|rmarkdown)$/i.test(path) || site?.isPandoc === true
+
+/** The part of a source that reached readers: without template comments and hidden code cells, and with Liquid evaluated. */
+function evaluateSource(
+  path: string,
+  metadata: MetadataTable,
+  body: string,
+  notes: Note[],
+  site: Site | undefined,
+): string {
+  const text = stripTemplateComments(body, site?.isVault === true)
+  if (isPandocFile(path, site) && !isHtmlName(path)) return convertCodeCells(text, metadata, notes)
+  if (site?.isLiquid !== true || !/\{[{%]/.test(text)) return text
+  return new LiquidScope(toLiquidValues(metadata, site)).render(text)
+}
+
+function toLiquidValues(page: MetadataTable, site: Site | undefined): LiquidValues {
+  return { page, site: site?.values ?? noMetadata, isRuby: site?.isRubyLiquid }
+}
+
+function convertBody(
+  { path, metadata, body }: { path: string; metadata: MetadataTable; body: string },
+  notes: Note[],
+  site: Site | undefined,
+): string {
+  const isVault = site?.isVault === true
+  const hasWikiLinks = isVault || site?.hasWikiLinks === true
+  const isLiquid = site?.isLiquid === true
+  const tags = {
+    isLiquid,
+    hasTags: isLiquid || site?.hasTags === true,
+    values: toLiquidValues(metadata, site),
+  }
+  const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(body))
+  const convertEmbeds = (masked: string): string =>
+    convertLeftoverShortcodes(applyFallbacks(masked), isHtml)
+  if (isHtml) return convertHtmlFile(rewriteProse(body, convertEmbeds, 'template'), notes, tags)
+  const isPandoc = isPandocFile(path, site)
+  const isMdx = /\.mdx$/i.test(path) || hasJsx(body)
+  const convertSyntax = (masked: string, literals: Literals): string => {
+    const content = convertEmbeds(masked)
+    const normalized = isPandoc ? fromPandoc(content, literals) : content
+    const bare = isMdx ? convertMdx(normalized, notes) : normalized
+    const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare
+    // For other sites, `file-links.ts` later converts the wiki links that match a post.
+    return convertWikiLinks(
+      isVault ? stripObsidianSyntax(plain) : plain,
+      hasWikiLinks ? undefined : isImagePath,
+    )
+  }
+  const linked = isMdx
+    ? rewriteProse(convertCodeComponents(body), convertSyntax, 'mdx')
+    : rewriteProse(body, convertSyntax)
+  // These steps create code blocks, so they run on the unmasked text.
+  const tagless = convertTemplateTags(linked, notes, { ...tags, hasCallouts: true })
+  const shown = removeHiddenElements(withCodeLanguages(tagless), 'markdown', notes)
+  return rewriteProse(
+    shown,
+    (masked, literals) =>
+      convertMaskedDialect(convertCallouts(masked, literals), literals, site?.dialect),
+    isMdx ? 'template' : 'markdown',
+  )
+}
+
+/** Whether every paragraph starts with a tag, as in the output of an HTML editor. */
+const isAllTags = (text: string): boolean =>
+  text
+    .trim()
+    .split(/\n\s*\n/)
+    .every((part) => /^\s*<[a-z][a-z\d]*[\s/>]/i.test(part))
+
+interface Titled {
+  readonly title: string
+  readonly body: string
+}
+
+function extractTitle(metadata: MetadataTable, body: string): Titled | undefined {
+  const explicit = metadata.get('title')
+  const heading = firstHeading(body)
+  const title = typeof explicit === 'string' ? stripInlineHtml(explicit) : ''
+  if (title === '') return heading
+  // Many posts repeat their title as a heading, for themes that do not show it.
+  return heading?.title === title ? heading : { title, body }
+}
+
+/** A post without a title is named after its file, as in note-taking apps. */
+function deriveTitle(path: string, body: string, notes: Note[]): Titled {
+  const title = titleFromFile(path) || 'Untitled'
+  if (isOpaqueName(title)) {
+    const heading = openingHeading(body)
+    if (heading !== undefined) return heading
+    const getPlainText = (): string =>
+      stripInlineHtml(body.replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1').replace(/[*_`#>]/g, ''))
+    return { title: postTitle('', notes, getPlainText), body }
+  }
+  notes.push({ kind: 'titles derived from file names', text: `the title is now "${title}"` })
+  return { title, body }
+}
+
+function isPage(metadata: MetadataTable): boolean {
+  // Bear has `is_page: true`.
+  return (
+    metadata.get('kind') === 'page' ||
+    metadata.get('type') === 'page' ||
+    isTrue(metadata.get('is_page'))
+  )
+}
+
+/** Hashes a path into a ULID, so that a repeated import finds the post. NFC and NFD paths give the same id. */
+export function idFromPath(path: string): string {
+  return derivedId('import', 'markdown', path.normalize('NFC'))
+}
+
+/**
+ * Finds the first level-1 heading (`# Title`, setext or `<h1>`). If there is one, a level-2 heading that opens the body
+ * takes precedence.
+ */
+function firstHeading(text: string): Titled | undefined {
+  let literals: readonly Range[] | undefined
+  const heading =
+    /^ {0,3}#[ \t]+(\S.*?)(?:[ \t]+#+)?[ \t]*$|^ {0,3}(\S[^\n]*)\n {0,3}=+[ \t]*$|<h1\b[^>\n]{0,300}>([^\n]{0,500}?)<\/h1>/gim
+  for (const found of text.matchAll(heading)) {
+    if (
+      isInside(
+        (literals ??= literalRanges(text, ['fenced', 'indented', 'display', 'raw'])),
+        found.index,
+      )
+    )
+      continue
+    const title = openingHeading(text) ?? titleAt(found, text)
+    if (title !== undefined) return title
+  }
+  return undefined
+}
+
+/** A heading of level 2 that begins the text. */
+function openingHeading(text: string): Titled | undefined {
+  const found = /^\s*##[ \t]+(\S.*)/.exec(text)
+  return found === null ? undefined : titleAt(found, text)
+}
+
+function titleAt(found: RegExpExecArray, text: string): Titled | undefined {
+  const title = stripInlineHtml(withoutMarkup(found[1] ?? found[2] ?? found[3] ?? ''))
+  if (title === '') return undefined
+  // Remove an opening heading, because the page already shows the title.
+  const isOpening = text.slice(0, found.index).trim() === ''
+  const rest = isOpening ? text.slice(found.index + found[0].length).replace(/^\s*\n/, '') : text
+  return { title, body: rest }
+}
+
+/** Removes Markdown and tags from a heading; links and images become their text. */
+function withoutMarkup(markdown: string): string {
+  return markdown
+    .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/!?\[([^\]]*)\]\[[^\]]*\]/g, '$1')
+    .replace(/<\/?[a-z][^>]*>/gi, '')
+    .replace(/(\*\*|__|~~)(.+?)\1/g, '$2')
+    .replace(/(?<![\w\\])([*_])(?=\S)(.+?)(?<=\S)\1(?!\w)/g, '$2')
+    .replace(/`+([^`]+)`+/g, '$1')
+    .replace(/\\([\\`*_{}[\]()#+\-.!<>~|])/g, '$1')
+    .replace(/[ \t]*\{#[\w-]+\}$/, '')
+    .replace(/\s+/g, ' ')
+    .trim()
+}
+
+/* Converts HTML files with front matter, such as Jekyll's importer writes, to Markdown. */
+
+/** Code blocks of Jekyll and Hexo. */
+const codeTags = {
+  opens: /\{%-?\s*(?:highlight|codeblock|code)\b([^%{}]{0,300})%\}/g,
+  closes: /\{%-?\s*end(?:highlight|codeblock|code)\s*-?%\}/g,
+}
+
+function convertHtmlFile(html: string, notes: Note[], options: TemplateOptions): string {
+  // Only check the start: further down, these tags would be part of an HTML example.
+  const isDocument = /^\s*<(?:!doctype|html|head|body)\b/i.test(html)
+  const body = isDocument ? /<body\b[^>]{0,1000}>([^]*?)(?:<\/body>|$)/i.exec(html) : null
+  const inner = body?.[1] ?? html
+  const coded = replaceBlocks(inner, codeTags, [], ([, info = ''], code) => renderCode(info, code))
+  const plain = removeHiddenElements(coded, 'html', notes)
+  const tags: string[] = []
+  const masked = plain.replace(anyTag, (tag, ...[, , , at]: (string | number)[]) => {
+    const name = `${tagPlaceholder}${tags.push(tag)}z`
+    const isAlone = /(?:^|\n)[ \t]*$/.test(plain.slice(0, Number(at)))
+    return isAlone ? `<p>${name}</p>` : name
+  })
+  const text = htmlToMarkdown(masked) ?? masked
+  const tagged = text.replace(
+    placeholderPattern,
+    (_, number: string) => tags[Number(number) - 1] ?? '',
+  )
+  return convertTemplateTags(tagged, notes, options)
+}
+
+/** Replaces a template tag while the surrounding HTML is converted to Markdown. */
+const tagPlaceholder = 'tagoftemplatex'
+const placeholderPattern = new RegExp(`${tagPlaceholder}(\\d+)z`, 'g')
+
+function renderCode(info: string, code: string): string {
+  const language = /(?:lang:)?([\w+#.-]{1,40})/.exec(info)?.[1] ?? ''
+  // Template tags inside code are literal.
+  const escaped = escapeText(code.replace(/^[ \t]*\n/, '')).replace(/\{(?=[{%])/g, '&#123;')
+  return `<pre><code class="language-${language}">${escaped}</code></pre>`
+}

@@ -1,0 +1,410 @@
+/** The import source for a folder of Markdown files: each file is a post, with images beside it. */
+
+import { createHash } from 'node:crypto'
+import { pluralise, compareText } from '../../../common/text.ts'
+import type {
+  ImportSource,
+  SourceItem,
+  SourceListener,
+  TargetBlog,
+} from '../source/import-source.ts'
+import { resolveFiles, InlineFiles, type FormatOptions } from '../source/resolve-files.ts'
+import { slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
+import { Translations } from '../text/translations.ts'
+import { rewriteFileLinks, rewritePageLinks, indexPostUrls } from './file-links.ts'
+import {
+  database,
+  isHtmlName,
+  isMarkdownName,
+  isCsvName,
+  stripExtension,
+  drawing,
+  type SourceFile,
+} from '../source/file-names.ts'
+import { expandIncludes } from './included-files.ts'
+import { withLeadImage, rootFolders } from './images.ts'
+import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
+import type { DateConventions } from '../front-matter/post-date.ts'
+import { isNotebook, notebookToMarkdown } from './notebook.ts'
+import { openSite, readSiteLanguage, readSiteUrls } from '../sites/open-site.ts'
+import { skipReasons, type Site } from '../sites/site.ts'
+import type { SourceFolder } from '../source/source-folder.ts'
+import { tryParseJson } from '../../../common/json.ts'
+import { asObject, asString } from '../text/json-values.ts'
+import { readRedirectRules } from '../sites/redirect-rules.ts'
+import { skipStoredMedia } from '../source/fetched-media.ts'
+import { replaceDestinations } from '../text/links.ts'
+import { expandFileAutolinks, findLinkedFile, type LinkContext } from './linked-files.ts'
+import { findRoutedSlug, OldUrls, parseOldSiteUrl, toAlias, type PostWithUrls } from './old-urls.ts'
+import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
+
+/** How much text is cached between the two passes. The rest of a large blog is read twice. */
+const defaultCachedCharsMax = 33_554_432
+const samplePostsMax = 20
+
+interface ReadFile extends MarkdownPost {
+  readonly inline: InlineFiles
+}
+
+/** The result of the first pass for one post. */
+interface PlannedPost extends PostWithUrls {
+  readonly title: string
+  readonly date: string
+  /** The post's path on the old site. */
+  readonly oldPath: string | undefined
+  /** Undefined if the file was not cached and must be read again. */
+  readonly read: ReadFile | undefined
+  /** The old site's language code, unless it is the default language. */
+  readonly language: string | undefined
+  /** The language to store. */
+  readonly languageTag: string | undefined
+  readonly translationKeys: readonly string[]
+}
+
+interface FolderContext extends TargetBlog, Pick<LinkContext, 'oldSite' | 'fetched'> {
+  readonly files: SourceFolder
+  /** Undefined if no site generator was recognised. */
+  readonly site: Site | undefined
+  readonly listener: SourceListener
+  readonly conventions: DateConventions
+}
+
+export function markdownSource(
+  files: SourceFolder,
+  {
+    fetched,
+    oldSite: givenUrl,
+    cachedCharsMax = defaultCachedCharsMax,
+  }: Partial<FormatOptions> & { readonly cachedCharsMax?: number } = {},
+): ImportSource {
+  return {
+    isFetching: fetched !== undefined,
+    progressUnit: 'files',
+    close: async () => files.close?.(),
+    plan: async (listener, { nowMs, timeZone, importedSlug }) => {
+      const site = await openSite(files)
+      if (site !== undefined) {
+        const { origin, text } = site.detection
+        listener.noted(origin, { kind: 'site generator detected', text })
+      }
+      const inferred = await inferDateConventions(files)
+      const zone = parseTimeZone(site?.zone) ?? inferred.zone
+      const conventions = { ...inferred, zone: zone ?? timeZone }
+      const oldSite = parseOldSiteUrl([givenUrl ?? '', ...(await readSiteUrls(files, site))])
+      const folder = { files, site, oldSite, fetched, listener, nowMs, conventions, importedSlug }
+      const { planned, skipped } = await planPosts(folder, cachedCharsMax)
+      reportUnsupportedFiles(folder)
+      const rules = await readRedirectRules(files, listPublishedFolders(site))
+      const oldUrls = new OldUrls(
+        planned.toSorted((a, b) => a.rank - b.rank),
+        rules,
+        oldSite,
+        listener,
+      )
+      if (planned.length === 0 && skipped === files.files.length) {
+        const origin = site?.detection.origin ?? pluralise(skipped, 'file')
+        listener.noted(origin, { kind: 'nothing found', text: explainEmptyImport(files, site) })
+      }
+      const total = files.files.length - skipped
+      const sample = planned
+        .slice(0, samplePostsMax)
+        .flatMap(({ read, path }) => (read ? [{ ...read.post, localKey: path }] : []))
+      const language = site && (await readSiteLanguage(files, site))
+      return {
+        total,
+        sample,
+        language,
+        timeZone: zone,
+        posts: () => readPlannedPosts(folder, planned, oldUrls),
+      }
+    },
+  }
+}
+
+/** The site's root, which may be a subfolder, and the folders that were published at `/`. */
+function listPublishedFolders(site: Site | undefined): readonly string[] {
+  const roots = ['', /^[^/]+\//.exec(site?.detection.origin ?? '')?.[0] ?? '']
+  return [
+    ...roots.flatMap((root) => ['', ...rootFolders, 'content/extra/'].map((name) => root + name)),
+    ...(site?.staticFolders ?? []).map(([name]) => name.replace(/(?<=[^/])$/, '/')),
+  ]
+}
+
+/** Reports posts in formats that cannot be imported. */
+function reportUnsupportedFiles(folder: FolderContext): void {
+  const { files, site, listener } = folder
+  const metadata = new Map([['title', 'any']])
+  for (const [path, format] of files.unsupported) {
+    if (format === drawing) reportSkipped(folder, path, skipReasons.drawings)
+    // Most database files in a site contain no posts.
+    if (format === database || format === drawing) continue
+    if (typeof site?.classify({ path, metadata, body: 'any' }) === 'string') continue
+    const text = `it is ${format}: convert it to Markdown, for example with pandoc`
+    listener.noted(path, { kind: 'skipped: unsupported formats', text, isSkipped: true })
+  }
+  // CSV files in a generator's subfolders are its own data.
+  for (const path of [...files.dataFiles].filter(isCsvName)) {
+    if (site !== undefined && (path === site.detection.origin || path.includes('/'))) continue
+    const text = 'if it lists posts or subscribers, import it separately'
+    listener.noted(path, { kind: 'CSV files that were not read', text })
+  }
+}
+
+/** Samples are spread across the folder to cover both standard and daylight saving time. */
+const dateSamplesMax = 100
+const zonedDate =
+  /^["']?(?:date|pub\w*|created\w*)["']?\s*[:=]\s*["']?(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?([+-])(\d\d):?(\d\d)/im
+
+const numericDate =
+  /^["']?[\w -]{0,20}(?:date|publish|created)[\w -]{0,20}["']?\s*[:=]\s*["']?(?:\d\d?:\d\d )?(\d\d?)([-/])(\d\d?)\2\d{4}\b/im
+
+/** Infers the time zone from the dates' UTC offsets, and the day/month order from numbers above 12. */
+async function inferDateConventions(folder: SourceFolder): Promise<DateConventions> {
+  const { files } = folder
+  const step = Math.ceil(files.length / dateSamplesMax)
+  const times: OffsetTime[] = []
+  const firsts = new Set<boolean>()
+  for (const [at, { path, problem }] of files.entries()) {
+    if (at % step !== 0 || problem !== undefined) continue
+    const read = await folder.readText(path)
+    const beginning = read.kind === 'text' ? read.text.slice(0, 4_096) : ''
+    const [, first, , second] = numericDate.exec(beginning) ?? []
+    if (Number(first) > 12 || Number(second) > 12) firsts.add(Number(first) > 12)
+    const found = zonedDate.exec(beginning)
+    if (found === null) continue
+    const [, day = '', time = '', char, hours, minutes] = found
+    const offsetMs = (Number(hours) * 60 + Number(minutes)) * (char === '-' ? -60_000 : 60_000)
+    const ms = Date.parse(`${day}T${time}Z`) - offsetMs
+    if (!Number.isNaN(ms)) times.push({ ms, offsetMs })
+  }
+  const [isDayFirst] = firsts
+  return { zone: inferTimeZone(times), isDayFirst: firsts.size === 1 ? isDayFirst : undefined }
+}
+
+function explainEmptyImport({ files, unsupported }: SourceFolder, site: Site | undefined): string {
+  const formats = [...new Set(unsupported.values())].filter((item) => item !== drawing).join(', ')
+  if (formats === database) {
+    return "the posts are in an unsupported database: import the site's feed instead"
+  }
+  if (formats !== '') {
+    return `the posts are in an unsupported format (${formats}): convert them to Markdown with pandoc`
+  }
+  const paths = files.map(({ path }) => path)
+  if (paths.some(isHtmlName) && !paths.some(isMarkdownName)) {
+    return "these are generated pages: import their source files or the site's feed"
+  }
+  const where = site === undefined ? 'this folder' : "the generator's content folders"
+  return `no posts found in ${where}: import the folder that contains them`
+}
+
+/**
+ * The first pass. Slugs are assigned in path order, so they are deterministic. The result is sorted by date: listings
+ * are stored in time segments, so posts in order touch only the newest segment.
+ */
+async function planPosts(
+  folder: FolderContext,
+  cachedCharsMax: number,
+): Promise<{ readonly planned: readonly PlannedPost[]; readonly skipped: number }> {
+  const { files } = folder.files
+  const found: PlannedPost[] = []
+  let cachedChars = 0
+  let skipped = 0
+  for (const [index, file] of files.entries()) {
+    folder.listener.read(index, files.length)
+    const read = await readPost(folder, file)
+    if (read.kind === 'unreadable') folder.listener.failed(file.path, read.reason, read)
+    if (read.kind === 'skipped') {
+      reportSkipped(folder, file.path, read.reason)
+      skipped += 1
+    }
+    if (read.kind !== 'post') continue
+    const { post, language } = read
+    const titleSlug = read.isSlugFromTitle
+      ? await slugFromTitle(post.title, post.id, folder.importedSlug)
+      : ''
+    const chars = post.body.length + read.original.text.length
+    const isCached = cachedChars + chars <= cachedCharsMax
+    if (isCached) cachedChars += chars
+    found.push({
+      path: file.path,
+      date: post.publishedAt ?? '9999',
+      oldPath: read.oldUrl || post.aliases[0],
+      oldUrl: read.oldUrl,
+      otherUrls: read.otherUrls,
+      aliases: post.aliases,
+      status: post.status,
+      kind: post.kind,
+      title: post.title,
+      slug: titleSlug || post.slug,
+      read: isCached ? read : undefined,
+      language,
+      languageTag: post.language,
+      translationKeys: read.translationKeys,
+      rank: (post.status === 'draft' ? 2 : 0) + (language === undefined ? 0 : 1),
+    })
+  }
+  const claimSlug = uniqueSlugs()
+  // An old URL such as `/posts/a` can only lead to the post with the slug `a`.
+  const needsSlug = ({ oldUrl = '', slug }: PlannedPost): number =>
+    Number(findRoutedSlug(toAlias(oldUrl)) === slug)
+  const ranked = found.sort((a, b) => a.rank - b.rank || needsSlug(b) - needsSlug(a))
+  const planned = ranked.map((item) => ({ ...item, slug: claimSlug(item.slug, item.language) }))
+  return {
+    planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),
+    skipped,
+  }
+}
+
+async function isDuplicate(
+  folder: SourceFolder,
+  { path, duplicateOf }: SourceFile,
+): Promise<boolean> {
+  if (duplicateOf === undefined) return false
+  const [one, other] = await Promise.all([folder.readText(path), folder.readText(duplicateOf)])
+  return one.kind === 'text' && other.kind === 'text' && one.text === other.text
+}
+
+/** Prefers a published post in the default language as the original. */
+function linkTranslations(planned: readonly PlannedPost[]): Translations {
+  const translations = new Translations()
+  const order = ({ rank, languageTag }: PlannedPost): number =>
+    2 * rank + (languageTag === undefined ? 0 : 1)
+  for (const post of planned.toSorted((a, b) => order(a) - order(b)))
+    translations.add({ slug: post.slug, language: post.languageTag }, post.translationKeys)
+  return translations
+}
+
+async function* readPlannedPosts(
+  folder: FolderContext,
+  planned: readonly PlannedPost[],
+  oldUrls: OldUrls,
+): AsyncGenerator<SourceItem, void, undefined> {
+  const urls = indexPostUrls(
+    planned.map(({ path, slug, kind, title, oldPath }) => [
+      path,
+      postPath(kind, slug),
+      title,
+      oldPath,
+    ]),
+  )
+  const translations = linkTranslations(planned)
+  for (const { path, slug, oldPath, read: cached } of planned) {
+    const read = cached ?? (await readPost(folder, { path }))
+    if (read.kind !== 'post') {
+      folder.listener.failed(
+        path,
+        read.kind === 'unreadable' ? read.reason : 'the file changed while it was read',
+      )
+      continue
+    }
+    const { oldSite, fetched } = folder
+    const { post, original, image, oldUrl, inline } = read
+    const notes = [...post.notes]
+    const local =
+      oldSite.hosts.size === 0
+        ? post.body
+        : replaceDestinations(expandFileAutolinks(post.body, oldSite), (target) =>
+            oldUrls.rewriteLink(target),
+          )
+    const body = rewriteFileLinks(rewritePageLinks(local, oldPath, urls), path, urls, notes)
+    yield {
+      post: {
+        ...post,
+        ...translations.getFields(slug),
+        localKey: path,
+        slug,
+        body,
+        notes,
+        aliases: oldUrls.listAliases(path),
+      },
+      original: { ...original, hosts: oldSite.hosts },
+      resolveFiles: async (storedBody) => {
+        const context = { ...folder, path, oldUrl, fetched: undefined }
+        const rendered =
+          image === undefined
+            ? body
+            : await withLeadImage(body, image, (target) => findLinkedFile(context, target, []))
+        const fetching = {
+          ...context,
+          fetched: fetched && skipStoredMedia(fetched, storedBody, rendered),
+        }
+        return resolveFiles(
+          rendered,
+          (target, found) => findLinkedFile(fetching, target, found),
+          inline,
+        )
+      },
+    }
+  }
+}
+
+async function readPost(
+  { files, site, nowMs, conventions }: FolderContext,
+  file: SourceFile,
+): Promise<ReadFile | Exclude<ReadPost, MarkdownPost>> {
+  const { path, problem } = file
+  if (await isDuplicate(files, file)) return { kind: 'skipped', reason: skipReasons.copies }
+  if (problem !== undefined) return { kind: 'unreadable', reason: problem }
+  if (await hasRenderedOutput(files, path)) return { kind: 'skipped', reason: skipReasons.sources }
+  const source = await files.readText(path)
+  if (source.kind === 'unreadable') return source
+  const expanded = isNotebook(path)
+    ? notebookToMarkdown(source.text)
+    : await expandIncludes(files, path, await useFrozenOutput(files, path, source.text))
+  if (expanded === undefined) return { kind: 'unreadable', reason: 'not a valid Jupyter notebook' }
+  const importsAllFiles = site !== undefined || files.files.length === 1
+  if (!importsAllFiles && isRepositoryFile(path, expanded))
+    return { kind: 'skipped', reason: skipReasons.outside }
+  const inline = new InlineFiles()
+  const text = inline.extract(expanded)
+  if (inline.tooLong !== undefined) return { kind: 'unreadable', reason: inline.tooLong }
+  const read = readMarkdownPost({ path, nowMs, ...conventions, ...source, text }, site)
+  if (read.kind !== 'post') return read
+  // Files in a fresh clone all have today's modification time, so the first commit is a better date.
+  const commits = read.post.dateSource === 'mtime' ? await files.getCommitTimes?.(path) : undefined
+  if (commits === undefined || commits.firstMs > nowMs) return { ...read, inline }
+  return {
+    ...read,
+    inline,
+    post: { ...read.post, publishedAt: new Date(commits.firstMs).toISOString() },
+  }
+}
+
+function reportSkipped({ listener }: FolderContext, path: string, reason: string): void {
+  listener.noted(path, { kind: `skipped: ${reason}`, text: 'not imported', isSkipped: true })
+}
+
+/** R Markdown writes its rendered output next to the source. The output is imported instead. */
+async function hasRenderedOutput(folder: SourceFolder, path: string): Promise<boolean> {
+  const [, name] = /^(.+)\.(?:rmd|rmarkdown)$/i.exec(path) ?? []
+  if (name === undefined) return false
+  const outputs = ['md', 'markdown', 'html'].map((extension) =>
+    folder.readData(`${name}.${extension}`),
+  )
+  return (await Promise.all(outputs)).some((text) => text !== undefined && /^\s*---/.test(text))
+}
+
+/** Whether the file is repository boilerplate without front matter. */
+const isRepositoryFile = (path: string, text: string): boolean =>
+  /^(?:LICEN[CS]E|CHANGELOG|CONTRIBUTING|CODE_OF_CONDUCT|SECURITY|TODO|AUTHORS|HISTORY|AGENTS|CLAUDE)\.(?:md|rst)$/.test(
+    path,
+  ) && !/^\s*(?:---|\+\+\+)/.test(text)
+
+/**
+ * Uses Quarto's frozen output, which includes the results of the code. Falls back to `text` if it is missing or stale.
+ *
+ *     posts/rye.qmd      _freeze/posts/rye/execute-results/html.json      _freeze/posts/rye/figure-html/a.png
+ *
+ * Source: quarto.org/docs/projects/code-execution.html#freeze; sites that people have published.
+ */
+async function useFrozenOutput(folder: SourceFolder, path: string, text: string): Promise<string> {
+  const freezeFolder = `_freeze/${stripExtension(path)}`
+  const json = await folder.readData(`${freezeFolder}/execute-results/html.json`)
+  if (json === undefined) return text
+  const { hash, result } = asObject(tryParseJson(json))
+  if (hash !== createHash('md5').update(text).digest('hex')) return text
+  const rendered = asString(asObject(result)['markdown'])
+  return (
+    rendered.replace(/(\]\(|src=")[^\s()"/]+_files\/(?=figure-)/g, `$1/${freezeFolder}/`) || text
+  )
+}

@@ -1,0 +1,261 @@
+/**
+ * Decides which post each URL of the old site redirects to.
+ *
+ * Invariant: an old URL is stored with at most one post of the import, and with none if published posts have equal claims
+ * to it. A published post that does not get its URL is reported, and so is a redirect rule that is not applied.
+ */
+
+import { limits } from '../../../common/limits.ts'
+import { decodeUri, parseUrl, unique } from '../../../common/text.ts'
+import type { RedirectRule } from '../sites/redirect-rules.ts'
+import { relativeTo } from '../sites/site.ts'
+import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
+import type { Note } from '../text/notes.ts'
+import { extractIdQuery, extractPath, normalizeHost, postPath } from '../text/slugs.ts'
+
+/** Where the old site was served. */
+export interface OldSiteUrl {
+  /** Undefined if it is unknown or a placeholder. */
+  readonly origin: string | undefined
+  /** Without `www.`. */
+  readonly hosts: ReadonlySet<string>
+  /** The path of a site in a subdirectory, without a slash at either end. */
+  readonly basePath: string
+}
+
+/** @param urls - most likely first. One may be only a path. */
+export function parseOldSiteUrl(urls: readonly string[]): OldSiteUrl {
+  const full = urls.map(withScheme)
+  const parsed = full.flatMap((url) => (/^https?:/i.test(url) && parseUrl(url)) || [])
+  const paths = full.filter((url) => /^(?:https?:)?\//i.test(url)).map(extractPath)
+  return {
+    origin: parsed.find(({ hostname }) => !/^(?:www\.)?example\.\w+$|^localhost$/.test(hostname))
+      ?.origin,
+    hosts: new Set(parsed.map(({ host }) => normalizeHost(host))),
+    basePath: paths.find((path) => path !== '') ?? '',
+  }
+}
+
+export const withScheme = (url: string): string => url.replace(/^\/\//, 'https://')
+
+/** Removes the old site's origin from a URL. @returns undefined for the URL of another site. */
+export function stripOrigin(target: string, { hosts, basePath }: OldSiteUrl): string | undefined {
+  const url = parseUrl(withScheme(target))
+  if (url === undefined) return target
+  const isOwn =
+    hosts.has(normalizeHost(url.host)) &&
+    relativeTo(basePath, `${extractPath(url.href)}/`) !== undefined
+  return isOwn ? url.pathname + url.search + url.hash : undefined
+}
+
+export const toAlias = (url: string): string =>
+  extractIdQuery(url) ?? extractPath(url).replace(/(?:^|\/)index\.html$/, '')
+
+export interface PostWithUrls extends Pick<SourcePost, 'kind' | 'slug' | 'status' | 'aliases'> {
+  readonly path: string
+  /** See `MarkdownPost`. */
+  readonly oldUrl: string | undefined
+  readonly otherUrls: readonly string[]
+  /** The lowest rank gets a shared slug or URL: published before draft, default language before translation. */
+  readonly rank: number
+}
+
+interface Claim {
+  readonly post: PostWithUrls
+  /** Without the base path. */
+  readonly alias: string
+  /** Whether to report it if the path leads elsewhere. */
+  readonly isReported: boolean
+}
+
+const withBasePath = (alias: string, basePath: string): string =>
+  basePath === '' || alias.startsWith('?') ? alias : `${basePath}/${alias}`.replace(/\/$/, '')
+
+/** The blog serves these paths without looking for a redirect. */
+const builtInPath =
+  /^(?:|archive(?:\/\d{4}(?:\/\d\d)?)?|search|subscribe|tags|(?:tags|authors)\/[^/]+|(?:admin|api)(?:\/.*)?)$/i
+const redirectHopsMax = 10
+
+export class OldUrls {
+  readonly #owners = new Map<string, PostWithUrls>()
+  readonly #aliases = new Map<string, string[]>()
+  /** Paths that are stored with no post, each with two posts that have equal claims to it. */
+  readonly #ambiguous = new Map<string, readonly [PostWithUrls, PostWithUrls]>()
+  readonly #bySlug: ReadonlyMap<string, PostWithUrls>
+  readonly #site: OldSiteUrl
+  readonly #listener: SourceListener
+
+  /** @param posts - sorted by rank. */
+  constructor(
+    posts: readonly PostWithUrls[],
+    rules: readonly RedirectRule[],
+    site: OldSiteUrl,
+    listener: SourceListener,
+  ) {
+    this.#site = site
+    this.#listener = listener
+    const published = posts.filter(({ status }) => status === 'published')
+    this.#bySlug = new Map(published.map((post) => [post.slug, post]))
+    this.#addPosts(published)
+    this.#addRules(rules)
+    this.#reportAmbiguous()
+    if (site.basePath !== '') {
+      const text =
+        'redirect the home page, listings and feeds under this base path in your reverse proxy'
+      listener.noted(`/${site.basePath}/`, { kind: lostUrls.unknown, text })
+    }
+    this.#addPosts(posts.filter(({ status }) => status !== 'published'))
+  }
+
+  /** @param path - the post's file. */
+  listAliases(path: string): readonly string[] {
+    return (this.#aliases.get(path) ?? []).toSorted()
+  }
+
+  /** @returns the new URL for a link that includes the old site's host, or undefined for any other link. */
+  rewriteLink(target: string): string | undefined {
+    const local = stripOrigin(target, this.#site)
+    const post =
+      local === undefined || local === target ? undefined : this.#findOwner(toAlias(local))
+    return post?.status === 'published'
+      ? postPath(post.kind, post.slug) + (/#.*/.exec(target)?.[0] ?? '')
+      : undefined
+  }
+
+  #findOwner(alias: string): PostWithUrls | undefined {
+    return this.#owners.get(alias) ?? this.#owners.get(`${alias}.html`)
+  }
+
+  /** A post's own URL takes precedence over another post's alias, and that over a URL that is only possible. */
+  #addPosts(posts: readonly PostWithUrls[]): void {
+    for (const post of posts)
+      if (post.oldUrl === '')
+        this.#report(post, {
+          kind: lostUrls.unknown,
+          text: 'its permalink cannot be evaluated: add it under “Old URLs” in the editor',
+        })
+    this.#addClaims(
+      posts.flatMap((post) =>
+        post.oldUrl ? [{ post, alias: toAlias(post.oldUrl), isReported: true }] : [],
+      ),
+    )
+    this.#addClaims(
+      posts.flatMap((post) =>
+        post.aliases.map((alias) => ({
+          post,
+          alias,
+          isReported: !toAlias(post.oldUrl ?? '').endsWith(alias),
+        })),
+      ),
+    )
+    this.#addClaims(
+      posts.flatMap((post) =>
+        post.otherUrls.map((url) => ({ post, alias: toAlias(url), isReported: false })),
+      ),
+    )
+  }
+
+  /** @param claims - of equal precedence, sorted by rank. */
+  #addClaims(claims: readonly Claim[]): void {
+    const { basePath } = this.#site
+    this.#markAmbiguous(claims)
+    for (const { post, alias, isReported } of claims) {
+      if (this.#ambiguous.has(alias)) continue
+      const problem = this.#claim(withBasePath(alias, basePath), post)
+      // Links in posts often leave the base path to a template.
+      this.#claim(alias, post)
+      if (problem !== undefined && isReported) this.#report(post, problem)
+    }
+  }
+
+  /** A generator serves whichever of the posts it wrote last, which the source does not tell. */
+  #markAmbiguous(claims: readonly Claim[]): void {
+    const firstPosts = new Map<string, PostWithUrls>()
+    for (const { post, alias } of claims) {
+      const first = firstPosts.get(alias) ?? post
+      firstPosts.set(alias, first)
+      if (first === post || first.rank !== post.rank || post.status !== 'published') continue
+      const path = withBasePath(alias, this.#site.basePath)
+      if (builtInPath.test(path) || this.#findTarget(path) !== undefined) continue
+      if (!this.#ambiguous.has(alias)) this.#ambiguous.set(alias, [first, post])
+    }
+  }
+
+  #reportAmbiguous(): void {
+    for (const [alias, [first, second]] of this.#ambiguous) {
+      const path = withBasePath(alias, this.#site.basePath)
+      // A redirect rule may have decided.
+      if (this.#owners.has(path)) continue
+      const text = `/${path.slice(0, 200)} also belongs to ${second.path}: add it to one post under “Old URLs” in the editor`
+      this.#report(first, { kind: lostUrls.unknown, text })
+    }
+  }
+
+  /** The post that the blog serves for a path, by its slug or else by a redirect. */
+  #findTarget(alias: string): PostWithUrls | undefined {
+    return this.#bySlug.get(findRoutedSlug(alias) ?? '') ?? this.#owners.get(alias)
+  }
+
+  #report({ path, status }: PostWithUrls, note: Note): void {
+    if (status === 'published') this.#listener.noted(path, note)
+  }
+
+  /** @returns a note if the path will not lead to the post. */
+  #claim(alias: string, post: PostWithUrls): Note | undefined {
+    const url = `/${alias.slice(0, 200)}`
+    if (builtInPath.test(alias)) {
+      const text = `${url} is a built-in page; the text is at ${decodeUri(postPath(post.kind, post.slug))}`
+      return { kind: lostUrls.taken, text }
+    }
+    const owner = this.#findTarget(alias) ?? post
+    if (owner !== post) return { kind: lostUrls.taken, text: `${url} leads to ${owner.path}` }
+    const isCurrent = alias === `${post.kind}s/${post.slug}` && !post.aliases.includes(alias)
+    const aliases = unique([...(this.#aliases.get(post.path) ?? []), ...(isCurrent ? [] : [alias])])
+    if (aliases.length > limits.aliasesMax)
+      return {
+        kind: lostUrls.unknown,
+        text: `${url}: a post can have ${limits.aliasesMax} old URLs`,
+      }
+    if (alias.length > limits.aliasCharsMax || /\p{Cc}|(?:^|\/)\.\.?(?:\/|$)/u.test(alias))
+      return { kind: lostUrls.unknown, text: `${url} is not a valid path` }
+    this.#owners.set(alias, post)
+    this.#aliases.set(post.path, [...aliases])
+    return undefined
+  }
+
+  #addRules(rules: readonly RedirectRule[]): void {
+    // Hosts apply the first rule that matches.
+    const targets = new Map(
+      rules
+        .filter(({ problem }) => problem === undefined)
+        .map(({ from, to }) => [toAlias(from), to] as const)
+        .reverse(),
+    )
+    const follow = (url: string | undefined, hops: number): PostWithUrls | undefined => {
+      const local = url === undefined ? undefined : stripOrigin(url, this.#site)
+      if (local === undefined || hops > redirectHopsMax) return undefined
+      return this.#findOwner(toAlias(local)) ?? follow(targets.get(toAlias(local)), hops + 1)
+    }
+    const apply = ({ from, to }: RedirectRule): string | undefined => {
+      if (stripOrigin(from, this.#site) === undefined) return 'it applies to another host'
+      const post = follow(to, 0)
+      return post === undefined
+        ? 'its target is not a published post or page'
+        : this.#claim(toAlias(from), post)?.text
+    }
+    for (const rule of rules) {
+      const problem = rule.problem ?? apply(rule)
+      if (problem === undefined) continue
+      const text =
+        rule.from === ''
+          ? problem
+          : `${rule.from.slice(0, 200)} → ${rule.to.slice(0, 200)}: ${problem}`
+      this.#listener.noted(rule.origin, { kind: lostUrls.rules, text })
+    }
+  }
+}
+
+/** The slug that the blog looks up for a path before any redirect. */
+export function findRoutedSlug(alias: string): string | undefined {
+  return /^(?:posts\/|pages\/|(?=about$))([^/]+)$/.exec(alias.toLowerCase())?.[1]
+}

@@ -1,0 +1,438 @@
+/**
+ * Runs an import: stores the posts, comments and files of a source.
+ *
+ *     ImportSource ──plan──▶ posts, one after another ──▶ (32 workers) files, post, comments ──▶ counts
+ *                                                                      └─ 500 together ─▶ listings
+ *
+ * A run is idempotent and safe to interrupt: ids are derived from the source, so an existing post is never created
+ * twice.
+ *
+ * Invariant: memory holds at most `postConcurrency` posts beyond what the source caches. See `import-target.ts` for how
+ * a post is saved.
+ */
+
+import {
+  pickPostFields,
+  flagNames,
+  normaliseFields,
+  type FlagName,
+  type PostFields,
+} from '../../../../buckets/posts/fields/post-fields.ts'
+import { InvalidInputError, StoreError, ignoreStoreError } from '../../../common/errors.ts'
+import { containsTex } from '../../../content/syntax/tex.ts'
+import { limits } from '../../../common/limits.ts'
+import type { Clock } from '../../../common/ports.ts'
+import type { Rendering } from '../../../content/syntax/render-result.ts'
+import { zoneName } from '../../../common/time-zone.ts'
+import type { Blog } from '../../../store/blog/blog.ts'
+import { checkPostInput } from '../../../store/blog/post-input.ts'
+import { checkContent } from '../check/content-check.ts'
+import { LinkCheck, type IsServed } from '../check/link-check.ts'
+import {
+  closedPosts,
+  lostUrls,
+  missingFiles,
+  SourceError,
+  type CollisionAction,
+  type SourceItem,
+  type SourceComment,
+  type SourcePost,
+  type ImportSource,
+  type SourceListener,
+  type EncodingHint,
+} from '../source/import-source.ts'
+import { type Note, CountedNotes, findings, isFinding, type CountedKind } from '../text/notes.ts'
+import { pickLanguage } from '../text/translations.ts'
+import { lastImported, isItemError, ImportTarget, reuseStoredMedia } from './import-target.ts'
+import { systemActors } from '../../../common/reserved-names.ts'
+import { postPath } from '../text/slugs.ts'
+
+export { createLogEntry } from './import-target.ts'
+export { undoImport, type UndoOutcome } from './undo-import.ts'
+
+export interface ImportCounts {
+  readonly created: number
+  readonly updated: number
+  readonly unchanged: number
+  readonly failed: number
+}
+
+export interface ImportReport extends ImportCounts {
+  /** The numbers of published posts dated from their path, and from their file's modification time. */
+  readonly datesFromPath: number
+  readonly datesFromFile: number
+  /** Images and other files that were stored. */
+  readonly files: number
+  /** Saves that left a conflict with an edit made in the blog. */
+  readonly conflicts: number
+  readonly commentsCreated: number
+  readonly commentsUnchanged: number
+  readonly commentsRefused: number
+  /** The number of posts with a finding of the content check. */
+  readonly incomplete: number
+  /** Notes on anything guessed or skipped. */
+  readonly noted: readonly CountedKind[]
+}
+
+export interface ImportListener extends SourceListener {
+  /** Called before the first post is stored, with the total including posts that already failed. */
+  found(posts: number): void
+  done(counts: ImportCounts): void
+  /** Reports the number of comments stored so far. The comments of one post can take minutes. */
+  commented?(comments: number): void
+}
+
+/** The run stopped early because the store kept failing after retries. */
+export class ImportStoppedError extends Error {
+  override readonly name = 'ImportStoppedError'
+  readonly report: ImportReport
+  /** Number of posts that were not tried. */
+  readonly left: number
+
+  constructor(report: ImportReport, left: number, cause: StoreError) {
+    super(cause.message, { cause })
+    this.report = report
+    this.left = left
+  }
+}
+
+/** What the content check needs from the web layer. */
+interface CheckOptions {
+  /** Renders a body as its page does. @param math - the post's `math` setting. */
+  readonly render: (markdown: string, math: boolean) => Promise<Rendering>
+  readonly isServed: IsServed
+}
+
+export interface ImportOptions {
+  readonly blog: Blog
+  readonly clock: Clock
+  readonly listener: ImportListener
+  /** The file or folder name shown in the import log. */
+  readonly name?: string
+  /** Reads and compares everything, and writes nothing. */
+  readonly isDryRun?: boolean
+  /** Without it, posts are not checked. */
+  readonly check?: CheckOptions
+  /** Also reports the conversion notes of posts that an earlier run imported. */
+  readonly isVerbose?: boolean
+  readonly onCollision?: CollisionAction | undefined
+  /** The absolute path, which identifies the source in later imports. */
+  readonly sourcePath?: string
+  /** All uploads pass through one folder, so its path does not identify the source. */
+  readonly isUpload?: boolean
+}
+
+/** The store batches concurrent saves into one disk write. A value of 64 is 3 % slower. */
+const postConcurrency = 32
+/** Writing a listing costs time proportional to its length, so it is written once per batch. */
+const listingBatchSize = 500
+/** A post's comment thread is written once per batch. */
+const commentBatchSize = 500
+/** Flags are reported because an export may set one on nearly every post without the author knowing. */
+const flagNotes: Readonly<Record<FlagName, Note>> = {
+  commentsClosed: { kind: closedPosts, text: 'reopen them under “Comments” in the editor' },
+  pinned: { kind: 'sticky or featured posts, now pinned', text: 'it is pinned' },
+  unlisted: { kind: 'unlisted posts', text: 'it does not appear in listings or feeds' },
+  math: { kind: 'posts with math enabled', text: 'change this under “Math” in the editor' },
+}
+
+const lossKinds = new Set<string>([...Object.values(missingFiles), ...Object.values(lostUrls)])
+
+/** Builds a run's report and notifies its listener. */
+export class ReportBuilder implements SourceListener {
+  readonly #listener: ImportListener
+  readonly #notes = new CountedNotes()
+  readonly #incomplete = new Set<string>()
+  readonly counts: {
+    -readonly [Name in Exclude<keyof ImportReport, 'noted' | 'incomplete'>]: number
+  } = {
+    created: 0,
+    updated: 0,
+    unchanged: 0,
+    failed: 0,
+    datesFromPath: 0,
+    datesFromFile: 0,
+    files: 0,
+    conflicts: 0,
+    commentsCreated: 0,
+    commentsUnchanged: 0,
+    commentsRefused: 0,
+  }
+
+  constructor(listener: ImportListener) {
+    this.#listener = listener
+  }
+
+  read(done: number, total: number): void {
+    this.#listener.read(done, total)
+  }
+
+  failed(origin: string, reason: string, more?: EncodingHint & { readonly count?: number }): void {
+    this.counts.failed += more?.count ?? 1
+    this.#listener.failed(origin, reason, more)
+    this.#listener.done(this.counts)
+  }
+
+  noted(origin: string, note: Note): void {
+    this.#notes.add(origin, note)
+    if (isFinding(note.kind)) this.#incomplete.add(origin)
+    this.#listener.noted(origin, note)
+  }
+
+  report(): ImportReport {
+    return { ...this.counts, incomplete: this.#incomplete.size, noted: this.#notes.kinds() }
+  }
+
+  /** @param total - the number of items in the source. */
+  stopped(total: number, cause: StoreError): ImportStoppedError {
+    const { created, updated, unchanged, failed } = this.counts
+    return new ImportStoppedError(
+      this.report(),
+      total - created - updated - unchanged - failed,
+      cause,
+    )
+  }
+}
+
+/** @throws ImportStoppedError, or SourceError of the source. */
+export function importAll(source: ImportSource, options: ImportOptions): Promise<ImportReport> {
+  return new Run(options, options.isUpload === true ? undefined : options.sourcePath).run(source)
+}
+
+class Run {
+  readonly #blog: Blog
+  readonly #target: ImportTarget
+  readonly #listener: ImportListener
+  readonly #clock: Clock
+  readonly #tally: ReportBuilder
+  readonly #check: CheckOptions | undefined
+  readonly #links = new LinkCheck()
+  readonly #isVerbose: boolean
+  #stoppedBy: StoreError | undefined
+  /** The number of saved posts not yet added to the listings. */
+  #unindexedCount = 0
+  #listing: Promise<void> | undefined
+  #isFetching = false
+
+  constructor(
+    {
+      blog,
+      clock,
+      listener,
+      check,
+      onCollision,
+      isVerbose = false,
+      name = '',
+      isDryRun = false,
+    }: ImportOptions,
+    path: string | undefined,
+  ) {
+    this.#blog = blog
+    this.#listener = listener
+    this.#clock = clock
+    this.#check = check
+    this.#isVerbose = isVerbose
+    this.#tally = new ReportBuilder(listener)
+    const isStopped = (): boolean => this.#stoppedBy !== undefined
+    this.#target = new ImportTarget(blog, clock, { name, path, onCollision, isDryRun, isStopped })
+  }
+
+  async run(source: ImportSource): Promise<ImportReport> {
+    // If the store is unreachable, the first save reports it.
+    const settings = await this.#blog.settings().catch(ignoreStoreError)
+    const plan = await source.plan(this.#tally, {
+      nowMs: this.#clock.nowMs(),
+      timeZone: settings?.timeZone ?? 'UTC',
+      importedSlug: async (id) =>
+        (await lastImported(this.#blog.posts, id).catch(ignoreStoreError))?.fields.slug,
+    })
+    this.#isFetching = source.isFetching === true
+    this.#target.sample = plan.sample ?? []
+    this.#listener.found(plan.total)
+    // Adopt the old site's time zone, so that posts show the same dates as before.
+    const zone = plan.timeZone === undefined ? undefined : zoneName(plan.timeZone)
+    const guess = { isGuess: true }
+    if (zone !== undefined)
+      await this.#write((blog) =>
+        blog.changeSettings({ timeZone: zone }, systemActors.importer, guess),
+      )
+    if (settings !== undefined) this.#compareLanguages(plan.language, settings.language)
+    await this.#saveTagRedirects(plan.tagAddresses ?? new Map())
+    const posts = plan.posts()
+    // All workers take posts from one generator.
+    await Promise.all(Array.from({ length: postConcurrency }, () => this.#work(posts)))
+    await this.#listing
+    if (this.#stoppedBy === undefined) {
+      await this.#target.end()
+      if (this.#check !== undefined)
+        await this.#links.resolve(this.#check.isServed, (origin, note) =>
+          this.#tally.noted(origin, note),
+        )
+      return this.#tally.report()
+    }
+    await this.#flushListings()
+    throw this.#tally.stopped(plan.total, this.#stoppedBy)
+  }
+
+  /** An error of the store ends the run. */
+  readonly #stop = (error: unknown): void => {
+    if (!(error instanceof StoreError)) throw error
+    this.#stoppedBy ??= error
+  }
+
+  async #write(operation: (blog: Blog) => Promise<unknown>): Promise<void> {
+    await this.#target.write(operation).catch(this.#stop)
+  }
+
+  /** The setting also translates the blog's interface, so an import does not change it. */
+  #compareLanguages(oldLanguage: string | undefined, current: string): void {
+    const { language = current } = pickLanguage(oldLanguage)
+    if (language.split('-')[0] === current.split('-')[0]) return
+    const text = `the old site's language is ${language} and this blog's is ${current}: set the language under “Settings”`
+    this.#tally.noted('language', { kind: 'settings that were not imported', text })
+  }
+
+  async #saveTagRedirects(redirects: ReadonlyMap<string, string>): Promise<void> {
+    if (redirects.size > limits.tagRedirectsMax) {
+      const text = `${redirects.size - limits.tagRedirectsMax} of them will not redirect`
+      this.#tally.noted('tags', { kind: 'tag redirects beyond the limit', text })
+    }
+    if (redirects.size === 0 || this.#stoppedBy !== undefined) return
+    await this.#write((blog) => blog.addTagRedirects(redirects))
+  }
+
+  async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {
+    for await (const item of posts) {
+      if (this.#stoppedBy !== undefined) return
+      try {
+        await this.#importItem(item)
+      } catch (error) {
+        if (!(error instanceof SourceError) && !isItemError(error)) {
+          this.#stop(error)
+          return
+        }
+        this.#tally.failed(item.post.origin, describeError(error))
+      }
+      this.#listener.done(this.#tally.counts)
+      this.#unindexedCount += 1
+      if (this.#unindexedCount >= listingBatchSize) this.#listing ??= this.#flushListings()
+      while (this.#unindexedCount >= 2 * listingBatchSize)
+        await (this.#listing ??= this.#flushListings())
+    }
+  }
+
+  /** Never rejects: a store error ends the run. */
+  async #flushListings(): Promise<void> {
+    this.#unindexedCount = 0
+    await this.#write(({ posts }) => posts.flushListings())
+    this.#listing = undefined
+  }
+
+  async #importItem(item: SourceItem): Promise<void> {
+    const { post } = item
+    const existing = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
+    const resolved = await item.resolveFiles(existing?.body)
+    const fields = toStoredFields(post, resolved.body)
+    const stored = await this.#target.saveFiles(resolved.files)
+    this.#tally.counts.files += stored
+    const {
+      id,
+      slug = fields.slug,
+      collidingTitle,
+      outcome,
+      isConflict,
+    } = await this.#target.savePost(post, fields)
+    const comments = item.comments?.(id)
+    if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
+    // Count the post after saving its comments, so that it is not counted twice if they fail.
+    this.#tally.counts[outcome] += 1
+    const notes = [...post.notes, ...resolved.notes]
+    // Files that an earlier run downloaded are not missing.
+    const body = reuseStoredMedia(existing?.body ?? '', resolved.body)
+    await this.#checkPost(item, { ...post, body, math: fields.math === true, notes })
+    const isReported = outcome !== 'unchanged' || this.#isVerbose
+    // The link check leaves these to the conversion.
+    const isLoss = ({ kind }: Note): boolean => this.#check !== undefined && lossKinds.has(kind)
+    for (const note of notes) if (isReported || isLoss(note)) this.#tally.noted(post.origin, note)
+    if (outcome === 'unchanged') return
+    if (collidingTitle !== undefined) {
+      const kind = 'imported as separate posts, because a different post has the same path or id'
+      this.#tally.noted(post.origin, { kind, text: `"${collidingTitle}" was not changed` })
+    }
+    if (slug !== fields.slug) {
+      const text = `it is now at ${postPath(post.kind, slug)}: check links to ${postPath(post.kind, fields.slug)}`
+      this.#tally.noted(post.origin, { kind: 'slugs that were not available in this blog', text })
+    }
+    if (post.dateSource === 'path') this.#tally.counts.datesFromPath += 1
+    if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1
+    for (const flag of flagNames)
+      if (fields[flag] === true) this.#tally.noted(post.origin, flagNotes[flag])
+    if (!isConflict) return
+    this.#tally.counts.conflicts += 1
+    const text = 'the same part was changed in both the blog and the source'
+    this.#tally.noted(post.origin, { kind: 'edit conflicts to review', text })
+  }
+
+  /** Unchanged posts are checked too, so that repeating an import shows what an earlier one lost. */
+  async #checkPost({ original }: SourceItem, post: SourcePost): Promise<void> {
+    if (this.#check === undefined) return
+    const { render } = this.#check
+    const { notes, content } = await checkContent(original, post, (markdown) =>
+      render(markdown, post.math === true),
+    ).catch((error: unknown) => ({
+      notes: [{ kind: findings.unchecked, text: `${String(error)}: compare it with its source` }],
+      content: { links: [], media: [] },
+    }))
+    for (const note of notes) this.#tally.noted(post.origin, note)
+    this.#links.add(post, content)
+  }
+
+  async #importComments(
+    post: SourcePost,
+    comments: AsyncIterable<SourceComment> | Iterable<SourceComment>,
+  ): Promise<void> {
+    let batch: SourceComment[] = []
+    const flush = async (): Promise<void> => {
+      const { created, unchanged, refused } = await this.#target.saveComments(post.id, batch)
+      batch = []
+      this.#tally.counts.commentsCreated += created
+      this.#tally.counts.commentsUnchanged += unchanged
+      this.#tally.counts.commentsRefused += refused.length
+      this.#listener.commented?.(
+        this.#tally.counts.commentsCreated + this.#tally.counts.commentsUnchanged,
+      )
+      for (const { id, reason } of refused) {
+        const text = `comment ${id}: ${reason}`
+        this.#tally.noted(post.origin, { kind: 'comments rejected by the store', text })
+      }
+    }
+    for await (const comment of comments) {
+      batch.push(comment)
+      if (batch.length >= commentBatchSize) await flush()
+    }
+    if (batch.length > 0) await flush()
+  }
+}
+
+/** Normalises the fields as the store does, so that they can be compared with the stored post. */
+function toStoredFields(post: SourcePost, body: string): PostFields {
+  const revisedAt = resolveRevisedAt(post)
+  // Pages have no comments and cannot be pinned.
+  const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
+  const fields = { math: containsTex(body), ...pickPostFields(post), ...pageFlags, body }
+  return normaliseFields(
+    checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
+  )
+}
+
+/** The modification date defaults to the publication date. */
+function resolveRevisedAt({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
+  if (status !== 'published' || publishedAt === null) return revisedAt
+  return revisedAt === undefined || revisedAt < publishedAt ? publishedAt : revisedAt
+}
+
+function describeError(error: Error): string {
+  return error instanceof InvalidInputError
+    ? error.issues.map((issue) => `${issue.field}: ${issue.message}`).join('; ')
+    : error.message
+}

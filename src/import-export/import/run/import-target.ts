@@ -1,0 +1,436 @@
+/**
+ * Saves posts, comments and files idempotently. A dry run reads and compares, but writes nothing.
+ *
+ * A post that has changed in the source is saved with the last imported revision as its parent, so that edits made in
+ * the blog since are merged and not overwritten. An unchanged post is not written, unless a killed run may have left it
+ * out of the listings.
+ */
+
+import { isSameJson } from '../../../../buckets/canonical-json.ts'
+import { toShortHash, parseMediaId, fileNameFromUrl } from '../../../../buckets/media/urls.ts'
+import {
+  postFieldNames,
+  pickFlags,
+  type PostFields,
+} from '../../../../buckets/posts/fields/post-fields.ts'
+import { retryWhileBusy, limitConcurrency } from '../../../common/async.ts'
+import { ignoreStoreError, InvalidInputError, StoreError } from '../../../common/errors.ts'
+import { derivedId } from '../../../common/ids.ts'
+import { systemActors } from '../../../common/reserved-names.ts'
+import type { Clock } from '../../../common/ports.ts'
+import type {
+  Blog,
+  CommentImportResult,
+  CommentToImport,
+  LoggedImport,
+  RecordImportSteps,
+  Posts,
+  RevisionSummary,
+  PostView,
+} from '../../../store/blog/blog.ts'
+import { SourceError, type ImportedFile, type SourcePost } from '../source/import-source.ts'
+import { extractPdfFragment, findDestinations, replaceDestinations } from '../text/links.ts'
+import {
+  chooseCandidate,
+  matchScore,
+  runId,
+  type Candidate,
+  type SourceIdentity,
+} from './post-identity.ts'
+
+const by = systemActors.importer
+/** The maximum number of unrelated posts that may share one key. */
+const collisionsMax = 1_000
+
+export interface SaveOutcome {
+  readonly outcome: 'created' | 'updated' | 'unchanged'
+  /** The save left a conflict with an edit made in the blog. */
+  readonly isConflict: boolean
+}
+
+export interface SavedPost extends SaveOutcome {
+  readonly id: string
+  /** The slug that the store gave a new post. */
+  readonly slug?: string
+  /** The title of the unrelated post that already had this new post's key. */
+  readonly collidingTitle?: string | undefined
+}
+
+interface TargetOptions extends SourceIdentity {
+  readonly isDryRun: boolean
+  /** Once true, failed requests are not retried. */
+  readonly isStopped: () => boolean
+}
+
+/** Every method may throw a StoreError, and may be repeated. */
+export class ImportTarget {
+  /** See `ImportPlan.sample`. */
+  sample: readonly SourcePost[] = []
+  readonly #blog: Blog
+  readonly #isDryRun: boolean
+  readonly #withRetry: <T>(operation: () => Promise<T>) => Promise<T>
+  readonly #entry: LogEntry
+  readonly #serially = limitConcurrency(1)
+  /** The files stored and redirects created in this run. Many posts may use the same file. */
+  readonly #stored = new Set<string>()
+  readonly #redirected = new Set<string>()
+  /** The posts that a dry run has found in the blog. */
+  readonly #known = new Set<string>()
+  readonly #source: SourceIdentity
+  #earlierRuns: Promise<readonly LoggedImport[]> | undefined
+  #sampleRuns: Promise<readonly (readonly LoggedImport[])[]> | undefined
+  #interrupted: Promise<boolean> | undefined
+  #begun: Promise<unknown> | undefined
+
+  constructor(blog: Blog, clock: Clock, { isDryRun, isStopped, ...source }: TargetOptions) {
+    this.#source = source
+    this.#blog = blog
+    this.#isDryRun = isDryRun
+    this.#withRetry = (operation) => retryWhileBusy(clock, operation, isStopped)
+    this.#entry = createLogEntry(blog, clock, source.name, source.path)
+  }
+
+  /** Performs a write with retries, unless this is a dry run. */
+  async write<T>(operation: (blog: Blog) => Promise<T>): Promise<T | undefined> {
+    return this.#isDryRun ? undefined : this.#withRetry(() => operation(this.#blog))
+  }
+
+  async storedPost(id: string): Promise<PostView | undefined> {
+    return (await this.#withRetry(() => this.#blog.postScan.readMany([id]))).get(id)?.post
+  }
+
+  /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
+  saveFiles(files: readonly ImportedFile[]): Promise<number> {
+    return this.#serially(async () => {
+      const before = this.#stored.size
+      for (const file of files) {
+        const { hash, name, contentType, oldPaths = [] } = file
+        if (!this.#stored.has(hash) && !this.#isDryRun) {
+          const bytes = await file.bytes()
+          await this.write(({ media }) => media.put({ bytes, name, contentType, by }))
+        }
+        this.#stored.add(hash)
+        const fresh = oldPaths.filter((path) => !this.#redirected.has(`${hash} ${path}`))
+        if (fresh.length > 0) await this.write(({ media }) => media.addRedirects(hash, fresh))
+        for (const path of fresh) this.#redirected.add(`${hash} ${path}`)
+      }
+      return this.#stored.size - before
+    })
+  }
+
+  /** @param wanted - the post's normalised fields. */
+  async savePost(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
+    let collidingTitle: string | undefined
+    for (let number = 0; number < collisionsMax;) {
+      const id = numberedId(post.id, number)
+      const existing = this.#isDryRun
+        ? ((await this.storedPost(id)) ?? { createdSlug: wanted.slug })
+        : await this.#create(id, wanted, !post.isSlugExplicit)
+      if (existing !== undefined && 'createdSlug' in existing)
+        return {
+          id,
+          slug: existing.createdSlug,
+          collidingTitle,
+          outcome: 'created',
+          isConflict: false,
+        }
+      const result = await this.#update(post, wanted, existing, number)
+      if ('next' in result) {
+        number = result.next
+        collidingTitle ??= existing?.title
+        continue
+      }
+      if (this.#isDryRun) this.#known.add(id)
+      if (result.outcome === 'unchanged' && !this.#isDryRun && (await this.#hasInterruptedRun())) {
+        await this.write(({ posts }) => posts.complete(id))
+      }
+      return { ...result, id }
+    }
+    const message = `${collisionsMax} other posts were imported under this name: rename the file`
+    throw new InvalidInputError([{ field: 'id', message }])
+  }
+
+  /**
+   * Finds the post's earlier version among the stored posts with its key, starting with `first` at the number `from`.
+   *
+   * @returns its number, or the first unused one. @throws SourceError if only the user can decide.
+   */
+  async #chooseNumber(
+    post: SourcePost,
+    wanted: PostFields,
+    first: Imported,
+    from: number,
+  ): Promise<number> {
+    if (post.localKey === undefined) return from
+    const candidates: Candidate[] = []
+    for (let last: Imported | undefined = first; last !== undefined;) {
+      const [{ fields }, number] = [last, from + candidates.length]
+      if (isSame(keepGuesses(post, wanted, fields), fields)) return number
+      const runs = await this.#findRuns(numberedId(post.id, number))
+      candidates.push({ fields, runs, sharesFiles: await this.#savedSample(runs.flat()) })
+      last = await this.#findImported(numberedId(post.id, number + 1))
+    }
+    const chosen = chooseCandidate(post, this.#source, candidates)
+    if (chosen === undefined) return from + candidates.length
+    if (!chosen.isUncertain) return from + candidates.indexOf(chosen.candidate)
+    throw new SourceError(
+      `skipped, because it may or may not be a new version of the imported post "${chosen.candidate.fields.title}". ` +
+        'Import again with --on-collision update ("Update that post" in the admin) or --on-collision create ("Create a separate post")',
+    )
+  }
+
+  #findRuns(id: string): Promise<Candidate['runs']> {
+    this.#earlierRuns ??= this.#withRetry(() => this.#blog.importLog.history())
+    return this.#earlierRuns.then((runs) =>
+      this.#withRetry(async () => {
+        const times: number[] = []
+        for await (const revision of listRevisions(this.#blog.posts, id))
+          if (revision.by === by) times.push(Date.parse(revision.savedAt))
+        return times.map((ms) =>
+          runs.filter(({ sinceMs, untilMs }) => sinceMs <= ms && ms <= untilMs),
+        )
+      }),
+    )
+  }
+
+  /** Whether one of the runs saved a post that matches one in the sample. */
+  async #savedSample(runs: readonly LoggedImport[]): Promise<boolean> {
+    this.#sampleRuns ??= Promise.all(
+      this.sample.map(async (post) => {
+        const last = await this.#findImported(post.id)
+        return last && matchScore(post, last.fields) > 0
+          ? (await this.#findRuns(post.id)).flat()
+          : []
+      }),
+    )
+    return (await this.#sampleRuns).flat().some((run) => runs.includes(run))
+  }
+
+  async #findImported(id: string): Promise<Imported | undefined> {
+    return (await this.storedPost(id)) && this.#lastImported(id)
+  }
+
+  #lastImported(id: string): Promise<Imported | undefined> {
+    return this.#withRetry(() => lastImported(this.#blog.posts, id))
+  }
+
+  /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
+  async saveComments(
+    postId: string,
+    comments: readonly CommentToImport[],
+  ): Promise<CommentImportResult> {
+    if (!this.#isDryRun) return this.#blog.comments.importMany(postId, comments, this.#entry.note)
+    const unchanged = this.#known.has(postId) ? comments.length : 0
+    return { created: comments.length - unchanged, unchanged, refused: [] }
+  }
+
+  /** Records that the run has ended. If that fails, the sweeper or the next run completes the listings. */
+  async end(): Promise<void> {
+    await this.write(({ importRuns }) => importRuns.end()).then(
+      () => this.#entry.end(),
+      ignoreStoreError,
+    )
+  }
+
+  /** Whether an earlier run was killed. Reads the store once. */
+  #hasInterruptedRun(): Promise<boolean> {
+    return (this.#interrupted ??= this.#withRetry(() => this.#blog.importRuns.isOneOpen()))
+  }
+
+  /** Marks in the store that the run has begun, before its first write. */
+  readonly #begin = async (): Promise<void> => {
+    await (this.#begun ??= this.#hasInterruptedRun()
+      .then(() => this.write(({ importRuns }) => importRuns.begin()))
+      .then(this.#entry.begin))
+  }
+
+  /** Tries to create first. The store returns the existing post for a known id, so new ids avoid an expensive read. */
+  async #create(
+    id: string,
+    wanted: PostFields,
+    isSlugImplicit: boolean,
+  ): Promise<PostView | { readonly createdSlug: string } | undefined> {
+    try {
+      const options = { id, by, isSlugImplicit, isOneOfMany: true, beforeNew: this.#begin }
+      const { changed, post } = await this.#withRetry(() =>
+        this.#blog.posts.create(wanted, options),
+      )
+      // A response can be lost, and an older post may only be found on a retry.
+      const isFromThisRun = Date.parse(post.savedAt) >= this.#entry.sinceMs
+      return isFromThisRun && (changed || isSame(wanted, post)) ? { createdSlug: post.slug } : post
+    } catch (error) {
+      if (!(error instanceof StoreError) || error.code !== 'BLOG_KEY_REUSED') throw error
+      return this.#withRetry(() => this.#blog.posts.read(id))
+    }
+  }
+
+  /** @returns the outcome, or the number to continue with if `existing` is a different post. */
+  async #update(
+    post: SourcePost,
+    wanted: PostFields,
+    existing: PostView | undefined,
+    number: number,
+  ): Promise<SaveOutcome | { readonly next: number }> {
+    const id = numberedId(post.id, number)
+    const unchanged: SaveOutcome = { outcome: 'unchanged', isConflict: false }
+    // The usual case of a repeated import needs no further read.
+    if (existing?.isPending === false && isSame(keepGuesses(post, wanted, existing), existing))
+      return unchanged
+    const last = await this.#lastImported(id)
+    const message = 'a post with this id exists but was not created by an import'
+    if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
+    const input = keepGuesses(post, wanted, last.fields)
+    if (isSame(input, last.fields)) return unchanged
+    const next = await this.#chooseNumber({ ...post, body: input.body }, wanted, last, number)
+    if (next !== number) return { next }
+    // A post whose import was undone counts as created again.
+    const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
+    if (this.#isDryRun) return { outcome, isConflict: false }
+    // Keep the stored feed id: the post may have been imported before feed ids were preserved.
+    const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
+    // A new redirect must not make feed readers show the post as updated.
+    const isSameContent = isSame({ ...input, aliases: last.fields.aliases }, last.fields)
+    const sourceDate = post.revisedAt ?? (isSameContent ? last.fields.revisedAt : undefined)
+    const revisedAt = existing?.revision === last.revisionId ? sourceDate : undefined
+    // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
+    const reset = { tagNames: [], language: '', relations: [], ...pickFlags({}) }
+    const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
+    await this.#begin()
+    const options = { ifMatch: [last.revisionId], mode: 'replace', by } as const
+    const saved = await this.write(({ posts }) => posts.save(id, fields, options))
+    return {
+      outcome: saved?.changed === true ? outcome : 'unchanged',
+      isConflict: saved?.merge === 'conflict',
+    }
+  }
+}
+
+/** The ids of unrelated posts that share a key, in the order in which they were imported. */
+const numberedId = (id: string, number: number): string =>
+  number === 0 ? id : derivedId('import', 'namesake', id, String(number))
+
+/** A run's entry in the import log. It is created just before the first write, so a run without writes has none. */
+export interface LogEntry {
+  readonly sinceMs: number
+  readonly begin: () => Promise<unknown>
+  readonly note: RecordImportSteps
+  /** If the store fails, the next import closes the entry. */
+  end(): Promise<void>
+}
+
+export function createLogEntry(
+  { importLog }: Blog,
+  clock: Clock,
+  name = '',
+  path?: string,
+): LogEntry {
+  const sinceMs = clock.nowMs()
+  let begun: Promise<() => Promise<void>> | undefined
+  const begin = (): Promise<unknown> =>
+    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs))))
+  return {
+    sinceMs,
+    begin,
+    async note(steps) {
+      if (steps.length === 0) return
+      await begin()
+      await importLog.note(steps)
+    },
+    end: async () => begun?.then((end) => retryWhileBusy(clock, end)).catch(ignoreStoreError),
+  }
+}
+
+function isSame(a: PostFields, b: PostFields): boolean {
+  const names = [...postFieldNames, 'tagNames', 'relations'] as const
+  return names.every((name) => isSameJson(a[name], b[name]))
+}
+
+/**
+ * Prefers the stored values for anything the import can only guess: a date from the file's modification time (which
+ * copying changes), the site-wide default author, a slug's numeric suffix, and links to files that were stored earlier
+ * but are missing now.
+ */
+function keepGuesses(post: SourcePost, wanted: PostFields, existing: PostFields): PostFields {
+  const base = (slug: string): string => slug.replace(/-\d+$/, '')
+  const keepsSlug = !post.isSlugExplicit && base(wanted.slug) === base(existing.slug)
+  return {
+    ...wanted,
+    body: reuseStoredMedia(existing.body, wanted.body),
+    ...(post.isDefaultAuthor === true && existing.author === '' ? { author: '' } : {}),
+    ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
+    ...(keepsSlug ? { slug: existing.slug } : {}),
+  }
+}
+
+/**
+ * Rewrites the links in `wanted` to the media URLs already used in `existing`, matching by content hash or file name.
+ */
+export function reuseStoredMedia(existing: string, wanted: string): string {
+  if (existing === wanted || !existing.includes('/media/')) return wanted
+  const unresolved = new Set<string>()
+  const byDigits = new Map<string, string>()
+  const byName = new Map<string, string>()
+  for (const { target: link } of findDestinations(existing)) {
+    const target = link.replace(extractPdfFragment(link), '')
+    const mark = parseMediaId(target)
+    if (mark === undefined) {
+      unresolved.add(link)
+      continue
+    }
+    byDigits.set(toShortHash(mark), target)
+    const name = fileNameFromUrl(target)
+    if (name === undefined) continue
+    // Two files of one name cannot be told apart.
+    const known = byName.get(name) ?? target
+    byName.set(name, known === target ? target : '')
+  }
+  return replaceDestinations(wanted, (target) => {
+    if (unresolved.has(target)) return undefined
+    const mark = parseMediaId(target)
+    const name = fileNameFromUrl(target)
+    const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(toShortHash(mark))
+    return file ? file + extractPdfFragment(target) : undefined
+  })
+}
+
+export interface Imported {
+  readonly revisionId: string
+  readonly fields: PostFields
+}
+
+const revisionPageSize = 100
+
+/** Finds the newest imported revision, skipping later edits by authors. @returns undefined if there is none. */
+export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
+  for await (const { id: revisionId, by: saver } of listRevisions(posts, id)) {
+    if (saver !== by) continue
+    const fields = await posts.revision(id, revisionId)
+    return fields === undefined ? undefined : { revisionId, fields }
+  }
+  return undefined
+}
+
+/** Yields a post's revisions, newest first. */
+export async function* listRevisions(posts: Posts, id: string): AsyncGenerator<RevisionSummary> {
+  let cursor: string | null = ''
+  while (cursor !== null) {
+    const page: Awaited<ReturnType<Posts['revisions']>> = await posts.revisions(id, {
+      limit: revisionPageSize,
+      cursor: cursor || undefined,
+    })
+    yield* page?.revisions ?? []
+    cursor = page?.next ?? null
+  }
+}
+
+const itemErrorCodes: ReadonlySet<string> = new Set([
+  'BLOG_INVALID_INPUT',
+  'BLOG_TOO_LARGE',
+  'BLOG_UNREADABLE_VALUE',
+  'BLOG_BAD_REQUEST',
+])
+
+/** Whether the error affects only one post or record, so that the run can continue. */
+export function isItemError(error: unknown): error is StoreError {
+  return error instanceof StoreError && itemErrorCodes.has(error.code)
+}

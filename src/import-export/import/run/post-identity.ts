@@ -1,0 +1,138 @@
+/**
+ * Decides whether a source post is a new version of a stored post with the same key.
+ *
+ * A path such as `index.md`, or a row number, is unique only within one source. The import log recognises a source by
+ * its path. Folders also move, and uploads have only a name, so otherwise the content decides.
+ */
+
+import { slugify } from '../../../../buckets/names.ts'
+import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
+import { derivedId, isIdSince } from '../../../common/ids.ts'
+import { parseUrl } from '../../../common/text.ts'
+import type { LoggedImport } from '../../../store/blog/blog.ts'
+import type { CollisionAction, SourcePost } from '../source/import-source.ts'
+import { replaceEnclosed } from '../../../content/syntax/fences.ts'
+import { splitWords, wordPairs } from '../text/words.ts'
+
+/** The weight of one field that agrees or differs. Agreement that the shared key already implies counts half. */
+const vote = 2
+/** Dates this close may be the same local time interpreted in different time zones. */
+const sameDateMs = 15 * 3_600_000
+/** Below this word count, unrelated bodies often have half their words in common. */
+const shortBodyWords = 12
+
+/** A log entry's id lets a later run recognise its own source without the path being stored. */
+export const runId = (path: string | undefined, sinceMs: number): string | undefined =>
+  path && derivedId('import', 'run', path, String(sinceMs))
+
+/** Uploads and earlier releases log no path. Their ids are ULIDs from the time of the run. */
+const lacksPath = ({ id, sinceMs, untilMs }: LoggedImport): boolean =>
+  isIdSince(id, sinceMs) && !isIdSince(id, untilMs + 1)
+
+export interface SourceIdentity {
+  readonly name: string
+  /** Absolute. Undefined for an upload. */
+  readonly path: string | undefined
+  readonly onCollision: CollisionAction | undefined
+}
+
+/** A stored post with the same key. */
+export interface Candidate {
+  /** As last imported. */
+  readonly fields: PostFields
+  /** For each imported revision, the imports that were running when it was saved. */
+  readonly runs: readonly (readonly LoggedImport[])[]
+  /** Whether those imports also saved a post that matches another file of this source. */
+  readonly sharesFiles: boolean
+}
+
+/** Best first. */
+const matches = ['same source', 'similar', 'uncertain', 'unrelated'] as const
+
+/** @returns the candidate to update, or to ask the user about; undefined if the post is new. */
+export function chooseCandidate(
+  post: SourcePost,
+  source: SourceIdentity,
+  candidates: readonly Candidate[],
+): { readonly candidate: Candidate; readonly isUncertain: boolean } | undefined {
+  const [best] = candidates
+    .map((candidate) => ({
+      candidate,
+      match: classify(post, source, candidate),
+      score: matchScore(post, candidate.fields),
+    }))
+    .sort((a, b) => matches.indexOf(a.match) - matches.indexOf(b.match) || b.score - a.score)
+  if (best === undefined) return undefined
+  const { candidate, match } = best
+  if (match === 'same source' || match === 'similar' || source.onCollision === 'update')
+    return { candidate, isUncertain: false }
+  if (match === 'unrelated' || source.onCollision === 'create') return undefined
+  return { candidate, isUncertain: true }
+}
+
+function classify(
+  post: SourcePost,
+  source: SourceIdentity,
+  { fields, runs, sharesFiles }: Candidate,
+): (typeof matches)[number] {
+  const isOwn = (run: LoggedImport): boolean => run.id === runId(source.path, run.sinceMs)
+  const hasSamePath = runs.some((concurrent) => concurrent.length > 0 && concurrent.every(isOwn))
+  // The export of another site may have been downloaded to the same path.
+  if (hasSamePath && scoreSite(post, fields) >= 0) return 'same source'
+  const score = matchScore(post, fields)
+  if (fields.status === 'deleted') return score < 0 ? 'unrelated' : 'similar'
+  const sameName = runs.flat().filter(({ name }) => name !== '' && name === source.name)
+  if (score < 0) {
+    const mayBeSameSource = sameName.length > 0 || sharesFiles || runs.flat().length === 0
+    return mayBeSameSource ? 'uncertain' : 'unrelated'
+  }
+  if (score > 0 || scoreBody(post.body, fields.body) >= 0) return 'similar'
+  // Unrelated sites share titles such as "Welcome", so a title alone is not enough.
+  return sameName.some((run) => sharesFiles || lacksPath(run)) ? 'similar' : 'uncertain'
+}
+
+/** @returns a negative number for dissimilar posts; otherwise a score that increases with similarity. */
+export function matchScore(post: SourcePost, stored: PostFields): number {
+  return (
+    scoreTitle(post, stored) +
+    scoreDate(post, stored) +
+    scoreBody(post.body, stored.body) +
+    scoreSite(post, stored)
+  )
+}
+
+function scoreTitle({ title, localKey = '' }: SourcePost, stored: PostFields): number {
+  const slug = slugify(title)
+  if (slug !== slugify(stored.title)) return -vote
+  if (slug === 'untitled' || !/\p{L}/u.test(slug)) return 0
+  return slugify(localKey).includes(slug) ? vote / 2 : vote
+}
+
+function scoreDate({ publishedAt, dateSource }: SourcePost, stored: PostFields): number {
+  if (publishedAt === null || stored.publishedAt === null || dateSource === 'mtime') return 0
+  if (Math.abs(Date.parse(publishedAt) - Date.parse(stored.publishedAt)) > sameDateMs) return -vote
+  return dateSource === 'path' ? vote / 2 : vote
+}
+
+/** Ignores HTML comments, because an earlier import may have left markers and unconverted tags in them. */
+const visiblePairs = (body: string): ReadonlySet<string> =>
+  new Set(wordPairs(splitWords(replaceEnclosed(body, /<!--/g, '-->', () => ' '))))
+
+function scoreBody(body: string, stored: string): number {
+  const ours = visiblePairs(body)
+  const theirs = visiblePairs(stored)
+  const smaller = Math.min(ours.size, theirs.size)
+  if (smaller === 0) return 0
+  const shared = [...ours].filter((pair) => theirs.has(pair)).length
+  const isShort = smaller < shortBodyWords
+  if (shared > 2 && shared >= (isShort ? 1 : 0.8) * Math.max(ours.size, theirs.size))
+    return 2 * vote
+  return shared >= (isShort ? 0.75 : 0.5) * smaller ? vote : -vote
+}
+
+function scoreSite(post: SourcePost, stored: PostFields): number {
+  const [ours, theirs] = [post, stored].map(({ feedId = '' }) => parseUrl(feedId)?.href)
+  if (ours === undefined || theirs === undefined) return 0
+  if (ours === theirs) return vote
+  return new URL(ours).host === new URL(theirs).host ? 0 : -vote
+}

@@ -1,0 +1,259 @@
+/**
+ * Generators that simply render every file in a folder, such as MkDocs, VitePress, VuePress, Gatsby, Quarto and Quartz,
+ * and custom sites, which are recognised by their `package.json`.
+ *
+ * Source: squidfunk.github.io/mkdocs-material/plugins/blog, vitepress.dev/guide/routing, vuepress.vuejs.org/guide/page,
+ * quarto.org/docs/websites, quartz.jzhao.xyz/configuration.
+ */
+
+import { slugify } from '../../../../buckets/names.ts'
+import { stripExtension } from '../source/file-names.ts'
+import {
+  checkLanguage,
+  readFirstFile,
+  readConfig,
+  normalizeFolder,
+  isBlogFolder,
+  inferContentType,
+  skipReasons,
+  scriptNames,
+  relativeTo,
+} from './site.ts'
+import type {
+  PermalinkValues,
+  ClassifiedFile,
+  Site,
+  SiteFolder,
+  SiteFile,
+  OpenSite,
+} from './site.ts'
+import { hasOwnText, toListingDraft } from './theme-pages.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { requirePublishFlag } from './obsidian.ts'
+import { findExclusion, listNegated, matchesGlob, readListedStrings } from './patterns.ts'
+import { getTable, getString, withDefaults, getStrings } from '../front-matter/accessors.ts'
+import { dateFromPath } from '../text/dates.ts'
+import { slugFromFile } from '../front-matter/post-paths.ts'
+import { authorNames, withAuthorNames } from '../front-matter/accessors.ts'
+
+interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
+  readonly name: string
+  readonly configs: readonly string[]
+  /** The default content folder. */
+  readonly folder?: string
+}
+
+const generators: readonly SiteGenerator[] = [
+  {
+    name: 'MkDocs',
+    configs: ['mkdocs.yml', 'mkdocs.yaml'],
+    folder: 'docs',
+    dialect: { hasBalancedHtmlBlocks: true },
+  },
+  { name: 'VitePress', configs: scriptNames('.vitepress/config') },
+  { name: 'VuePress', configs: scriptNames('.vuepress/config') },
+  { name: 'Quarto', configs: ['_quarto.yml', '_quarto.yaml'], isPandoc: true },
+  {
+    name: 'Quartz',
+    configs: ['quartz.config.ts', 'quartz.config.yaml'],
+    folder: 'content',
+    isVault: true,
+    dialect: { hasHighlights: true },
+  },
+  { name: 'Gatsby', configs: scriptNames('gatsby-config') },
+  { name: 'Bridgetown', configs: ['bridgetown.config.yml'], folder: 'src' },
+  { name: 'mdBook', configs: ['book.toml'], folder: 'src' },
+  { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
+]
+const customGenerator: SiteGenerator = { name: 'custom', configs: ['package.json'] }
+
+export const simpleGenerators: readonly OpenSite[] = generators.map(
+  (generator) => (folder) => openGenerator(generator, folder),
+)
+
+/** Requires content in a subfolder, because top-level Markdown may just be a package's documentation. */
+export async function openCustomSite(folder: SiteFolder): Promise<Site | undefined> {
+  const hasFolders = folder.files.some(({ path }) => path.includes('/'))
+  return hasFolders ? openGenerator(customGenerator, folder) : undefined
+}
+
+async function openGenerator(
+  generator: SiteGenerator,
+  folder: SiteFolder,
+): Promise<Site | undefined> {
+  const found = await readFirstFile(folder, generator.configs)
+  if (found === undefined) return undefined
+  const config = /\.ya?ml$/.test(found.path)
+    ? (await readConfig(folder, [found.path]))?.table
+    : undefined
+  const root = normalizeFolder(getString(config, 'docs_dir') ?? generator.folder)
+  const rendered = getStrings(getTable(config, 'project'), 'render')
+  const applyExclusions = createExclusionFilter(found.text, config)
+  // Quarto's `execute` setting controls whether code is shown.
+  const execute = config?.get('execute')
+  const defaults = new Map(execute === undefined ? [] : [['execute', execute]])
+  const hasBlog = folder.files.some(({ path }) => isInBlogFolder(relativeTo(root, path) ?? ''))
+  return {
+    ...generator,
+    detection: { origin: found.path, text: `detected a ${generator.name} site` },
+    classify: (text) => {
+      const path = relativeTo(root, text.path)
+      if (path === undefined || !isRendered(text.path, rendered)) return skipReasons.outside
+      const classified = classifyFile({ ...text, path }, hasBlog, generator.name)
+      return typeof classified === 'string'
+        ? classified
+        : {
+            ...classified,
+            metadata: applyExclusions(path, withDefaults(classified.metadata, defaults)),
+          }
+    },
+  }
+}
+
+/** Repository boilerplate files. */
+const repositoryFile =
+  /^(?:readme|changelog|contribut\w*|code_of_conduct|licen[cs]e|security|support|authors|todo|roadmap|agents|claude)(?:[._-]|$)/
+
+const isInBlogFolder = (path: string): boolean =>
+  path.split('/').slice(0, -1).slice(0, 2).some(isBlogFolder)
+
+/** @param patterns - Quarto's render targets, such as `posts/**` and `!drafts/`. `*.qmd` matches in every folder. */
+function isRendered(path: string, patterns: readonly string[]): boolean {
+  const isIn = (pattern: string): boolean => {
+    const glob = pattern.endsWith('/') ? `${pattern}**` : pattern
+    return matchesGlob(glob, path) || (!glob.includes('/') && matchesGlob(`**/${glob}`, path))
+  }
+  const wanted = patterns.filter((pattern) => !pattern.startsWith('!'))
+  if (patterns.some((pattern) => pattern.startsWith('!') && isIn(pattern.slice(1)))) return false
+  return wanted.length === 0 || wanted.some(isIn)
+}
+
+function classifyFile(
+  { path, metadata: declared, body }: SiteFile,
+  hasBlog: boolean,
+  generator: string,
+): ClassifiedFile | string {
+  const folders = path.split('/').slice(0, -1)
+  const name = stripExtension(path.slice(path.lastIndexOf('/') + 1)).toLowerCase()
+  const metadata = declared ?? new Map()
+  if (name.startsWith('_')) return skipReasons.parts
+  const isTemplates = folders.some((item) =>
+    /^_(?:layouts|components|partials|includes)$/.test(item),
+  )
+  if (isTemplates || (body.trim() === '' && !metadata.has('title'))) return skipReasons.templates
+  if (name === '404') return skipReasons.errors
+  const isAboutFolder = generator === customGenerator.name && !folders.some(isBlogFolder)
+  if (declared === undefined && name === 'readme' && isAboutFolder) return skipReasons.outside
+  if (folders.length === 0) {
+    if (declared === undefined && repositoryFile.test(name)) return skipReasons.outside
+    const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((item) =>
+      metadata.has(item),
+    )
+    if (/^(?:index|readme)$/.test(name) && ((isList && !hasOwnText(body)) || body.trim() === ''))
+      return skipReasons.lists
+  }
+  // If the site has no blog folder, its notes become the posts.
+  const isPost = folders.length > 0 && !hasBlog
+  const file: ClassifiedFile = {
+    metadata,
+    kind: isPost ? 'post' : inferContentType(folders, path, metadata),
+    path,
+    buildUrl: (permalinkValues) =>
+      (generator === 'MkDocs' ? buildMkDocsUrl(path, permalinkValues) : undefined) ??
+      stripExtension(path).replace(/(?:^|\/)(?:index|readme)$/i, '/'),
+  }
+  // Bridgetown's paginated indexes.
+  return getTable(metadata, 'paginate') === undefined ? file : toListingDraft(file)
+}
+
+/** The URLs of the blog in Material for MkDocs: `blog/2024/01/31/hello`. */
+function buildMkDocsUrl(
+  path: string,
+  { slug, title, localTime }: PermalinkValues,
+): string | undefined {
+  const [, blog] = /^((?:[^/]+\/)?)posts\//.exec(path) ?? []
+  if (blog === undefined || localTime === undefined) return undefined
+  return `${blog}${localTime.slice(0, 10).replaceAll('-', '/')}/${slug || slugify(title)}`
+}
+
+const exclusionLists =
+  /(?:^|[{,])[ \t]*(?:srcExclude|ignorePatterns|ignore)\s*:\s*\[([^\]]{0,5000})\]/gm
+
+/**
+ * Applies the settings that exclude content from a site:
+ *
+ *     VitePress    srcExclude: ['drafts/**']
+ *     Quartz       ignorePatterns: ['private'], Plugin.ExplicitPublish()
+ *     VuePress     pagePatterns: ['!notes']
+ *     Gatsby       ignore: ['notes/**']
+ *     MkDocs       exclude_docs, draft_docs: a pattern on each line
+ *
+ * @returns a function that adds the reason to the front matter of an excluded file.
+ */
+function createExclusionFilter(
+  script: string,
+  config: MetadataTable | undefined,
+): (path: string, metadata: MetadataTable) => MetadataTable {
+  const lines = ['exclude_docs', 'draft_docs'].flatMap((name) =>
+    (getString(config, name) ?? '').split('\n'),
+  )
+  const patterns = [
+    ...readListedStrings(script, exclusionLists),
+    ...listNegated(readListedStrings(script, /\bpagePatterns\s*:\s*\[([^\]]{0,5000})\]/g)),
+    ...lines,
+  ]
+  const isOptIn = /^[^/\n]*\bExplicitPublish\(/m.test(script)
+  return (path, metadata) => {
+    const reason = findExclusion(patterns, path)
+    if (reason !== undefined) return markUnpublished(metadata, reason)
+    return isOptIn ? requirePublishFlag(metadata) : metadata
+  }
+}
+
+/*
+ * Docusaurus: a blog beside documentation, with its authors in a file.
+ * Source: docusaurus.io/docs/blog, docusaurus.io/docs/api/plugins/@docusaurus/plugin-content-blog.
+ */
+
+const blogPath = /^(?:(?:website|packages\/[\w-]+)\/)?blog\/(.+)$/
+const translated =
+  /^i18n\/([\w-]+)\/docusaurus-plugin-content-(blog|docs|pages)(?:\/current)?\/(.+)$/
+
+export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefined> {
+  const found = await readFirstFile(
+    folder,
+    ['js', 'ts', 'mjs', 'cjs'].map((extension) => `docusaurus.config.${extension}`),
+  )
+  if (found === undefined) return undefined
+  const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
+  const authors = authorNames((await readConfig(folder, files))?.table)
+  const excluded = readListedStrings(found.text, /\bexclude\s*:\s*\[([^\]]{0,5000})\]/g)
+  const locales = readListedStrings(found.text, /\blocales\s*:\s*\[([^\]]{0,5000})\]/g)
+  return {
+    detection: { origin: found.path, text: 'detected a Docusaurus site' },
+    classify: ({ path, metadata }): ClassifiedFile | string => {
+      const [, language, type, inner = ''] = translated.exec(path) ?? []
+      const postPath = type === 'blog' ? inner : blogPath.exec(path)?.[1]
+      const pagePath =
+        postPath === undefined ? (/^(?:docs|src\/pages)\/(.+)$/.exec(path)?.[1] ?? inner) : ''
+      const contentPath = postPath ?? pagePath
+      if (contentPath === '') return skipReasons.outside
+      if (contentPath.split('/').some((part) => part.startsWith('_'))) return skipReasons.parts
+      return {
+        metadata: markUnpublished(
+          withAuthorNames(metadata ?? new Map(), authors),
+          findExclusion(excluded, contentPath) ?? checkLanguage(language, locales),
+        ),
+        kind: postPath === undefined ? 'page' : 'post',
+        path: contentPath,
+        language: language?.toLowerCase(),
+        buildUrl: ({ slug }) => {
+          const day = dateFromPath(contentPath)?.slice(0, 10).replaceAll('-', '/')
+          const name = slug || [day ?? [], slugFromFile(contentPath)].flat().join('/')
+          return [language ?? [], postPath === undefined ? [] : 'blog', name].flat().join('/')
+        },
+      }
+    },
+  }
+}

@@ -1,0 +1,63 @@
+/** A browser tab that has a post open in the editor. */
+
+import { z } from 'zod'
+
+import { KeyedQueue } from '../../../common/async.ts'
+import { SyncClient } from '../../../common/collaboration/client.ts'
+import type { SyncResponse, SyncState } from '../../../common/collaboration/protocol.ts'
+import { Write } from '../model/history.ts'
+import type { Actor } from './actor.ts'
+import type { HeaderMap, HttpRequest, HttpResponse } from './client.ts'
+
+type Send = (request: HttpRequest) => Promise<HttpResponse | undefined>
+
+class NoResponse extends Error {}
+
+/** @param path - the post's id, and any subpath. */
+export function editorRequest(
+  session: HeaderMap,
+  path: string,
+  form: Readonly<Record<string, string>>,
+): HttpRequest {
+  const headers = { ...session, accept: 'application/json' }
+  return { to: `POST /admin/posts/${path}`, headers, form }
+}
+
+/** Sends requests as edits, which the availability guarantee covers. */
+export const asEdit =
+  (actor: Actor, mayReject = (): boolean => false): Send =>
+  (request) =>
+    actor.send(new Write(actor.label), request, { what: 'a change to a working copy', mayReject })
+
+export class EditorTab {
+  readonly client: SyncClient
+  readonly #queue = new KeyedQueue()
+  #send: Send | undefined
+
+  constructor(session: HeaderMap, postId: string, state: SyncState, number: number) {
+    this.client = new SyncClient({
+      state,
+      window: number.toString(16).padStart(16, '0'),
+      send: async (request) => {
+        const form = { sync: JSON.stringify(request) }
+        const response = await this.#send?.(editorRequest(session, `${postId}/sync`, form))
+        if (response === undefined) throw new NoResponse()
+        return response.parse(z.custom<SyncResponse>())
+      },
+    })
+  }
+
+  /** @returns whether a server responded. */
+  sync(send: Send, options?: { readonly mayDefer: boolean }): Promise<boolean> {
+    return this.#queue.run('sync', async () => {
+      this.#send = send
+      try {
+        await this.client.sync(options)
+        return true
+      } catch (error) {
+        if (error instanceof NoResponse) return false
+        throw error
+      }
+    })
+  }
+}

@@ -1,0 +1,109 @@
+/** Emails to moderators and to commenters who get a reply, and switching the newsletter off. */
+
+import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
+import { assert } from '../../../common/errors.ts'
+import type { Actor } from '../clients/actor.ts'
+import { createPost } from '../clients/api.ts'
+import { History, Write } from '../model/history.ts'
+import type { World } from '../world/world.ts'
+import { administrator, defineWorkload, initialPassword, type Workload } from './workload.ts'
+
+const weights = { holdComment: 1, reply: 1, disableNewsletter: 1, enableNewsletter: 1 }
+const [moderator, commenter] = ['moderator@example.org', 'commenter@example.org']
+/** Stays below the hourly limit of reply emails. */
+const commentsMax = 6
+
+export const notifications: Workload<World> = defineWorkload(
+  weights,
+  async ({ client, token, world }) => {
+    const post = await createPost(client, token, 'watched')
+    const parent = await client.store(async (blog) => {
+      await blog.authors.add(
+        { name: 'moderator', role: 'editor', email: moderator, password: initialPassword },
+        administrator,
+      )
+      await blog.replyNotifications.choose(hashEmail(commenter), 'mail', post.id)
+      const question = { author: 'Commenter', email: commenter, body: 'A question.' }
+      return blog.comments.add(post.id, question, {
+        verdict: 'approved',
+        wantsAnswers: true,
+        account: administrator,
+      })
+    })
+    assert(parent !== undefined, 'the post accepts comments')
+    /** By body. */
+    const [held, replies] = [new Map<string, Write>(), new Map<string, Write>()]
+
+    const newsletter = { name: 'the site', history: new History<'newsletter is on'>() }
+    /** If another workload has enabled the newsletter, it expects emails. */
+    const isNewsletterInUse = (await client.store((blog) => blog.newsletter.read())).isOn
+    await client.store((blog) => blog.newsletter.setEnabled(true, administrator))
+
+    const switchNewsletter = (isOn: boolean) => async (actor: Actor) => {
+      if (isNewsletterInUse) return
+      const write = newsletter.history.add(actor.label, {
+        [isOn ? 'restores' : 'retracts']: ['newsletter is on'],
+      })
+      await actor.execute(write, (blog) => blog.newsletter.setEnabled(isOn, administrator))
+    }
+
+    const comment =
+      (writes: Map<string, Write>, verdict: 'pending' | 'approved') => async (actor: Actor) => {
+        // Skipping some spreads the comments over the run.
+        if (writes.size >= commentsMax || actor.choose.oneIn(2)) return
+        const write = new Write(actor.label)
+        writes.set(actor.word, write)
+        const input = { author: 'Visitor', body: actor.word, parent: parent.comment.id }
+        await actor.call(write, ({ comments }) =>
+          comments.add(post.id, input, { verdict, idempotencyKey: actor.word }),
+        )
+      }
+
+    const isSent = (recipient: string, word: string): boolean =>
+      world.services.emails.some(({ to, text }) => to === recipient && text.includes(word))
+    /** An email to a moderator is not retried after a permanent error (`docs/online.md`). */
+    const isRejected = (word: string): boolean =>
+      world.services.rejectedEmails.some(({ to, text }) => to === moderator && text.includes(word))
+
+    return {
+      operations: {
+        holdComment: comment(held, 'pending'),
+        reply: comment(replies, 'approved'),
+        disableNewsletter: switchNewsletter(false),
+        enableNewsletter: switchNewsletter(true),
+      },
+      async check(observer) {
+        const { report, isSettled } = observer
+        const { isOn } = await observer.store((blog) => blog.newsletter.read())
+        report.requireAspect(newsletter, 'newsletter is on', isOn)
+        for (const word of held.keys())
+          report.require(
+            !isSent(commenter, word),
+            'retraction',
+            'a held reply is not emailed to the commenter',
+            word,
+          )
+        if (!isSettled) return
+        for (const [word, { isAcknowledged }] of held)
+          report.require(
+            !isAcknowledged || isSent(moderator, word) || isRejected(word),
+            'side-effects',
+            'a moderator is notified of every held comment',
+            word,
+          )
+        const { comments } = await observer.store((blog) =>
+          blog.comments.ofPost(post.id, { limit: 100 }),
+        )
+        for (const { body } of comments.filter(
+          (each) => replies.has(each.body) && each.status === 'approved',
+        ))
+          report.require(
+            isSent(commenter, body),
+            'side-effects',
+            'a commenter is notified of every published reply',
+            body,
+          )
+      },
+    }
+  },
+)

@@ -1,0 +1,292 @@
+/** Browser tabs that share a published post's working copy, while the API edits the post too. */
+
+import { z } from 'zod'
+
+import { hashId } from '../../../../buckets/canonical-json.ts'
+import { assert, ignoreStoreError } from '../../../common/errors.ts'
+import type { Blog } from '../../../store/blog/blog.ts'
+import type { Actor } from '../clients/actor.ts'
+import { conflictsSchema, createPost, postSchema, savePostRequest } from '../clients/api.ts'
+import type { HttpRequest, HttpResponse } from '../clients/client.ts'
+import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
+import type { Observer } from '../clients/observer.ts'
+import { Write } from '../model/history.ts'
+import { findMarkers, paragraphCount } from '../model/text.ts'
+import { administrator, defineWorkload, type Fixture, type Workload } from './workload.ts'
+
+const weights = {
+  type: 8,
+  typeAndClose: 3,
+  publish: 3,
+  editByApi: 2,
+  reload: 1,
+  discard: 2,
+  restore: 1,
+  setTags: 2,
+}
+const tabCount = 2
+const reconnectRounds = 3
+/** Few enough that no snapshot is evicted. */
+const discardsMax = 3
+/** Incompressible text that makes the document long enough for a server to defer puts. */
+const padding = Array.from({ length: 200 }, (_, n) => hashId(n)).join(' ')
+
+const getEpoch = (version = ''): string => version.split('.')[0] ?? ''
+
+/** The position at which a step inserts its word. */
+function choosePosition(actor: Actor, body: string): number {
+  const paragraph = `Paragraph ${actor.choose.below(paragraphCount)}.`
+  return body.includes(paragraph) ? body.indexOf(paragraph) + paragraph.length : body.length
+}
+
+class SharedPost {
+  readonly id: string
+  readonly tabs: EditorTab[] = []
+  /** Marker words, by what has happened to them. */
+  readonly typed = new Set<string>()
+  /** Words included in a save or an API edit, whether or not it was acknowledged. */
+  readonly submitted = new Set<string>()
+  readonly savedByApi = new Set<string>()
+  readonly discarded = new Set<string>()
+  readonly restored = new Set<string>()
+  readonly discardedEpochs = new Set<string>()
+  /** Each write replaces the tags with its marker word. */
+  readonly tagWrites = new Map<string, Write>()
+  readonly #fixture: Fixture
+  #opened = 0
+
+  constructor(fixture: Fixture, id: string) {
+    this.#fixture = fixture
+    this.id = id
+  }
+
+  request(form: Readonly<Record<string, string>>): HttpRequest {
+    return editorRequest(this.#fixture.session, this.id, form)
+  }
+
+  async openTab({ posts, workingCopies }: Blog): Promise<EditorTab | undefined> {
+    const post = await posts.read(this.id, { seen: [] }).catch(ignoreStoreError)
+    const opened = post && (await workingCopies.open(this.id, post, 'UTC'))
+    return opened && new EditorTab(this.#fixture.session, this.id, opened.state, ++this.#opened)
+  }
+
+  async read({ workingCopies }: Blog) {
+    const copy = await workingCopies.read(this.id, 'UTC')
+    const snapshots = (copy?.snapshots ?? []).map(async ({ id, reason }) => {
+      const snapshot = await workingCopies.readSnapshot(this.id, id).catch(ignoreStoreError)
+      return {
+        id,
+        reason,
+        body: snapshot?.changes['body'] ?? '',
+        tags: snapshot?.changes['tags'] ?? '',
+      }
+    })
+    return { copy, snapshots: await Promise.all(snapshots) }
+  }
+
+  #checkTags(
+    observer: Observer,
+    slug: string,
+    tags: string,
+    snapshots: readonly { tags: string }[],
+  ): void {
+    observer.requireSameEverywhere('working copy tags', slug, tags)
+    const recoverable = [tags, ...snapshots.map((snapshot) => snapshot.tags)].join()
+    const writes = [...this.tagWrites.values()]
+    for (const [word, write] of this.tagWrites) {
+      const mayBeReplaced = writes.some((other) => other !== write && other.mayHaveSeen(write))
+      observer.report.require(
+        !write.isAcknowledged || mayBeReplaced || recoverable.includes(word),
+        'durability',
+        'a tag that nobody replaced is in the working copy or a snapshot',
+        `${word} in ${slug}: ${JSON.stringify(tags)}`,
+      )
+    }
+  }
+
+  async check(observer: Observer): Promise<void> {
+    const { report } = observer
+    const [path, { token }] = [`/api/posts/${this.id}`, this.#fixture]
+    const post = (await observer.get(path, token)).parse(postSchema)
+    const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema).text
+    const { copy, snapshots } = await observer.store((blog) => this.read(blog))
+    const body = copy?.values.body ?? ''
+    const describe = (word: string): string => `${word} in ${post.slug}: ${JSON.stringify(body)}`
+    observer.requireSameEverywhere('working copy', post.slug, body)
+    this.#checkTags(observer, post.slug, copy?.values.tags ?? '', snapshots)
+    observer.requireEqual(
+      'a working copy includes every save',
+      post.slug,
+      copy?.basedOn.join('.') ?? '',
+      post.revision,
+    )
+    // The check by words below misses discarded text that returns and is then published.
+    report.require(
+      !this.discardedEpochs.has(getEpoch(copy?.version)),
+      'retraction',
+      'a discarded working copy does not return',
+      describe(getEpoch(copy?.version)),
+    )
+    const recoverable = [body, conflicts, ...snapshots.map((snapshot) => snapshot.body)].join('\n')
+    for (const word of this.typed)
+      report.require(
+        recoverable.includes(word),
+        'durability',
+        'typed text is in the working copy, a snapshot or a conflict',
+        describe(word),
+      )
+    for (const word of this.savedByApi)
+      report.require(
+        (body + conflicts).includes(word),
+        'durability',
+        'an outside edit is in the working copy or a conflict',
+        describe(word),
+      )
+    for (const word of findMarkers(post.body))
+      report.require(
+        this.submitted.has(word),
+        'retraction',
+        'only text that a publisher was shown goes live',
+        describe(word),
+      )
+    for (const word of findMarkers(body).filter((each) => !this.restored.has(each))) {
+      report.require(
+        !this.discarded.has(word) || this.submitted.has(word),
+        'retraction',
+        'discarded text does not return',
+        describe(word),
+      )
+      // A reported overlap keeps both versions of a line, and each can contain a word that was saved before.
+      const overlaps = snapshots.filter(
+        (snapshot) => snapshot.reason === 'conflict' && snapshot.body.includes(word),
+      )
+      const lines = new Set(body.split('\n').filter((line) => line.includes(word)))
+      const countMax = this.submitted.has(word) ? Math.min(lines.size, 1 + overlaps.length) : 1
+      report.require(
+        body.split(word).length - 1 <= countMax,
+        'uniqueness',
+        'text appears once in a working copy',
+        describe(word),
+      )
+    }
+  }
+}
+
+export const workingCopies: Workload = defineWorkload(weights, async (fixture) => {
+  const { client, token, world } = fixture
+  const post = new SharedPost(fixture, (await createPost(client, token, 'working-copy')).id)
+  const synchronise = async (): Promise<void> => {
+    for (const tab of post.tabs) await tab.sync((request) => client.request(request))
+  }
+  while (post.tabs.length < tabCount) {
+    const tab = await client.store((blog) => post.openTab(blog))
+    assert(tab !== undefined, 'the post was created')
+    post.tabs.push(tab)
+  }
+  const first = post.tabs[0]?.client.body
+  first?.insert(first.length, `\n\n${padding}\n`)
+  await synchronise()
+  let discards = 0
+
+  return {
+    operations: {
+      async type(actor) {
+        const tab = actor.choose.one(post.tabs)
+        const { body } = tab.client
+        body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
+        // The tab resends its text, so the word must arrive even if this request fails.
+        post.typed.add(actor.word)
+        await tab.sync(asEdit(actor), { mayDefer: true })
+      },
+      // Nobody resends this text, so it survives only if the acknowledgement was true.
+      async typeAndClose(actor) {
+        const tab = await actor.store((blog) => post.openTab(blog))
+        if (tab === undefined) return
+        if (actor.choose.below(2) === 0) {
+          // A put just before the word lets the server defer the next one.
+          tab.client.body.insert(tab.client.body.length, '\n')
+          await tab.sync(asEdit(actor))
+        }
+        // After a discard, that sync has replaced the tab's document.
+        const { body } = tab.client
+        body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
+        await tab.sync(asEdit(actor), { mayDefer: true })
+        if (!tab.client.isPending) post.typed.add(actor.word)
+      },
+      async publish(actor) {
+        const tab = actor.choose.one(post.tabs)
+        const shown = tab.client.capture()
+        if (!(await tab.sync(asEdit(actor)))) return
+        for (const word of findMarkers(shown.body)) post.submitted.add(word)
+        const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
+        const guarantee = {
+          what: 'an edit',
+          mayReject: ({ status }: HttpResponse) => status === 409 && discards > 0,
+        }
+        const response = await actor.send(new Write(actor.label), post.request(form), guarantee)
+        const own = response?.parse(z.object({ own: z.string() })).own
+        if (own === undefined) return
+        const stored = await actor.store(({ posts }) =>
+          posts.revision(post.id, own).catch(ignoreStoreError),
+        )
+        actor.report.require(
+          (stored?.body ?? shown.body) === shown.body,
+          'durability',
+          'a save stores exactly the text that was shown',
+          actor.label,
+        )
+        await tab.sync(asEdit(actor))
+      },
+      async editByApi(actor) {
+        const response = await actor.get(`/api/posts/${post.id}`, token)
+        if (!response.isSuccess) return
+        const base = response.parse(postSchema)
+        const at = choosePosition(actor, base.body)
+        const body = `${base.body.slice(0, at)} ${actor.word}${base.body.slice(at)}`
+        post.submitted.add(actor.word)
+        if (
+          await actor.send(new Write(actor.label), savePostRequest('PATCH', token, base, { body }))
+        )
+          post.savedByApi.add(actor.word)
+      },
+      async setTags(actor) {
+        const write = new Write(actor.label)
+        post.tagWrites.set(actor.word, write)
+        await actor.execute(write, (blog) =>
+          blog.workingCopies.setTags(post.id, administrator, () => actor.word),
+        )
+      },
+      async reload(actor) {
+        const index = actor.choose.below(tabCount)
+        const tab = await actor.store((blog) => post.openTab(blog))
+        if (tab === undefined) return
+        for (const closed of post.tabs.splice(index, 1, tab))
+          tab.client.recover(closed.client.backup())
+        await tab.sync(asEdit(actor))
+      },
+      async discard(actor) {
+        if (++discards > discardsMax) return
+        const { copy, body } = actor.choose.one(post.tabs).client.capture()
+        const request = post.request({ discard: 'yes', copy })
+        if (!(await actor.send(new Write(actor.label), request))) return
+        post.discardedEpochs.add(getEpoch(copy))
+        for (const word of findMarkers(body)) post.discarded.add(word)
+      },
+      async restore(actor) {
+        const found = await actor.store((blog) => post.read(blog).catch(ignoreStoreError))
+        const snapshots = found?.snapshots.filter(({ body }) => body !== '') ?? []
+        if (snapshots.length === 0) return
+        const { id, body } = actor.choose.one(snapshots)
+        for (const word of findMarkers(body)) post.restored.add(word)
+        await actor.send(new Write(actor.label), post.request({ restore: id }))
+      },
+    },
+    async reconnect() {
+      for (let round = 0; round < reconnectRounds; round++) {
+        await synchronise()
+        await world.scheduler.sleep(2_000)
+      }
+    },
+    check: (observer) => post.check(observer),
+  }
+})

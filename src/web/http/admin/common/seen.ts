@@ -1,0 +1,59 @@
+/** Forms that can reverse a retraction submit the version that their page displayed (`buckets/seen.ts`). */
+
+import { hasSeen, toVersion } from '../../../../../buckets/seen.ts'
+import { ignoreStoreError } from '../../../../common/errors.ts'
+import type { Posts, PostView } from '../../../../store/blog/blog.ts'
+import type { RevisionSummary } from '../../../../store/blog/revision-views.ts'
+import { systemActors } from '../../../../common/reserved-names.ts'
+
+/** A form that is more revisions behind than this is assumed to have missed a retraction. */
+const revisionsSearched = 20
+
+const strictness = { published: 0, draft: 1, deleted: 2 } as const
+
+/** @returns undefined for a page that an older server rendered. */
+export const readSeen = (form: URLSearchParams): string | undefined => form.get('seen') ?? undefined
+
+export const toPostsVersion = (posts: readonly Pick<PostView, 'revision'>[]): string =>
+  toVersion(posts.flatMap(({ revision }) => revision.split('.')))
+
+/** A save that changes nothing either repeats a retraction or cannot be read. */
+function maySetStatus({
+  parents,
+  changed,
+  by,
+  settled,
+  hasNewData,
+  isRelated,
+}: RevisionSummary): boolean {
+  const isMerge = parents.length > 1 && by === systemActors.merge
+  const isEdit = changed.length + settled > 0 || hasNewData === true || isRelated === true
+  return parents.length === 0 || changed.includes('status') || !(isEdit || isMerge)
+}
+
+/** Whether `status` would make the post more public, although a revision that the user has not seen set its status. */
+export async function reversesUnseenStatus(
+  posts: Posts,
+  post: PostView,
+  status: PostView['status'] | undefined,
+  seen: string | undefined,
+): Promise<boolean> {
+  if (seen === undefined || strictness[status ?? post.status] >= strictness[post.status])
+    return false
+  const unseen = new Set(post.revision.split('.').filter((id) => !hasSeen(seen, id)))
+  if (unseen.size === 0) return false
+  if (post.status === 'deleted') return true
+  const history = await posts
+    .revisions(post.id, { limit: revisionsSearched })
+    .catch(ignoreStoreError)
+  const ancestors = new Set<string>()
+  const isSeen = (id: string): boolean => ancestors.has(id) || hasSeen(seen, id)
+  // The history lists each revision before its parents.
+  for (const revision of history?.revisions ?? []) {
+    if (!isSeen(revision.id) && maySetStatus(revision)) return true
+    const target = isSeen(revision.id) ? ancestors : unseen
+    for (const parent of revision.parents) target.add(parent)
+    unseen.delete(revision.id)
+  }
+  return ![...unseen].every(isSeen)
+}

@@ -1,0 +1,108 @@
+/** Authentication and authorisation: the session cookie, which holds only a token, roles and post ownership. */
+
+import type { Context } from 'hono'
+import { getCookie, setCookie } from 'hono/cookie'
+
+import type { AuthorView, Role, PostView } from '../../../../store/blog/blog.ts'
+import { reason } from '../../../../common/faults.ts'
+import { cookieOptions, readCookie } from '../../request/cookies.ts'
+import { WebError } from '../../request/problem.ts'
+import type { AppContext } from '../../context/app-context.ts'
+import type { Env } from '../../request/env.ts'
+import { loginPath } from './paths.ts'
+import { limits } from '../../../../common/limits.ts'
+
+export interface SignedIn {
+  readonly name: string
+  readonly displayName: string
+  readonly role: Role
+  readonly sessionId: string
+  readonly account: AuthorView
+}
+
+const rank: Readonly<Record<Role, number>> = { contributor: 0, author: 1, editor: 2, admin: 3 }
+
+/** Roles nest: admin ⊃ editor ⊃ author ⊃ contributor. */
+export function hasRole(role: Role, needed: Role): boolean {
+  return rank[role] >= rank[needed]
+}
+
+/** @returns undefined without a valid session. @throws StoreError if the session cannot be read. */
+export async function readSession(
+  web: Pick<AppContext, 'blog'>,
+  headers: Headers,
+): Promise<SignedIn | undefined> {
+  const token = sessionToken(headers)
+  if (token === undefined || token === '') return undefined
+  const found = await web.blog.sessions.authenticate(token)
+  if (found === undefined) return undefined
+  const { account, id: sessionId } = found
+  const { name, displayName, role } = account
+  if (role === 'none') return undefined
+  return { name, displayName, role, sessionId, account }
+}
+
+/** @throws WebError BLOG_SIGNED_OUT, with a `location` that returns here after login; BLOG_ROLE_TOO_LOW. */
+export async function requireRole(
+  web: Pick<AppContext, 'blog'>,
+  c: Context<Env>,
+  role: Role,
+): Promise<SignedIn> {
+  const { pathname, search } = new URL(c.req.url)
+  const signedIn = await readSession(web, c.req.raw.headers)
+  if (signedIn === undefined) {
+    const location = loginPath(c.req.method === 'GET' ? pathname + search : pathname)
+    throw new WebError('BLOG_SIGNED_OUT', 'Sign in to see this page.', { location })
+  }
+  // defence: roles
+  if (!hasRole(signedIn.role, role)) {
+    throw new WebError('BLOG_ROLE_TOO_LOW', reason('role', { needed: role, role: signedIn.role }))
+  }
+  return signedIn
+}
+
+/** The page cache is bypassed for requests with `ringpost_` in a cookie name. */
+const plainName = 'ringpost_session'
+/** Browsers accept a `__Host-` cookie only over HTTPS and from this exact host, not from sibling subdomains. */
+const hostName = `__Host-${plainName}`
+
+/** Reads the session token from either cookie. */
+export function sessionToken(headers: Headers): string | undefined {
+  return readCookie(headers.get('cookie'), hostName) ?? readCookie(headers.get('cookie'), plainName)
+}
+
+/** @param token - the new session's token, or empty to delete the cookie. */
+export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolean): void {
+  const seconds = token === '' ? 0 : Math.floor(limits.sessionMs / 1_000)
+  setCookie(
+    c,
+    isHttps ? hostName : plainName,
+    token,
+    cookieOptions({ path: '/', seconds, isHttps }),
+  )
+  // Delete the unprefixed cookie, which the prefixed one replaces.
+  if (isHttps && getCookie(c, plainName) !== undefined) {
+    setCookie(c, plainName, '', cookieOptions({ path: '/', seconds: 0, isHttps }))
+  }
+}
+
+type Owned = Pick<PostView, 'author' | 'startedBy'>
+
+/**
+ * Editors may edit every post. Authors may edit posts that they created or whose byline is their username. Display
+ * names do not count, because they are not unique.
+ */
+export function mayWrite(
+  { role, name }: Pick<SignedIn, 'role' | 'name'>,
+  { author, startedBy }: Owned,
+): boolean {
+  return hasRole(role, 'editor') || startedBy === name || author.toLowerCase() === name
+}
+
+/** @throws WebError BLOG_ROLE_TOO_LOW */
+export function requirePostAccess(signedIn: SignedIn, post: Owned): void {
+  if (mayWrite(signedIn, post)) return
+  const { author } = post
+  const why = author === '' ? reason('unsignedText') : reason('othersText', { author })
+  throw new WebError('BLOG_ROLE_TOO_LOW', why)
+}

@@ -1,0 +1,38 @@
+/** Converts the editor's form to the fields of a save. */
+
+import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
+import { chooseSlug } from '../../../../store/blog/draft-slug.ts'
+import { validateCustomFields } from '../../../../store/blog/post-data.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { hasRole } from '../common/signed-in.ts'
+import { toPostInput, type PostFormValues } from './post-form.ts'
+import { followScheduledTitle } from './scheduled-slug.ts'
+
+/**
+ * Includes only the fields that this user may change.
+ *
+ * @param post - `new` if it has never been saved, and undefined if it is unreachable.
+ * @throws InvalidInputError
+ */
+export async function buildInput(
+  context: AdminContext,
+  id: string,
+  values: PostFormValues,
+  post: PostView | 'new' | undefined,
+): Promise<PostInput> {
+  const { web, signedIn } = context
+  const { kinds } = (await web.layoutCache.load()).settings
+  const saved = post === 'new' ? undefined : post
+  const { author, ...input } = toPostInput(values, kinds, saved)
+  const { type = '', data: submitted } = input
+  const data = submitted && { data: validateCustomFields(kinds, type, submitted, `data.${type}`) }
+  const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
+  return {
+    ...(post === 'new' && { author: signedIn.displayName }),
+    ...input,
+    ...data,
+    ...(post !== undefined && chooseSlug(id, input, saved)),
+    ...(saved && (await followScheduledTitle(context, input, saved))),
+    ...(isChosen && { author }),
+  }
+}

@@ -1,0 +1,422 @@
+/**
+ * `POST /admin/posts`: bulk actions (publish, unpublish, delete, tag), tag renaming, and undo for both.
+ *
+ * Each post gets an ordinary save of only the changed fields, which merges with concurrent edits.
+ */
+
+import type { Child } from 'hono/jsx'
+
+import { tagDisplayNames, tagKey } from '../../../../../buckets/names.ts'
+import { isPublic } from '../../../../../buckets/posts/fields/post-fields.ts'
+import { toVersion } from '../../../../../buckets/seen.ts'
+import { mapConcurrent } from '../../../../common/async.ts'
+import { ignoreStoreError } from '../../../../common/errors.ts'
+import { limits } from '../../../../common/limits.ts'
+import { isId } from '../../../../common/ids.ts'
+import type { PostInput, PostView, SaveOptions } from '../../../../store/blog/blog.ts'
+import { formatPlural } from '../../i18n/locale.ts'
+import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
+import { Button } from '../common/field.tsx'
+import { hasRole, requireRole } from '../common/signed-in.ts'
+import { openSealed, seal } from '../common/sealed.ts'
+import type { IntendedSave } from '../publishing/consequences.ts'
+import { readPlan } from '../publishing/plan.ts'
+import { saveOrPublish } from '../publishing/publish.ts'
+import { listPath, readListView, type ListView } from './find-posts.ts'
+import { parseTagList, formatTagList } from './post-form.ts'
+import { readCurrentContent } from '../../queries/current-draft.ts'
+import {
+  planRetag,
+  renameTag,
+  retagWorkingCopy,
+  undoTagRename,
+  type Renamed,
+  type RetagResult,
+  type TagChange,
+  type TaggedPost,
+} from '../../../../store/blog/retag.ts'
+import { checkPostInput } from '../../../../store/blog/post-input.ts'
+import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
+import { readPostName } from '../common/post-name.ts'
+import { buildInput } from './build-input.ts'
+import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
+
+/** The maximum number of posts on a page of the list. */
+const selectedMax = 2 * limits.adminPagePosts
+
+/** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
+type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
+  readonly tag?: string
+  readonly untag?: string
+}
+
+interface Outcome {
+  readonly changed: number
+  readonly failed: number
+  /** The ids of the posts left unchanged because of a retraction that the user had not seen. */
+  readonly skipped?: readonly string[]
+  /** The number of drafts that were not published because they have no title. */
+  readonly untitled?: number
+  /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
+  readonly status?: Change['status'] | undefined
+  /** The action, if it did not set a status. */
+  readonly action?: 'tagged' | 'untagged' | 'renamed' | 'undone'
+  /** The number of posts that were scheduled instead of published, because their date is in the future. */
+  readonly scheduled?: number
+  /** The inverse change for each post. A change of status has the version that it applies to. */
+  readonly undo: readonly (readonly [id: string, change: Change, seen?: string | undefined])[]
+  /** Whether the rename, or its undo, has posts left to process. */
+  readonly isMore?: boolean
+  /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
+  readonly renamed?: Renamed
+}
+
+const purpose = 'many posts 1'
+
+const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
+  openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
+
+/** @returns the fields to save and the inverse change, or undefined if nothing would change. */
+function plan(post: PostView, change: Change): { input: PostInput; back: Change } | undefined {
+  const { tag: _tag, untag: _untag, ...publication } = change
+  if (publication.status !== undefined) {
+    if (publication.status === post.status) return undefined
+    // Publishing sets the date if it is missing.
+    const undated = post.publishedAt === null ? { publishedAt: null } : {}
+    return { input: publication, back: { status: post.status, ...undated } }
+  }
+  return planTags(post, change)
+}
+
+function parseTagChange(post: TaggedPost, { tag = '', untag = '' }: Change): TagChange {
+  // The field suggests existing tags without quotes, even if they contain a comma.
+  const parse = (text: string): readonly string[] =>
+    tagDisplayNames(post).includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
+  return { add: parse(tag), remove: parse(untag) }
+}
+
+/** Changes the tags that a draft has only autosaved. @returns the inverse change, if it changed any. */
+async function retagDraft(
+  { web, signedIn }: AdminContext,
+  post: PostView,
+  change: Change,
+): Promise<{ back?: Change }> {
+  if (change.status !== undefined) return {}
+  const { current } = await readCurrentContent(web, post)
+  const inverse = await retagWorkingCopy(
+    web.blog,
+    { post, current },
+    parseTagChange(current, change),
+    signedIn.name,
+  )
+  return inverse
+    ? { back: { tag: formatTagList(inverse.add), untag: formatTagList(inverse.remove) } }
+    : {}
+}
+
+function planTags(post: TaggedPost, change: Change): ReturnType<typeof plan> {
+  const planned = planRetag(post, parseTagChange(post, change))
+  if (planned === undefined) return undefined
+  const { input, added, removed } = planned
+  return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
+}
+
+/** Plans a change against what the list displayed. @returns undefined if the change needs the post. */
+function planUnreachable(
+  context: AdminFormContext,
+  id: string,
+  change: Change,
+): IntendedSave | undefined {
+  const { status } = change
+  const { role } = context.signedIn
+  // The post may have been published, and contributors may not change published posts.
+  if (status === 'published' || !hasRole(role, 'author')) return undefined
+  const base = readBase(context, id)
+  const input = status === undefined ? base && planTags(base, change)?.input : change
+  // Undo names no base. That suffices for a retraction, by somebody who may change every post.
+  const undone = verifyOutcome(context, context.field('undo'))
+  const isRetraction =
+    undone !== undefined && (undone.status === 'published' || status === 'deleted')
+  const ifMatch = isRetraction && hasRole(role, 'editor') ? '*' : base?.revision.split('.')
+  return input && ifMatch && { id, post: undefined, input, options: { ifMatch, isForm: true } }
+}
+
+/** A post, with the content of its working copy if that is to be saved too. */
+interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
+  /** Undefined if the displayed revision is unreachable, and the post cannot stand in for it. */
+  readonly post: PostView | undefined
+  readonly content?: PostInput
+  /** The change would reverse a retraction that the user has not seen. */
+  readonly isSkipped: boolean
+  /** It is to be published, but has no title. */
+  readonly isUntitled?: boolean
+}
+
+async function readTarget(
+  context: AdminFormContext,
+  [id, { status }, seen]: Outcome['undo'][number],
+): Promise<Target | undefined> {
+  const post = await readChangeable(context, id)
+  const isTagging = status === undefined
+  if (post === 'unreachable' || (post && isTagging && (await lacksListedRevision(context, post))))
+    return { post: undefined, isSkipped: false }
+  return (
+    post && {
+      post,
+      isSkipped: await reversesUnseenStatus(context.web.blog.posts, post, status, seen),
+    }
+  )
+}
+
+/** @returns undefined if the post cannot be published as it stands. @throws StoreError, InvalidInputError */
+async function readForPublishing(
+  context: AdminFormContext,
+  id: string,
+): Promise<Target | undefined> {
+  const seen = readSeen(context.form)
+  const target = await readTarget(context, [id, { status: 'published' }, seen])
+  if (target?.post === undefined || target.isSkipped) return target
+  const { post } = target
+  // Without a version, only the list of deleted posts is known to have displayed a deletion.
+  if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
+    return { post, isSkipped: true }
+  const { current, copy } = await readCurrentContent(context.web, post, { isStrict: true })
+  if (current.title.trim() === '') return { ...target, isUntitled: true }
+  if (copy === undefined) return target
+  if (copy.basedOn.join('.') !== post.revision) return undefined
+  const content = await buildInput(context, id, copy.values, post)
+  checkPostInput(content, 'change')
+  const together = { mark: copy.version, writers: copy.writers }
+  const isSlugImplicit = copy.values.slug === '' || content.slug !== copy.values.slug
+  return { ...target, content, together, isSlugImplicit }
+}
+
+/**
+ * @param read - reads the post of a change.
+ * @returns the publish step, if the user has yet to confirm these versions of the posts.
+ */
+async function changeEach(
+  context: AdminFormContext,
+  changes: Outcome['undo'],
+  read = (change: Outcome['undo'][number]) => readTarget(context, change),
+): Promise<Outcome | Response> {
+  const targets = await mapConcurrent(changes, limits.storeConcurrency, read)
+  const saves: (IntendedSave & { readonly back?: Change | undefined })[] = []
+  const autosaved: Outcome['undo'][number][] = []
+  let failed = 0
+  const skipped: string[] = []
+  let scheduled = 0
+  for (const [at, [id, change, seen]] of changes.entries()) {
+    const target = targets[at]
+    if (target === undefined) failed++
+    else if (target.isSkipped) skipped.push(id)
+    if (target === undefined || target.isSkipped || target.isUntitled === true) continue
+    const { post, content, together, isSlugImplicit = true } = target
+    if (post === undefined) {
+      const save = planUnreachable(context, id, change)
+      if (save === undefined) failed++
+      else saves.push(save)
+      continue
+    }
+    const nowMs = context.web.clock.nowMs()
+    if (change.status === 'published' && !isPublic({ ...post, ...content, ...change }, nowMs))
+      scheduled++
+    const planned = plan(post, change)
+    // The post may be public on replicas that this server has not read.
+    const { status = 'published' } = change
+    const input = planned?.input ?? (status === 'published' ? undefined : { status })
+    const draft = await retagDraft(context, post, change).catch(ignoreStoreError)
+    if (input === undefined) {
+      if (draft === undefined) failed++
+      else if (draft.back) autosaved.push([id, draft.back])
+      continue
+    }
+    saves.push({
+      id,
+      post,
+      input: { ...content, ...input },
+      options: { ifMatch: post.revision.split('.'), isForm: true, together, isSlugImplicit },
+      writers: together?.writers,
+      isFromStore: true,
+      wasPublished: context.form.has('undo') && toPostsVersion([post]) === seen,
+      back: draft?.back ?? planned?.back,
+    })
+  }
+  const untitled = targets.filter((target) => target?.isUntitled === true).length
+  const results = await saveOrPublish(context, saves, {
+    onError: ignoreStoreError,
+    warning: describeUntitled(context, untitled),
+  })
+  if (results instanceof Response) return results
+  const undo = saves.flatMap(({ id, back }, at): Outcome['undo'] => {
+    const saved = results[at]
+    if (saved === undefined || back === undefined) return []
+    return [back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)]]
+  })
+  undo.push(...autosaved)
+  failed += results.filter((saved) => saved === undefined).length
+  // The response to a repeated confirmation also counts the posts that the first one published.
+  const repeated = (readPlan(context) ?? []).filter(({ id }) =>
+    targets.some((target) => target?.post?.id === id && target.post.status === 'published'),
+  )
+  const deferred = saves.filter(({ post }, at) => post === undefined && results[at] !== undefined)
+  const changed = undo.length + repeated.length + deferred.length
+  return { changed, failed, skipped, untitled, scheduled, undo }
+}
+
+function describeUntitled(
+  { locale }: Pick<AdminContext, 'locale'>,
+  count: number,
+): string | undefined {
+  return count === 0 ? undefined : formatPlural(locale, locale.admin.posts.needTitle, count)
+}
+
+async function publishEach(
+  context: AdminFormContext,
+  changes: Outcome['undo'],
+): Promise<Outcome | Response> {
+  await requireRole(context.web, context.c, 'author')
+  return changeEach(context, changes, ([id]) =>
+    readForPublishing(context, id).catch(ignoreStoreError),
+  )
+}
+
+function toOutcome({ changed, failed, cursor }: RetagResult): Outcome {
+  return { changed, failed, undo: [], isMore: cursor !== undefined }
+}
+
+async function rename(context: AdminFormContext, from: string, name: string): Promise<Outcome> {
+  const { clock } = context.web
+  await requireRole(context.web, context.c, 'editor')
+  const to = tagKey(name)
+  // A rename that took several requests is undone as a whole.
+  const previous = verifyOutcome(context, context.form.get('begun') ?? '')?.renamed
+  const begun = previous?.from === from && previous.to === to ? previous : undefined
+  const sinceMs = begun?.sinceMs ?? clock.nowMs()
+  const autosaved = [...(begun?.autosaved ?? [])]
+  const onAutosave = (id: string, inverse: TagChange): void => {
+    // The outcome must fit in a URL.
+    if (autosaved.length < selectedMax) autosaved.push([id, inverse])
+  }
+  const request = { tag: from, by: context.signedIn.name, onAutosave }
+  const outcome = toOutcome(await renameTag(context.web, request, name))
+  if (outcome.changed === 0) return outcome
+  return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs(), autosaved } }
+}
+
+async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outcome> {
+  await requireRole(context.web, context.c, 'editor')
+  const result = await undoTagRename(context.web, renamed, context.signedIn.name)
+  const { cursor } = result
+  return { ...toOutcome(result), ...(cursor !== undefined && { renamed: { ...renamed, cursor } }) }
+}
+
+function readChange(form: URLSearchParams): Change {
+  const requested = form.get('do')
+  if (requested === 'published' || requested === 'draft' || requested === 'deleted')
+    return { status: requested }
+  const tag = (form.get('tag') ?? '').trim()
+  return requested === 'untag' ? { untag: tag } : { tag }
+}
+
+export async function applyBulkAction(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
+  let view = readListView((name) => c.req.query(name))
+  const name = (form.get('rename') ?? '').trim()
+  if (form.get('step') === 'back') return c.redirect(listPath(view), 303)
+  let outcome: Outcome
+  if (form.has('undo')) {
+    const { undo = [], renamed } = verifyOutcome(context, form.get('undo') ?? '') ?? {}
+    const result = await (renamed ? undoRename(context, renamed) : changeEach(context, undo))
+    if (result instanceof Response) return result
+    outcome = { ...result, undo: [], action: 'undone' }
+    if (renamed !== undefined) view = { ...view, cursor: undefined, tag: renamed.from }
+  } else if (view.tag !== undefined && name !== '') {
+    outcome = { ...(await rename(context, view.tag, name)), action: 'renamed' }
+    const isDone = outcome.isMore === false && outcome.failed === 0
+    view = { ...view, cursor: undefined, tag: isDone ? tagKey(name) : view.tag }
+  } else {
+    const selected = form.has('every')
+      ? (form.get('every') ?? '').split(' ')
+      : form.getAll('post[]')
+    const change = readChange(form)
+    const ids = [...new Set(selected.filter(isId))].slice(0, selectedMax)
+    const changes = ids.map((id) => [id, change, readSeen(form)] as const)
+    const result = await (change.status === 'published'
+      ? publishEach(context, changes)
+      : changeEach(context, changes))
+    if (result instanceof Response) return result
+    const action = change.untag === undefined ? 'tagged' : 'untagged'
+    outcome = {
+      ...result,
+      ...(change.status === undefined ? { action } : { status: change.status }),
+    }
+  }
+  return c.redirect(listPath(view, seal(purpose, outcome, web.config.secret)), 303)
+}
+
+/** Reports the outcome of a bulk action, with an Undo button. */
+export function BulkActionNotice({
+  context,
+  view,
+  skippedTitles = [],
+}: {
+  context: AdminContext
+  view: ListView
+  skippedTitles?: readonly string[]
+}): Child {
+  const sealed = context.c.req.query('done')
+  const outcome = verifyOutcome(context, sealed)
+  if (outcome === undefined) return null
+  const { changed, failed, undo, renamed, untitled = 0, scheduled = 0, isMore = false } = outcome
+  const skipped = outcome.skipped?.length ?? 0
+  const notChanged = failed + skipped + untitled
+  const { locale } = context
+  const { posts: messages, moderation } = locale.admin
+  // Scheduled posts are not public yet, so the notice must not call them published.
+  const summary =
+    outcome.status === undefined || scheduled > 0
+      ? messages[outcome.action ?? 'changed']
+      : messages.statusChanged[outcome.status]
+  return (
+    <div
+      class={notChanged > 0 ? 'notice bad' : 'notice'}
+      role={notChanged > 0 ? 'alert' : 'status'}
+    >
+      <p>
+        {changed + notChanged + scheduled === 0 ? messages.unchanged : null}
+        {changed + failed === 0 ? null : formatPlural(locale, summary, changed)}{' '}
+        {scheduled === 0 ? null : `${formatPlural(locale, messages.stillScheduled, scheduled)} `}
+        {untitled === 0 ? null : `${describeUntitled(context, untitled)} `}
+        {skipped === 0 ? null : `${formatPlural(locale, messages.skipped, skipped)} `}
+        {failed === 0 ? null : formatPlural(locale, messages.failed, failed)}{' '}
+        {isMore
+          ? renamed?.cursor === undefined
+            ? messages.renameIncomplete
+            : messages.undoIncomplete
+          : null}
+      </p>
+      {skippedTitles.length === 0 ? null : (
+        <ul>
+          {skippedTitles.map((title) => (
+            <li dir="auto">{title}</li>
+          ))}
+        </ul>
+      )}
+      {undo.length === 0 && renamed === undefined ? null : (
+        <form method="post" action={listPath(view)} class="acts">
+          <Button name="undo" value={sealed} label={moderation.undo} />
+        </form>
+      )}
+    </div>
+  )
+}
+
+export async function readSkippedTitles(context: AdminContext): Promise<readonly string[]> {
+  const ids = verifyOutcome(context, context.c.req.query('done'))?.skipped ?? []
+  const names = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
+    const post = await readChangeable(context, id)
+    return typeof post === 'object' ? readPostName(context, post) : []
+  })
+  return names.flat()
+}

@@ -1,0 +1,94 @@
+/**
+ * Decides who may save a post while none of its replicas is reachable. Editors may change every post. An author's
+ * ownership is stored in the post itself, so a signed cookie records the last posts for which that check succeeded.
+ */
+
+import { getCookie, setCookie } from 'hono/cookie'
+
+import { ignoreUnsettled, OperationError } from '../../../../common/errors.ts'
+import type { PostView } from '../../../../store/blog/blog.ts'
+import { cookieOptions } from '../../request/cookies.ts'
+import { verifySignature, createSignature } from '../../request/security.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { getPostId, getSeenRevisions } from '../common/post-access.ts'
+import { requirePostAccess, mayWrite, hasRole } from '../common/signed-in.ts'
+
+const cookieName = 'ringpost_editable'
+const purpose = 'editable post 1'
+const postsMax = 10
+const cookieSeconds = 7 * 86_400
+
+const describeAccess = (context: AdminContext): string =>
+  `${getPostId(context)} ${context.signedIn.name}`
+
+function readSignatures({ c }: AdminContext): readonly string[] {
+  return (
+    getCookie(c, cookieName)
+      ?.match(/[\w-]+/g)
+      ?.slice(0, postsMax) ?? []
+  )
+}
+
+/** Adds the cookie to the response, if the post is this author's. */
+export function recordAccess(context: AdminContext, post: PostView | undefined): void {
+  const { c, web, signedIn } = context
+  if (hasRole(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
+    return
+  const signature = createSignature(purpose, describeAccess(context), web.config.secret)
+  const value = [...new Set([signature, ...readSignatures(context)])].slice(0, postsMax).join('~')
+  setCookie(
+    c,
+    cookieName,
+    value,
+    cookieOptions({
+      path: '/admin',
+      seconds: cookieSeconds,
+      isHttps: web.links.isHttps,
+    }),
+  )
+}
+
+function hasAccess(context: AdminContext): boolean {
+  const isValid = (signature: string): boolean =>
+    verifySignature(signature, purpose, describeAccess(context), context.web.config.secret)
+  return hasRole(context.signedIn.role, 'editor') || readSignatures(context).some(isValid)
+}
+
+/**
+ * @returns `post`: undefined where it is unreachable, or certainly does not exist (`isAbsent`).
+ * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
+ */
+export async function readForSave(
+  context: AdminContext,
+): Promise<{ readonly post: PostView | undefined; readonly isAbsent: boolean }> {
+  const { c, web, signedIn } = context
+  const id = getPostId(context)
+  try {
+    const post = await web.blog.posts.read(id, { seen: getSeenRevisions(c.req.raw.headers, id) })
+    // A post that was rebuilt from a later save does not record who created it.
+    const isOwnerUnknown = post?.startedBy === undefined
+    if (post !== undefined && !(isOwnerUnknown && hasAccess(context)))
+      requirePostAccess(signedIn, post)
+    return { post, isAbsent: post === undefined }
+  } catch (error) {
+    ignoreUnsettled(error)
+    if (!hasAccess(context)) throw error
+    return { post: undefined, isAbsent: false }
+  }
+}
+
+/**
+ * @param post - undefined if it has never been saved, or is unreachable.
+ * @param owner - who started a post that has never been saved.
+ * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
+ */
+export function requireCopyAccess(
+  context: AdminContext,
+  post: PostView | undefined,
+  owner: string,
+): void {
+  if (post?.startedBy === undefined && hasAccess(context)) return
+  if (post === undefined && owner === '')
+    throw new OperationError('BLOG_UNSETTLED', 'the post is unavailable; try again shortly')
+  requirePostAccess(context.signedIn, post ?? { author: '', startedBy: owner })
+}

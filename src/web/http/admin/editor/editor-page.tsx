@@ -1,0 +1,383 @@
+/** The editor form. It works without JavaScript; `src/web/browser/editor` adds CodeMirror, syncing and the preview. */
+
+import type { Child } from 'hono/jsx'
+import { raw } from 'hono/html'
+
+import { mapTextFields } from '../../../../../buckets/posts/fields/post-fields.ts'
+import type { ContentType, ContentTypeField } from '../../../../../buckets/sites/content-types.ts'
+import type { PostView, SiteSettings, TagCount } from '../../../../store/blog/blog.ts'
+import { getInputType } from '../../../../store/blog/custom-fields.ts'
+import { documentLanguage } from '../../pages/layout.tsx'
+import { resolveFontPair } from '../../themes/themes.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
+import { editorPath, themeStylePath, adminPreviewPath } from '../common/paths.ts'
+import { contentLanguage, type AdminContext } from '../common/admin-page.tsx'
+import {
+  Button,
+  TextArea,
+  describedBy,
+  Field,
+  createFieldProps,
+  textAreaContent,
+  Labelled,
+  Options,
+  Select,
+  type FieldErrors,
+  Checkbox,
+  Hidden,
+} from '../common/field.tsx'
+import { getPostId } from '../common/post-access.ts'
+import { hasRole } from '../common/signed-in.ts'
+import { LanguageField, MathField } from './content-fields.tsx'
+import {
+  dataName,
+  mapCheckboxes,
+  type PostFormValues,
+  type FormFieldName,
+  formFieldNames,
+} from './post-form.ts'
+import { toolbarProps, BottomAction, EditorToolbar } from './toolbar.tsx'
+import type { SyncState } from '../../../../common/collaboration/protocol.ts'
+
+function dataNames(kinds: readonly ContentType[]): readonly string[] {
+  return kinds.flatMap(({ name, schema }) =>
+    Object.keys(schema.properties).map((field) => dataName(name, field)),
+  )
+}
+
+function CustomFields({ kind, typed, errors }: FormProps & { kind: ContentType }): Child {
+  const { properties } = kind.schema
+  return (
+    <div class="of-kind">
+      {Object.entries(properties).map(([field, schema]) => {
+        const name = dataName(kind.name, field)
+        const isTime = getInputType(schema) === 'time'
+        const labelProps = {
+          name,
+          label: `${schema.title ?? field}${isTime ? ` (${typed.zone})` : ''}`,
+          error: errors.get(name),
+          hint: schema.description,
+        }
+        return (
+          <Labelled {...labelProps}>
+            <Input
+              field={schema}
+              text={typed[name] ?? ''}
+              attributes={{ id: name, name, ...describedBy(labelProps) }}
+            />
+          </Labelled>
+        )
+      })}
+    </div>
+  )
+}
+
+const inputTypes = { date: 'date', time: 'datetime-local' } as const
+
+function Input(props: {
+  readonly field: ContentTypeField
+  readonly text: string
+  readonly attributes: Readonly<Record<string, string>>
+}): Child {
+  const { field, text, attributes } = props
+  const inputType = getInputType(field)
+  if (inputType === 'lines') {
+    return (
+      <textarea rows={5} {...attributes}>
+        {textAreaContent(text)}
+      </textarea>
+    )
+  }
+  if (inputType === 'tick' || inputType === 'choice') {
+    const { yes, no } = useAdminMessages().editor
+    const choices =
+      inputType === 'tick'
+        ? ([['yes', yes]] as const)
+        : (field.enum ?? []).map((choice) => [choice, choice] as const)
+    return (
+      <select {...attributes}>
+        <option value="">{inputType === 'tick' ? no : ''}</option>
+        <Options of={choices} chosen={text} />
+      </select>
+    )
+  }
+  const type = inputType === 'date' || inputType === 'time' ? inputTypes[inputType] : 'text'
+  return (
+    <input
+      type={type}
+      value={text}
+      inputmode={inputType === 'number' ? 'decimal' : undefined}
+      autocomplete="off"
+      {...attributes}
+    />
+  )
+}
+
+/** Number of suggested tags. */
+const tagsMax = 500
+
+export function KnownTags({ tags }: { tags: readonly TagCount[] }): Child {
+  const byUse = tags.toSorted((a, b) => b.count - a.count)
+  return (
+    <datalist id="known-tags">
+      {byUse.slice(0, tagsMax).map(({ name }) => (
+        <option value={name}></option>
+      ))}
+    </datalist>
+  )
+}
+
+export interface EditorState {
+  /** Undefined if the post has never been saved. */
+  readonly post: PostView | undefined
+  /** The values of the form's fields. */
+  readonly typed: PostFormValues
+  /** The dot-separated revision ids that `typed` is based on. Empty for a new post. */
+  readonly was: string
+  /** The version of the working copy that `typed` is based on. */
+  readonly copy?: string
+  /** Undefined if the form shows rejected input instead of the working copy. */
+  readonly sync?: SyncState
+  readonly errors?: FieldErrors
+  /** The audience that was selected when the user left the publish step. */
+  readonly audience?: string | undefined
+  /** Notices above the form, about the last save and about autosaves. */
+  readonly notices?: Child
+  /** The notice about other users who have the post open. */
+  readonly others?: Child
+  readonly unsaved?: Child
+  /** The toolbar's notice about unpublished changes. */
+  readonly unpublished?: Child
+}
+
+interface FormProps {
+  readonly typed: PostFormValues
+  readonly errors: FieldErrors
+  readonly settings: SiteSettings
+  /** The `lang` attribute of the content. */
+  readonly lang: string | undefined
+}
+
+function TitleField({ typed, errors, lang }: FormProps): Child {
+  const label = useAdminMessages().editor.title
+  const labelProps = { name: 'title', label, error: errors.get('title') }
+  return (
+    <div class="title-line">
+      <Labelled {...labelProps}>
+        {/* A text area lets long titles wrap. Line breaks are saved as spaces. */}
+        <textarea
+          id="title"
+          name="title"
+          lang={lang}
+          rows={1}
+          placeholder={label}
+          autofocus={typed.title === '' && errors.size === 0}
+          {...describedBy(labelProps)}
+        >
+          {textAreaContent(typed.title)}
+        </textarea>
+      </Labelled>
+    </div>
+  )
+}
+
+function BodyField({ typed, errors, lang }: FormProps): Child {
+  const label = useAdminMessages().editor.content
+  const labelProps = { name: 'body', label, error: errors.get('body') }
+  return (
+    <div class="body-field">
+      <Labelled {...labelProps}>
+        <textarea
+          id="body"
+          name="body"
+          lang={lang}
+          rows={22}
+          placeholder={label}
+          {...describedBy(labelProps)}
+        >
+          {textAreaContent(typed.body)}
+        </textarea>
+      </Labelled>
+    </div>
+  )
+}
+
+/** The content type selector. Each custom type is followed by its fields. */
+function ContentType(form: FormProps): Child {
+  const { typed } = form
+  const { kinds } = form.settings
+  const isKnown = ['post', 'page', ...kinds.map(({ name }) => name)].includes(typed.kind)
+  const Choice = ({ value, label, hint }: Record<'value' | 'label' | 'hint', string>): Child => (
+    <label>
+      <input type="radio" name="kind" value={value} checked={typed.kind === value} /> {label}{' '}
+      <small>{hint}</small>
+    </label>
+  )
+  const messages = useAdminMessages().editor
+  return (
+    <fieldset class="kind">
+      <legend>{messages.type}</legend>
+      <Choice value="post" label={messages.post} hint={messages.postHint} />
+      <Choice value="page" label={messages.page} hint={messages.pageHint} />
+      {kinds.map((kind) => (
+        <>
+          <Choice value={kind.name} label={kind.schema.title} hint={messages.customTypeHint} />
+          <CustomFields {...form} kind={kind} />
+        </>
+      ))}
+      {isKnown ? null : (
+        <Choice value={typed.kind} label={typed.kind} hint={messages.removedTypeHint} />
+      )}
+    </fieldset>
+  )
+}
+
+/** Rarely used fields, which are collapsed while they are empty. */
+const advancedFields = ['relations', 'aliases'] as const
+/** Fields that are rendered outside the post settings list. */
+type SeparateField = 'title' | 'body' | 'exact' | 'zone' | (typeof advancedFields)[number]
+
+export function EditorPage({ context, ...state }: EditorState & { context: AdminContext }): Child {
+  const { post, typed, was, errors = new Map<string, string>() } = state
+  const { name: writer, role } = context.signedIn
+  const { settings, tags } = context.web.layoutCache.cached()
+  const postId = getPostId(context)
+  const bar = toolbarProps(context, post)
+  const form = { typed, errors, settings, lang: contentLanguage(context) }
+  const { lang, dir = 'ltr' } = documentLanguage(settings.language)
+  const fieldProps = createFieldProps<FormFieldName>(typed, errors)
+  const admin = useAdminMessages()
+  const messages = admin.editor
+  /** The post settings, in display order. */
+  const settingsFields: Readonly<Record<Exclude<FormFieldName, SeparateField>, Child>> = {
+    slug: <Field {...fieldProps('slug')} label={messages.slug} hint={messages.slugHint} />,
+    at: (
+      <Field
+        {...fieldProps('at')}
+        label={fill(messages.date, { zone: typed.zone })}
+        hint={messages.dateHint}
+        error={errors.get('publishedAt')}
+        type="datetime-local"
+      />
+    ),
+    tags: (
+      <Field
+        {...fieldProps('tags')}
+        label={messages.tags}
+        hint={messages.tagsHint}
+        list="known-tags"
+      />
+    ),
+    ...mapTextFields((name) => {
+      const { label, hint } = admin.textFields[name]
+      return <TextArea {...fieldProps(name)} label={label} hint={hint} rows={3} />
+    }),
+    language: <LanguageField {...form} />,
+    math: <MathField {...form} />,
+    kind: <ContentType {...form} />,
+    author: (
+      <Field
+        {...fieldProps('author')}
+        label={messages.byline}
+        hint={messages.bylineHint}
+        isFixed={!hasRole(role, 'editor')}
+      />
+    ),
+    comments: (
+      <Select
+        name="comments"
+        label={messages.comments}
+        of={[
+          ['', messages.commentsDefault],
+          ['closed', admin.settingsPage.closed],
+        ]}
+        chosen={typed.comments}
+      />
+    ),
+    ...mapCheckboxes((name) => (
+      <Checkbox
+        name={name}
+        label={admin.diff.titles[name]}
+        hint={messages.checkboxHints[name]}
+        class="tick"
+        value="yes"
+        isOn={typed[name] !== ''}
+      />
+    )),
+  }
+
+  return (
+    <form
+      id="writing"
+      class="writing"
+      method="post"
+      action={editorPath(postId)}
+      autocomplete="off"
+      data-style={themeStylePath}
+      data-lang={lang}
+      data-dir={dir}
+      data-writer={writer}
+      data-fields={[...formFieldNames, ...dataNames(settings.kinds)].join(' ')}
+      data-sync={JSON.stringify(state.sync)}
+    >
+      {resolveFontPair(settings.look) && <link rel="stylesheet" href={`${themeStylePath}?fonts`} />}
+      {/* Enter in a field presses the first button. Outside a dialog, this one does nothing. It cannot be disabled,
+          because Chromium then presses the next button if the field is a checkbox or a radio button. */}
+      {raw('<button type="submit" formmethod="dialog" hidden></button>')}
+      <Hidden was={was} writer={writer} copy={state.copy} audience={state.audience} />
+      <Hidden exact={typed.exact} zone={typed.zone} />
+      <EditorToolbar
+        {...bar}
+        previewPath={adminPreviewPath(postId)}
+        unpublished={state.unpublished}
+      />
+      <div class="panes" id="panes">
+        <div class="writing-column">
+          <noscript>
+            <p class="notice ask">
+              {fillWith(messages.withoutScript, {
+                media: (text) => (
+                  <a href="/admin/media" target="_blank">
+                    {text}
+                  </a>
+                ),
+              })}
+            </p>
+            {post?.status === 'published' && (
+              <Button name="store" value="yes" label={admin.workingCopy.saveWithoutPublishing} />
+            )}
+            {state.others}
+          </noscript>
+          <div id="said">{state.notices}</div>
+          <div id="unsaved">{state.unsaved}</div>
+          <TitleField {...form} />
+          <BodyField {...form} />
+        </div>
+        <section id="settings" class="about" aria-labelledby="about-title">
+          <h2 id="about-title">{messages.settings}</h2>
+          {Object.values(settingsFields)}
+          <details open={advancedFields.some((name) => typed[name] !== '' || errors.has(name))}>
+            <summary>{messages.relationsAndRedirects}</summary>
+
+            {advancedFields.map((name) => (
+              <TextArea
+                {...fieldProps(name)}
+                label={messages[name]}
+                hint={messages[`${name}Hint`]}
+                rows={3}
+              />
+            ))}
+          </details>
+          <KnownTags tags={tags} />
+
+          <p class="writing-end">
+            <span id="last-act">
+              <BottomAction {...bar} />
+            </span>
+          </p>
+        </section>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,268 @@
+/**
+ * `/admin/posts/ID`: the post editor.
+ *
+ *     /admin/posts/new ─303─▶ /admin/posts/ID     allocates an id; nothing is stored until the first edit
+ *     GET                                         shows the working copy in the form
+ *     POST             ─303─▶ the same URL        saves, and shows the outcome
+ *
+ * Invariant: a save states its base revisions and is merged with concurrent saves. A form that cannot be saved is shown
+ * again with all of its input.
+ */
+
+import type { Child } from 'hono/jsx'
+
+import { defaultFields, pickPostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
+import {
+  ErasedPostError,
+  ignoreStoreError,
+  InvalidInputError,
+  StoreError,
+} from '../../../../common/errors.ts'
+import { isId } from '../../../../common/ids.ts'
+import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
+import { requireFound, WebError, logFailure } from '../../request/problem.ts'
+import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
+import {
+  adminPage,
+  wantsJson,
+  type AdminFormContext,
+  type AdminContext,
+} from '../common/admin-page.tsx'
+import { draftName } from '../common/post-name.ts'
+import { toFieldErrors } from '../common/field.tsx'
+import {
+  recordSeenRevision,
+  requireSameUser,
+  getPostId,
+  readEditableOrNewPost,
+} from '../common/post-access.ts'
+import { requirePostAccess, hasRole } from '../common/signed-in.ts'
+import { crosspostPath, editorPath, importPath, conflictsPath } from '../common/paths.ts'
+import { readPlan } from '../publishing/plan.ts'
+import { parseAudience, readLastAudience } from '../publishing/publish.ts'
+import { readForSave, recordAccess, requireCopyAccess } from './edit-access.ts'
+import { EditorPage, type EditorState } from './editor-page.tsx'
+import { readBaseRevisions, readSaveAction, readFormValues } from './post-form.ts'
+import { SyncNotice } from '../diff/diff-view.tsx'
+import {
+  buildSaveResponse,
+  openSave,
+  buildSaveOutcome,
+  SaveNotice,
+  sealSave,
+} from './save-notice.tsx'
+import { readVersions } from './store-autosave.ts'
+import { readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
+import { Notice, linkTo } from '../common/components.tsx'
+import { getTimeZone, readCurrentContent } from '../../queries/current-draft.ts'
+import { PresenceNotice, readOtherEditors } from './presence.tsx'
+import { isMergedInCopy, savePost } from './save-post.ts'
+import { applyCopyAction, isCopyAction } from './working-copy-actions.ts'
+import { readCopyNotices, readUnpublishedChanges } from './working-copy-notices.tsx'
+
+function renderEditor(context: AdminContext, state: EditorState, status = 200): Promise<Response> {
+  const { post } = state
+  const { locale } = context
+  const messages = locale.admin.editor
+  const title = post?.status === 'published' ? post.title : draftName(state.typed, locale.admin)
+  return adminPage(context, {
+    title: post === undefined ? messages.newPost : fill(messages.edit, { title }),
+    status,
+    isFullWidth: true,
+    script: context.web.assets.editorScript.path,
+    scriptMessages: ['uploading', 'editorScript'],
+    children: <EditorPage {...state} context={context} />,
+  })
+}
+
+function Conflicts({ post }: { post: PostView }): Child {
+  const { id, conflicts } = post
+  if (conflicts.length === 0) return null
+  const locale = useLocale()
+  const messages = useAdminMessages().editor
+  const settle = (
+    <a href={conflictsPath(id)}>
+      {formatPlural(locale, messages.resolveConflicts, conflicts.length)}
+    </a>
+  )
+  return (
+    <div class="notice bad">
+      <p>{fillWith(messages.conflicts, { settle })}</p>
+    </div>
+  )
+}
+
+/** The welcome notice for the first post of a new blog. */
+function greeting({ web, c, signedIn, locale }: AdminContext): Child {
+  if (c.req.query('new') !== 'first') return null
+  const { welcome, welcomeWithImport } = locale.admin.editor
+  const site = <strong>{web.layoutCache.cached().settings.title}</strong>
+  const message = hasRole(signedIn.role, 'admin') ? welcomeWithImport : welcome
+  return <Notice>{fillWith(message, { site, import: linkTo(importPath) })}</Notice>
+}
+
+/** Shows the outcome of the last save, or else any open conflicts. */
+function postNotices({ web, c, locale }: AdminContext, post: PostView): Child {
+  const { history, publishing } = locale.admin
+  const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
+  const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
+  return [
+    c.req.query('restored') !== undefined && <Notice>{history.restored}</Notice>,
+    c.req.query('outdated') !== undefined && (
+      <Notice isBad>{publishing.statusChanged[post.status]}</Notice>
+    ),
+    saved ?? <Conflicts post={post} />,
+    <SyncNotice post={post} />,
+  ]
+}
+
+/** Duplicates the post given in `?like=`, except for fields that must be unique. Stores nothing. */
+async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise<PostInput> {
+  const id = c.req.query('like')
+  if (id === undefined) return {}
+  const post = requireFound(await web.blog.posts.read(id, { seen: [] }))
+  requirePostAccess(signedIn, post)
+  const fields = pickPostFields((await readCurrentContent(web, post)).current)
+  return { ...fields, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
+}
+
+export async function show(context: AdminContext): Promise<Response> {
+  const { web, c, signedIn } = context
+  const post = await readEditableOrNewPost(context, c.req.query('new') !== undefined)
+  // A crosspost's body is edited on its original site.
+  if (post?.carries !== undefined) return c.redirect(crosspostPath(post.id), 303)
+  recordAccess(context, post)
+  const id = getPostId(context)
+  const { workingCopies } = web.blog
+  const initial = post ?? {
+    ...defaultFields,
+    ...(await readDuplicatedFields(context)),
+    author: signedIn.displayName,
+  }
+  const [{ copy, state, isStored, isConfirmed }, others] = await Promise.all([
+    workingCopies.open(id, initial, getTimeZone(web)),
+    post && readOtherEditors(context, id),
+    post && workingCopies.recoverLegacyText(id, signedIn.name).catch(ignoreStoreError),
+  ])
+  if (isStored) requireCopyAccess(context, post, copy.owner)
+  const [notices, unpublished] = await Promise.all([
+    readCopyNotices(context, post, copy),
+    readUnpublishedChanges(context, post, copy),
+  ])
+  const isBlank = c.req.query('new') !== undefined && post === undefined && !copy.isChanged
+  const response = await renderEditor(context, {
+    post,
+    typed: copy.values,
+    was: state.was,
+    copy: copy.version,
+    sync: state,
+    audience: parseAudience(c.req.query('audience')),
+    unpublished,
+    others: others && <PresenceNotice writers={others} />,
+    unsaved:
+      isBlank && notices.length === 0 ? (
+        <UnfinishedPosts texts={await readUnfinished(context)} />
+      ) : (
+        notices
+      ),
+    notices: [
+      post === undefined ? greeting(context) : postNotices(context, post),
+      !isConfirmed && <Notice isNeutral>{context.locale.admin.workingCopy.unconfirmed}</Notice>,
+    ],
+  })
+  // Adds the cookie.
+  return c.newResponse(response.body, response)
+}
+
+/**
+ * Removes the autosaves of a tab running an older release after it saves. If this fails, they are hidden because they
+ * match the post.
+ */
+async function clearAutosaves(
+  { web, form, signedIn, c }: AdminFormContext,
+  id: string,
+): Promise<void> {
+  try {
+    await web.blog.drafts.settle(id, signedIn.name, readVersions(form, 'held'))
+  } catch (error) {
+    if (!(error instanceof StoreError)) throw error
+    logFailure(web, c, error)
+  }
+}
+
+export async function save(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
+  const id = getPostId(context)
+  try {
+    requireSameUser(context)
+    if (isCopyAction(form)) return await applyCopyAction(context)
+    const saved = await savePost(context)
+    if (saved instanceof Response) return saved
+    recordSeenRevision(context, saved.post)
+    recordAccess(context, saved.post)
+    await clearAutosaves(context, id)
+    // Update also publishes, for example if it releases a scheduled post.
+    const action = readPlan(context)?.[0]?.action === 'publish' ? 'publish' : readSaveAction(form)
+    const sent = readFormValues(form)
+    if (wantsJson(c)) {
+      const repeat = form.has('ifDraft') && (await isMergedInCopy(context, saved.post))
+      return c.json({
+        ...(await buildSaveResponse(context, saved, sent, action)),
+        ...(repeat && { repeat }),
+      })
+    }
+    const done = sealSave(await buildSaveOutcome(context, saved, sent, action), web.config.secret)
+    return c.redirect(`${editorPath(id)}?done=${done}`, 303)
+  } catch (error) {
+    if (wantsJson(c) || (isCopyAction(form) && !form.has('body'))) throw error
+    return showRejectedForm(context, error)
+  }
+}
+
+/** Shows the form again with its input and the reason why it was not saved. */
+async function showRejectedForm(context: AdminFormContext, error: unknown): Promise<Response> {
+  const { locale } = context
+  const messages = locale.admin.editor
+  if (error instanceof WebError && error.code === 'BLOG_DISCARDED') {
+    // Having seen this notice, the user may deliberately save the text again.
+    context.form.set('copy', '')
+    const notices = <Notice isBad>{locale.admin.workingCopy.discardedForm}</Notice>
+    return showSubmittedForm(context, { notices }, 409)
+  }
+  const isOtherUser = error instanceof WebError && error.code === 'BLOG_OTHER_WRITER'
+  const isRejected = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
+  if (!isOtherUser && !isRejected) throw error
+  const why = isRejected
+    ? messages.validationFailed
+    : fill(messages.userChanged, { why: localiseReason(locale, error) })
+  const errors = isRejected ? toFieldErrors(error, locale) : new Map<string, string>()
+  return showSubmittedForm(
+    context,
+    { errors, notices: <Notice isBad>{why}</Notice> },
+    isRejected ? 422 : 409,
+  )
+}
+
+async function showSubmittedForm(
+  context: AdminFormContext,
+  problems: Pick<EditorState, 'errors' | 'notices'>,
+  status: number,
+): Promise<Response> {
+  const { form } = context
+  const state = {
+    post: readBaseRevisions(form).length === 0 ? undefined : (await readForSave(context)).post,
+    typed: readFormValues(form),
+    was: form.get('was') ?? '',
+    copy: form.get('copy') ?? '',
+    audience: readLastAudience(context),
+    ...problems,
+  }
+  return renderEditor(context, state, status)
+}
+
+export function newPost({ web, c }: AdminContext): Promise<Response> {
+  const { first, like = '' } = c.req.query()
+  const query = (first === undefined ? 'new' : 'new=first') + (isId(like) ? `&like=${like}` : '')
+  return Promise.resolve(c.redirect(`${editorPath(web.blog.posts.freshId())}?${query}`, 303))
+}

@@ -1,0 +1,112 @@
+/**
+ * Converts between a post and the fields of the editor's form.
+ *
+ *     post ──toFormValues──▶ form ──(browser)──▶ readFormValues ──toPostInput──▶ store
+ *
+ * Invariant: submitting an unmodified form changes nothing. The store validates the fields.
+ */
+
+import {
+  normaliseText,
+  isPublic,
+  type Publication,
+} from '../../../../../buckets/posts/fields/post-fields.ts'
+import { zoneName } from '../../../../common/time-zone.ts'
+import type { PostInput } from '../../../../store/blog/blog.ts'
+import {
+  formFieldNames,
+  type FormFieldName,
+  type PostFormValues,
+} from '../../../../store/blog/form-values.ts'
+import { WebError } from '../../request/problem.ts'
+import { limits } from '../../../../common/limits.ts'
+
+export * from '../../../../store/blog/form-values.ts'
+
+/** The maximum length of a collaboration snapshot in a form. */
+const snapshotCharsMax = 48_000
+
+export function readFormValues(form: URLSearchParams): PostFormValues {
+  for (const name of formFieldNames) {
+    // Values that are only somewhat too long are shown again with an error.
+    const charsMax = name === 'body' ? limits.importTextCharsMax : 4 * limits.formBytesMax
+    if ((form.get(name) ?? '').length > charsMax) {
+      throw new WebError(
+        'BLOG_BODY_TOO_LARGE',
+        `The field ${name} has more than ${charsMax} characters. Go back and shorten it.`,
+      )
+    }
+  }
+  const read = formFieldNames.map((name) => [name, normaliseText(form.get(name) ?? '')] as const)
+  const data = [...form].filter(([name, text]) => name.startsWith('data.') && text.trim() !== '')
+  const values = {
+    ...Object.fromEntries(data.map(([name, text]) => [name, normaliseText(text)])),
+    ...(Object.fromEntries(read) as Record<FormFieldName, string>),
+  }
+  return { ...values, zone: zoneName(values.zone) ?? 'UTC' }
+}
+
+/** The actions of the form's submit buttons. */
+export const saveActions = [
+  'keep',
+  'publish',
+  'draft',
+  'delete',
+  'withdraw',
+  'restore',
+  'submit',
+  'cancel-review',
+] as const
+export type SaveAction = (typeof saveActions)[number]
+
+/** @throws WebError BLOG_BAD_PARAMETER */
+export function readSaveAction(form: URLSearchParams): SaveAction {
+  const requested = form.get('do') ?? 'keep'
+  const action = saveActions.find((each) => each === requested)
+  if (action === undefined)
+    throw new WebError('BLOG_BAD_PARAMETER', `do must be one of ${saveActions.join()}.`)
+  return action
+}
+
+const statuses: Readonly<
+  Record<Exclude<SaveAction, 'withdraw'>, Pick<PostInput, 'status' | 'inReview'>>
+> = {
+  keep: {},
+  publish: { status: 'published' },
+  draft: { status: 'draft' },
+  delete: { status: 'deleted' },
+  restore: { status: 'draft' },
+  submit: { inReview: true },
+  'cancel-review': { inReview: false },
+}
+
+export function statusAfter(
+  action: SaveAction,
+  nowMs: number,
+): Pick<PostInput, 'status' | 'withdrawn' | 'inReview'> {
+  if (action !== 'withdraw') return statuses[action]
+  return { status: 'deleted', withdrawn: new Date(nowMs).toISOString() }
+}
+
+/**
+ * Reads the collaboration state that the body is based on, as `<document id>.<snapshot>`, or an empty string. An
+ * oversized snapshot is dropped, leaving only the document id.
+ */
+export function readSnapshot(form: URLSearchParams): string {
+  const [mark = '', text = ''] = /^([0-9a-f]{64}\.)[\w+/=]*$/.exec(form.get('together') ?? '') ?? []
+  return mark.length > snapshotCharsMax ? text : mark
+}
+
+/** Reads the revisions that the form is based on. A new post has none. */
+export function readBaseRevisions(form: URLSearchParams): readonly string[] {
+  return (form.get('was') ?? '').split('.').filter((id) => id !== '')
+}
+
+/** The status shown to users. A scheduled post is a published one with a future date. */
+export type DisplayStatus = 'new' | 'draft' | 'scheduled' | 'published' | 'deleted'
+
+export function getDisplayStatus(post: Publication | undefined, nowMs: number): DisplayStatus {
+  if (post === undefined) return 'new'
+  if (post.status !== 'published') return post.status
+  return isPublic(post, nowMs) ? 'published' : 'scheduled'
+}

@@ -1,0 +1,77 @@
+/** Stores the content of the editor form as an autosave for its user. */
+
+import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
+import type { DraftVersion, PostView } from '../../../../store/blog/blog.ts'
+import type { AdminFormContext } from '../common/admin-page.tsx'
+import { getPostId } from '../common/post-access.ts'
+import {
+  emptyFormValues,
+  toPostInput,
+  collectFieldNames,
+  parseFormDate,
+  readBaseRevisions,
+  readSnapshot,
+  readFormValues,
+  toFormValues,
+  type PostFormValues,
+} from './post-form.ts'
+import { isHash } from '../../../../common/ids.ts'
+
+/**
+ * Form fields that hold autosave ids. `held`: the autosaves to replace; `keeps`: those of them to archive in the
+ * history; `version`: the new autosave; `here`: those that the requesting tab shows.
+ */
+type VersionsField = 'held' | 'keeps' | 'version' | 'here'
+
+export function readVersions(form: URLSearchParams, name: VersionsField): readonly string[] {
+  return (form.get(name) ?? '').split('.').filter(isHash)
+}
+
+/** Whether two forms have the same content, ignoring the seconds of the date. */
+export function isSameText(a: PostFormValues, b: PostFormValues): boolean {
+  const normalise = (text: string): string => normaliseText(text).trim()
+  return collectFieldNames(a, b).every(
+    (name) =>
+      name === 'exact' || name === 'zone' || normalise(a[name] ?? '') === normalise(b[name] ?? ''),
+  )
+}
+
+/** Whether the form matches the stored post or, for a new post, is empty. */
+export function matchesStoredPost(values: PostFormValues, post: PostView | undefined): boolean {
+  if (post !== undefined) return isSameText(values, toFormValues(post, values.zone))
+  return isSameText({ ...values, author: '' }, emptyFormValues)
+}
+
+/**
+ * @param versions - the existing autosaves. Content that equals one of them is not stored again.
+ * @returns the autosave's id, or undefined if there is nothing to store.
+ */
+export async function storeAutosave(
+  context: AdminFormContext,
+  post: PostView | undefined,
+  versions: readonly DraftVersion[],
+): Promise<string | undefined> {
+  const { web, form, signedIn } = context
+  const values = readFormValues(form)
+  const { kinds } = (await web.layoutCache.load()).settings
+  const replaces = readVersions(form, 'held')
+  if (form.has('unchanged') || matchesStoredPost(values, post)) {
+    await web.blog.drafts.settle(getPostId(context), signedIn.name, replaces)
+    return undefined
+  }
+  const duplicate = versions.find(({ fields }) =>
+    isSameText(toFormValues(fields, values.zone), values),
+  )
+  if (duplicate !== undefined) return duplicate.id
+  const [id] = readVersions(form, 'version')
+  const draft = await web.blog.drafts.save(getPostId(context), signedIn.name, {
+    // An autosave holds every field, including an unchanged date.
+    fields: { ...toPostInput(values, kinds, post), publishedAt: parseFormDate(values) },
+    basedOn: readBaseRevisions(form),
+    replaces,
+    keeps: readVersions(form, 'keeps'),
+    mark: readSnapshot(form),
+    ...(id === undefined ? {} : { id }),
+  })
+  return id ?? draft.versions[0]?.id
+}

@@ -1,0 +1,144 @@
+/**
+ * Form buttons that change the working copy and save no revision.
+ *
+ *     discard            reverts to the saved post, unless that is an empty draft
+ *     restore, dismiss   merges or hides an offered snapshot
+ *     revert             replaces the content with a snapshot
+ *     take, drop         merges or archives one of the user's private drafts
+ *     step=back, store   only stores the form, for browsers without JavaScript
+ */
+
+import type {
+  PostView,
+  SnapshotEntry,
+  WorkingCopyEdit,
+  WorkingCopyView,
+} from '../../../../store/blog/blog.ts'
+import { getTimeZone, hasNoSavedText } from '../../queries/current-draft.ts'
+import { requireFound } from '../../request/problem.ts'
+import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
+import { postsPath } from '../common/paths.ts'
+import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
+import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
+import { readForSave, requireCopyAccess } from './edit-access.ts'
+import { createDraftIfEdited } from './first-edit.ts'
+import { readFormValues, toFormValues } from './post-form.ts'
+import { discardedError, formatEditorPath, markDateUnsynced, mergeForm } from './save-post.ts'
+import { matchesStoredPost, storeAutosave } from './store-autosave.ts'
+
+const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store']
+
+export const isCopyAction = (form: URLSearchParams): boolean =>
+  form.get('step') === 'back' || buttons.some((name) => form.has(name))
+
+/** @throws WebError BLOG_ROLE_TOO_LOW */
+export async function readEditableCopy(
+  context: AdminContext,
+  post: PostView | undefined,
+): Promise<WorkingCopyView | undefined> {
+  const { web } = context
+  const copy = await web.blog.workingCopies.read(getPostId(context), getTimeZone(web))
+  if (copy !== undefined) requireCopyAccess(context, post, copy.owner)
+  return copy
+}
+
+export function listVisibleSnapshots(
+  { signedIn }: AdminContext,
+  copy: WorkingCopyView | undefined,
+): readonly SnapshotEntry[] {
+  return (copy?.snapshots ?? []).filter(
+    ({ reason, offeredTo }) => reason !== 'superseded' || offeredTo.includes(signedIn.name),
+  )
+}
+
+/** @throws WebError BLOG_NOT_FOUND */
+export async function requireSnapshot(
+  context: AdminContext,
+  copy: WorkingCopyView | undefined,
+  id: string,
+): Promise<SnapshotEntry & WorkingCopyEdit> {
+  const entry = listVisibleSnapshots(context, copy).find((each) => each.id === id)
+  const edit = entry && (await context.web.blog.workingCopies.readSnapshot(getPostId(context), id))
+  return requireFound(
+    entry && edit && { ...entry, ...edit },
+    'This snapshot no longer exists. Choose another one from the history.',
+  )
+}
+
+/** Preserves the input of a form that was not synced. */
+async function storeForm(context: AdminFormContext, post: PostView | undefined): Promise<void> {
+  const { web, form, signedIn } = context
+  markDateUnsynced(context)
+  if (form.has('synced') || !form.has('body')) return
+  const [id, version] = [getPostId(context), form.get('copy')]
+  // Text from a tab running an older release is private.
+  if (version === null) {
+    await storeAutosave(context, post, await readAutosaves(context, post))
+    return
+  }
+  const changes = readFormValues(form)
+  if (post === undefined && matchesStoredPost(changes, post)) return
+  const { workingCopies } = web.blog
+  const prepared = await workingCopies.prepareSave(id, signedIn.name, version, changes)
+  if (prepared.isDiscarded) throw discardedError()
+  if (prepared.version === undefined) await mergeForm(context)
+}
+
+/** @param selected - a private draft's id, or `saved` to archive them all. */
+async function takePrivateDraft(
+  context: AdminFormContext,
+  post: PostView | undefined,
+  selected: string,
+): Promise<void> {
+  const { web, signedIn } = context
+  const { drafts, workingCopies } = web.blog
+  const postId = getPostId(context)
+  const active = await readAutosaves(context, post)
+  if (selected === 'saved')
+    return drafts.archive(
+      postId,
+      signedIn.name,
+      active.map(({ id }) => id),
+    )
+  const draft = [...active, ...(await readArchivedAutosaves(context))].find(
+    ({ id }) => id === selected,
+  )
+  // If the request is repeated, the draft has already been archived under another id.
+  if (draft === undefined) return
+  const changes = toFormValues(draft.fields, getTimeZone(web))
+  await workingCopies.merge(postId, signedIn.name, { changes, basedOn: draft.basedOn })
+  if (active.includes(draft)) await drafts.archive(postId, signedIn.name, [selected])
+}
+
+export async function applyCopyAction(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, field, signedIn } = context
+  const { workingCopies, drafts } = web.blog
+  const [id, account] = [getPostId(context), signedIn.name]
+  const isNew = form.get('was') === ''
+  // Discarding does not depend on the post, so it works while the post is unreachable.
+  const { post, isAbsent } =
+    form.has('discard') && !isNew
+      ? await readForSave(context)
+      : await readEditableOrNewPost(context, isNew).then((post) => ({ post, isAbsent: !post }))
+  const copy = await readEditableCopy(context, post)
+  const wouldEmptyDraft = post !== undefined && post.status !== 'published' && hasNoSavedText(post)
+  if (form.has('discard') && !wouldEmptyDraft) await workingCopies.discard(id, field('copy'))
+  else await storeForm(context, post)
+
+  if (form.has('restore')) {
+    await workingCopies.merge(id, account, await requireSnapshot(context, copy, field('restore')))
+  } else if (form.has('revert')) {
+    const { changes } = await requireSnapshot(context, copy, field('revert'))
+    await workingCopies.restore(id, account, changes)
+  } else if (form.has('take')) await takePrivateDraft(context, post, field('take'))
+  else if (form.has('drop')) await drafts.archive(id, account, [field('drop')])
+  const handled = field('dismiss') || field('restore') || field('revert')
+  if (handled !== '') await workingCopies.dismiss(id, account, handled)
+
+  if (isAbsent) await createDraftIfEdited(context, id)
+
+  const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
+  const editor = formatEditorPath(context, post)
+  const next = isAbsent && isEmptied ? `${postsPath}?thrown=${id}` : editor
+  return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
+}

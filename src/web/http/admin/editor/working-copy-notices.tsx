@@ -1,0 +1,84 @@
+/** The editor's notices about the working copy: unpublished changes, and text that only the signed-in user can recover. */
+
+import type { Child } from 'hono/jsx'
+
+import type { PostView, SnapshotEntry, WorkingCopyView } from '../../../../store/blog/blog.ts'
+import { useAdminMessages, type Locale } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { SavedAt } from '../common/components.tsx'
+import { loadDisplayNames } from '../common/display-names.ts'
+import { Button } from '../common/field.tsx'
+import { changesPath } from '../common/paths.ts'
+import { AutosaveNotice, readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
+
+/** Newest first. */
+export function listOffers(
+  { snapshots }: WorkingCopyView,
+  account: string,
+): readonly SnapshotEntry[] {
+  return snapshots.filter(
+    ({ offeredTo, dismissedBy }) => offeredTo.includes(account) && !dismissedBy.includes(account),
+  )
+}
+
+export function describeUnpublished(locale: Locale, names: readonly string[]): string {
+  const { unpublished, unpublishedBy } = locale.admin.workingCopy
+  return names.length === 0 ? unpublished : fill(unpublishedBy, { names: locale.list(names) })
+}
+
+function Offer({ postId, offer }: { postId: string; offer: SnapshotEntry }): Child {
+  const { workingCopy: messages, autosaves } = useAdminMessages()
+  const isConflict = offer.reason === 'conflict'
+  const time = <SavedAt at={new Date(offer.atMs).toISOString()} />
+  return (
+    <div class="notice ask" role="status">
+      <p>{fillWith(isConflict ? messages.overlap : messages.replaced, { time })}</p>
+      <p class="acts">
+        <a href={changesPath(postId, offer.id)}>{autosaves.viewChanges}</a>
+        {isConflict ? null : (
+          <Button name="restore" value={offer.id} label={messages.restoreMine} />
+        )}
+        <Button name="dismiss" value={offer.id} label={messages.dismiss} />
+      </p>
+    </div>
+  )
+}
+
+/** For the editor's sticky bar, where it stays in view. @returns null unless the post is published or scheduled. */
+export async function readUnpublishedChanges(
+  context: AdminContext,
+  post: PostView | undefined,
+  { postId, isChanged, writers }: WorkingCopyView,
+): Promise<Child> {
+  if (!isChanged || post?.status !== 'published') return null
+  const { locale } = context
+  const { viewChanges, discardChanges } = locale.admin.autosaves
+  const displayNameOf = await loadDisplayNames(context, [{ by: '', with: writers }])
+  return (
+    <>
+      <a href={changesPath(postId)} title={viewChanges}>
+        {describeUnpublished(locale, writers.map(displayNameOf))}
+      </a>{' '}
+      <Button name="discard" value="yes" label={discardChanges} />
+    </>
+  )
+}
+
+/** Render the result inside the editor's form, which its buttons submit. */
+export async function readCopyNotices(
+  context: AdminContext,
+  post: PostView | undefined,
+  copy: WorkingCopyView,
+): Promise<Child[]> {
+  const { postId } = copy
+  const versions = await readAutosaves(context, post)
+  const [offer] = listOffers(copy, context.signedIn.name)
+  const notices: Child[] = []
+  if (offer !== undefined) notices.push(<Offer postId={postId} offer={offer} />)
+  if (versions.length > 0) {
+    const hasOlder = (await readArchivedAutosaves(context)).length > 0
+    notices.push(<AutosaveNotice {...{ postId, versions, post, hasOlder }} />)
+  }
+  return notices
+}

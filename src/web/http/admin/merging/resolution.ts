@@ -1,0 +1,159 @@
+/**
+ * Turns a user's choices for a post's open conflicts into one save.
+ *
+ *     form ──readChoices──▶ applyResolutions(current post) ──▶ changed fields, resolved ids
+ *
+ * Pure. Invariants: conflicts without a choice stay open, and only the conflicting lines change. Lines that were edited
+ * after the page was rendered are not overwritten, and their conflict stays open.
+ */
+
+import { isTextField, normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
+import {
+  getFieldName,
+  joinFields,
+  parsePart,
+  splitFields,
+} from '../../../../../buckets/posts/field-parts.ts'
+import { isSameLines, sliceLines } from '../../../../../buckets/text/merge-text.ts'
+import { splitLines } from '../../../../../buckets/text/hunks.ts'
+import type { ConflictView, PostInput, PostView } from '../../../../store/blog/blog.ts'
+
+const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
+export type Resolution = (typeof resolutions)[number]
+
+export interface Choice {
+  readonly resolution: Resolution
+  /** The custom text for the resolution `own`. */
+  readonly customText: string
+}
+
+export const resolutionFieldName = (conflictId: string): string => `answer-${conflictId}`
+export const customTextFieldName = (conflictId: string): string => `own-${conflictId}`
+
+/** Whether both versions can be kept by concatenating them. */
+export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
+  const isText = field === 'body' || isTextField(field)
+  return isText && hidden.text.trim() !== '' && shown.text.trim() !== ''
+}
+
+/** Whether the field accepts custom replacement text. */
+export function allowsCustomText({ field }: ConflictView): boolean {
+  return isTextField(field) || ['title', 'body', 'slug'].includes(field)
+}
+
+/** Whether its lines are still in the text, so that they can be replaced. */
+export function isInPlace({ field, at }: ConflictView): boolean {
+  return field !== 'body' || at !== undefined
+}
+
+/** Reads the form's choices, keyed by conflict id. */
+export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> {
+  const choices = new Map<string, Choice>()
+  for (const [name, value] of form) {
+    const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
+    if (id === undefined) continue
+    const resolution = resolutions.find((each) => each === value) ?? 'later'
+    choices.set(id, {
+      resolution,
+      customText: normaliseText(form.get(customTextFieldName(id)) ?? ''),
+    })
+  }
+  return choices
+}
+
+export interface ResolvedChanges {
+  readonly input: PostInput
+  /** The ids of the conflicts that this save resolves. */
+  readonly resolves: readonly string[]
+}
+
+export function applyResolutions(
+  post: Pick<PostView, 'body' | 'data' | 'relations' | 'tagNames'>,
+  conflicts: readonly ConflictView[],
+  choices: ReadonlyMap<string, Choice>,
+): ResolvedChanges {
+  const resolves: string[] = []
+  const parts = new Map<string, unknown>()
+  const replacements: Replacement[] = []
+  for (const conflict of conflicts) {
+    const choice = choices.get(conflict.id)
+    if (choice === undefined || choice.resolution === 'later') continue
+    if (choice.resolution === 'shown') {
+      resolves.push(conflict.id)
+      continue
+    }
+    const text = chosenText(conflict, choice)
+    if (text === undefined) continue
+    if (conflict.field !== 'body') {
+      const part = conflict.part ?? conflict.field
+      parts.set(part, conflict.hidden.value ?? parsePart(text, part))
+      resolves.push(conflict.id)
+    } else if (conflict.at !== undefined && matchesBody(post.body, conflict)) {
+      replacements.push({ id: conflict.id, at: conflict.at, text })
+    }
+  }
+  const body = replaceLines(post.body, replacements)
+  resolves.push(...body.done)
+  if (body.text !== post.body) parts.set('body', body.text)
+  const resolved = joinFields(new Map([...splitFields(post), ...parts]))
+  const fields = Object.entries({ data: {}, relations: [], tagNames: [], ...resolved })
+  const changed = new Set([...parts.keys()].map(getFieldName))
+  const input = Object.fromEntries(fields.filter(([name]) => changed.has(name)))
+  return { input, resolves }
+}
+
+/**
+ * Whether the body has the conflict's lines at the expected position. The post may have been read before its conflicts.
+ */
+function matchesBody(body: string, { at, shown }: ConflictView): boolean {
+  return at !== undefined && isSameLines(sliceLines(body, at), shown.text)
+}
+
+/** @returns undefined if the chosen version is unavailable. */
+function chosenText(
+  { hidden, shown }: ConflictView,
+  { resolution, customText }: Choice,
+): string | undefined {
+  if (resolution === 'own') return withSurroundingWhitespace(customText, shown.text)
+  if (hidden.isUnreadable) return undefined
+  if (resolution === 'hidden') return hidden.text
+  if (shown.isUnreadable) return undefined
+  return withSurroundingWhitespace(`${hidden.text.trim()}\n\n${shown.text.trim()}`, shown.text)
+}
+
+/** Adds the blank lines around the old text, which separate paragraphs and are not in the form. */
+function withSurroundingWhitespace(text: string, old: string): string {
+  if (text.trim() === '') return ''
+  const [before = ''] = /^\s*\n/.exec(old) ?? []
+  const [after = ''] = /\s*$/.exec(old) ?? []
+  return before + text.trim() + after
+}
+
+interface Replacement {
+  readonly id: string
+  readonly at: readonly [from: number, to: number]
+  readonly text: string
+}
+
+/**
+ * Replaces from the last line to the first, so that line numbers stay valid. If two conflicts are about the same lines, one
+ * stays open.
+ */
+function replaceLines(
+  body: string,
+  replacements: readonly Replacement[],
+): { readonly text: string; readonly done: readonly string[] } {
+  const lines = [...splitLines(body)]
+  const done: string[] = []
+  let above = Infinity
+  for (const { id, at, text } of replacements.toSorted((a, b) => b.at[0] - a.at[0])) {
+    const [from, to] = at
+    if (to > above || (to === above && from === to)) continue
+    above = from
+    const startsLine = text === '' || from === 0 || lines[from - 1]?.endsWith('\n') === true
+    const endsLine = text === '' || text.endsWith('\n') || to >= lines.length
+    lines.splice(from, to - from, `${startsLine ? '' : '\n'}${text}${endsLine ? '' : '\n'}`)
+    done.push(id)
+  }
+  return { text: lines.join(''), done }
+}

@@ -1,0 +1,91 @@
+/**
+ * Links for setting a password. An invitation is emailed or passed on by hand. A reset link is only emailed, expires
+ * sooner, and is valid only while the account has the same email address.
+ *
+ * Links are signed instead of stored, and include the account's session generation (`src/store/accounts/sessions.ts`).
+ * Changing the password or role, revoking all sessions or closing the account changes the generation. A link therefore
+ * works only once, and any such change invalidates it on every server.
+ */
+
+import type { AuthorView } from '../../../../store/blog/blog.ts'
+import type { AppContext } from '../../context/app-context.ts'
+import { waitAtMost } from '../../../../common/async.ts'
+import { shortHash } from '../../../../common/ids.ts'
+import { fill } from '../../i18n/messages.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { openSealed, seal } from '../common/sealed.ts'
+
+/** The lifetime of an invitation. */
+export const invitationMs = 604_800_000
+
+export const joinPath = '/admin/join'
+export const resetPath = '/admin/reset'
+export type LinkPath = typeof joinPath | typeof resetPath
+
+/** Separate signing purposes prevent using one type of link as the other. */
+const purposes = { [joinPath]: 'invitation 1', [resetPath]: 'reset 1' }
+
+/** The lifetime of a password reset link. */
+const resetMs = 1_800_000
+
+interface Invitation {
+  readonly name: string
+  readonly generation: string
+  /** Epoch ms. */
+  readonly untilMs: number
+  /** Hash of the address to which it was mailed. */
+  readonly mailedTo?: string
+}
+
+function linkTo(web: AppContext, path: LinkPath, invitation: Invitation): string {
+  return web.links.absolute(`${path}?key=${seal(purposes[path], invitation, web.config.secret)}`)
+}
+
+/** @returns an absolute URL. */
+export function createInvitationUrl(web: AppContext, { name, generation }: AuthorView): string {
+  const untilMs = web.clock.nowMs() + invitationMs
+  return linkTo(web, joinPath, { name, generation, untilMs })
+}
+
+export function createResetUrl(web: AppContext, { name, generation, email }: AuthorView): string {
+  const untilMs = web.clock.nowMs() + resetMs
+  return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: shortHash(email) })
+}
+
+/** @returns the link's account, or `dead` if the link is used, expired or invalidated. @throws StoreError */
+export async function verifyInvitation(
+  web: AppContext,
+  path: LinkPath,
+  key: string,
+): Promise<AuthorView | 'dead'> {
+  const invitation = openSealed(purposes[path], key, web.config.secret) as Invitation | undefined
+  if (invitation === undefined || web.clock.nowMs() > invitation.untilMs) return 'dead'
+  const account = await web.blog.authors.read(invitation.name)
+  const { mailedTo } = invitation
+  // defence: link-bound-to-email
+  if (mailedTo !== undefined && mailedTo !== shortHash(account?.email ?? '')) return 'dead'
+  // defence: invitation-once
+  const isValid = account?.generation === invitation.generation && account.role !== 'none'
+  return isValid ? account : 'dead'
+}
+
+/** How long the administrator waits for the mail server. */
+const sendMsMax = 10_000
+
+/** @returns whether the mail server accepted the email in time, or undefined if there is nothing to send. */
+export async function emailInvitation(
+  { web, locale }: AdminContext,
+  { email, hasPassword }: AuthorView,
+  url: string,
+): Promise<boolean | undefined> {
+  if (web.sendLetter === undefined || email === '' || hasPassword) return undefined
+  const messages = locale.admin.accounts.invite
+  const blog = web.layoutCache.cached().settings.title
+  const subject = fill(messages.subject, { site: blog })
+  const text = `${subject}\n\n${messages.body}\n\n${url}\n`
+  const sending = web.sendLetter({ id: `invitation.${shortHash(url)}`, blog, subject, text }, email)
+  const { kind } = await waitAtMost(web.clock, sendMsMax, sending, (error) => {
+    web.log.write('warn', 'failed to send an invitation', { error: String(error) })
+  })
+  return kind === 'done'
+}

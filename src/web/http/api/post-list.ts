@@ -1,0 +1,118 @@
+/** Builds a page of `/api/posts` or `/api/tags/{tag}`. Posts are read only if the requested fields need them. */
+
+import { isListed, isPublic } from '../../../../buckets/posts/fields/post-fields.ts'
+import type { PostEntry, PostQueryPage, PostView } from '../../../store/blog/blog.ts'
+import { anyPost } from '../cache/cached-page.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { readEntries } from '../queries/read-entries.ts'
+import { readTuning } from './endpoint.ts'
+import { splitFieldNames, toStoreQuery, type PostListQuery } from './post-query.ts'
+import { entryFields, postJsonFieldNames, renderedFieldNames } from './post-schemas.ts'
+import { serializeEntry, serializePost, serializeSource } from './post-schemas.ts'
+import type { PostEntryJson, PostPageJson } from './post-schemas.ts'
+import type { Validity } from './send-json.ts'
+
+/** A page of full posts ends early once their bodies exceed this length. */
+const apiListingCharsMax = 8_388_608
+
+const viewFields = {
+  summary: Object.keys(entryFields),
+  whole: postJsonFieldNames.filter((name) => name !== 'commentCount'),
+}
+
+type Listed = PostView | PostEntry
+
+const hasBody = (post: Listed): post is PostView => 'body' in post
+
+/** A request that sets a quorum wants a fresh read. */
+export const isCachedList = ({ status, r, pr }: PostListQuery): boolean =>
+  (status ?? r ?? pr) === undefined
+
+export async function listPosts(
+  web: AppContext,
+  query: PostListQuery,
+): Promise<{ readonly value: PostPageJson; readonly validity: Validity | undefined }> {
+  const { fields, include, view, status } = query
+  const selected = fields === undefined ? viewFields[view] : splitFieldNames(fields)
+  const names = new Set(['id', ...selected, ...splitFieldNames(include)])
+  const needsBodies = viewFields.whole.some((name) => names.has(name) && !(name in entryFields))
+  const needsHtml = renderedFieldNames.some((name) => names.has(name))
+  const tuning = readTuning(query)
+  const page = await web.blog.listings.query(toStoreQuery(query), tuning)
+  const { posts, unread } =
+    status === undefined ? await resolvePublicPosts(web, page, query, needsBodies) : page
+
+  const fitting = needsBodies ? countFitting(posts) : posts.length
+  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting })
+
+  const ids = posts.map(({ id }) => id)
+  const counts = names.has('commentCount') ? await web.blog.comments.counts(ids, tuning) : undefined
+  const serialized: PostEntryJson[] = []
+  for (const post of posts) {
+    if (!needsBodies || !hasBody(post)) serialized.push(serializeEntry(web, post))
+    else if (needsHtml) serialized.push(await serializePost(web, post, query.urls))
+    else serialized.push(serializeSource(web, post))
+  }
+  const value = {
+    posts: serialized.map((post) => {
+      const all = Object.entries({ ...post, commentCount: counts?.get(post.id) })
+      return Object.fromEntries(all.filter(([name]) => names.has(name)))
+    }),
+    next: page.next,
+    ...((unread.length > 0 || status !== undefined) && { unread }),
+    ...(page.isIncomplete && { incomplete: true }),
+  }
+  const { expiresAtMs } = page
+  const isCacheable = !page.isIncomplete && unread.length === 0 && expiresAtMs > web.clock.nowMs()
+  const dependsOn = listDependencies(query, ids, counts !== undefined)
+  return { value, validity: isCacheable ? { dependsOn, expiresAtMs } : undefined }
+}
+
+function listDependencies(
+  { slug, tag }: PostListQuery,
+  ids: readonly string[],
+  hasCommentCounts: boolean,
+): readonly string[] {
+  // Whether a post matches `tag` depends on other posts' tags, and on the tag redirects in the settings.
+  const isLookup = slug !== undefined && tag === undefined && ids.length > 0
+  return [
+    isLookup ? `slug:${slug.normalize('NFC').toLowerCase()}` : anyPost,
+    'settings',
+    ...ids.map((id) => `post:${id}`),
+    ...(hasCommentCounts ? ids.map((id) => `thread:${id}`) : []),
+  ]
+}
+
+/** Resolves crossposts, and drops posts that were retracted after their listing entry was written. */
+async function resolvePublicPosts(
+  web: AppContext,
+  page: PostQueryPage,
+  query: PostListQuery,
+  needsBodies: boolean,
+): Promise<Pick<PostQueryPage, 'posts' | 'unread'>> {
+  const entries = await web.crossposts.entries(
+    page.posts.flatMap((post) => (hasBody(post) ? [] : [post])),
+  )
+  const read = needsBodies
+    ? await readEntries(web, entries, readTuning(query))
+    : { posts: entries, unread: [] }
+  const loaded = await Promise.all(
+    page.posts.filter(hasBody).map((post) => web.crossposts.post(post)),
+  )
+  const resolved = new Map([...read.posts, ...loaded].map((post) => [post?.id, post]))
+  const isVisible = query.slug === undefined ? isListed : isPublic
+  const posts = page.posts
+    .flatMap(({ id }) => resolved.get(id) ?? [])
+    .filter((post) => !hasBody(post) || isVisible(post, web.clock.nowMs()))
+  return { posts, unread: read.unread }
+}
+
+/** Counts the posts up to and including the one that exceeds the size limit. */
+function countFitting(posts: readonly Listed[]): number {
+  let chars = 0
+  for (const [index, post] of posts.entries()) {
+    if (chars > apiListingCharsMax) return index
+    if (hasBody(post)) chars += post.body.length
+  }
+  return posts.length
+}

@@ -1,0 +1,160 @@
+/** The query parameters that filter posts and choose their fields. */
+
+import { z } from 'zod'
+
+import { dateOrders, type DateOrder } from '../../../../buckets/posts/content-index.ts'
+import { limits } from '../../../common/limits.ts'
+import type { PostQuery } from '../../../store/blog/blog.ts'
+import { paging, readQuorumParams, type Paging } from './endpoint.ts'
+import { postJsonFieldNames } from './post-schemas.ts'
+
+const statusFilters = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
+
+export interface PostReadQuery {
+  readonly r?: string
+  readonly pr?: string
+  readonly include?: string
+  readonly urls?: 'relative' | 'absolute'
+}
+
+export interface PostListQuery extends PostReadQuery, Paging {
+  readonly view: 'whole' | 'summary'
+  readonly fields?: string
+  readonly slug?: string
+  readonly tag?: string
+  readonly author?: string
+  readonly kind?: 'post' | 'page'
+  readonly type?: string
+  readonly from?: string
+  readonly before?: string
+  readonly order?: DateOrder | 'desc' | 'asc'
+  readonly status?: (typeof statusFilters)[number]
+  readonly find?: string
+  readonly by?: string
+}
+
+export function splitFieldNames(list: string | undefined): readonly string[] {
+  return list?.split(',').map((name) => name.trim()) ?? []
+}
+
+const fieldList = (name: string, description: string) =>
+  z
+    .string()
+    .refine((list) => splitFieldNames(list).every((field) => postJsonFieldNames.includes(field)), {
+      error: `${name} must be a comma-separated list of these fields: ${postJsonFieldNames.join(', ')}.`,
+    })
+    .describe(description)
+    .exactOptional()
+
+/** Longer than any slug, tag or byline. */
+const filterCharsMax = 512
+
+function textFilter(name: string, description: string) {
+  const error = `${name} must have 1 to ${filterCharsMax} characters.`
+  const text = z.string().trim().min(1, { error }).max(filterCharsMax, { error })
+  return text.describe(description).exactOptional()
+}
+
+function dateFilter(name: string, description: string) {
+  const error = `${name} must be a date (2024-05-01) or a time with an offset (2024-05-01T08:00:00Z). Encode + as %2B.`
+  const formats = z.union([z.iso.date(), z.iso.datetime({ offset: true })])
+  return z
+    .string()
+    .refine((text) => formats.safeParse(text).success, { error })
+    .describe(`${description} An ISO 8601 time with an offset, or a date for midnight UTC.`)
+    .exactOptional()
+}
+
+const readParams = {
+  include: fieldList('include', 'Comma-separated fields to add, such as `commentCount`.'),
+  urls: z
+    .enum(['relative', 'absolute'], { error: 'urls must be relative or absolute.' })
+    .describe('`absolute` resolves the links and images in `html` against the post’s public URL.')
+    .exactOptional(),
+  ...readQuorumParams,
+}
+
+const listParams = {
+  ...paging(limits.apiLimitMax),
+  author: textFilter('author', 'One name in the byline, such as `Ana Lund` or `ana-lund`.'),
+  kind: z
+    .enum(['post', 'page'], { error: 'kind must be post or page.' })
+    .describe('Only posts or only pages. Defaults to `post`, unless `slug` or `status` is set.')
+    .exactOptional(),
+  type: textFilter('type', 'The name of a content type, such as `recipe`.'),
+  from: dateFilter('from', 'Only posts published at or after this time.'),
+  before: dateFilter('before', 'Only posts published before this time.'),
+  order: z
+    .enum([...dateOrders, 'desc', 'asc'], { error: 'order must be newest (desc) or oldest (asc).' })
+    .describe('The order by publication date, `newest` by default. Not available with `status`.')
+    .exactOptional(),
+  view: z
+    .enum(['whole', 'summary'], { error: 'view must be whole or summary.' })
+    .describe('`summary` omits the bodies and is much faster.')
+    .default('whole'),
+  fields: fieldList(
+    'fields',
+    'Comma-separated fields to return instead of those of `view`, such as `title,url,excerpt`. `id` is always returned.',
+  ),
+  ...readParams,
+}
+
+/** Parameters that earlier releases ignored. Never add a filter: ignoring one would select more posts. */
+export const lenientParams: readonly string[] = ['order', 'fields', 'include', 'urls']
+
+export const postReadQuery: z.ZodType<PostReadQuery> = z.object(readParams)
+export const taggedPostsQuery: z.ZodType<PostListQuery> = z.object(listParams)
+
+const allListParams = z.object({
+  slug: textFilter('slug', 'A current or former slug. Finds one post or page, even if unlisted.'),
+  tag: textFilter('tag', 'A current or former tag name or key. `a,b` matches either tag.'),
+  ...listParams,
+  status: z
+    .enum(statusFilters, { error: `status must be one of ${statusFilters.join(', ')}.` })
+    .describe(
+      'Requires a token. Lists posts with this status, most recently saved first. `scheduled`: published with a future date; ' +
+        '`conflict`: any post with an unresolved conflict.',
+    )
+    .exactOptional(),
+  find: z
+    .string()
+    .max(limits.queueFindCharsMax, {
+      error: `find: at most ${limits.queueFindCharsMax} characters.`,
+    })
+    .describe('With `status`: search terms that must all occur in the post.')
+    .exactOptional(),
+  by: z
+    .string()
+    .max(filterCharsMax, { error: `by: at most ${filterCharsMax} characters.` })
+    .describe(
+      'With `status`: only posts that this account created or that have its byline. Otherwise the same as `author`.',
+    )
+    .exactOptional(),
+})
+
+/** Also finds the combinations that no index can serve. */
+export const postListQuery: z.ZodType<PostListQuery> = allListParams.superRefine(
+  ({ status, order, find, by, author, tag, type }, context) => {
+    const ignore = (name: string, message: string): void => {
+      context.addIssue({ code: 'custom', path: [name], message, params: { isIgnorable: true } })
+    }
+    if (status && order)
+      ignore('order', 'order cannot be combined with status. Omit status to sort by date.')
+    if (status) return
+    // Existing front ends send the empty fields of a filter form to the public list.
+    for (const [name, value] of Object.entries({ tag, author, type }))
+      if (value === '') ignore(name, `Omit ${name} to list posts with any ${name}.`)
+    if (find) ignore('find', 'find requires status. To search public posts, use /api/search?q=.')
+    if (by && author) ignore('by', 'Without status, send either author or by.')
+  },
+)
+
+export function toStoreQuery(query: PostListQuery): PostQuery {
+  const { status, author, by = '' } = query
+  const [fromMs, beforeMs] = [query.from, query.before].map((date) =>
+    date === undefined ? undefined : Date.parse(date),
+  )
+  const order = query.order === 'desc' ? 'newest' : query.order === 'asc' ? 'oldest' : query.order
+  if (status !== undefined) return { ...query, order, fromMs, beforeMs }
+  return { ...query, order, fromMs, beforeMs, author: by === '' ? author : by }
+}

@@ -1,0 +1,424 @@
+/**
+ * Request and response schemas for posts. They check only types; the store checks sizes and syntax. Read-only and
+ * unknown fields are ignored, so a client can send back a post as it read it.
+ */
+
+import { z } from 'zod'
+
+import {
+  postDataSchema,
+  mapFlags,
+  mapTextFields,
+  flagDescriptions,
+  conflictFieldSchema,
+  textFields,
+  pickEditableFields,
+} from '../../../../buckets/posts/fields/post-fields.ts'
+import type { EditableFields } from '../../../../buckets/posts/fields/post-fields.ts'
+import type { OpenConflict, PostFields } from '../../../../buckets/posts/schema.ts'
+import type { Relation } from '../../../../buckets/posts/fields/relations.ts'
+import { tagDisplayNames, type Tagged } from '../../../../buckets/names.ts'
+import { InvalidInputError } from '../../../common/errors.ts'
+import { limits } from '../../../common/limits.ts'
+import type { DeliveryRecord, PostInput, PostView, PostEntry } from '../../../store/blog/blog.ts'
+import { checkPostInput } from '../../../store/blog/post-input.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { resolveRelativeUrls } from '../../../content/markdown/html-fragments.ts'
+import { findCoverUrl } from '../pages/covers.ts'
+import { postPath } from '../urls/links.ts'
+import {
+  defineResponse,
+  idSchema,
+  nextSchema,
+  optional,
+  defineRequest,
+  timeSchema,
+} from './schema-names.ts'
+
+const status = z.enum(['draft', 'published', 'deleted'])
+const kind = z.enum(['post', 'page'])
+
+/** The limit is only documented here. The store enforces it. */
+const text = (charsMax: number): z.ZodString => z.string().meta({ maxLength: charsMax })
+
+const relation: z.ZodType<Relation> = z.object({
+  type: text(limits.relationTypeCharsMax).describe(
+    '`cites`, `part-of`, `translation-of`, `answers` or a custom type.',
+  ),
+  to: text(limits.urlCharsMax).describe(
+    '`post:SLUG`, `post:ID`, `tag:KEY`, `person:NAME`, `media:NAME` or a URL.',
+  ),
+  properties: z
+    .record(z.string(), z.union([z.string(), z.number()]))
+    .describe('`place` in a series, `language` of a translation, `note` or custom properties.')
+    .exactOptional(),
+})
+
+const relations = z
+  .array(relation)
+  .meta({ maxItems: limits.relationsMax })
+  .describe('The post’s explicit relations. Links in its body need not be listed.')
+/** The fields of a post with a custom content type. */
+const contentTypeFields = {
+  type: text(limits.tagCharsMax).describe(
+    'The name of a content type from `kinds` in `/api/settings`, such as `recipe`, or empty for none.',
+  ),
+  data: postDataSchema.describe(
+    'The values of the custom fields. Always send the complete object.',
+  ),
+}
+
+const language = z
+  .string()
+  .describe('A BCP 47 tag such as `de` or `pt-BR`, or empty for the site’s language.')
+
+const flags = mapFlags((name) => z.boolean().describe(flagDescriptions[name]))
+
+const resolves = z
+  .array(z.string())
+  .describe('The ids of open conflicts that this save resolves.')
+  .exactOptional()
+
+const webOnly = z
+  .boolean()
+  .describe(
+    'If true, the post is not emailed to subscribers. False by default, and unchanged if a save omits it.',
+  )
+  .exactOptional()
+
+/** Fields that a client may send. */
+const writable = {
+  title: text(limits.titleCharsMax),
+  body: z.string().describe(`Markdown, at most ${limits.postBodyBytesMax} bytes.`),
+  ...mapTextFields((name) => text(textFields[name].charsMax)),
+  tags: z
+    .array(text(limits.tagCharsMax))
+    .meta({ maxItems: limits.tagsMax })
+    .describe('Tag names (`CI/CD`) or keys (`ci/cd`).'),
+  tagNames: z
+    .array(text(limits.tagCharsMax))
+    .meta({ maxItems: limits.tagsMax })
+    .describe('Display names for tags that are sent as keys. Unchanged if omitted.'),
+  slug: text(limits.slugCharsMax).describe(
+    'The last segment of the post’s URL. A number is appended if it is taken. Former slugs redirect to it.',
+  ),
+  status: status.describe('A `published` post with a future date stays hidden until that date.'),
+  kind,
+  author: text(limits.authorCharsMax).describe(
+    'The byline. A new post defaults to the token’s name.',
+  ),
+  publishedAt: z.iso
+    .datetime({ offset: true, error: 'must be an ISO 8601 date and time with an offset, or null' })
+    .nullable()
+    .describe('Accepts any UTC offset. Defaults to the time of first publication.'),
+  language,
+  relations,
+  ...contentTypeFields,
+  ...flags,
+} satisfies { readonly [Name in Exclude<keyof EditableFields, 'aliases'>]: z.ZodType }
+
+const { title, body, ...others } = writable
+
+/** The fields that earlier releases ignored. */
+export const lenientFields: readonly string[] = ['author', 'language', 'math']
+
+/** Runs the store's validation early, so that an invalid value can be ignored. */
+const withStoreCheck = (name: 'author' | 'language'): z.ZodString =>
+  writable[name].superRefine((value, context) => {
+    try {
+      checkPostInput({ [name]: value }, 'change')
+    } catch (error) {
+      if (!(error instanceof InvalidInputError)) throw error
+      for (const { message } of error.issues) context.addIssue(message)
+    }
+  })
+
+const optionalFields = optional({
+  ...others,
+  author: withStoreCheck('author'),
+  language: withStoreCheck('language'),
+})
+
+export type PostRequestBody = Omit<PostInput, 'aliases'>
+export type SaveRequestBody = PostRequestBody & { readonly resolves?: readonly string[] }
+
+export const newPostSchema: z.ZodType<PostRequestBody> = defineRequest(
+  'NewPost',
+  'The fields of a new post.',
+  {
+    title,
+    ...optional({ body }),
+    ...optionalFields,
+    webOnly,
+  },
+)
+
+export const fullPostSchema: z.ZodType<SaveRequestBody> = defineRequest(
+  'WholePost',
+  'A complete post. Omitted fields are reset to their defaults, except `slug`, `author`, `publishedAt`, `relations`, `language` and boolean flags.',
+  { title, body, ...optionalFields, webOnly, resolves },
+)
+
+const changes = { ...optional({ title, body }), ...optionalFields }
+
+export const postChangeSchema: z.ZodType<SaveRequestBody> = defineRequest(
+  'PostChange',
+  'The fields to update. Omitted fields are unchanged.',
+  { ...changes, webOnly, resolves },
+)
+
+export const autosaveFields: z.ZodType<PostRequestBody> = z.object(optional(writable))
+
+/** A post without its body. */
+export interface PostEntryJson extends Required<Omit<PostEntry, 'carries' | 'publishedAt'>> {
+  readonly status: PostFields['status']
+  readonly publishedAt: string | null
+  readonly url: string
+  readonly unlisted: boolean
+}
+
+export interface PostJson extends PostEntryJson, Omit<Required<EditableFields>, 'aliases'> {
+  readonly webOnly?: boolean
+  readonly html: string
+  readonly excerpt: string
+  readonly cover: string | null
+  readonly commentCount?: number
+  readonly conflicts: readonly OpenConflict[]
+}
+
+const lines = z.tuple([z.int().min(0), z.int().min(0)])
+
+/** Identifies the conflicting part when the field is `kind`. */
+export const conflictPart: z.ZodExactOptional<z.ZodString> = z
+  .string()
+  .describe(
+    'If `field` is `kind`: `type`, `language`, `math`, a custom field (`data.cookTime`), a relation (`relations.HASH`) or the spelling of a tag (`tagNames.HASH`).',
+  )
+  .exactOptional()
+
+/** Omits the conflicting texts, which `/api/posts/{id}/conflicts` returns. */
+export const conflictSchema: z.ZodType<OpenConflict> = defineResponse(
+  'Conflict',
+  'Two concurrent saves changed the same content. The later one is shown, and both are preserved.',
+  {
+    id: z.string(),
+    field: conflictFieldSchema,
+    part: conflictPart,
+    base: z.string().nullable().describe('The common ancestor revision, or null if there is none.'),
+    hidden: z.string().describe('The revision whose text is not shown.'),
+    shown: z.string(),
+    range: z
+      .object({ base: lines, hidden: lines, shown: lines })
+      .describe('For the body: the start and exclusive end line in each revision.')
+      .exactOptional(),
+  },
+)
+
+const tagFields = {
+  tags: z.array(z.string()).describe('Tag keys, as used in URLs.'),
+  tagNames: z.array(z.string()).describe('The display names of the tags, in the same order.'),
+}
+
+export const savedFields: {
+  readonly [K in keyof EditableFields]-?: z.ZodType<
+    NonNullable<EditableFields[K]> | Extract<EditableFields[K], null>
+  >
+} = {
+  title: z.string(),
+  body: z.string(),
+  ...mapTextFields(() => z.string()),
+  ...tagFields,
+  slug: z.string(),
+  status,
+  kind,
+  author: z.string(),
+  publishedAt: timeSchema.nullable(),
+  aliases: z.array(z.string()).describe('Former paths that redirect to the post.'),
+  language,
+  relations,
+  ...contentTypeFields,
+  ...flags,
+}
+
+/** A post without its body. */
+export const entryFields: { readonly [K in keyof PostEntryJson]: z.ZodType<PostEntryJson[K]> } = {
+  id: idSchema,
+  slug: z.string(),
+  url: z.string().describe('The absolute URL of the post’s page, once it is public.'),
+  unlisted: flags.unlisted,
+  title: z.string(),
+  summary: z.string(),
+  ...tagFields,
+  status,
+  kind,
+  author: z.string().describe('The byline.'),
+  publishedAt: timeSchema.nullable(),
+  updatedAt: timeSchema,
+  revision: z
+    .string()
+    .describe('The current revision. In quotes, it is the value for `ETag` and `If-Match`.'),
+}
+
+const { aliases: _aliases, ...postFields } = savedFields
+
+const postJsonFields = {
+  ...postFields,
+  ...entryFields,
+  webOnly,
+  body: z.string().describe('Markdown.'),
+  html: z.string().describe('The body as sanitised HTML.'),
+  excerpt: z
+    .string()
+    .describe('Plain text of about 200 characters at most, from the summary or else the body.'),
+  cover: z.string().nullable().describe('The absolute URL of the first image, if there is one.'),
+  commentCount: z
+    .int()
+    .min(0)
+    .describe('The number of approved comments. Request it with `include=commentCount`.')
+    .exactOptional(),
+  conflicts: z.array(conflictSchema).describe('Unresolved conflicts.'),
+}
+
+export const postJsonFieldNames: readonly string[] = Object.keys(postJsonFields)
+
+export const postSchema: z.ZodType<PostJson> = defineResponse(
+  'Post',
+  'The current state of a post, with all concurrent saves merged.',
+  postJsonFields,
+)
+
+const entrySchema = defineResponse(
+  'PostEntry',
+  'A post in `view=summary`. The optional fields are present only if `include` names them.',
+  { ...optional(postJsonFields), ...entryFields },
+)
+
+/** Generators type a field with a default as present. Without these, every field of every list would become optional. */
+const placeholders: Readonly<Record<string, unknown>> = {
+  slug: '',
+  url: '',
+  unlisted: false,
+  title: '',
+  summary: '',
+  tags: [],
+  tagNames: [],
+  status: 'published',
+  kind: 'post',
+  author: '',
+  publishedAt: null,
+  updatedAt: '1970-01-01T00:00:00Z',
+  revision: '',
+} satisfies Omit<PostEntryJson, 'id'>
+
+const selectionSchema = defineResponse(
+  'PostSelection',
+  'With `fields`: only `id` and the selected fields. The defaults are placeholders, and are not sent.',
+  {
+    ...Object.fromEntries(
+      Object.entries(optional(postJsonFields)).map(([name, schema]) => [
+        name,
+        name in placeholders ? schema.meta({ default: placeholders[name] }) : schema,
+      ]),
+    ),
+    id: idSchema,
+  },
+)
+
+export const deliverySchema: z.ZodType<DeliveryRecord> = defineResponse(
+  'Delivery',
+  'The numbers of subscribers, by the state of their email.',
+  {
+    sent: z.int().describe('Accepted by the mail server.'),
+    pending: z.int().describe('Waiting for the first attempt, a retry or the weekly digest.'),
+    failed: z.int().describe('Not accepted, with no retry scheduled.'),
+  },
+)
+
+export interface PostPageJson {
+  readonly posts: readonly Partial<PostJson>[]
+  readonly next: string | null
+  readonly unread?: readonly string[]
+  readonly incomplete?: boolean
+}
+
+export const postPageFields: {
+  readonly posts: z.ZodType<PostPageJson['posts']>
+  readonly next: typeof nextSchema
+  readonly unread: z.ZodExactOptional<z.ZodArray<z.ZodString>>
+  readonly incomplete: z.ZodExactOptional<z.ZodBoolean>
+} = {
+  posts: z.array(z.union([postSchema, entrySchema, selectionSchema])),
+  next: nextSchema,
+  unread: z
+    .array(z.string())
+    .describe('The ids of posts that are temporarily unavailable.')
+    .exactOptional(),
+  incomplete: z
+    .boolean()
+    .describe(
+      'True if posts may be missing, because nodes are recovering or too many posts were saved during paging.',
+    )
+    .exactOptional(),
+}
+
+export const postsSchema: z.ZodType<PostPageJson> = defineResponse(
+  'Posts',
+  'A page of posts.',
+  postPageFields,
+)
+
+export async function serializePost(
+  web: AppContext,
+  post: PostView,
+  urls: 'relative' | 'absolute' = 'relative',
+): Promise<PostJson> {
+  const rendered = await web.rendered.render(post)
+  const { conflicts, ...source } = serializeSource(web, post)
+  return {
+    ...source,
+    html: urls === 'absolute' ? resolveRelativeUrls(rendered.html, source.url) : rendered.html,
+    excerpt: rendered.description,
+    cover: findCoverUrl(rendered, source.url) ?? null,
+    conflicts,
+  }
+}
+
+/** The fields for which the body must be rendered. */
+export const renderedFieldNames = ['html', 'excerpt', 'cover'] as const
+
+export function serializeSource(
+  web: AppContext,
+  post: PostView,
+): Omit<PostJson, (typeof renderedFieldNames)[number]> {
+  const { aliases: _aliases, ...fields } = pickEditableFields(post)
+  return {
+    ...fields,
+    ...serializeEntry(web, post),
+    ...(post.webOnly && { webOnly: true }),
+    conflicts: post.conflicts,
+  }
+}
+
+/** An entry of a listing. Without a status it is published. */
+type Listed = Omit<PostEntryJson, 'status' | 'tagNames' | 'url' | 'unlisted'> &
+  Tagged &
+  Partial<Pick<PostFields, 'status' | 'unlisted'>>
+
+export function serializeEntry({ links }: AppContext, post: Listed): PostEntryJson {
+  return {
+    id: post.id,
+    slug: post.slug,
+    url: links.absolute(postPath(post)),
+    unlisted: post.unlisted === true,
+    title: post.title,
+    summary: post.summary,
+    tags: post.tags,
+    tagNames: tagDisplayNames(post),
+    status: post.status ?? 'published',
+    kind: post.kind,
+    author: post.author,
+    publishedAt: post.publishedAt,
+    updatedAt: post.updatedAt,
+    revision: post.revision,
+  }
+}

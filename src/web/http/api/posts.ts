@@ -1,0 +1,245 @@
+/** `/api/posts`: read, create, save, delete. */
+
+import { z } from 'zod'
+
+import { isPublic } from '../../../../buckets/posts/fields/post-fields.ts'
+import { OperationError, StoreError } from '../../../common/errors.ts'
+import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
+import { withValidatedData } from '../../../store/blog/post-data.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
+import { requireFound, WebError } from '../request/problem.ts'
+import {
+  cacheHeaders,
+  requireScope,
+  endpoint,
+  idempotencyKey,
+  readTuning,
+  writeTuning,
+  writeQuorumParams,
+} from './endpoint.ts'
+import type { ApiRequest, Caller, Endpoint, Reply } from './endpoint.ts'
+import { isCachedList, listPosts } from './post-list.ts'
+import { lenientParams, postListQuery, postReadQuery, splitFieldNames } from './post-query.ts'
+import {
+  deliverySchema,
+  lenientFields,
+  newPostSchema,
+  postChangeSchema,
+  postSchema,
+  serializePost,
+  postsSchema,
+  fullPostSchema,
+  type PostJson,
+  type SaveRequestBody,
+} from './post-schemas.ts'
+
+/** @throws WebError 404 or 410. Without a token, drafts and scheduled posts are reported as not found. */
+export async function readVisible(
+  web: AppContext,
+  id: string,
+  caller: Caller | undefined,
+  tuning?: Parameters<AppContext['blog']['posts']['read']>[1],
+): Promise<PostView> {
+  const stored = requireFound(
+    await web.blog.posts.read(id, caller ? { ...tuning, seen: [] } : tuning),
+  )
+  // Authenticated clients get the stored fields, so that they can write them back.
+  const post = caller ? stored : await web.crossposts.post(stored)
+  // defence: api-unpublished-posts
+  if (caller || isPublic(post, web.clock.nowMs())) return post
+  throw new WebError(post.status === 'deleted' ? 'BLOG_GONE' : 'BLOG_NOT_FOUND')
+}
+
+async function replySaved(
+  web: AppContext,
+  saved: SaveResult,
+  status: 200 | 201,
+): Promise<Reply<PostJson>> {
+  const { post, merge } = saved
+  const value = await serializePost(web, post)
+  const headers = { etag: `"${post.revision}"`, 'ringpost-merge': merge }
+  if (status === 200) return { value, headers }
+  const location = web.links.absolute(`/api/posts/${post.id}`)
+  return { value, status, headers: { ...headers, location } }
+}
+
+type SaveRequest = ApiRequest<
+  { readonly w?: string; readonly dw?: string },
+  SaveRequestBody,
+  'write'
+>
+
+async function save(
+  { web, c, caller, query, id: getId }: Omit<SaveRequest, 'body'>,
+  mode: 'replace' | 'change',
+  read: () => Promise<SaveRequestBody>,
+): Promise<Reply<PostJson>> {
+  const ifMatch = readIfMatch(c.req.header('if-match'))
+  const id = getId()
+  const { resolves = [], ...input } = await read().catch(async (error: unknown) => {
+    // A missing post, or revision in `If-Match`, is reported first, even if the body is wrong as well.
+    if (error instanceof WebError || error instanceof StoreError)
+      await requireBaseRevisions(web, id, ifMatch)
+    throw error
+  })
+  const fields = await validate(web, input, mode === 'change' ? id : undefined)
+  const options = { ifMatch, mode, by: caller.name, resolves, ...writeTuning(query) }
+  // A key of any length is accepted here, because earlier releases ignored the header.
+  const key = c.req.header('idempotency-key') || undefined
+  const saved = await web.blog.posts.save(id, fields, { ...options, idempotencyKey: key })
+  return replySaved(web, requireFound(saved), 200)
+}
+
+/** @throws WebError BLOG_NOT_FOUND; OperationError BLOG_NOT_A_REVISION */
+async function requireBaseRevisions(
+  { blog }: AppContext,
+  id: string,
+  ifMatch: readonly string[] | '*',
+): Promise<void> {
+  requireFound(await blog.posts.read(id, { seen: [] }))
+  const revisions = ifMatch === '*' ? [] : ifMatch
+  const found = await Promise.all(revisions.map((each) => blog.posts.revision(id, each)))
+  if (found.every((each) => each !== undefined)) return
+  throw new OperationError('BLOG_NOT_A_REVISION', 'It may be a revision of another post.')
+}
+
+function validate(
+  { blog, layoutCache }: AppContext,
+  input: PostInput,
+  id?: string,
+): Promise<PostInput> {
+  const readSettings = async () => (await layoutCache.load()).settings
+  return withValidatedData({ posts: blog.posts, readSettings }, input, id)
+}
+
+const saveOptions = {
+  scope: 'write',
+  headers: ['If-Match', 'Idempotency-Key'],
+  lenient: lenientFields,
+  query: z.object(writeQuorumParams),
+  response: postSchema,
+  statuses: { 200: 'The saved post, merged with any concurrent changes.' },
+  responseHeaders: ['ETag', 'Ringpost-Merge'],
+  errorCodes: [
+    ...(['BLOG_IF_MATCH_REQUIRED', 'BLOG_BAD_IF_MATCH', 'BLOG_NOT_A_REVISION'] as const),
+    'BLOG_TOO_LARGE',
+  ],
+} as const
+
+const mergeNote =
+  'A save based on an older revision is merged, not rejected. `Ringpost-Merge` reports the result.'
+
+export const postEndpoints: readonly Endpoint[] = [
+  endpoint({
+    id: 'listPosts',
+    at: 'GET /api/posts',
+    summary: 'List and filter posts.',
+    details:
+      'Without `status`, it lists public posts, newest first, and a token makes no difference. A post must match every filter.',
+    scope: 'none',
+    query: postListQuery,
+    lenient: lenientParams,
+    response: postsSchema,
+    statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
+    isCached: isCachedList,
+    async run({ web, caller, query }) {
+      if (query.status !== undefined) requireScope(caller, 'read')
+      return listPosts(web, query)
+    },
+  }),
+  endpoint({
+    id: 'createPost',
+    at: 'POST /api/posts',
+    summary: 'Create a post.',
+    details: 'The post is a draft unless `status` is `published`.',
+    scope: 'write',
+    headers: ['Idempotency-Key'],
+    query: z.object(writeQuorumParams),
+    body: newPostSchema,
+    lenient: lenientFields,
+    response: postSchema,
+    statuses: {
+      201: 'The new post. A retry with the same idempotency key gets the same response.',
+    },
+    responseHeaders: ['Location', 'ETag', 'Ringpost-Merge'],
+    errorCodes: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
+    async run({ web, c, caller, query, body }) {
+      const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers) }
+      const input = await validate(web, await body())
+      const saved = await web.blog.posts.create(
+        { author: caller.name, ...input },
+        { ...options, by: caller.name },
+      )
+      return replySaved(web, saved, 201)
+    },
+  }),
+  endpoint({
+    id: 'readPost',
+    at: 'GET /api/posts/{id}',
+    summary: 'Get a post.',
+    details:
+      'Unpublished posts require a token. With `include=commentCount`, the `ETag` is not the revision: use `revision` for `If-Match`.',
+    scope: 'none',
+    headers: ['If-None-Match'],
+    query: postReadQuery,
+    lenient: lenientParams,
+    response: postSchema,
+    statuses: { 200: 'The post.', 304: 'The post still matches `If-None-Match`.' },
+    responseHeaders: ['ETag'],
+    errorCodes: ['BLOG_GONE'],
+    async run({ web, c, caller, query, id }) {
+      const post = await readVisible(web, id(), caller, readTuning(query))
+      if (splitFieldNames(query.include).includes('commentCount')) {
+        const counts = await web.blog.comments.counts([post.id], readTuning(query))
+        const value = await serializePost(web, post, query.urls)
+        // Comments do not change the revision, so this response gets the default ETag, a hash of its body.
+        return { value: { ...value, commentCount: counts.get(post.id) ?? 0 } }
+      }
+      const etag = `"${post.revision}"`
+      if (matchesIfNoneMatch(c.req.header('if-none-match'), [post.revision])) {
+        return new Response(null, { status: 304, headers: { etag, ...cacheHeaders(caller) } })
+      }
+      return { value: await serializePost(web, post, query.urls), headers: { etag } }
+    },
+  }),
+  endpoint({
+    id: 'readDelivery',
+    at: 'GET /api/posts/{id}/delivery',
+    summary: 'Get the newsletter delivery record of a post.',
+    scope: 'read',
+    response: deliverySchema,
+    statuses: { 200: 'The delivery record. All counts are 0 if the post was not emailed.' },
+    async run({ web, caller, id }) {
+      const post = await readVisible(web, id(), caller)
+      return { value: await web.blog.deliveries.read(post.id) }
+    },
+  }),
+  endpoint({
+    ...saveOptions,
+    id: 'replacePost',
+    at: 'PUT /api/posts/{id}',
+    summary: 'Replace a post.',
+    details: `${mergeNote} Read-only fields are ignored, so a post can be sent back as it was read.`,
+    body: fullPostSchema,
+    run: (request) => save(request, 'replace', request.body),
+  }),
+  endpoint({
+    ...saveOptions,
+    id: 'changePost',
+    at: 'PATCH /api/posts/{id}',
+    summary: 'Update fields of a post.',
+    details: `${mergeNote} Conflicts listed in \`resolves\` are resolved in favour of the saved text.`,
+    body: postChangeSchema,
+    run: (request) => save(request, 'change', request.body),
+  }),
+  endpoint({
+    ...saveOptions,
+    id: 'deletePost',
+    at: 'DELETE /api/posts/{id}',
+    summary: 'Delete a post.',
+    details:
+      'It can be published again. If it was edited concurrently, it becomes a draft with a conflict instead.',
+    run: (request) => save(request, 'change', () => Promise.resolve({ status: 'deleted' })),
+  }),
+]

@@ -1,0 +1,98 @@
+/** `/api/search`: the JSON equivalent of `/search`. */
+
+import { z } from 'zod'
+
+import { limits } from '../../../common/limits.ts'
+import type { Piece } from '../../../search/query/excerpt.ts'
+import type { SearchResult } from '../../../search/search.ts'
+import { escapeHtml } from '../../../common/text.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { requireSearch } from '../pages/search.tsx'
+import { WebError } from '../request/problem.ts'
+import { normaliseSearchTerms } from '../cache/page-key.ts'
+import { endpoint, paging, type Endpoint } from './endpoint.ts'
+import { entryFields, serializeEntry, type PostEntryJson } from './post-schemas.ts'
+import { defineResponse, nextSchema } from './schema-names.ts'
+
+/** An offset into the results. New posts may shift them between two pages. */
+const cursorPattern = /^found-(\d{1,4})$/
+
+const resultsSchema = defineResponse('Found', 'Search results, best match first.', {
+  posts: z.array(
+    z.object({
+      ...entryFields,
+      snippet: z.string().describe('An HTML excerpt with the matches in `<mark>`.'),
+    }),
+  ),
+  next: nextSchema,
+  total: z.int().min(0),
+  isLoose: z
+    .boolean()
+    .describe('True if no post matches every term, so the results match only some.'),
+  meant: z.string().nullable().describe('The corrected query, if a term was unknown.'),
+  isWhole: z
+    .boolean()
+    .describe(
+      'False if results may be incomplete, because the index is being built, behind or full.',
+    ),
+  isFull: z
+    .boolean()
+    .describe(
+      'True if the built-in index is full, so that older posts match only by title, tags and author. ' +
+        'The operator can raise `RINGPOST_MEMORY_MB` or set `RINGPOST_SEARCH_URL`.',
+    ),
+})
+
+const queryError = `q must have 1 to ${limits.searchQueryCharsMax} characters.`
+
+function parseCursor(cursor: string): number {
+  const offset = Number(cursorPattern.exec(cursor)?.[1] ?? NaN)
+  if (offset <= limits.searchResultsMax) return offset
+  throw new WebError('BLOG_BAD_PARAMETER', 'cursor must be the next value of the previous page.')
+}
+
+/** The snippet is escaped HTML with the matches in `<mark>`. */
+function serializeResult(
+  web: AppContext,
+  { post, text }: SearchResult,
+): PostEntryJson & { readonly snippet: string } {
+  const publishedAt = post.publishedAt ?? post.updatedAt
+  return { ...serializeEntry(web, { ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
+}
+
+function pieceHtml({ text, isMatch }: Piece): string {
+  return isMatch ? `<mark>${escapeHtml(text)}</mark>` : escapeHtml(text)
+}
+
+export const searchEndpoints: readonly Endpoint[] = [
+  endpoint({
+    id: 'search',
+    at: 'GET /api/search',
+    summary: 'Search published posts.',
+    scope: 'none',
+    query: z.object({
+      ...paging(limits.apiLimitMax),
+      q: z
+        .string({ error: queryError })
+        .overwrite(normaliseSearchTerms)
+        .min(1, { error: queryError })
+        .max(limits.searchQueryCharsMax, { error: queryError })
+        .describe('Search terms. Typos are tolerated, and `"quoted phrases"` match exactly.'),
+    }),
+    response: resultsSchema,
+    statuses: { 200: 'A page of results.' },
+    async run({ web, c, query }) {
+      const { q, limit, cursor } = query
+      const offset = cursor === undefined ? 0 : parseCursor(cursor)
+      const at = { offset, limit }
+      const found = await requireSearch(web).find(q, at, c.req.raw.signal)
+      const { results, total, isLoose, meant = null, state } = found
+      const nextOffset = offset + limit
+      const next =
+        nextOffset < Math.min(total, limits.searchResultsMax) ? `found-${String(nextOffset)}` : null
+      const posts = results.map((result) => serializeResult(web, result))
+      const { isWhole, isFull } = state
+      return { value: { posts, next, total, isLoose, meant, isWhole: isWhole && !isFull, isFull } }
+    },
+  }),
+]

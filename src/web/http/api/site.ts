@@ -1,0 +1,94 @@
+/** `/api/settings`. */
+
+import { z } from 'zod'
+
+import { contentTypeSchema } from '../../../../buckets/sites/content-types.ts'
+import { themeSettingsSchema } from '../../../../buckets/sites/theme.ts'
+import { limits } from '../../../common/limits.ts'
+import type { SettingsChange, SiteSettings } from '../../../store/blog/blog.ts'
+import {
+  endpoint,
+  readQuorumParams,
+  readTuning,
+  writeQuorumParams,
+  writeTuning,
+  type Endpoint,
+} from './endpoint.ts'
+import { defineResponse, optional, defineStrictRequest } from './schema-names.ts'
+
+const links = z.array(z.object({ name: z.string(), url: z.string() }))
+
+const fields = {
+  title: z.string(),
+  tagline: z.string(),
+  about: z.string().describe('Markdown, shown in the sidebar.'),
+  aboutPicture: z.string().describe('An HTTPS URL, a path on this site, or empty for none.'),
+  colophon: z.string().describe('Markdown.'),
+  stuff: links.describe('The links in the “Stuff I use” section.'),
+  menu: links.describe('Navigation links in addition to the built-in sections.'),
+  language: z.string().describe('The blog’s language, such as `en`.'),
+  timeZone: z.string().describe('The IANA time zone for dates and archives, such as `Asia/Tokyo`.'),
+  spamSince: z.int().nullable().describe('The year in which the spam count started.'),
+  spamBefore: z
+    .int()
+    .describe('The number of spam comments blocked before this store started counting.'),
+  comments: z.enum(['open', 'closed']).describe('`closed` disables new comments on all posts.'),
+  commentDays: z
+    .int()
+    .nullable()
+    .describe('The number of days for which a new post accepts comments, or null for no limit.'),
+  commentOrigins: z
+    .array(z.string())
+    .describe('Other origins whose pages may submit comments, such as `https://www.example.com`.'),
+  views: z.enum(['on', 'off']).describe('`off`: views are not counted.'),
+  webmentions: z
+    .enum(['on', 'off'])
+    .describe('`on` sends webmentions to the pages that new posts link to.'),
+  look: themeSettingsSchema.describe(
+    'The theme settings, as in a theme file. An empty object selects the default theme.',
+  ),
+  kinds: z
+    .array(z.object({ name: z.string(), schema: contentTypeSchema }))
+    .describe('Custom content types, each defined by a JSON Schema.'),
+} satisfies Record<keyof SiteSettings, z.ZodType>
+
+const settingsSchema = defineResponse('Settings', 'The site settings.', fields)
+
+const changeSchema: z.ZodType<SettingsChange> = defineStrictRequest(
+  'SettingsChange',
+  'The fields to update. Omitted fields are unchanged.',
+  {
+    ...optional(fields),
+    kinds: z
+      .array(z.object({ name: z.string(), schema: contentTypeSchema.nullable() }))
+      .describe('The content types to add or update. A null schema removes the type.')
+      .exactOptional(),
+  },
+)
+
+export const siteEndpoints: readonly Endpoint[] = [
+  endpoint({
+    id: 'readSettings',
+    at: 'GET /api/settings',
+    summary: 'Get the site settings.',
+    scope: 'none',
+    query: z.object(readQuorumParams),
+    response: settingsSchema,
+    statuses: { 200: 'All settings.' },
+    run: async ({ web, query }) => ({ value: await web.blog.settings(readTuning(query)) }),
+  }),
+  endpoint({
+    id: 'changeSettings',
+    at: 'PATCH /api/settings',
+    summary: 'Update the site settings.',
+    scope: 'admin',
+    query: z.object(writeQuorumParams),
+    body: changeSchema,
+    response: settingsSchema,
+    statuses: { 200: 'All settings, after the update.' },
+    async run({ web, caller, query, body }) {
+      const change = await body(limits.settingsFormBytesMax)
+      return { value: await web.blog.changeSettings(change, caller.name, writeTuning(query)) }
+    },
+  }),
+]

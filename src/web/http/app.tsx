@@ -1,0 +1,116 @@
+/**
+ * The blog as one Hono app: pages, feeds, the admin interface, the JSON API and operational endpoints.
+ *
+ * Invariants: a cached page contains no visitor-specific data, and no link is built from the `Host` header.
+ * Sockets are handled in `src/cli/server`, storage and merging in `src/store`.
+ */
+
+import { Hono } from 'hono'
+
+import { createInvitationUrl } from './admin/users/invitation.ts'
+import { routeAdmin } from './admin/route-admin.tsx'
+import { routeApi } from './api/api.ts'
+import { routeApps } from './apps/routes.ts'
+import { routeMedia } from './files/media.ts'
+import { routeResizedImages } from './files/resized-images.ts'
+import { createRenderedPosts, type RenderedPosts } from './rendering/rendered-posts.ts'
+import type { Env } from './request/env.ts'
+import { createCommentRateLimits } from './request/sender.ts'
+import { routeOperations } from './routes/operations.ts'
+import { routePublic } from './routes/public-routes.ts'
+import { createLifecycle } from './lifecycle.ts'
+import { limitSharedCaching } from './cache/shared-cache.ts'
+import {
+  addDefaultHeaders,
+  admitReads,
+  handleError,
+  handleUnmatched,
+  preloadSettings,
+  recordRequests,
+  serveCachedPage,
+} from './middleware.ts'
+import { createParts, type AppParts, type SiteDeps } from './parts.ts'
+
+export { postPath } from './urls/links.ts'
+export { outwardLinks } from './apps/outward-links.ts'
+export type { ClusterReport, ReportedNodeStats, ReportedNode } from './context/app-context.ts'
+export type {
+  CommandOutput,
+  HandoffStatus,
+  ReportedMember,
+  ReportedServers,
+} from './context/app-context.ts'
+export type { Metrics } from './metrics/metrics.ts'
+export type { FileToImport, Imports, ImportState } from './context/app-context.ts'
+export { createRenderedPosts, type RenderedPosts }
+export { createSubscriberEmails } from './subscribers/emails.ts'
+export type { Library } from './page-data/crossposts.ts'
+export type { ServedSites } from './context/app-context.ts'
+export type { SetupOffer } from './context/app-context.ts'
+
+export interface AppDeps extends SiteDeps {
+  /** For an additional site: the first site's app. They share metrics and limits, and this site gets smaller caches. */
+  readonly firstApp?: BlogApp | undefined
+}
+
+export interface BlogApp extends Hono<Env> {
+  /** Loads the saved state and pages, and starts keeping them up to date. Call it before the first request. */
+  start(): Promise<void>
+  /** Stops background tasks and workers. Call it after the server has stopped accepting requests. */
+  close(): Promise<void>
+}
+
+/** The package exports only `BlogApp`, so the parts can change between releases. */
+export interface AppWithParts extends BlogApp {
+  readonly parts: AppParts
+}
+
+const hasParts = (app: BlogApp | undefined): app is AppWithParts =>
+  app !== undefined && 'parts' in app
+
+/** @returns an app for any `fetch`-based server, optimised for @hono/node-server. */
+export function createApp({ firstApp, ...deps }: AppDeps): AppWithParts {
+  const parts = createParts(deps, hasParts(firstApp) ? firstApp.parts : undefined)
+  const { web, metrics } = parts
+  web.blog.comments.setIdSecret(web.config.secret)
+  const budgets = createCommentRateLimits(deps.clock)
+  const app = new Hono<Env>()
+
+  // defence: own-origin
+  app.use(serveCachedPage(web))
+  app.use(recordRequests(web, metrics))
+  app.use(addDefaultHeaders(web))
+  app.use(admitReads(parts))
+  const { sharedCacheSeconds = 0 } = web.config
+  if (sharedCacheSeconds > 0) app.use('/media/*', limitSharedCaching(sharedCacheSeconds))
+
+  routeOperations(app, web, metrics)
+  routeAdmin(app, web)
+  routeApi(app, web, budgets)
+  routeApps(app, web)
+  routeResizedImages(app, web)
+  routeMedia(app, web)
+  app.use(preloadSettings(web))
+  routePublic(app, web, budgets)
+
+  app.notFound(handleUnmatched(web, app))
+  app.onError((error, c) => handleError(web, c, error))
+
+  return Object.assign(app, { parts }, createLifecycle(deps, parts, app.fetch))
+}
+
+/** Creates the first administrator. @returns the link to set a password, or undefined if an account already has one. */
+export async function inviteFirstAdmin(
+  app: AppWithParts,
+  name: string,
+  by: string,
+): Promise<string | undefined> {
+  const { web } = app.parts
+  const accounts = await web.blog.authors.list()
+  if (accounts.some(({ hasPassword }) => hasPassword)) return undefined
+  const pendingAdmin = accounts.find(({ role }) => role === 'admin')
+  return createInvitationUrl(
+    web,
+    pendingAdmin ?? (await web.blog.authors.add({ name, role: 'admin' }, by)),
+  )
+}

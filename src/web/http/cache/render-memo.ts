@@ -1,0 +1,71 @@
+/**
+ * Reuses a rendered page if its inputs are unchanged. An expired page then costs its reads, but no Markdown, HTML or
+ * compression. So does the page for a visitor with a cookie, who bypasses the page cache.
+ *
+ * Invariant: a page is reused only if all its inputs were read again and have the same fingerprint.
+ */
+
+import { LRUCache } from 'lru-cache'
+
+import { shortHash } from '../../../common/ids.ts'
+import type { Clock } from '../../../common/ports.ts'
+import { PageBody, type MemoEntry, type Page } from './cached-page.ts'
+
+export interface RenderMemo {
+  /**
+   * @param key - the page's cache key. One page is memoised per key.
+   * @param parts - inputs that are compared by identity.
+   * @param data - inputs that are compared as JSON.
+   */
+  page(
+    key: string,
+    parts: readonly (object | undefined)[],
+    data: readonly unknown[],
+    render: () => Page | Promise<Page>,
+  ): Promise<Page>
+}
+
+interface RenderMemoOptions {
+  readonly clock: Clock
+  /** Finds the entry of a page in the page cache, at any age. */
+  readonly findCached: (key: string) => MemoEntry | undefined
+  /** For the latest pages, which the page cache may lack. It counts their uncompressed size. */
+  readonly bytesMax: number
+}
+
+/** Pages are re-rendered this close to a scheduled publication, because their `Cache-Control` header changes. */
+const publicationNearMs = 120_000
+
+const partNumbers = new WeakMap<object, number>()
+let lastPartNumber = 0
+
+/** Identifies an object without keeping it in memory. */
+function numberPart(part: object | undefined): number {
+  if (part === undefined) return 0
+  const number = partNumbers.get(part) ?? ++lastPartNumber
+  partNumbers.set(part, number)
+  return number
+}
+
+export function createRenderMemo({ clock, findCached, bytesMax }: RenderMemoOptions): RenderMemo {
+  const latest = new LRUCache<string, MemoEntry>({ maxSize: bytesMax })
+  return {
+    async page(key, parts, data, render) {
+      const fingerprint = shortHash(JSON.stringify([key, parts.map(numberPart), data]))
+      const previous = [latest.get(key), findCached(key)].find(
+        (entry) => entry?.fingerprint === fingerprint,
+      )
+      const expiresAtMs = previous?.page.expiresAtMs ?? Infinity
+      if (previous && expiresAtMs - clock.nowMs() > publicationNearMs) {
+        return { ...previous.page, memo: previous }
+      }
+      const rendered = await render()
+      const { body, freshMs, isMissing, isProvisional } = rendered
+      const isPartial = freshMs !== undefined || isMissing === true || isProvisional === true
+      if (isPartial || typeof body !== 'string') return rendered
+      const memo = { fingerprint, page: { ...rendered, body: new PageBody(body) } }
+      latest.set(key, memo, { size: Buffer.byteLength(body) + 4_096 })
+      return { ...memo.page, memo }
+    },
+  }
+}

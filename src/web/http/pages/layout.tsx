@@ -1,0 +1,480 @@
+/** The layout of every public page: head, masthead, main content, sidebar and footer. */
+
+import { isValidElement, type Child } from 'hono/jsx'
+import { raw } from 'hono/html'
+import type { StringBufferWithCallbacks } from 'hono/utils/html'
+
+import { sortByIdOrder } from '../../../../buckets/sites/theme.ts'
+import { assert } from '../../../common/errors.ts'
+import { shortHash } from '../../../common/ids.ts'
+import { limits } from '../../../common/limits.ts'
+import { normaliseLocalPath, normaliseUrlOrPath, escapeHtml } from '../../../common/text.ts'
+import type { SiteSettings } from '../../../store/blog/blog.ts'
+import { noticeSlot, adminBarSlot, type Page } from '../cache/cached-page.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
+import { appLinks, webmentionPath } from '../urls/links.ts'
+import { buildThemeStyle, type ThemeStyle } from '../themes/themes.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { withPunctuation } from '../../../content/markdown/punctuation.ts'
+import {
+  collectFrameSources,
+  collectMediaSources,
+  contentHash,
+  contentSecurityPolicy,
+  emailObfuscationOff,
+} from '../request/security.ts'
+import { createEnglishLocale, withLocale, useMessages, type Locale } from '../i18n/locale.ts'
+import { isRightToLeft, english, type Messages } from '../i18n/messages.ts'
+import { Sidebar } from './sidebar.tsx'
+import { toPreviewImage } from './preview-image.ts'
+
+/** The built-in navigation entries. */
+const sections = ['archive', 'tags', 'about', 'subscribe', 'search'] as const
+
+export interface NavigationEntry extends Link {
+  readonly isHidden: boolean
+}
+
+interface Link {
+  readonly url: string
+  readonly name: string
+}
+
+/**
+ * Whether a custom menu entry replaces a built-in one, by having its URL or linking to a page with its slug or name.
+ */
+function replacesSection({ url, name }: Link, section: Link): boolean {
+  if (url === section.url || url === `/pages${section.url}`) return true
+  return url.startsWith('/pages/') && name.toLowerCase() === section.name.toLowerCase()
+}
+
+/** All entries that the navigation can have, in the order of the theme. */
+export function buildNavigation(
+  { menu, look }: Pick<SiteSettings, 'menu' | 'look'>,
+  { layout, search }: Pick<Messages, 'layout' | 'search'> = english,
+): readonly NavigationEntry[] {
+  const named = look.menu ?? []
+  const names = { ...layout, search: search.title }
+  const builtIn = sections.map((section) => ({ url: `/${section}`, name: names[section] }))
+  const all = [...builtIn.slice(0, 3), ...menu, ...builtIn.slice(3)].filter(
+    (entry) => !builtIn.includes(entry) || !menu.some((link) => replacesSection(link, entry)),
+  )
+  const urls = named.map(({ url }) => url)
+  return sortByIdOrder(all, ({ url }) => url, urls).map(({ url, name }) => ({
+    url,
+    name,
+    isHidden: named.some((item) => item.url === url && item.isHidden === true),
+  }))
+}
+
+interface MastheadProps {
+  readonly layout: LayoutData
+  readonly navigation: readonly NavigationEntry[]
+  /** The path of the page. */
+  readonly path: string
+  /** The front page: the site's title is its heading. */
+  readonly isFront: boolean
+}
+
+/** The number of menu characters, including spacing, that fit on one line on a phone. */
+const menuLineCharsMax = 42
+
+function Masthead({ layout, navigation, path, isFront }: MastheadProps): Child {
+  const { title, tagline, look } = layout.settings
+  const logo = normaliseLocalPath(look.logo ?? '')
+  const logoImage = <img class="logo" src={logo} alt={title} {...layout.logoSize} />
+  const name = <a href="/">{logo === undefined ? title : logoImage}</a>
+  const isInMenu = layout.menu.some(({ url }) => url === path)
+  const section = isInMenu ? path : /^\/[a-z]+/.exec(path)?.[0]
+  const { messages, admin } = layout.locale
+  // The tags page passes no tags, in order to hide the sidebar's tag cloud.
+  const hasTags = layout.tags.length > 0 || path === '/tags'
+  const entries = navigation.filter(
+    ({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags),
+  )
+  const isLong = entries.map((item) => item.name).join('  ').length > menuLineCharsMax
+  return (
+    <header class={isLong ? 'masthead folded' : 'masthead'}>
+      <div class="brand">
+        {isFront ? <h1 class="site-title">{name}</h1> : <p class="site-title">{name}</p>}
+        {tagline === '' ? null : <p class="tagline">{tagline}</p>}
+      </div>
+      <nav aria-label={messages.layout.menu}>
+        {/* The list is a sibling of this element, so wide screens can show it even when this is closed. */}
+        {isLong ? (
+          <details class="fold">
+            <summary>{admin.appearance.menu}</summary>
+          </details>
+        ) : null}
+        <ul>
+          {entries.map(({ url, name: label }) => (
+            <li>
+              {url === section ? (
+                <a href={url} aria-current={section === path ? 'page' : 'true'}>
+                  {label}
+                </a>
+              ) : (
+                <a href={normaliseUrlOrPath(url)}>{label}</a>
+              )}
+            </li>
+          ))}
+        </ul>
+      </nav>
+    </header>
+  )
+}
+
+/**
+ * Renders JSX synchronously. Hono's `toString` supports async components through AsyncLocalStorage, whose first use
+ * slows down every promise in the process on Node 20 and 22.
+ *
+ * @param locale - a locale, or a time zone for English. Defaults to that of the page being rendered.
+ */
+export function renderToText(node: Child, locale?: Locale | string): string {
+  assert(isValidElement(node), 'expected a JSX element')
+  const buffer: StringBufferWithCallbacks = Object.assign([''], { callbacks: [] })
+  const resolvedLocale = typeof locale === 'string' ? createEnglishLocale(locale) : locale
+  withLocale(resolvedLocale, () => node.toStringToBuffer(buffer))
+  const [text] = buffer
+  const isSynchronous =
+    buffer.length === 1 && buffer.callbacks.length === 0 && typeof text === 'string'
+  assert(isSynchronous, 'components must be synchronous; load data before rendering')
+  // Hono's JSX writes `<br/>`; `<br>` is shorter. No text holds an unescaped `/>`.
+  return text.replaceAll('/>', '>')
+}
+
+function Footer({ layout }: { layout: LayoutData }): Child {
+  const { archive, subscribe } = useMessages().layout
+  return (
+    <footer class="foot">
+      <p>
+        <a href="/">{layout.settings.title}</a> · <a href="/archive">{archive}</a> ·{' '}
+        <a href="/subscribe">{subscribe}</a>
+      </p>
+    </footer>
+  )
+}
+
+interface RenderedLayout {
+  readonly navigation: readonly NavigationEntry[]
+  readonly sidebar: string
+  readonly style: ThemeStyle
+}
+
+/** Cached for all pages, because the sidebar and stylesheet make up most of the HTML around a post. */
+const renderedLayouts = new WeakMap<LayoutData, RenderedLayout>()
+
+function renderLayout(web: AppContext, layout: LayoutData): RenderedLayout {
+  const rendered = renderedLayouts.get(layout) ?? {
+    navigation: buildNavigation({ ...layout.settings, menu: layout.menu }, layout.locale.messages),
+    sidebar: renderToText(<Sidebar layout={layout} />, layout.locale),
+    style: buildThemeStyle(web.assets, layout.settings.look),
+  }
+  renderedLayouts.set(layout, rendered)
+  return rendered
+}
+
+const layoutTags = new WeakMap<LayoutData, string>()
+
+/** A fingerprint of what a post's page shows of the layout. An edit of another post usually leaves it unchanged. */
+export function getLayoutTag(web: AppContext, layout: LayoutData): string {
+  const known = layoutTags.get(layout)
+  if (known !== undefined) return known
+  // The settings determine the locale, and the sidebar contains the tags and the spam count.
+  const { locale: _locale, tags, spamKilled: _spamKilled, newest, ...rest } = layout
+  const authors = newest.map(({ author }) => author)
+  const { sidebar } = renderLayout(web, layout)
+  const tag = shortHash(JSON.stringify([rest, authors, tags.length > 0, sidebar]))
+  layoutTags.set(layout, tag)
+  return tag
+}
+
+export function documentLanguage(language: string): {
+  readonly lang: string
+  readonly dir?: 'rtl'
+} {
+  return isRightToLeft(language) ? { lang: language, dir: 'rtl' } : { lang: language }
+}
+
+/** Serialises the translations for `src/web/browser/shared/messages.ts`, which has English built in. */
+function serialiseScriptMessages({ isEnglish, messages }: Locale): string | undefined {
+  return isEnglish ? undefined : JSON.stringify(messages.scripts)
+}
+
+/** @returns the `<body>` element. */
+function renderBody(
+  web: AppContext,
+  layout: LayoutData,
+  head: Head,
+  children: Child,
+  around: { readonly isFront: boolean; readonly aside: Child },
+): string {
+  const { navigation, sidebar } = renderLayout(web, layout)
+  const { language } = layout.settings
+  const body = (
+    <body
+      lang={(head.language ?? language) === language ? undefined : language}
+      data-words={head.script === undefined ? undefined : serialiseScriptMessages(layout.locale)}
+    >
+      <a class="skip" href="#main">
+        {layout.locale.messages.layout.skip}
+      </a>
+      {raw(emailObfuscationOff.start)}
+      {raw(adminBarSlot)}
+      <Masthead
+        layout={layout}
+        navigation={navigation}
+        path={head.canonical ?? ''}
+        isFront={around.isFront}
+      />
+      {raw(noticeSlot)}
+      <div class={around.aside === null ? 'columns' : 'columns with-toc'}>
+        <main id="main" tabindex={-1}>
+          {children}
+        </main>
+        {around.aside}
+        {raw(sidebar)}
+      </div>
+      <Footer layout={layout} />
+      {raw(emailObfuscationOff.end)}
+    </body>
+  )
+  return withPunctuation(renderToText(body, layout.locale), layout.settings)
+}
+
+/**
+ * @param isBrief - limits caching to a second, for searches and incomplete pages. @param staleSeconds - the
+ *   stale-while-revalidate period.
+ */
+function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number): string {
+  if (!isShared) return 'private, no-store'
+  // Missing content may only be temporarily unreadable.
+  if (isBrief) return 'public, max-age=1, must-revalidate, stale-if-error=0'
+  return `public, max-age=0, stale-while-revalidate=${staleSeconds}, stale-if-error=86400`
+}
+
+/** Renders a page in the site's layout. */
+export function htmlPage(
+  web: AppContext,
+  layout: LayoutData,
+  head: Head,
+  children: Child,
+  options: Omit<Partial<Page>, 'body' | 'headers'> & {
+    readonly dependsOn: readonly string[]
+    readonly isFront?: boolean
+    /** Content shown beside the main column. */
+    readonly aside?: Child
+  },
+): Page {
+  const { isFront = false, aside = null, status = 200, ...rest } = options
+  const nowMs = web.clock.nowMs()
+  // Every publication changes the sidebar's tags. A 404 uses cached layout data, whose next publication may be in the
+  // past.
+  const isBehind = options.isMissing === true && (layout.nextPublicationMs ?? Infinity) <= nowMs
+  const expiresAtMs = Math.min(
+    options.expiresAtMs ?? Infinity,
+    isBehind ? Infinity : (layout.nextPublicationMs ?? Infinity),
+  )
+  const jsonLd = head.jsonLd === undefined ? undefined : scriptJson(head.jsonLd)
+  const freshMs = options.freshMs ?? (layout.isComplete ? undefined : limits.missingPageFreshMs)
+  const { style } = renderLayout(web, layout)
+  // Render the body separately, so that scans for punctuation, iframes and media skip the long inline stylesheet.
+  const bodyHtml = renderBody(web, layout, head, children, { isFront, aside })
+  const { language } = layout.settings
+  const html = tag('html', { ...documentLanguage(language), lang: head.language ?? language })
+  const body = `<!DOCTYPE html>${html}${headTags(web, layout, head, style, jsonLd)}${bodyHtml}</html>`
+  // Other caches must not show the old page after a scheduled publication.
+  const staleSeconds = expiresAtMs - nowMs < 120_000 ? 0 : 30
+  const isBrief =
+    options.isMissing === true || options.isUnbounded === true || freshMs !== undefined
+  const headers = {
+    'content-type': 'text/html; charset=utf-8',
+    'cache-control': cacheControl(options.isCacheable !== false, isBrief, staleSeconds),
+    'content-security-policy': contentSecurityPolicy({
+      scripts: jsonLd === undefined ? [] : [contentHash(jsonLd)],
+      style: style.hash,
+      hasOwnScript: head.script !== undefined,
+      frames: collectFrameSources(bodyHtml),
+      played: collectMediaSources(bodyHtml),
+    }),
+  }
+  return { ...rest, expiresAtMs, freshMs, status, headers, body }
+}
+
+// The `<head>` of a page, also for search engines, feed readers and other sites.
+//
+// Written as text, not as JSX: Hono's `<head>` element uses an AsyncLocalStorage, and its first use slows down every
+// promise of the process on Node 20 and 22.
+
+export interface FeedLink {
+  readonly title: string
+  readonly path: string
+  /** Default: Atom. */
+  readonly type?: 'atom+xml' | 'rss+xml' | 'feed+json'
+}
+
+export interface Head {
+  /** Absent on the front page, whose title is the site's. */
+  readonly title?: string
+  readonly description?: string
+  /** The language of the title and the main content. The layout around them stays in the site's language. */
+  readonly language?: string
+  /** The canonical path and query. Absent on error pages. */
+  readonly canonical?: string
+  /** For a crosspost, the original's URL, which becomes the canonical URL. */
+  readonly home?: string | undefined
+  readonly prev?: string | undefined
+  readonly next?: string | undefined
+  /** All language versions, including this one. */
+  readonly translations?: readonly { readonly language: string; readonly path: string }[]
+  readonly article?: {
+    readonly publishedAt: string | null
+    readonly updatedAt: string
+    readonly tags: readonly string[]
+  }
+  /** The absolute URL of the post's image. */
+  readonly image?: string | undefined
+  /** schema.org data, as a JSON value. */
+  readonly jsonLd?: unknown
+  /** Feeds in addition to the site's main ones. */
+  readonly feeds?: readonly FeedLink[] | undefined
+  readonly isUnlisted?: boolean
+  /** Path of the page's script. */
+  readonly script?: string | undefined
+}
+
+/** Serialises JSON so that it cannot close its script element. */
+function scriptJson(value: unknown): string {
+  // defence: json-in-html
+  return JSON.stringify(value).replace(/[<>&\u2028\u2029]/g, escapeInScript)
+}
+
+function escapeInScript(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+}
+
+/** A start tag. */
+function tag(name: 'html' | 'meta' | 'link', attributes: Readonly<Record<string, string>>): string {
+  let text = `<${name}`
+  // defence: head-attribute-escaping
+  for (const key in attributes) text += ` ${key}="${escapeHtml(attributes[key] ?? '')}"`
+  return `${text}>`
+}
+
+const named = (name: string, content: string): string => tag('meta', { name, content })
+const property = (name: string, content: string): string => tag('meta', { property: name, content })
+/** Browsers and feed readers list the feeds of a page by their titles. */
+const feedTitleSuffixes = { 'atom+xml': '', 'rss+xml': ' (RSS)', 'feed+json': ' (JSON Feed)' }
+const feed = ({ type = 'atom+xml', title: name, path }: FeedLink): string => {
+  const title = name + feedTitleSuffixes[type]
+  return tag('link', { rel: 'alternate', type: `application/${type}`, title, href: path })
+}
+
+const headStart =
+  '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'
+
+function colours({ backgrounds }: ThemeStyle): string {
+  const themeColours = (['light', 'dark'] as const).map((scheme) => {
+    const media = `(prefers-color-scheme: ${scheme})`
+    return tag('meta', { name: 'theme-color', media, content: backgrounds[scheme] })
+  })
+  return named('color-scheme', 'light dark') + themeColours.join('')
+}
+
+/** Links to the site's icon, or to Ringpost's by default. */
+function iconLink(web: AppContext, layout: LayoutData): string {
+  const customIcon = normaliseLocalPath(layout.settings.look.icon ?? '')
+  if (customIcon === undefined) {
+    return tag('link', { rel: 'icon', href: web.assets.icon.path, type: 'image/svg+xml' })
+  }
+  return (
+    tag('link', { rel: 'icon', href: customIcon }) +
+    tag('link', { rel: 'apple-touch-icon', href: customIcon })
+  )
+}
+
+function links(web: AppContext, layout: LayoutData, head: Head): readonly string[] {
+  const { canonical, prev, next } = head
+  const site = layout.settings.title
+  return [
+    iconLink(web, layout),
+    canonical === undefined
+      ? ''
+      : tag('link', { rel: 'canonical', href: head.home ?? web.links.absolute(canonical) }),
+    prev === undefined ? '' : tag('link', { rel: 'prev', href: prev }),
+    next === undefined ? '' : tag('link', { rel: 'next', href: next }),
+    ...(head.translations ?? []).map(({ language, path }) =>
+      tag('link', { rel: 'alternate', hreflang: language, href: web.links.absolute(path) }),
+    ),
+    tag('link', {
+      rel: 'search',
+      type: 'application/opensearchdescription+xml',
+      title: site,
+      href: '/opensearch.xml',
+    }),
+    head.article && web.downloads ? tag('link', { rel: 'webmention', href: webmentionPath }) : '',
+    ...(canonical === '/' ? appLinks(web.links).map((link) => tag('link', link)) : []),
+    feed({ title: site, path: '/feed.atom' }),
+    feed({ title: site, path: '/feed.rss', type: 'rss+xml' }),
+    feed({ title: site, path: '/feed.json', type: 'feed+json' }),
+    ...(head.feeds ?? []).map(feed),
+  ]
+}
+
+/** Open Graph and Twitter cards: how other sites show a link to the page. */
+function socialMetaTags(
+  web: AppContext,
+  layout: LayoutData,
+  head: Head,
+  description: string,
+): readonly string[] {
+  const { article, canonical, language = layout.settings.language } = head
+  const { title: site, look } = layout.settings
+  const card = normaliseLocalPath(look.card ?? '')
+  const image =
+    head.image ?? (card === undefined ? undefined : toPreviewImage(card, web.links.absolute('/')))
+  return [
+    property('og:site_name', site),
+    property('og:title', head.title ?? site),
+    property('og:type', article ? 'article' : 'website'),
+    // Open Graph locales require a country.
+    /^[a-z]{2,3}-[A-Z]{2}$/.test(language) ? property('og:locale', language.replace('-', '_')) : '',
+    description === '' ? '' : property('og:description', description),
+    canonical === undefined ? '' : property('og:url', head.home ?? web.links.absolute(canonical)),
+    image === undefined ? '' : property('og:image', image),
+    article?.publishedAt == null ? '' : property('article:published_time', article.publishedAt),
+    article ? property('article:modified_time', article.updatedAt) : '',
+    ...(article?.tags ?? []).map((item) => property('article:tag', item)),
+    named('twitter:card', image === undefined ? 'summary' : 'summary_large_image'),
+  ]
+}
+
+/** @param jsonLd - already escaped for a script element. */
+function headTags(
+  web: AppContext,
+  layout: LayoutData,
+  head: Head,
+  style: ThemeStyle,
+  jsonLd: string | undefined,
+): string {
+  const site = layout.settings.title
+  const title = head.title === undefined ? site : `${head.title} : ${site}`
+  const description = head.description ?? layout.settings.tagline
+  return [
+    headStart,
+    `<title>${escapeHtml(title)}</title>`,
+    description === '' ? '' : named('description', description),
+    colours(style),
+    head.isUnlisted === true ? named('robots', 'noindex') : '',
+    ...links(web, layout, head),
+    ...socialMetaTags(web, layout, head, description),
+    // These are built-in asset paths, so they need no escaping.
+    ...style.fonts.map(
+      (path) => `<link rel="preload" as="font" type="font/woff2" href="${path}" crossorigin>`,
+    ),
+    style.element,
+    jsonLd === undefined ? '' : `<script type="application/ld+json">${jsonLd}</script>`,
+    head.script === undefined ? '' : `<script src="${escapeHtml(head.script)}" defer></script>`,
+    '</head>',
+  ].join('')
+}

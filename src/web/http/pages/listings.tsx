@@ -1,0 +1,204 @@
+/** Pages that list the posts of a tag, a month or an author, and the page of all tags. */
+
+import type { Child } from 'hono/jsx'
+
+import { slugify, authorKey, authorPageNames } from '../../../../buckets/names.ts'
+import { limits } from '../../../common/limits.ts'
+import { upperFirst } from '../../../common/text.ts'
+import type { AnyListing } from '../../../store/blog/blog.ts'
+import type { Page } from '../cache/cached-page.ts'
+import { pagePath, tagPath, authorPath } from '../urls/links.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { formatPlural } from '../i18n/locale.ts'
+import { fill, type PluralForms, type PlaceholderValues } from '../i18n/messages.ts'
+import { EntryList, Pager } from './entry.tsx'
+import { missingPage } from './error-pages.tsx'
+import { htmlPage, type FeedLink } from './layout.tsx'
+import { TagCloud } from './sidebar.tsx'
+
+/** Renders the post count, the entries and pagination. @returns a 404 if the page has no posts. */
+export async function listingPage(
+  web: AppContext,
+  requested: { readonly name: AnyListing; readonly page: number },
+  view: {
+    readonly title: string
+    /** The path of the first page. */
+    readonly path: string
+    readonly dependsOn: readonly string[]
+    /** The message and values for the meta description, such as `2 posts about Riak.` */
+    readonly about: readonly [PluralForms, PlaceholderValues]
+    readonly feeds?: readonly FeedLink[]
+    /** Shown beside the count. */
+    readonly links: Child
+  },
+): Promise<Page> {
+  const { name, page } = requested
+  const { title, path, about, feeds } = view
+  const [layout, listing] = await Promise.all([
+    web.layoutCache.load(),
+    web.blog.listings.page(name, { limit: limits.listingPosts, page }),
+  ])
+  const dependsOn = [...view.dependsOn, 'settings']
+  if (listing.entries.length === 0) return missingPage(web, dependsOn)
+  const newer = page > 1 ? pagePath(path, page - 1) : undefined
+  const older = listing.next === null ? undefined : pagePath(path, page + 1)
+  const { locale } = layout
+  const { messages, number } = locale
+  return htmlPage(
+    web,
+    layout,
+    {
+      title: page > 1 ? fill(messages.layout.pageTitle, { title, page: number(page) }) : title,
+      description: upperFirst(formatPlural(locale, about[0], listing.total, about[1])),
+      canonical: pagePath(path, page),
+      prev: newer,
+      next: older,
+      feeds,
+    },
+    <>
+      <h1 class="listing-title" dir="auto">
+        {title}
+      </h1>
+      <p class="meta">
+        {formatPlural(locale, messages.list.posts, listing.total)} · {view.links}
+      </p>
+      <EntryList entries={listing.entries} />
+      <Pager
+        newer={newer}
+        older={older}
+        page={page}
+        pages={Math.max(page, Math.ceil(listing.total / limits.listingPosts))}
+      />
+    </>,
+    { dependsOn, expiresAtMs: listing.nextPublicationMs },
+  )
+}
+
+// `/tags` and `/tags/TAG`.
+
+const cloudMax = 60
+
+export async function tagsPage(web: AppContext): Promise<Page> {
+  const [layout, tags] = await Promise.all([web.layoutCache.load(), web.blog.listings.tags()])
+  const { messages, compare, number } = layout.locale
+  const sorted = [...tags].sort((a, b) => compare(a.name, b.name))
+  return htmlPage(
+    web,
+    { ...layout, tags: [] },
+    { title: messages.layout.tags, description: messages.tags.description, canonical: '/tags' },
+    <>
+      <h1 class="listing-title">{messages.layout.tags}</h1>
+      {sorted.length === 0 ? <p>{messages.tags.empty}</p> : null}
+      {/* With many tags, highlight the most used ones. */}
+      {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} /> : null}
+      {sorted.length === 0 ? null : (
+        <ul class="all-tags">
+          {sorted.map(({ tag, name, count }) => (
+            <li>
+              <a href={tagPath(tag)} dir="auto">
+                {name}
+              </a>{' '}
+              <span class="meta">{number(count)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>,
+    { dependsOn: ['tags', 'settings'], isMissing: sorted.length === 0 },
+  )
+}
+
+/** Returns the tag's display name. */
+export async function loadTagName(web: AppContext, tag: string): Promise<string> {
+  const { tags } = await web.layoutCache.load()
+  return tags.find((each) => each.tag === tag)?.name ?? tag
+}
+
+/**
+ * Finds the current tag for a renamed tag or a simplified spelling: `ci-cd` for `ci/cd`, `naive-cafe` for `naïve-café`.
+ *
+ * @returns undefined unless there is exactly one match.
+ */
+export async function findTagRedirect(
+  web: AppContext,
+  requested: string,
+): Promise<string | undefined> {
+  const plain = slugify(requested)
+  const { tags } = await web.layoutCache.load()
+  const redirects = await web.blog.tagRedirects()
+  const inUse = new Set(tags.map(({ tag }) => tag))
+  // Iterating a set visits each added tag once, so a cycle ends.
+  const chain = new Set([requested])
+  for (const tag of chain) {
+    if (tag !== requested && inUse.has(tag)) return tag
+    chain.add(redirects.get(tag) ?? tag)
+  }
+  const matches =
+    plain === '' ? [] : tags.filter(({ tag }) => tag !== requested && slugify(tag) === plain)
+  return matches.length === 1 ? matches[0]?.tag : undefined
+}
+
+export async function tagPage(web: AppContext, tag: string, page: number): Promise<Page> {
+  const path = tagPath(tag)
+  const name = await loadTagName(web, tag)
+  const { messages } = (await web.layoutCache.load()).locale
+  return listingPage(
+    web,
+    { name: { kind: 'tag', tag }, page },
+    {
+      title: name,
+      path,
+      dependsOn: [`listing:tag/${tag}`],
+      about: [messages.tags.about, { tag: name }],
+      feeds: (['atom+xml', 'rss+xml', 'feed+json'] as const).map((type) => ({
+        title: fill(messages.tags.feed, { tag: name }),
+        path: `${path}/feed.${type.replace(/^feed\+|\+xml$/, '')}`,
+        type,
+      })),
+      links: (
+        <>
+          <a href={`${path}/subscribe`}>{messages.layout.subscribe}</a> ·{' '}
+          <a href="/tags">{messages.tags.all}</a>
+        </>
+      ),
+    },
+  )
+}
+
+// `/authors/NAME`.
+
+/** Author listings are derived from the listing of all posts. */
+const dependsOn = ['listing:all']
+
+/** Returns the name as spelled in the author's newest post, or undefined if they have no public posts. */
+export async function authorName(
+  { blog }: AppContext,
+  author: string,
+): Promise<string | undefined> {
+  if (author === '' || author.length > 2 * limits.authorCharsMax) return undefined
+  // Read several entries, because crossposts may be filtered out.
+  const at = { limit: limits.homePosts }
+  const [newest] = (await blog.listings.page({ kind: 'author', author }, at)).entries
+  return (
+    newest && (authorPageNames(newest.author).find((name) => authorKey(name) === author) ?? author)
+  )
+}
+
+export async function authorPage(web: AppContext, author: string, page: number): Promise<Page> {
+  const [name, { locale }] = await Promise.all([authorName(web, author), web.layoutCache.load()])
+  if (name === undefined) return missingPage(web, dependsOn)
+  const path = authorPath(author)
+  const feed = `${path}/feed.atom`
+  return listingPage(
+    web,
+    { name: { kind: 'author', author }, page },
+    {
+      title: name,
+      path,
+      dependsOn,
+      about: [locale.messages.list.byAuthor, { author: name }],
+      feeds: [{ title: name, path: feed }],
+      links: <a href={feed}>{locale.messages.layout.subscribe}</a>,
+    },
+  )
+}

@@ -1,0 +1,41 @@
+/** A post as readers will see it, below a preview notice. */
+
+import type { Child } from 'hono/jsx'
+
+import { withHeaders, type Page } from '../cache/cached-page.ts'
+import { localiseDescription } from '../rendering/localize-html.ts'
+import type { RenderedPost } from '../rendering/rendered-posts.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { htmlPage } from './layout.tsx'
+import { codeScript, PostText, type ShownPost } from './post.tsx'
+
+/** The page is never cached or indexed, and its links send no referrer. */
+export async function previewPage(
+  web: AppContext,
+  post: ShownPost,
+  rendered: RenderedPost,
+  notice: Child,
+  warnings?: Child,
+): Promise<Page> {
+  const layout = await web.layoutCache.load()
+  const page = htmlPage(
+    web,
+    layout,
+    {
+      title: post.title,
+      description: localiseDescription(layout.locale, rendered),
+      isUnlisted: true,
+      ...codeScript(web, rendered.html),
+    },
+    <>
+      <p class="notice" role="status">
+        {notice}
+      </p>
+      {warnings}
+      <PostText post={post} rendered={rendered} kinds={layout.settings.kinds} />
+    </>,
+    { dependsOn: [], isCacheable: false },
+  )
+  const headers = { 'referrer-policy': 'no-referrer', 'x-robots-tag': 'noindex' }
+  return withHeaders(page, headers)
+}

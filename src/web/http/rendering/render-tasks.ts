@@ -1,0 +1,23 @@
+/** The conversions that a render worker can run. The HTML converters are loaded on first use. */
+
+import type { Rendering } from '../../../content/syntax/render-result.ts'
+import { renderPost } from '../../../content/markdown/markdown.ts'
+
+export type HtmlTask = 'htmlToMarkdown' | 'pastedToMarkdown'
+export type RenderTask = 'markdownToHtml' | 'mathMarkdownToHtml' | HtmlTask
+
+export async function runTask(task: RenderTask, source: string): Promise<Rendering | string> {
+  if (task === 'markdownToHtml') return renderPost(source)
+  if (task === 'mathMarkdownToHtml') return renderPost(source, { math: true })
+  return convertHtml(source, task)
+}
+
+/** @returns for `pastedToMarkdown`, an empty string if the plain text should be used. */
+export async function convertHtml(html: string, task: HtmlTask): Promise<string> {
+  const { htmlToMarkdown, pastedToMarkdown } =
+    await import('../../../import-export/import/html/pasted.ts')
+  if (task === 'pastedToMarkdown') return pastedToMarkdown(html) ?? ''
+  const markdown = htmlToMarkdown(html)
+  if (markdown === undefined) throw new Error('it is nested too deeply')
+  return markdown
+}

@@ -1,0 +1,62 @@
+/** `/healthz` (liveness), `/readyz` (the store is reachable), `/metrics` and `/assets`. */
+
+import type { Hono } from 'hono'
+
+import { acceptedEncodings, matchesIfNoneMatch } from '../request/headers.ts'
+import type { Asset } from '../files/assets.ts'
+import type { Metrics } from '../metrics/metrics.ts'
+import { mediaPolicy } from '../request/security.ts'
+import type { AppContext } from '../context/app-context.ts'
+import type { BlogHealth } from '../../../store/blog/blog.ts'
+import type { Env } from '../request/env.ts'
+
+const noStore = { 'cache-control': 'private, no-store' }
+
+function sendAsset(asset: Asset, accept: string, ifNoneMatch: string | undefined): Response {
+  const [, tag = ''] = asset.path.split('.')
+  const headers: Record<string, string> = {
+    'content-type': asset.contentType,
+    'cache-control': 'public, max-age=31536000, immutable',
+    'x-content-type-options': 'nosniff',
+    // The icon is an SVG with styles, and may be opened as a page.
+    'content-security-policy': mediaPolicy,
+    vary: 'accept-encoding',
+    etag: `"${tag}"`,
+  }
+  if (matchesIfNoneMatch(ifNoneMatch, [tag])) return new Response(null, { status: 304, headers })
+  const [encoding = 'identity'] = acceptedEncodings(accept)
+  const body = encoding === 'identity' ? asset.bytes : asset[encoding]
+  if (encoding !== 'identity') headers['content-encoding'] = encoding
+  return new Response(body as Buffer<ArrayBuffer>, { headers })
+}
+
+export function routeOperations(app: Hono<Env>, web: AppContext, metrics: Metrics): void {
+  app.get('/healthz', (c) => c.json({ status: 'ok' }, 200, noStore))
+
+  app.get('/readyz', async (c) => {
+    const unreachable: BlogHealth = { answers: false, isSettled: false }
+    const { answers, isSettled, refusal } = await web.blog.health().catch(() => unreachable)
+    metrics.recordReadiness(answers)
+    // A read-only server still returns 200. Otherwise the proxy would stop sending it readers.
+    const status = refusal === undefined ? 'ready' : 'read-only'
+    if (answers) return c.json({ status, isSettled }, 200, noStore)
+    return c.json({ status: 'store away', isSettled }, 503, { ...noStore, 'retry-after': '5' })
+  })
+
+  // Metrics cover the whole server, so only the first site exposes them.
+  if (!web.isAdditionalSite)
+    app.get('/metrics', async (c) =>
+      c.body(await metrics.show(), 200, { ...noStore, 'content-type': metrics.contentType }),
+    )
+
+  app.get('/assets/:file', (c) => {
+    const asset = web.assets.find(c.req.path)
+    if (asset === undefined) return c.notFound()
+    return sendAsset(asset, c.req.header('accept-encoding') ?? '', c.req.header('if-none-match'))
+  })
+
+  app.get('/favicon.ico', () => {
+    const headers = { location: web.assets.icon.path, 'cache-control': 'public, max-age=86400' }
+    return new Response(null, { status: 302, headers })
+  })
+}

@@ -1,0 +1,117 @@
+/**
+ * `POST /subscribe` sends a confirmation email (double opt-in). `/subscription?key=` manages the subscription.
+ *
+ * Invariants: the response does not reveal whether an address is subscribed. GET changes nothing, because email
+ * scanners open links. A POST without a choice unsubscribes, from any origin (RFC 8058).
+ */
+
+import type { Context } from 'hono'
+import type { Child } from 'hono/jsx'
+
+import { OperationError, UnseenRetractionError } from '../../../common/errors.ts'
+import { limits } from '../../../common/limits.ts'
+import { systemActors } from '../../../common/reserved-names.ts'
+import { isPlainEmailAddress, normaliseEmail } from '../../../common/text.ts'
+import type { Subscriber } from '../../../store/blog/blog.ts'
+import { withHeaders } from '../cache/cached-page.ts'
+import { isHoneypotFilled } from '../comments/comment-draft.ts'
+import { decryptSubscriptionKey, subscriptionLink } from '../comments/mail-link.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { newsletterPage, SubscribeForm, SubscriptionChoices } from '../pages/subscription.tsx'
+import type { Env } from '../request/env.ts'
+import { requireFound } from '../request/problem.ts'
+import { readForm } from '../request/read-body.ts'
+import { checkSameSite } from '../request/security.ts'
+import { createRateLimit, identifySender, type RateLimit } from '../request/sender.ts'
+
+/** `ana+1@` and `a.na@` reach the mailbox of `ana@` at many providers. */
+function canonicalMailbox(email: string): string {
+  return normaliseEmail(email).replace(/^[^@]*/, (name) => name.replace(/\+.*|\./g, ''))
+}
+
+export function subscribeHandler(web: AppContext): (c: Context<Env>) => Promise<Response> {
+  const { blog, clock, config } = web
+  const createLimit = (burst: number, refillMs: number): RateLimit =>
+    createRateLimit({ clock, burst, refillMs, addressesMax: limits.rateAddressesMax })
+  const senders = createLimit(5, 600_000)
+  const mailboxes = createLimit(3, limits.replyConfirmationIntervalMs)
+  // A global limit protects the mail server's reputation from distributed abuse.
+  const globalLimit = createLimit(300, 12_000)
+
+  return async (c) => {
+    checkSameSite(c.req.raw.headers, web.links.origin)
+    const form = await readForm(c, limits.formBytesMax)
+    if (config.sendsMail !== true || !(await blog.newsletter.read()).isOn) {
+      // The newsletter setting may be on an unreachable node.
+      if (blog.newsletter.isUnsettled())
+        throw new OperationError('BLOG_UNSETTLED', 'some nodes are unreachable')
+      return c.redirect('/subscribe', 303)
+    }
+    const { messages } = web.layoutCache.cached().locale
+    const email = (form.get('email') ?? '').trim()
+    const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
+    const formWithError = (error: string): Child => (
+      <SubscribeForm {...{ email, frequency, error }} />
+    )
+    if (!isPlainEmailAddress(email)) {
+      return web.pages.privately(
+        c,
+        newsletterPage(web, formWithError(messages.commentErrors.email), 422),
+      )
+    }
+    const waitSeconds =
+      senders.take(identifySender(c, config.trustProxy).addressGroup) || globalLimit.take('')
+    if (waitSeconds > 0) {
+      const page = newsletterPage(web, formWithError(messages.errors[429].text), 429)
+      return web.pages.privately(c, withHeaders(page, { 'retry-after': String(waitSeconds) }))
+    }
+    if (!isHoneypotFilled(form) && mailboxes.take(canonicalMailbox(email)) === 0) {
+      await blog.subscribers.requestConfirmation(email, frequency).catch((error: unknown) => {
+        mailboxes.refund(canonicalMailbox(email))
+        throw error
+      })
+    }
+    return web.pages.privately(
+      c,
+      newsletterPage(web, <p role="status">{messages.newsletter.sent}</p>),
+    )
+  }
+}
+
+async function show(
+  web: AppContext,
+  c: Context<Env>,
+  find: (reader: string) => Promise<Subscriber | undefined>,
+  status = 200,
+): Promise<Response> {
+  const { secret } = web.config
+  const reader = requireFound(decryptSubscriptionKey(c.req.query('key') ?? '', secret))
+  const choices = (
+    <SubscriptionChoices
+      subscriber={await find(reader)}
+      site={web.layoutCache.cached().settings.title}
+      action={subscriptionLink(reader, secret)}
+      isResult={c.req.method === 'POST'}
+    />
+  )
+  return web.pages.privately(c, newsletterPage(web, choices, status))
+}
+
+export function showSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
+  return show(web, c, (reader) => web.blog.subscribers.read(reader))
+}
+
+export async function receiveSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
+  const { subscribers } = web.blog
+  const form = await readForm(c, limits.formBytesMax)
+  const [choice, seen] = [form.get('choice'), form.get('seen')]
+  const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
+  try {
+    return await show(web, c, (reader) =>
+      subscribers.choose(reader, subscription, systemActors.author, { seen }),
+    )
+  } catch (error) {
+    if (!(error instanceof UnseenRetractionError)) throw error
+    return show(web, c, (reader) => subscribers.read(reader), 409)
+  }
+}

@@ -1,0 +1,178 @@
+/**
+ * Redirects for the conventional URLs of other blog platforms, such as `/rss.xml` and `/category/news`.
+ *
+ * These rules do not read the store. Every target is a local path, either fixed or with one tag or slug segment.
+ * Imported aliases take precedence.
+ */
+
+import { isSlug } from '../../../../buckets/names.ts'
+import { isLanguage } from '../../../common/languages.ts'
+import { parseTagSegment, tagPath } from './links.ts'
+import { dayMs } from '../../../common/time-zone.ts'
+import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
+
+const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
+  // WordPress, Jekyll, Blogger, Movable Type.
+  '/feed.atom': [
+    ...['atom', 'atom.xml', 'feed.xml', 'feed/atom', 'feeds/posts/default', 'feed/index'],
+    ...['blog/feed.xml', 'blog/atom.xml', 'feeds/all.atom.xml', 'wp-atom.php'],
+  ],
+  // WordPress, Hugo, Ghost, Hexo, Gatsby, Wix, Pelican.
+  '/feed.rss': [
+    ...['feed', 'rss', 'rss.xml', 'rss2.xml', 'index.xml', 'index.rss', 'feed/rss', 'feed/rss2'],
+    ...['wp-rss2.php', 'wp-feed.php', 'blog-feed.xml', 'feeds/all.rss.xml'],
+    ...['feed.php', 'blog/feed', 'blog/rss', 'blog/rss.xml', 'blog/index.xml', 'posts/index.xml'],
+    ...['podcast.xml', 'podcast.rss', 'podcast/feed', 'podcast/index.xml', 'feed/mp3'],
+  ],
+  '/feed.json': ['feed/json', 'index.json'],
+  '/sitemap.xml': ['sitemap', 'sitemap_index.xml', 'sitemap-index.xml', 'wp-sitemap.xml'],
+  '/': ['index.html', 'index.htm', 'index.php', 'home', 'blog', 'posts'],
+  '/archive': ['archives', 'archive.html', 'archives.html', 'blog/archive'],
+  '/tags': ['tag', 'categories', 'category', 'topics', 'tags.html'],
+  '/about': ['about.html', 'about-me', 'about/me'],
+}
+
+const redirects: ReadonlyMap<string, string> = new Map(
+  Object.entries(legacyPathsByTarget).flatMap(([path, names]) => names.map((name) => [name, path])),
+)
+
+/** WordPress nests categories: the last one is used. Blogger has `search/label`, Tumblr `tagged`, Pelican `.html`. */
+const tagPattern =
+  /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?|search\/label|tagged)\/(?:[^/]+\/)*?([^/]+?)(?:\.html)?(\/(?:feed(?:\/(?:rss2?|atom))?|rss|index\.xml|feed\.xml|atom\.xml|rss\.xml))?$/
+/** Tag feeds of Blogger and Pelican. */
+const tagFeedPattern = /^feeds\/(?:posts\/default\/-\/([^/]+)|([^/]+)\.atom\.xml)$/
+/** WordPress and Ghost. */
+const authorPattern = /^author\/([\p{L}\p{N}_-]+)(\/(?:feed|rss))?$/u
+const datePattern = /^(?:blog\/|archives\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?)?$/
+/** `/page/2`, `/category/news/page/2`. */
+const paginationPattern = /^(?:(.+)\/)?page\/(\d{1,6})$/
+
+/**
+ * @param path - decoded, without leading or trailing slashes.
+ * @param tags - imported tag aliases. @returns a local path, or undefined if no rule matches.
+ */
+export function resolveLegacyPath(
+  path: string,
+  tags: ReadonlyMap<string, string> = new Map(),
+): string | undefined {
+  const [isNumbered, listing = '', number = ''] = paginationPattern.exec(path) ?? []
+  if (isNumbered !== undefined) {
+    const target = listing === '' ? '/' : resolveLegacyPath(listing, tags)
+    return target === undefined || /\.\w+$/.test(target) ? target : `${target}?page=${number}`
+  }
+  const lower = path.toLowerCase()
+  const known = redirects.get(lower)
+  if (known !== undefined) return known
+  if (/^feed\/podcast(?:\/[^/]+)?$/.test(lower)) return '/feed.rss'
+  const [, label, file = label] = tagFeedPattern.exec(lower) ?? []
+  if (file !== undefined) return resolveLegacyPath(`tag/${file}/feed/atom`, tags)
+  const [isTag, name = '', feed] = tagPattern.exec(lower) ?? []
+  if (isTag !== undefined) {
+    const tag = tags.get(name) ?? parseTagSegment(name)
+    const target = tag === undefined ? undefined : tagPath(tag)
+    if (target === undefined || feed === undefined) return target
+    return target + (feed.includes('atom') ? '/feed.atom' : '/feed.rss')
+  }
+  const [, author, feedSuffix] = authorPattern.exec(path) ?? []
+  if (author !== undefined)
+    return `/authors/${encodeURIComponent(author)}${feedSuffix ? '/feed.rss' : ''}`
+  const [isDate, year = '', month] = datePattern.exec(path) ?? []
+  if (isDate === undefined) return undefined
+  if (month === undefined) return `/archive/${year}`
+  const monthNumber = Number(month)
+  return monthNumber >= 1 && monthNumber <= 12
+    ? `/archive/${year}/${month.padStart(2, '0')}`
+    : undefined
+}
+
+/**
+ * Resolves the URLs of one language of a multilingual site, such as `de` and `de/index.xml`. The importer tags
+ * translations with their language, so that tag replaces the language's home page and feeds.
+ */
+export function resolveLanguagePath(
+  path: string,
+  hasTag: (tag: string) => boolean,
+): string | undefined {
+  const [, language = '', rest = 'home'] =
+    /^([a-z]{2}(?:-[a-z]{2,4})?)(?:\/(.+))?$/.exec(path.toLowerCase()) ?? []
+  const target = isLanguage(language) ? resolveLegacyPath(rest) : undefined
+  if (target === '/') return hasTag(language) ? tagPath(language) : undefined
+  return target?.startsWith('/feed.') && hasTag(language) ? tagPath(language) + target : target
+}
+
+/** Returns the redirect target for a query that `isLegacyQuery` accepts. */
+export function resolveLegacyQuery(
+  query: URLSearchParams,
+  tags?: ReadonlyMap<string, string>,
+): string {
+  const terms = query.get('s')
+  if (terms !== null) return `/search?q=${encodeURIComponent(terms)}`
+  const feed = query.get('feed') ?? query.get('format')
+  if (feed !== null) return feed === 'atom' ? '/feed.atom' : '/feed.rss'
+  const tag = query.get('tag') ?? query.get('category_name')
+  if (tag !== null) return resolveLegacyPath(`tag/${tag}`, tags) ?? '/tags'
+  const [, year = '', month] = /^(\d{4})(\d{2})?(?:\d{2})?$/.exec(query.get('m') ?? '') ?? []
+  return resolveLegacyPath(month === undefined ? year : `${year}/${month}`) ?? '/archive'
+}
+
+/**
+ * Returns the post's path for a sub-resource such as its feed, a comment page or a WordPress attachment page.
+ *
+ *     2017/12/name/feed, 2017/12/name/comment-page-2, 2017/12/name/a-picture  ──▶  2017/12/name
+ */
+export function getParentPath(path: string): string | undefined {
+  const parent = (subresourcePattern.exec(path) ?? /^(.+)\/[^/.]+$/.exec(path))?.[1]
+  // The home page of a language is not the parent of everything in that language.
+  if (/^[a-z]{2}(?:-[a-z]{2,4})?$/.test(parent ?? '') && isLanguage(parent ?? '')) return undefined
+  return parent === undefined || reservedPrefixes.test(path.toLowerCase()) ? undefined : parent
+}
+
+const subresourcePattern =
+  /^(.+?)\/(?:(feed)(?:\/(?:atom|rss2?|rdf))?|amp|embed|trackback|comment-page-\d{1,6})$/
+
+/** Detects a known sub-resource suffix, which takes precedence over a post with that slug. */
+export function classifySubresource(path: string): 'feed' | 'other' | undefined {
+  const match = subresourcePattern.exec(path)
+  return match === null ? undefined : match[2] === 'feed' ? 'feed' : 'other'
+}
+
+/** Prefixes that are never post URLs. Scanners request many of them, so they skip the slug lookup. */
+const reservedPrefixes = /^(?:admin|api|assets|media|search|metrics|\.well-known|wp-[a-z]+)(?:\/|$)/
+const pageEnding = /\.(?:html?|php|aspx?|md)$/
+const fileEnding = /\.[a-z]{2,5}$/
+
+/**
+ * On most platforms, the last path segment is the slug: `/2017/12/name/`, `/blog/name.html`, `/en/blog/release/name`.
+ *
+ * @param path - decoded, without leading or trailing slashes.
+ */
+export function guessSlug(path: string): string | undefined {
+  const lower = path.normalize('NFC').toLowerCase()
+  if (reservedPrefixes.test(lower)) return undefined
+  const parts = lower.split('/')
+  const last = (parts.at(-1) === 'index.html' ? parts.at(-2) : parts.at(-1)) ?? ''
+  const slug = last.replace(pageEnding, '')
+  return isSlug(slug) && !fileEnding.test(slug) ? slug : undefined
+}
+
+/** Static hosts serve one page at `name`, `name.html` and `name/index.html`. @returns the other form that may be an alias. */
+export function listEquivalentPaths(path: string): readonly string[] {
+  if (reservedPrefixes.test(path)) return []
+  if (path.endsWith('.html')) return [path.replace(/(?:\/index)?\.html$/, '')]
+  return fileEnding.test(path) ? [] : [`${path}.html`]
+}
+
+/** Whether a path has a date or a language prefix that is not known to be the post's. */
+export function contradictsPost(path: string, post: Partial<PostFields>): boolean {
+  const [, prefix = ''] = /^([a-z]{2})(?:-[a-z]{2,4})?\//.exec(path.toLowerCase()) ?? []
+  if (isLanguage(prefix) && prefix !== (post.language || 'en').split('-')[0]) return true
+  const [date] = /(?<=^|\/)(?:19|20)\d\d(?:[/-]\d\d?){0,2}(?=\/)/.exec(path) ?? []
+  if (date === undefined) return false
+  const start = date.replaceAll('/', '-').replace(/\b\d\b/g, '0$&')
+  const ms = Date.parse(post.publishedAt ?? '')
+  // The old site may have used any time zone.
+  return (
+    Number.isNaN(ms) ||
+    ![ms - dayMs, ms, ms + dayMs].some((at) => new Date(at).toISOString().startsWith(start))
+  )
+}

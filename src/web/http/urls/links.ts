@@ -1,0 +1,100 @@
+/**
+ * Builds the site's paths, and absolute URLs for feeds, `canonical` and `Location`. Absolute URLs use the configured
+ * public URL, never the `Host` header.
+ */
+
+import { tagKey } from '../../../../buckets/names.ts'
+import { limits } from '../../../common/limits.ts'
+import { isBlank } from '../../../common/text.ts'
+
+export interface Links {
+  /** Without a trailing slash. */
+  readonly publicUrl: string
+  /** Scheme, host and port. */
+  readonly origin: string
+  readonly isHttps: boolean
+  /** The public URL of a path (which starts with a slash). */
+  absolute(path: string): string
+}
+
+export function createLinks(publicUrl: string): Links {
+  const base = publicUrl.replace(/\/+$/, '')
+  const { origin, protocol } = new URL(base)
+  const isHttps = protocol === 'https:'
+  return { publicUrl: base, origin, isHttps, absolute: (path) => base + path }
+}
+
+export function postPath(post: { readonly slug: string; readonly kind: 'post' | 'page' }): string {
+  return `/${post.kind}s/${encodeURIComponent(post.slug)}`
+}
+
+export function tagPath(tag: string): string {
+  // defence: tag-url-encoding
+  return `/tags/${encodeURIComponent(tag)}`
+}
+
+/** Normalises a tag from a URL to its key. Undefined if it cannot be a valid tag. */
+export function parseTagSegment(text: string): string | undefined {
+  const key = tagKey(text)
+  // Lower-casing can make a string longer.
+  return isBlank(text) || key.length > limits.tagCharsMax * 4 ? undefined : key
+}
+
+/** `yyyy-mm` → `/archive/yyyy/mm`. */
+export function monthPath(month: string): string {
+  return `/archive/${month.replace('-', '/')}`
+}
+
+export const webmentionPath = '/webmention'
+
+/** A comment's permalink, independent of pagination. */
+export function commentPath(path: string, commentId: string): string {
+  return `${path}/comments/${encodeURIComponent(commentId)}`
+}
+
+/** The post's page with the form set to reply to a comment. @param after - the cursor of the comment page. */
+export function replyPath(path: string, commentId: string, after?: string): string {
+  const page = after === undefined ? '' : `comments=${encodeURIComponent(after)}&`
+  return `${path}?${page}reply=${encodeURIComponent(commentId)}#body`
+}
+
+export function editCommentPath(path: string, commentId: string): string {
+  return `${commentPath(path, commentId)}/edit`
+}
+
+export function commentAnchor(commentId: string): string {
+  return `comment-${commentId.replace(/[^\w-]/g, '_')}`
+}
+
+/** The nth page of a listing; the first has no query. */
+export function pagePath(path: string, page: number): string {
+  return page > 1 ? `${path}?page=${page}` : path
+}
+
+/** The endpoints for publishing apps: discovery, authorisation and posting. */
+export const appPaths = {
+  micropub: '/micropub',
+  media: '/micropub/media',
+  metadata: '/.well-known/oauth-authorization-server',
+  authorize: '/indieauth/authorize',
+  token: '/indieauth/token',
+  revoke: '/indieauth/revoke',
+  consent: '/admin/apps',
+  rsd: '/rsd.xml',
+  xmlRpc: '/xmlrpc',
+} as const
+
+export { responseSymbols } from '../../../../buckets/posts/fields/response-symbols.ts'
+
+/** Discovery links. Many apps require absolute URLs and the two links that predate IndieAuth metadata. */
+export function appLinks(links: Links): readonly Readonly<Record<string, string>>[] {
+  return [
+    { rel: 'micropub', href: links.absolute(appPaths.micropub) },
+    { rel: 'indieauth-metadata', href: links.absolute(appPaths.metadata) },
+    { rel: 'authorization_endpoint', href: links.absolute(appPaths.authorize) },
+    { rel: 'token_endpoint', href: links.absolute(appPaths.token) },
+    { rel: 'EditURI', type: 'application/rsd+xml', href: links.absolute(appPaths.rsd) },
+  ]
+}
+
+export const authorPath = (key: string): string => `/authors/${encodeURIComponent(key)}`

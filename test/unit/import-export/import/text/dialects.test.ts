@@ -1,0 +1,130 @@
+import { describe, expect, test } from 'vitest'
+import { convertDialect } from '../../../../../src/import-export/import/text/dialects.ts'
+
+describe('convertDialect with default options', () => {
+  test.each([
+    ['##A part##\n\n#The whole\n', '## A part\n\n# The whole\n'],
+    ['###Learn C#', '### Learn C#'],
+    ['> ##A\n\n- ##B', '> ## A\n\n- ## B'],
+    ['##A\n\n#oven #bread', '## A\n\n#oven #bread'],
+    ['#oven', '#oven'],
+    ['#1 is not ##2', '#1 is not ##2'],
+    ['```\n##a\n```', '```\n##a\n```'],
+  ])('adds the missing space to headings but not to hashtags: %j', (text, expected) => {
+    expect(convertDialect(text)).toBe(expected)
+  })
+
+  test.each([
+    '[TOC]',
+    '[[toc]]',
+    '[[_TOC_]]',
+    '@[TOC](Contents)',
+    '* Contents\n{:toc}',
+    '1. x\n{: .a toc}',
+  ])('removes the table of contents marker %j', (mark) => {
+    expect(convertDialect(`${mark}\n\nText`)).toBe('\n\nText')
+    expect(convertDialect(`\`\`\`\n${mark}\n\`\`\``)).toContain(mark)
+  })
+
+  test.each([
+    ['![](photos/my oven.png)', '![](<photos/my oven.png>)'],
+    ['![An oven](my oven (2).png "Hot")', '![An oven](<my oven (2).png> "Hot")'],
+    ['[b](my notes/b.md)', '[b](<my notes/b.md>)'],
+    ['[b](#my part)', '[b](<#my part>)'],
+    ['[b](b.md "B")', '[b](b.md "B")'],
+    ['[b](<a b.md>)', '[b](<a b.md>)'],
+    ['[sic](as he said)', '[sic](as he said)'],
+    ['`[b](a/b c)`', '`[b](a/b c)`'],
+  ])('brackets only those link targets that contain spaces: %s', (text, expected) => {
+    expect(convertDialect(text)).toBe(expected)
+  })
+})
+
+test.each([
+  ['![A](b.png =250x)', '![A](b.png)'],
+  ['![](/b.png#left =250x300 "B")', '![](/b.png#left "B")'],
+  ['@[card](https://a.example/b)', 'https://a.example/b'],
+  ['@[youtube](WRVsOCh907o)', 'https://youtu.be/WRVsOCh907o'],
+  ['@[unknown](b)', '@[unknown](b)'],
+])('removes image sizes and converts known embed cards: %s', (text, expected) => {
+  expect(convertDialect(text)).toBe(expected)
+})
+
+test.each([
+  ['Done :tada:', 'Done 🎉'],
+  ['完成:+1:。', '完成👍。'],
+  [':constructor: :nothing: 12:100:30 https://a.example:80:', undefined],
+  ['`:tada:`\n\n```\n:tada:\n```', undefined],
+])('converts known emoji shortcodes outside code: %j', (text, expected) => {
+  expect(convertDialect(text)).toBe(expected ?? text)
+})
+
+test.each([
+  ['**Note:**bring **salt**', '<strong>Note:</strong>bring **salt**'],
+  ['**Salt **and **oil**, 2 ** 3 ** 4', '<strong>Salt</strong> and **oil**, 2 ** 3 ** 4'],
+  ['Only**(*10*)**', 'Only**(*10*)**'],
+  ['Only**“ten”**.', 'Only<strong>“ten”</strong>.'],
+  ['`**Note:**bring` 2 **3 `**/` *** a', '`**Note:**bring` 2 **3 `**/` *** a'],
+])("keeps kramdown's bold text between punctuation and letters: %s", (text, expected) => {
+  expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(expected)
+  expect(convertDialect(text)).toBe(text)
+})
+
+test('moves inline footnotes to the end', () => {
+  const text = 'Salt^[From the [sea](/s).] and 油^[植物] `^[ab]` x^[2] ^[a-z]\n'
+  expect(convertDialect(text)).toBe(
+    'Salt[^note-1] and 油[^note-2] `^[ab]` x^[2] ^[a-z]\n\n[^note-1]: From the [sea](/s).\n\n[^note-2]: 植物\n',
+  )
+})
+
+test('converts Hashnode embeds and aligned images', () => {
+  const text = '%[https://a.example/b]\n\n![A](https://a.example/c.png align="left") 5 %[x]'
+  expect(convertDialect(text)).toBe('https://a.example/b\n\n![A](https://a.example/c.png) 5 %[x]')
+  expect(convertDialect(`\`\`\`\n${text}\n\`\`\``)).toContain(text)
+})
+
+test('converts a standalone video to an embed and keeps its title', () => {
+  const videos = '![Boat|300](https://youtu.be/x)\n\n[https://a.example/b](https://a.example/b)'
+  expect(convertDialect(videos)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
+  expect(convertDialect('![300](https://youtu.be/x)')).toBe('https://youtu.be/x')
+  const others = '![](https://a.example/b.png)\n\n[b](https://a.example/b)'
+  expect(convertDialect(others)).toBe(others)
+})
+
+describe('convertDialect with hard breaks', () => {
+  const lines = (text: string): string => convertDialect(text, { hasHardBreaks: true })
+
+  test('turns newlines in paragraphs into line breaks', () => {
+    expect(lines('Roses are red,\nviolets  \nare\n\nblue.')).toBe(
+      'Roses are red,  \nviolets  \nare\n\nblue.',
+    )
+    expect(lines('> a\n> b\n\n- c\n  d\n- e')).toBe('> a  \n> b\n\n- c  \n  d\n- e')
+  })
+
+  test.each([
+    '# A\nb\n***\n- c\n1. d\n> e',
+    '| a | b |\n| --- | --- |\n| 1 | 2 |',
+    'a | b\n--- | ---\n1 | 2',
+    '<div>\na\nb\n</div>',
+    'a\n```\nb\nc\n```\nd',
+    '$$\na\nb\n$$',
+    'Title\n===\n\n    a\n    b',
+    '[a]: /a\n[b]: /b',
+  ])('leaves other blocks unchanged: %j', (text) => {
+    expect(lines(text)).toBe(text)
+  })
+})
+
+test('highlights ==text== but not comparisons', () => {
+  const options = { hasHighlights: true }
+  expect(convertDialect('so ==very== good', options)).toBe('so <mark>very</mark> good')
+  expect(convertDialect('a==b or c==d, ==== and `==e==`', options)).toBe(
+    'a==b or c==d, ==== and `==e==`',
+  )
+})
+
+test('keeps bold text that ends in a non-breaking space', () => {
+  expect(convertDialect('**Flour:\u00a0**rye')).toBe('<strong>Flour:</strong>\u00a0rye')
+  for (const text of ['**Flour: **rye', '**a *b* c**,\u00a0**d**'])
+    expect(convertDialect(text)).toBe(text)
+})

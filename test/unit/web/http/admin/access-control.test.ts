@@ -1,0 +1,214 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { adminRoutes } from '../../../../../src/web/http/admin/routes.ts'
+import { hasRole } from '../../../../../src/web/http/admin/common/signed-in.ts'
+import { OperationError } from '../../../../../src/common/errors.ts'
+import type { Role } from '../../../../../src/store/blog/blog.ts'
+import { findHtmlErrors } from '../../../../support/validate-html.ts'
+import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
+
+/** The post used for routes with an `:id`. */
+const postId = '01HZZZZZZZ0000000000000000'
+
+let app: TestApp
+beforeEach(async () => {
+  app = openTestApp()
+  for (const role of roles) app.blog.addAccount(`an-${role}`, role)
+  // The post belongs to both its creator and its byline.
+  const options = { by: 'an-author', id: postId }
+  await app.blog.posts.create({ title: 'Own text', author: 'an-contributor' }, options)
+  app.blog.calls.clear()
+})
+const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn(`an-${role}`)
+
+/** The mutating store operations called so far. */
+function writes(): readonly string[] {
+  const reading =
+    /\.(?:read|list|authenticate|verify|page|tags|months|queue|queueCount|counts?|listByAuthor|others|older|namesOf|bySlug|revisions?|conflicts|open|bytes|start|freshId|exportedAtMs)$|^(?:settings|spamReport|health)$/
+  return [...app.blog.calls.keys()].filter((operation) => !reading.test(operation))
+}
+
+/** The routes, with `:id` replaced by a real post id. */
+const routes = adminRoutes.map((route) => ({
+  ...route,
+  path: route.path.replace(/:id\{.*\}(?=\/|$)/, postId),
+}))
+const gets = routes.filter(({ get }) => get !== undefined)
+const posts = routes.filter(({ post }) => post !== undefined)
+const uploads = routes.filter(({ upload }) => upload !== undefined)
+
+describe.each(gets)('GET $path', ({ path, role: needed }) => {
+  test('redirects to the login page without a session', async () => {
+    const response = await app.get(path)
+    expect(response.status).toBe(303)
+    expect(response.headers.get('location')).toMatch(/^\/admin\/login/)
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
+  })
+
+  test.each(roles)('returns the page or 403 as appropriate for the role %s', async (role) => {
+    const session = await as(role)
+    let response = await app.get(path, session)
+    // Some routes redirect, such as the one for a new post.
+    if (response.status === 303)
+      response = await app.get(response.headers.get('location')!, session)
+    expect(response.status).toBe(hasRole(role, needed) ? 200 : 403)
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
+    // Some routes serve scripts and do not return HTML.
+    if (response.headers.get('content-type')?.startsWith('text/html') !== true) return
+    const html = await response.text()
+    expect(await findHtmlErrors(html)).toEqual([])
+    expect(html).toContain('<meta name="robots" content="noindex">')
+  })
+
+  test('does not write to the store', async () => {
+    const session = await as('admin')
+    app.blog.calls.clear()
+    await app.get(path, session)
+    expect(writes()).toEqual([])
+  })
+})
+
+describe.each(posts)('POST $path', ({ path, role: needed }) => {
+  test('rejects cross-site requests before reading the session', async () => {
+    const session = await as('admin')
+    app.blog.calls.clear()
+    for (const headers of [
+      {},
+      { 'sec-fetch-site': 'cross-site' },
+      { 'sec-fetch-site': 'same-site' },
+      { 'sec-fetch-site': 'none' },
+      { origin: 'https://evil.example' },
+      { origin: 'null' },
+    ]) {
+      const response = await app.form(path, { x: '1' }, { ...session, ...headers })
+      expect(response.status).toBe(403)
+    }
+    expect(writes()).toEqual([])
+    expect(app.blog.calls.get('sessions.authenticate')).toBeUndefined()
+  })
+
+  test('preserves the input and writes nothing without a session', async () => {
+    const response = await app.form(
+      path,
+      { about: 'long & <dear>', 'data.event.tokens': '3' },
+      sameOrigin,
+    )
+    expect(response.status).toBe(401)
+    const html = await response.text()
+    expect(html).toContain('name="about" value="long &amp; &lt;dear&gt;"')
+    expect(html).toContain(`action="${path}"`)
+    expect(await findHtmlErrors(html)).toEqual([])
+    expect(writes()).toEqual([])
+  })
+
+  test('never echoes a password', async () => {
+    const typed = { old: 'secret 1', password: 'secret 2', again: 'secret 3' }
+    const html = await (await app.form(path, typed, sameOrigin)).text()
+    expect(html).toContain('re-enter the passwords')
+    expect(html).not.toContain('secret')
+    expect(await findHtmlErrors(html)).toEqual([])
+  })
+
+  test.each(roles.filter((role) => !hasRole(role, needed)))(
+    'returns 403 for the role %s',
+    async (role) => {
+      const response = await app.form(path, {}, { ...sameOrigin, ...(await as(role)) })
+      expect(response.status).toBe(403)
+      expect(writes()).toEqual([])
+    },
+  )
+
+  test('preserves the input when the store is unavailable', async () => {
+    const session = await as('admin')
+    app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
+    const response = await app.form(path, { about: 'long' }, { ...sameOrigin, ...session })
+    expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+    expect(await response.text()).toContain('name="about" value="long"')
+  })
+})
+
+describe.each(uploads)('POST $path, with files', ({ path }) => {
+  /** @returns the response, and whether the request body was read. */
+  const send = async (headers: Record<string, string>): Promise<[Response, boolean]> => {
+    let isRead = false
+    const body = new ReadableStream<Uint8Array>(
+      {
+        pull(controller) {
+          isRead = true
+          controller.close()
+        },
+      },
+      { highWaterMark: 0 },
+    )
+    const request = { method: 'POST', headers, body, duplex: 'half' } as RequestInit
+    return [await app.fetch(new Request(`https://blog.example${path}`, request)), isRead]
+  }
+
+  test('does not read the body of a cross-site or unauthenticated request', async () => {
+    const session = await as('admin')
+    const [forged, wasRead] = await send({ ...session, 'sec-fetch-site': 'cross-site' })
+    expect([forged.status, wasRead]).toEqual([403, false])
+    const [page, isRead] = await send(sameOrigin)
+    expect([page.status, isRead]).toEqual([401, false])
+    const html = await page.text()
+    expect(html).toContain('select them again')
+    expect(await findHtmlErrors(html)).toEqual([])
+    expect(writes()).toEqual([])
+  })
+
+  test('returns problem+json to an unauthenticated script', async () => {
+    const [response] = await send({ ...sameOrigin, accept: 'application/json' })
+    expect([response.status, response.headers.get('content-type')]).toEqual([
+      401,
+      'application/problem+json',
+    ])
+  })
+
+  test('returns 503 with Retry-After when the store is unavailable', async () => {
+    const session = await as('admin')
+    app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
+    const [response] = await send({ ...sameOrigin, ...session })
+    expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+    expect(await findHtmlErrors(await response.text())).toEqual([])
+  })
+})
+
+describe('admin access control', () => {
+  test('also applies to unknown admin paths', async () => {
+    const response = await app.form('/admin/nothing', {}, { 'sec-fetch-site': 'cross-site' })
+    expect(response.status).toBe(403)
+    const missing = await app.get('/admin/nothing')
+    expect([missing.status, missing.headers.get('cache-control')]).toEqual([
+      404,
+      'private, no-store',
+    ])
+  })
+
+  test('links only to the pages that each role may open', async () => {
+    for (const role of roles) {
+      const html = await (await app.get('/admin', await as(role))).text()
+      for (const route of adminRoutes.filter(({ menu }) => menu !== undefined)) {
+        // This server has one site.
+        const isOffered = route.path !== '/admin/library' && hasRole(role, route.role)
+        expect(html.includes(`href="${route.path}"`)).toBe(isOffered)
+      }
+    }
+  })
+
+  test('rejects API tokens, just as the API rejects sessions', async () => {
+    expect((await app.get('/admin', { authorization: 'Bearer W' })).status).toBe(303)
+    const response = await app.send(
+      'POST',
+      '/api/posts',
+      { title: 'x' },
+      {
+        token: '',
+        headers: { ...sameOrigin, ...(await as('admin')) },
+      },
+    )
+    expect(response.status).toBe(401)
+  })
+})

@@ -1,0 +1,244 @@
+/** No post field is lost when an autosave or an old revision is loaded back into the form. */
+
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { allFieldNames } from '../../../../../../buckets/posts/fields/post-fields.ts'
+import type {
+  PostFields,
+  EditableFields,
+} from '../../../../../../buckets/posts/fields/post-fields.ts'
+import type { PostView } from '../../../../../../src/store/blog/blog.ts'
+import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+
+/** A value for every editable field. The type forces new fields to be added here. */
+const written: Required<EditableFields> = {
+  title: 'Quince jelly',
+  body: 'Boil it for an hour.\n',
+  summary: 'What to do with a hundred quinces.',
+  tags: ['a,b', 'winter-jam'],
+  tagNames: ['A,b', 'Winter Jam'],
+  slug: 'jelly-of-quinces',
+  status: 'published',
+  kind: 'post',
+  author: 'Mara & Ola',
+  publishedAt: '2025-10-11T12:13:14.015Z',
+  aliases: ['2019/quitten.html', 'old path'],
+  relations: [
+    { type: 'cites', to: 'https://garden.example/quince', properties: { note: 'page 3' } },
+    { type: 'part-of', to: 'post:preserves', properties: { place: 2 } },
+  ],
+  type: 'preserve',
+  data: { fruit: ['quince', 'lemon'], sugar: 1.5, isSour: true, season: 'autumn' },
+  commentsClosed: true,
+  pinned: true,
+  unlisted: true,
+  language: 'de-AT',
+  math: true,
+}
+const others: Required<EditableFields> = {
+  title: 'Another',
+  body: 'Other words.\n',
+  summary: '',
+  tags: ['other'],
+  tagNames: ['Other'],
+  slug: 'another',
+  status: 'published',
+  kind: 'page',
+  author: 'Ed',
+  publishedAt: '2025-12-01T00:00:00.000Z',
+  aliases: [],
+  relations: [],
+  type: '',
+  data: {},
+  commentsClosed: false,
+  pinned: false,
+  unlisted: false,
+  language: '',
+  math: false,
+}
+/** The remaining fields are not editable; admin actions and imports set them. */
+const names = allFieldNames.filter((name): name is keyof EditableFields => name in written)
+
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+let app: TestApp
+let headers: Record<string, string>
+let post: PostView
+let path: string
+
+beforeEach(async () => {
+  app = openTestApp()
+  app.blog.addAccount('ed', 'admin')
+  app.blog.addToken('A', 'admin')
+  headers = { ...sameOrigin, ...(await app.blog.signIn('ed')) }
+  const text = { type: 'string' } as const
+  const properties = {
+    fruit: { type: 'array', items: text },
+    sugar: { type: 'number' },
+    isSour: { type: 'boolean' },
+  } as const
+  // The content type no longer has the field `season`, but posts must keep its value.
+  const kinds = [
+    { name: 'preserve', schema: { type: 'object', title: 'Preserve', properties } as const },
+  ]
+  await app.blog.changeSettings({ kinds }, 'ed')
+  post = (await app.blog.posts.create(written, { by: 'ed' })).post
+  path = `/admin/posts/${post.id}`
+})
+
+const show = async (url: string): Promise<string> => (await app.get(url, headers)).text()
+const stored = async (): Promise<PostView> => (await app.blog.posts.read(post.id)) as PostView
+const formIn = (html: string, button?: readonly [string, string]): URLSearchParams =>
+  sentForm(html, 'id="writing"', button === undefined ? {} : { button })
+
+/** Submits the page's form and checks that every field except the body is unchanged. */
+async function saveAndCompare(html: string, body: string): Promise<void> {
+  const form = formIn(html, ['do', 'keep'])
+  expect(form.get('body')).toBe(body.replaceAll('\n', '\r\n'))
+  const response = await app.form(path, form, headers)
+  expect(response.status).toBe(303)
+  compare(await stored(), { ...post, body })
+}
+
+function compare(found: PostFields, expected: PostFields, except: readonly string[] = []): void {
+  for (const name of names) {
+    if (!except.includes(name)) expect(found[name], name).toEqual(expected[name])
+  }
+}
+
+/** Edits the body and autosaves it, as the editor's script would. */
+async function autosaveEdit(): Promise<string> {
+  const form = formIn(await show(path))
+  form.set('body', 'Boil it for two hours.\n')
+  const script = { ...headers, accept: 'application/json' }
+  expect((await app.form(`${path}/typing`, form, script)).status).toBe(200)
+  return 'Boil it for two hours.\n'
+}
+
+/** Merges the autosave that a page offers into the working copy. @returns the editor. */
+async function takeAutosave(page = path): Promise<string> {
+  const [, take = ''] = /name="take" value="([0-9a-f]{64})"/.exec(await show(page)) ?? []
+  await app.form(path, { take }, headers)
+  return show(path)
+}
+
+test('the fixture sets every editable field', () => {
+  expect(Object.keys(written).sort()).toEqual([...names].sort())
+  for (const name of names) expect(post[name], name).toEqual(written[name])
+})
+
+describe('every post field is preserved', () => {
+  test('after reopening the editor with an autosave', async () => {
+    const typed = await autosaveEdit()
+    await saveAndCompare(await takeAutosave(), typed)
+  })
+
+  test('after discarding an autosave and recovering it from the history', async () => {
+    const typed = await autosaveEdit()
+    await app.form(path, { take: 'saved' }, headers)
+    await saveAndCompare(await takeAutosave(`${path}/history`), typed)
+  })
+
+  test('after a rejected save', async () => {
+    const form = formIn(await show(path), ['do', 'keep'])
+    form.set('title', ' ')
+    const response = await app.form(path, form, headers)
+    expect(response.status).toBe(422)
+    const again = formIn(await response.text(), ['do', 'keep'])
+    again.set('title', written.title)
+    expect((await app.form(path, again, headers)).status).toBe(303)
+    compare(await stored(), post)
+  })
+
+  test('after the session expires', async () => {
+    const form = formIn(await show(path), ['do', 'keep'])
+    form.set('body', 'Typed while signed out.')
+    const response = await app.form(path, form, sameOrigin)
+    expect(response.status).toBe(401)
+    const again = sentForm(await response.text(), `action="${path}"`)
+    expect((await app.form(path, again, headers)).status).toBe(303)
+    compare(await stored(), { ...post, body: 'Typed while signed out.' })
+  })
+
+  test('after merging a concurrent save', async () => {
+    const was = post.revision
+    const options = { ifMatch: [was], mode: 'change', by: 'ann' } as const
+    await app.blog.posts.save(post.id, { summary: 'Changed meanwhile.' }, options)
+    const form = formIn(await show(path))
+    form.set('was', was)
+    form.set('summary', written.summary)
+    form.set('body', 'Typed on the older text.\n')
+    const response = await app.form(`${path}/typing`, form, {
+      ...headers,
+      accept: 'application/json',
+    })
+    const { typed } = (await response.json()) as { typed: Record<string, string> }
+    for (const [name, text] of Object.entries(typed)) form.set(name, text)
+    form.set('was', (await stored()).revision)
+    form.set('do', 'keep')
+    expect((await app.form(path, form, headers)).status).toBe(303)
+    const body = 'Typed on the older text.\n'
+    compare(await stored(), { ...post, body, summary: 'Changed meanwhile.' })
+  })
+
+  test('after restoring a revision, which leaves the URL, visibility and byline unchanged', async () => {
+    const options = { ifMatch: [post.revision], mode: 'change', by: 'ed' } as const
+    await app.blog.posts.save(post.id, others, options)
+    const changed = await stored()
+    await app.form(`${path}/history`, { was: changed.revision, restore: post.revision }, headers)
+    expect(await stored()).toEqual(changed)
+    const html = await (await app.get(path, headers)).text()
+    const send = (form: URLSearchParams) => app.form(path, form, headers)
+    await confirmIfAsked(await send(sentForm(html, 'id="writing"')), send)
+    const stays = [
+      'slug',
+      'status',
+      'author',
+      'publishedAt',
+      'aliases',
+      'pinned',
+      'unlisted',
+      'commentsClosed',
+    ]
+    // The editor has no input for a field that the content type no longer has.
+    const { season: _removed, ...data } = post.data!
+    compare(await stored(), { ...post, data }, stays)
+    for (const name of names) {
+      if (stays.includes(name)) expect((await stored())[name], name).toEqual(changed[name])
+    }
+  })
+
+  test('after a partial autosave through the API', async () => {
+    const body = 'Sent by a program.\n'
+    const url = `/api/posts/${post.id}/draft?author=ed`
+    const sent = await app.send('PUT', url, { fields: { body } }, { token: 'A' })
+    const { versions } = (await sent.json()) as { versions: { fields: PostFields }[] }
+    compare(versions[0]!.fields, { ...post, body })
+    await saveAndCompare(await takeAutosave(), body)
+  })
+})
+
+test('the browser’s local backup covers every content field of the form', async () => {
+  const html = await show(path)
+  const [, backedUp = ''] = /data-fields="([^"]*)"/.exec(html) ?? []
+  const inForm = [...new Set(formIn(html).keys())]
+  expect(inForm.filter((name) => !backedUp.split(' ').includes(name))).toEqual([
+    'was',
+    'writer',
+    'copy',
+  ])
+})
+
+test('an autosave preserves an incomplete relation exactly as entered', async () => {
+  const form = formIn(await show(path))
+  const typed = 'preserves\r\npart of: \r\ncites: https://garden.example/quince (page'
+  form.set('relations', typed)
+  await app.form(`${path}/typing`, form, { ...headers, accept: 'application/json' })
+  expect(formIn(await takeAutosave()).get('relations')).toBe(typed)
+})
+
+test('saving a post preserves its data after its content type is removed', async () => {
+  await autosaveEdit()
+  await app.blog.changeSettings({ kinds: [{ name: 'preserve', schema: null }] }, 'ed')
+  await saveAndCompare(await takeAutosave(), 'Boil it for two hours.\n')
+})

@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest'
+
+import { blogOn } from '../../../../../support/open-blog.ts'
+import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
+import { sentForm } from '../../../../../support/sent-form.ts'
+import { createBlogServer, writerAt } from '../../../../../support/writers.ts'
+
+/** Ana opens her post on side A. Side B has the accounts, but no replica of the post. */
+async function setUp(role: 'author' | 'editor') {
+  const sides = await partitionedBlogs(0)
+  const a = await blogOn(sides.a.store)
+  const ana = await writerAt(createBlogServer(a), a, 'ana', role)
+  const ben = await writerAt(createBlogServer(a), a, 'ben', 'author')
+  await sides.heal()
+  const b = await blogOn(sides.b.store, { isSingleNode: false })
+  await b.settings()
+  sides.b.store.setHealth(1, 3)
+  const { post } = await a.posts.create({ title: 'Post', status: 'published' }, { by: 'ana' })
+  const path = `/admin/posts/${post.id}`
+  const form = sentForm(await (await ana.get(path)).text(), 'id="writing"')
+  form.set('body', 'Typed in a partition')
+  return {
+    sides,
+    id: post.id,
+    path,
+    form,
+    ana: ana.at(createBlogServer(b)),
+    ben: ben.at(createBlogServer(b)),
+  }
+}
+
+test.each(['author', 'editor'] as const)(
+  'an %s can autosave and save a post of which no replica is reachable',
+  async (role) => {
+    const { sides, id, path, form, ana } = await setUp(role)
+    expect((await ana.post(`${path}/typing`, form)).status).toBe(200)
+    const saved = await ana.post(path, form)
+    expect(saved.status).toBe(303)
+    expect(await (await ana.get(saved.headers.get('location')!)).text()).toContain('Typed in a')
+    sides.b.store.setHealth(3, 3)
+    await sides.heal()
+    expect(await sides.a.posts.read(id)).toMatchObject({
+      body: 'Typed in a partition',
+      status: 'published',
+      startedBy: 'ana',
+      conflicts: [],
+    })
+  },
+)
+
+test('saving an unreachable public post twice with the default button does not unpublish it', async () => {
+  const { sides, id, path, form, ana } = await setUp('editor')
+  const page = await (await ana.get((await ana.post(path, form)).headers.get('location')!)).text()
+  const firstButton = /name="do" value="(\w+)"/.exec(page)![1]!
+  const second = sentForm(page, 'id="writing"', { button: ['do', firstButton] })
+  second.set('body', 'Saved twice')
+  expect((await ana.post(path, second)).status).toBe(303)
+  sides.b.store.setHealth(3, 3)
+  await sides.heal()
+  expect(await sides.a.posts.read(id)).toMatchObject({ body: 'Saved twice', status: 'published' })
+  expect(page).toContain('Status unavailable')
+})
+
+test('an author cannot save the unreachable post of another author', async () => {
+  const { path, form, ben } = await setUp('author')
+  form.set('writer', 'ben')
+  expect((await ben.post(path, form)).status).toBe(503)
+})
+
+test('discarding the changes to an unreachable post fails instead of emptying its working copy', async () => {
+  const { path, form, ana } = await setUp('editor')
+  form.set('discard', 'yes')
+  form.set('was', '')
+  expect((await ana.post(path, form)).status).toBe(503)
+})
+
+test('bulk Publish skips a draft whose working copy may be unreachable', async () => {
+  const { sides, ana } = await setUp('editor')
+  const { post } = await sides.b.posts.create({ title: 'Outline' }, { by: 'ana' })
+  const response = await ana.post(
+    '/admin/posts',
+    new URLSearchParams({ 'post[]': post.id, do: 'published' }),
+  )
+  expect(response.status).toBe(303)
+  expect((await sides.b.posts.read(post.id))?.status).toBe('draft')
+})

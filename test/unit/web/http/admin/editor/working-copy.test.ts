@@ -1,0 +1,334 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { SharedWindow } from '../../../../../../src/testing/simulator/clients/shared-window.ts'
+import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
+import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
+import type {
+  EditorSyncResponse,
+  SyncState,
+} from '../../../../../../src/common/collaboration/protocol.ts'
+import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+import { findHtmlErrors } from '../../../../../support/validate-html.ts'
+
+type Session = Record<string, string>
+
+const body = 'The first paragraph has a typo.\n\nHere it ends.'
+const json = { accept: 'application/json' }
+
+let app: TestApp
+let ann: Session
+let ben: Session
+let cho: Session
+let id: string
+let path: string
+let tabs = 0
+
+async function signIn(name: string, role: 'editor' | 'author'): Promise<Session> {
+  app.blog.addAccount(name, role)
+  return { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn(name)) }
+}
+
+function useNewId(): void {
+  id = app.blog.posts.freshId()
+  path = `/admin/posts/${id}`
+}
+
+beforeEach(async () => {
+  app = openTestApp()
+  ann = await signIn('ann', 'editor')
+  ben = await signIn('ben', 'editor')
+  cho = await signIn('cho', 'author')
+  useNewId()
+  await app.blog.posts.create({ title: 'Post', body, status: 'published' }, { by: 'ann', id })
+})
+
+const show = async (url: string, as = ann): Promise<string> => (await app.get(url, as)).text()
+const readForm = async (as = ann, url = path) => sentForm(await show(url, as), 'id="writing"')
+const readPost = async () => (await app.blog.posts.read(id))!
+const editByApi = (input: PostInput) =>
+  app.blog.posts.save(id, input, { ifMatch: '*', mode: 'change', by: 'api' })
+const submit = (fields: Record<string, string> | URLSearchParams, as = ann) =>
+  app.form(path, { ...Object.fromEntries(new URLSearchParams(fields)), confirmed: 'form' }, as)
+
+async function openTab(as: Session): Promise<SyncClient<EditorSyncResponse>> {
+  const state = /data-sync="([^"]*)"/.exec(await show(path, as))![1]!.replaceAll('&quot;', '"')
+  return new SyncClient({
+    state: JSON.parse(state) as SyncState,
+    window: String(++tabs).padStart(16, '0'),
+    async send(request) {
+      app.clock.advance(2_000)
+      const response = await app.form(
+        `${path}/sync`,
+        { sync: JSON.stringify(request) },
+        { ...as, ...json },
+      )
+      if (!response.ok) throw new Error(`status ${response.status}`)
+      return (await response.json()) as EditorSyncResponse
+    },
+  })
+}
+
+async function append(as: Session, text: string) {
+  const tab = await openTab(as)
+  tab.body.insert(tab.body.length, text)
+  await tab.sync()
+  return tab
+}
+
+describe('a published post', () => {
+  test('names who has unpublished changes in the editor and the list, and shows them as a diff', async () => {
+    const tab = await append(ben, ' Unfinished')
+    expect((await tab.sync()).parts?.['unpublished']).toContain('Unpublished changes by Ben')
+    for (const url of [path, '/admin/posts', `${path}/changes`, `${path}/history`]) {
+      const html = await show(url)
+      expect(html).toContain('Unpublished changes by Ben')
+      expect(await findHtmlErrors(html)).toEqual([])
+    }
+    expect(await show(`${path}/changes`)).toMatch(/<ins> ?Unfinished/)
+    expect(await show('/posts/post')).not.toContain('Unfinished')
+  })
+
+  test('is updated with exactly what the publisher was shown', async () => {
+    const bens = await append(ben, ' Seen.')
+    const shown = (await openTab(ann)).capture()
+    bens.body.insert(0, 'Unseen. ')
+    bens.set('summary', 'Unseen')
+    await bens.sync()
+    expect(await (await app.form(path, shown, { ...ann, ...json })).json()).toEqual({
+      confirm: true,
+    })
+    await submit(shown)
+    expect(await readPost()).toMatchObject({ body: `${body} Seen.`, summary: '' })
+    expect((await app.blog.posts.revisions(id, { limit: 1 }))?.revisions[0]?.with).toEqual(['ben'])
+    await bens.sync()
+    expect(bens.capture()).toMatchObject({ body: `Unseen. ${body} Seen.`, summary: 'Unseen' })
+    await submit(bens.capture(), ben)
+    expect(await show(path)).not.toContain('Unpublished changes')
+  })
+
+  test('is not changed by Ctrl+S in a tab that still shows it as a draft', async () => {
+    await editByApi({ status: 'draft' })
+    const tab = await append(ann, ' Half a sen')
+    await editByApi({ status: 'published' })
+    await submit({ ...tab.capture(), do: 'draft', ifDraft: 'yes' })
+    expect(await readPost()).toMatchObject({ body, status: 'published' })
+    expect((await readForm()).get('body')).toContain('Half a sen')
+  })
+
+  test('has no unpublished changes after an update that had no effect', async () => {
+    const tab = await openTab(ann)
+    tab.set('tags', ' , ')
+    await tab.sync()
+    await submit(tab.capture())
+    expect(await show(path)).not.toContain('Unpublished changes')
+  })
+})
+
+describe('Discard', () => {
+  test('keeps a stale tab from restoring or publishing the text, but not from unpublishing', async () => {
+    const anns = await append(ann, ' Regret')
+    const bens = await openTab(ben)
+    const stale = bens.capture()
+    await submit({ ...anns.capture(), discard: 'yes' })
+    const rejected = await submit(stale, ben)
+    expect([rejected.status, await rejected.text()]).toEqual([
+      409,
+      expect.stringContaining('Regret'),
+    ])
+    await bens.sync()
+    expect(bens.body.toJSON()).toBe(body)
+    expect(await show(path, ben)).not.toContain('Restore my text')
+    await submit({ ...stale, do: 'draft' }, ben)
+    expect(await readPost()).toMatchObject({ body, status: 'draft' })
+  })
+
+  test('lets only its author recover text typed during the discard', async () => {
+    const bens = await openTab(ben)
+    await submit({ ...(await append(ann, ' Regret')).capture(), discard: 'yes' })
+    bens.body.insert(0, 'Offline. ')
+    const { parts } = await bens.sync()
+    const restore = /name="restore" value="(\w+)"/.exec(parts!['unsaved']!)![1]!
+    expect((await show(path)) + (await show(`${path}/history`))).not.toContain(restore)
+    expect((await app.get(`${path}/changes?snapshot=${restore}`, ann)).status).toBe(404)
+    expect((await submit({ restore })).status).toBe(404)
+    await append(ann, ' Later')
+    await submit({ restore }, ben)
+    expect((await openTab(ann)).body.toJSON()).toBe(`Offline. ${body} Later`)
+    expect(await show(path, ben)).not.toContain('Restore my text')
+  })
+})
+
+test('text that a co-author pasted over can be restored from the history', async () => {
+  await append(ann, ' An essay')
+  const bens = await openTab(ben)
+  bens.set('body', 'Clipboard')
+  await bens.sync()
+  const revert = /snapshot=(\w+)">Before a large deletion/.exec(await show(`${path}/history`))![1]!
+  expect(await findHtmlErrors(await show(`${path}/changes?snapshot=${revert}`))).toEqual([])
+  await submit({ revert })
+  await bens.sync()
+  expect([bens.body.toJSON(), (await readPost()).body]).toEqual([`${body} An essay`, body])
+})
+
+describe('a draft', () => {
+  const send = (form: URLSearchParams) => app.form('/admin/posts', form, ann)
+  const publishInBulk = async () =>
+    confirmIfAsked(await send(new URLSearchParams({ 'post[]': id, do: 'published' })), send)
+  beforeEach(() => editByApi({ status: 'draft' }))
+
+  test('is listed, previewed, duplicated and bulk-published from its working copy', async () => {
+    const tab = await append(ann, ' Essay')
+    tab.set('title', 'Final title')
+    await tab.sync()
+    expect(await show('/admin/posts')).toContain('Final title')
+    const link = /href="(\/preview\/[^"]+)"/.exec(await show(path))![1]!
+    const duplicate = `/admin/posts/${app.blog.posts.freshId()}?new&like=${id}`
+    for (const url of [link, `/admin/preview/${id}`, duplicate])
+      expect(await show(url)).toContain('ends. Essay')
+    expect((await readPost()).body).toBe(body)
+    await publishInBulk()
+    expect(await readPost()).toMatchObject({
+      title: 'Final title',
+      body: `${body} Essay`,
+      status: 'published',
+    })
+    expect(await show(path)).not.toContain('Unpublished changes')
+  })
+
+  test('is not bulk-published while its working copy is invalid', async () => {
+    const tab = await openTab(ann)
+    tab.set('title', '')
+    await tab.sync()
+    expect((await publishInBulk()).status).toBe(303)
+    expect((await readPost()).status).toBe('draft')
+  })
+})
+
+describe('a new post', () => {
+  beforeEach(useNewId)
+
+  test('is listed and shared between tabs before its first save, which duplicates nothing', async () => {
+    const [first, second] = [await append(cho, 'Hello'), await openTab(cho)]
+    expect(await show('/admin/posts', cho)).toContain(path)
+    second.set('title', 'Greeting')
+    const shown = second.capture()
+    await second.sync()
+    first.body.insert(5, 'oo')
+    await first.sync()
+    await submit({ ...shown, do: 'draft' }, cho)
+    await first.sync()
+    expect(first.capture()).toMatchObject({
+      body: 'Hellooo',
+      slug: '',
+      was: (await readPost()).revision,
+    })
+    expect(await readPost()).toMatchObject({ slug: 'greeting', author: 'Cho', conflicts: [] })
+  })
+
+  test('can be restored from the history after it was discarded', async () => {
+    await submit({ title: 'Greeting', author: 'Cho', kind: 'post', do: 'draft' }, cho)
+    await submit({ discard: 'yes', copy: (await append(cho, 'Hello')).capture().copy }, cho)
+    const revert = /snapshot=(\w+)">Discarded/.exec(await show(`${path}/history`, cho))![1]!
+    const html = await show(`${path}/changes?snapshot=${revert}`, cho)
+    await submit(sentForm(html, 'class="bring-back"', { button: ['revert', revert] }), cho)
+    await show(path, cho)
+    expect(app.logged).toEqual([])
+    expect((await openTab(cho)).capture()).toMatchObject({ body: 'Hello', author: 'Cho' })
+  })
+
+  test('is inaccessible to other authors', async () => {
+    const early = await openTab(cho)
+    const { copy } = (await append(ann, 'Secret')).capture()
+    await expect(early.sync()).rejects.toThrow('status 403')
+    for (const page of ['', '/changes', '/history'])
+      expect((await app.get(path + page, cho)).status).toBe(403)
+    expect((await submit({ discard: 'yes', copy }, cho)).status).toBe(403)
+    expect((await submit({ title: 'Mine', kind: 'post', do: 'draft' }, cho)).status).toBe(403)
+  })
+})
+
+describe('the form without JavaScript', () => {
+  test('shows the working copy, and removes from it what the author removes', async () => {
+    const tab = await append(ben, ' Keep. Drop.')
+    const form = await readForm()
+    form.set('body', form.get('body')!.replace(' Drop.', ''))
+    await submit(form)
+    await tab.sync()
+    expect([tab.body.toJSON(), (await readPost()).body]).toEqual([`${body} Keep.`, `${body} Keep.`])
+  })
+
+  test.each(['do', 'store'])('merges with later typing when submitted with %s', async (button) => {
+    await append(ben, ' One')
+    const form = await readForm()
+    const tab = await append(ben, ' Two')
+    form.set('body', form.get('body')!.replace('typo', 'fix'))
+    form.set(button, 'keep')
+    await submit(form)
+    await tab.sync()
+    const fixed = body.replace('typo', 'fix')
+    expect(tab.body.toJSON()).toBe(`${fixed} One Two`)
+    expect((await readPost()).body).toBe(button === 'do' ? `${fixed} One` : body)
+  })
+})
+
+test('unsaved collaborative edits from an earlier release are offered once, only to their author', async () => {
+  const legacy = new SharedWindow('ben', await readPost())
+  await legacy.exchange(app.blog)
+  legacy.typeBehind('ends.', ' Leftover')
+  await legacy.exchange(app.blog)
+  expect(await show(path)).not.toContain('Leftover')
+  expect((await readForm(ben)).get('body')).not.toContain('Leftover')
+  const take = /name="take" value="(\w+)"/.exec(await show(path, ben))![1]!
+  await editByApi({ title: 'Renamed' })
+  await submit({ take }, ben)
+  expect((await openTab(ann)).capture()).toMatchObject({
+    body: `${body} Leftover`,
+    title: 'Renamed',
+  })
+  expect(await show(path, ben)).not.toContain('name="take"')
+})
+
+describe('the sync endpoint', () => {
+  test('rejects users who lack or have lost access to the post', async () => {
+    const sync = JSON.stringify((await append(ben, ' Secret')).closingRequest())
+    await app.blog.authors.setRole('ben', 'author', 'ann')
+    for (const page of ['/sync', '/together']) {
+      const responses = [ben, cho, { ...ann, cookie: '' }].map((as) =>
+        app.form(path + page, { sync }, { ...as, ...json }),
+      )
+      expect((await Promise.all(responses)).map(({ status }) => status)).toEqual([401, 403, 401])
+    }
+  })
+
+  test.each([
+    [{ window: 'none' }, 400],
+    [{ epoch: 'none' }, 400],
+    [{ update: 'nonsense' }, 422],
+    [{ epoch: `${'9'.repeat(16)}-0-0-${'0'.repeat(16)}` }, 422],
+    [{ vector: '/w==' }, 422],
+  ])('rejects the malformed request %j', async (change, status) => {
+    const sync = JSON.stringify({ ...(await openTab(ann)).closingRequest(), ...change })
+    expect((await app.form(`${path}/sync`, { sync }, { ...ann, ...json })).status).toBe(status)
+  })
+
+  test('attributes an edit to its sender even if editedBy is empty', async () => {
+    const tab = await append(ben, '')
+    tab.body.delete(0, 4)
+    app.clock.advance(2_000)
+    await app.form(
+      `${path}/sync`,
+      { sync: JSON.stringify({ ...tab.closingRequest(), editedBy: [] }) },
+      { ...ben, ...json },
+    )
+    expect(await show(path)).toContain('Unpublished changes by Ben')
+  })
+
+  test('at the legacy URL tells tabs running an earlier release to stop syncing', async () => {
+    const response = await app.form(`${path}/together`, {}, { ...ann, ...json })
+    expect(await response.json()).toMatchObject({
+      revision: (await readPost()).revision,
+      shared: { isFull: true },
+    })
+  })
+})

@@ -1,0 +1,58 @@
+import { beforeEach, expect, test } from 'vitest'
+
+import { findHtmlErrors } from '../../../../support/validate-html.ts'
+import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+
+let app: TestApp
+let session: { readonly cookie: string }
+beforeEach(async () => {
+  app = openTestApp()
+  app.blog.addAccount('ann', 'admin')
+  session = await app.blog.signIn('ann')
+})
+
+const send = (fields: Record<string, string>): Promise<Response> =>
+  app.form('/admin/tokens', fields, { ...sameOrigin, ...session })
+const loadPage = async (): Promise<string> => (await app.get('/admin/tokens', session)).text()
+
+/** Reads the form's hidden secret. */
+async function secret(): Promise<string> {
+  return /name="secret" value="([\w-]{43})"/.exec(await loadPage())?.[1] ?? ''
+}
+
+test('a token is shown once, grants API access and can be revoked', async () => {
+  const created = await send({
+    do: 'create',
+    name: 'laptop',
+    scope: 'write',
+    days: '',
+    secret: await secret(),
+  })
+  const html = await created.text()
+  expect(await findHtmlErrors(html)).toEqual([])
+  const token = /id="made"[^>]* value="([^"]+)"/.exec(html)?.[1] ?? ''
+  expect((await app.send('POST', '/api/posts', { title: 'x', body: 'y' }, { token })).status).toBe(
+    201,
+  )
+  const list = await loadPage()
+  expect(list).toContain('laptop')
+  expect(list).not.toContain(token)
+  const id = /name="id" value="([^"]+)"[^]*?Revoke the token laptop/.exec(list)?.[1] ?? ''
+  expect((await send({ do: 'end', id })).headers.get('location')).toBe('/admin/tokens?done=end')
+  expect((await app.send('POST', '/api/posts', { title: 'x', body: 'y' }, { token })).status).toBe(
+    401,
+  )
+  expect((await send({ do: 'end', id: 'x' })).status).toBe(422)
+})
+
+test('submitting the token form twice creates one token', async () => {
+  const form = { do: 'create', name: 'a', scope: 'read', days: '30', secret: await secret() }
+  const before = (await app.blog.tokens.list()).length
+  const tokens = [await send(form), await send(form)].map(
+    async (response) => /id="made"[^>]* value="([^"]+)"/.exec(await response.text())?.[1],
+  )
+  expect(new Set(await Promise.all(tokens)).size).toBe(1)
+  expect((await app.blog.tokens.list()).length).toBe(before + 1)
+})

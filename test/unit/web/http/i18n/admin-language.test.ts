@@ -1,0 +1,56 @@
+/** The admin interface contains no untranslated English. */
+
+import { afterAll, beforeAll, expect, test } from 'vitest'
+
+import { commonLanguages } from '../../../../../src/common/languages.ts'
+import { listTimeZones } from '../../../../../src/common/time-zone.ts'
+import { loadAdminLocale } from '../../../../../src/web/http/i18n/locale.ts'
+import { english, loadCatalogue } from '../../../../../src/web/http/i18n/messages.ts'
+import { renderAdminSections } from '../../../../support/admin-section-states.ts'
+import { renderAdminStates } from '../../../../support/admin-states.ts'
+import { findLatinText, latinWords } from '../../../../support/latin-texts.ts'
+
+/** A pseudo-locale that replaces every Latin letter with a Greek one. */
+function greek(messages: object): object {
+  return Object.fromEntries(
+    Object.entries(messages).map(([name, each]: [string, string | object]) => [
+      name,
+      typeof each === 'string'
+        ? each.replace(/(\{\w+:?)|[a-z]/gi, (_sign, gap?: string) => gap ?? 'ω')
+        : greek(each),
+    ]),
+  )
+}
+
+/** The cached Japanese locale. It is restored afterwards, because other tests share it. */
+const locale = await loadAdminLocale(['ja'], 'UTC')
+const { admin } = locale
+beforeAll(() => void Object.assign(locale, { admin: greek(english.admin) }))
+afterAll(() => void Object.assign(locale, { admin }))
+
+/** Test data and proper names, which are not translated. */
+const names = [
+  ...'Ann Ed Bob ann ed bob zoe draft hot true UTC Ctrl garden ada gif read ms'.split(' '),
+  ...'Blogger Drupal Joomla LiveJournal Medium Notion Serendipity Substack Textpattern Tumblr Typecho evolution'.split(
+    ' ',
+  ),
+]
+const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones()]
+
+test('no admin page contains hard-coded English', async () => {
+  const pages = new Map([...(await renderAdminStates('ja')), ...(await renderAdminSections('ja'))])
+  const english = [...pages].filter(([, page]) => page.includes('<html lang="en"'))
+  expect(english.map(([name]) => name)).toEqual([])
+  const known = new Set([
+    ...names,
+    ...latinWords(listed.join(' ')),
+    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.messages, admin: {} })),
+  ])
+  /** Maps each untranslated text to its page. */
+  const found = new Map(
+    [...pages].flatMap(([name, page]) =>
+      findLatinText(page, known).map((text) => [text, name] as const),
+    ),
+  )
+  expect(Object.fromEntries(found)).toEqual({})
+})

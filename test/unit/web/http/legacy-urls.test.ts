@@ -1,0 +1,224 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { mediaPath } from '../../../../buckets/media/urls.ts'
+import { png } from '../../../support/files.ts'
+import { fillSampleBlog } from '../../../support/sample-blog.ts'
+import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+
+describe('legacy URLs', () => {
+  let app: TestApp
+  beforeEach(async () => {
+    app = openTestApp()
+    await fillSampleBlog(app.blog)
+    await app.blog.posts.create(
+      {
+        title: 'Moved',
+        slug: 'moved-here',
+        body: 'x',
+        status: 'published',
+        aliases: ['Posts/Old', 'blog/feed', '2016/01/02/short.html'],
+      },
+      { by: 'vilem' },
+    )
+  })
+  const getRedirect = async (path: string): Promise<string> => {
+    const response = await app.get(path)
+    return `${response.status} ${response.headers.get('location') ?? ''}`.trim()
+  }
+
+  test.each([
+    ['/archive/', '301 /archive'],
+    ['/tags/riak/?page=2', '301 /tags/riak?page=2'],
+    ['/Archive', '301 /archive'],
+    ['/ABOUT/', '301 /about'],
+    ['/Posts/everything', '301 /posts/everything'],
+    ['/posts/Everything', '301 /posts/everything'],
+    ['/posts/EVERYTHING/comments.atom', '301 /posts/everything/comments.atom'],
+    ['/Tags/Riak', '301 /tags/Riak'],
+    ['/tags/Riak', '301 /tags/riak'],
+    ['/tags/Riak/feed.json', '301 /tags/riak/feed.json'],
+    ['/feed.ATOM', '301 /feed.atom'],
+    // The redirect keeps the percent-encoding, so it is valid in a header.
+    ['/tags/caf%C3%A9/', '301 /tags/caf%C3%A9'],
+    ['/Tags/%D0%BC%D0%B8%D1%80?page=2', '301 /tags/%D0%BC%D0%B8%D1%80?page=2'],
+    ['/posts/100%25/', '301 /posts/100%25'],
+    ['/posts/a%2Fb/', '301 /posts/a%2Fb'],
+    ['/posts/a%0D%0Ax:1/', '301 /posts/a%0D%0Ax:1'],
+  ])('normalises trailing slashes and capitals: %s', async (path, to) => {
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/2017/12/everything/feed', '301 /posts/everything/comments.atom'],
+    ['/2017/12/everything/feed/rss2', '301 /posts/everything/comments.atom'],
+    ['/posts/everything/amp', '301 /posts/everything'],
+    ['/2017/12/amp', '302 /posts/amp'],
+    ['/2017/12/feed', '302 /posts/feed'],
+  ])('distinguishes a sub-resource suffix from a post with that slug: %s', async (path, to) => {
+    for (const title of ['Feed', 'AMP', 'RSS2']) {
+      await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
+    }
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/posts/everything.', '301 /posts/everything'],
+    ['/posts/everything)', '301 /posts/everything'],
+    ['/posts/everything%22),', '301 /posts/everything'],
+    ['/posts/everything%20', '301 /posts/everything'],
+    ['/posts/everything%C2%A0', '301 /posts/everything'],
+    ['/posts/everything%E2%80%8B', '301 /posts/everything'],
+    ['/posts/...', '404'],
+  ])('strips trailing punctuation and spaces: %s', async (path, to) => {
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/feed', '301 /feed.rss'],
+    ['/feed/', '301 /feed.rss'],
+    ['/rss.xml', '301 /feed.rss'],
+    ['/index.xml', '301 /feed.rss'],
+    ['/atom.xml', '301 /feed.atom'],
+    ['/feed.xml', '301 /feed.atom'],
+    ['/Feed/Atom/', '301 /feed.atom'],
+    ['/index.html', '301 /'],
+    ['/tag/Riak', '301 /tags/riak'],
+    ['/category/riak/feed/', '301 /tags/riak/feed.rss'],
+    ['/tags/riak/index.xml', '301 /tags/riak/feed.rss'],
+    ['/category/news/riak/', '301 /tags/riak'],
+    ['/category/news/riak/feed/atom/', '301 /tags/riak/feed.atom'],
+    ['/category/riak/page/2/', '301 /tags/riak?page=2'],
+    ['/page/3/', '301 /?page=3'],
+    ['/?s=two+words', '301 /search?q=two%20words'],
+    ['/?feed=rss2', '301 /feed.rss'],
+    ['/?tag=Riak', '301 /tags/riak'],
+    ['/?m=201603', '301 /archive/2016/03'],
+    ['/2016/03/', '301 /archive/2016/03'],
+    ['/2016/3/4', '301 /archive/2016/03'],
+    ['/2016', '301 /archive/2016'],
+    ['/sitemap_index.xml', '301 /sitemap.xml'],
+    ['/search/label/Riak?m=1', '301 /tags/riak?m=1'],
+    ['/feeds/posts/default/-/Riak', '301 /tags/riak/feed.atom'],
+    ['/feeds/riak.atom.xml', '301 /tags/riak/feed.atom'],
+    ['/tagged/riak', '301 /tags/riak'],
+    ['/tag/riak.html', '301 /tags/riak'],
+    ['/blog-feed.xml', '301 /feed.rss'],
+    ['/index.php?p=42', '301 /?p=42'],
+  ])('redirects another platform’s conventional URL: %s', async (path, to) => {
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test('redirects legacy queries while the home page is cached', async () => {
+    await app.get('/')
+    expect(await getRedirect('/?feed=rss2')).toBe('301 /feed.rss')
+    expect(await getRedirect('/blog')).toBe('301 /')
+    expect(await getRedirect('/blog?format=rss')).toBe('301 /feed.rss')
+    expect(await getRedirect('/?utm_source=a&s=riak')).toBe('301 /search?q=riak&utm_source=a')
+    expect(await getRedirect('/?m=201600')).toBe('301 /archive')
+    expect(await getRedirect('/?m=1')).toBe('200')
+  })
+
+  test.each([
+    ['/everything', '301 /posts/everything'],
+    ['/2017/12/everything/', '301 /posts/everything'],
+    ['/blog/Everything.html', '301 /posts/everything'],
+    ['/en/blog/release/node-v8', '301 /posts/node-v8'],
+    ['/everything/index.html', '301 /posts/everything'],
+    ['/imprint.php', '301 /pages/imprint'],
+    ['/2017/12/everything/comment-page-2/', '301 /posts/everything'],
+    ['/2017/12/everything/a-picture/', '302 /posts/everything'],
+    ['/2017/12/everything/feed/', '301 /posts/everything/comments.atom'],
+    ['/2016/01/02/short.html/amp/', '301 /posts/moved-here'],
+  ])('finds a post by the slug in its old path: %s', async (path, to) => {
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/2014/06/swarm/', '301 /posts/swarm'],
+    ['/2014/5/31/swarm.html', '301 /posts/swarm'],
+    ['/2013/06/swarm/', '302 /posts/swarm'],
+    ['/de/swarm/', '302 /posts/swarm'],
+    ['/swarm/part-two/', '302 /posts/swarm'],
+    ['/blog/log/', '302 /posts/log'],
+  ])('redirects permanently only if a guess is unambiguous: %s', async (path, to) => {
+    const fields = { status: 'published', publishedAt: '2014-06-01T01:00:00Z' } as const
+    for (const title of ['Swarm', 'Log', 'Log'])
+      await app.blog.posts.create({ title, ...fields }, { by: 'vilem' })
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/2016/01/02/short.html?', '/posts/moved-here?'],
+    ['/posts/Everything?', '/posts/everything?'],
+    ['/page/3?page=9&', '/?page=3&'],
+    ['/?feed=rss2&', '/feed.rss?'],
+  ])('keeps each request’s own query in the redirect from %s', async (from, to) => {
+    for (const query of ['utm_source=a%20b', 'ref=c&ref=d'])
+      expect(await getRedirect(from + query)).toBe(`301 ${to}${query}`)
+    expect(await getRedirect(from.slice(0, -1))).toBe(`301 ${to.slice(0, -1)}`)
+  })
+
+  test('redirects an imported file’s old path', async () => {
+    const { media } = app.blog
+    const upload = { bytes: png, name: 'cat.png', contentType: 'image/png', by: 'import' }
+    const { file } = await media.put(upload)
+    await media.addRedirects(file.hash, [
+      'wp-content/uploads/2020/Ä cat.png',
+      'assets/a.png',
+      'media/b/c.png',
+    ])
+    const old = '/wp-content/uploads/2020/%C3%84%20cat.png'
+    for (const path of [old, '/assets/a.png', '/assets/a-300x200.png', '/media/b/c.png'])
+      expect(await getRedirect(path)).toBe(`301 ${mediaPath(file)}`)
+    expect(await getRedirect('/wp-content/uploads/2020/dog.png')).toBe('404')
+  })
+
+  test('prefers imported aliases to guesses', async () => {
+    expect(await getRedirect('/Posts/Old')).toBe('301 /posts/Old')
+    expect(await getRedirect('/blog/feed/')).toBe('301 /posts/moved-here')
+    expect(await getRedirect('/2016/01/02/short.html')).toBe('301 /posts/moved-here')
+    expect(await getRedirect('/2017/12/everything.html')).toBe('301 /posts/everything')
+  })
+
+  test.each([
+    '/wp-login.php',
+    '/.env',
+    '/.well-known/everything',
+    '/admin.php/everything.js',
+    '/2016/13',
+    '/nothing/at/all',
+    '/api2/../%2e%2e/etc/passwd',
+    '/%ff',
+  ])('responds with 404 to %s', async (path) => {
+    expect(await getRedirect(path)).toBe('404')
+  })
+
+  test.each([
+    '//evil.example/everything',
+    '//evil.example/archive/',
+    '///evil.example/',
+    '/\\evil.example/',
+    '/%5cevil.example/everything',
+    '/%2f%2fevil.example/archive/',
+    '/tag/%2f%2fevil.example',
+    '/tag/..%2f..%2fevil.example',
+    '/https://evil.example/everything',
+    '/archive//evil.example',
+    '/posts/%0d%0aset-cookie:x/',
+    '/tags/%0d%0aset-cookie:x/',
+  ])('prevents open redirects and header injection: %s', async (path) => {
+    const response = await app.get(`https://blog.example${path}`)
+    const location = response.headers.get('location')
+    if (location !== null) {
+      expect(location).toMatch(/^\/(?![/\\])/)
+      expect(new URL(location, 'https://blog.example').host).toBe('blog.example')
+    }
+    expect(response.headers.get('set-cookie')).toBeNull()
+  })
+
+  test('skips the alias lookup for POST requests and /api paths', async () => {
+    expect((await app.form('/everything', {})).status).toBe(404)
+    expect((await app.get('/api/everything/')).status).toBe(404)
+    expect(app.blog.calls.get('posts.byAlias') ?? 0).toBe(0)
+  })
+})

@@ -1,0 +1,143 @@
+/** Which cached pages a change to a post invalidates. */
+
+import { describe, expect, test, vi } from 'vitest'
+
+import { OperationError } from '../../../../src/common/errors.ts'
+import { limits } from '../../../../src/common/limits.ts'
+import type { PostInput } from '../../../../src/store/blog/blog.ts'
+import { day, openQueryBlog } from '../../../support/query-blog.ts'
+
+async function openSite() {
+  const site = await openQueryBlog()
+  const other = await openQueryBlog(site)
+  const read = async (path: string): Promise<string> => (await site.request(path)).text()
+  /** Lets the listings settle, and keeps the change watcher current. */
+  async function advance(ms: number): Promise<void> {
+    site.clock.advance(ms)
+    await site.blog.changes.poll?.()
+  }
+  async function warm(paths: readonly string[]): Promise<string> {
+    for (const ms of [0, 5_000, limits.listingLagMs]) await advance(ms)
+    return (await Promise.all(paths.map(read))).join()
+  }
+  const countMisses = async (): Promise<string | undefined> =>
+    /result="miss"} (\d+)/.exec(await read('/metrics'))?.[1]
+  const publish = (slug: string, n: number, fields: PostInput = {}) =>
+    site.publish(slug, { publishedAt: day(n), ...fields })
+  return { ...site, other, read, advance, warm, countMisses, publish }
+}
+
+describe.each(['this', 'another'])('on %s server', (server) => {
+  test('saving a draft that was never public invalidates no page or API list', async () => {
+    const site = await openSite()
+    const writer = server === 'this' ? site : site.other
+    await site.publish('a', 1, { tags: ['t'] })
+    const paths = ['/', '/posts/a', '/tags', '/tags/t', '/archive', '/sitemap.xml', '/api/posts']
+    await site.warm(paths)
+    const misses = await site.countMisses()
+    const input = { title: 'Draft', tags: ['t'] }
+    const { post } = await writer.blog.posts.create(input, { by: 'ann' })
+    await writer.edit(post.id, { body: 'More', status: 'draft' })
+    await site.advance(0)
+    for (const path of paths) await site.read(path)
+    expect(await site.countMisses()).toBe(misses)
+    expect(Number(misses)).toBeGreaterThanOrEqual(paths.length)
+  })
+
+  test('unpublishing a static page removes it from the menu, sitemap, series and API', async () => {
+    const site = await openSite()
+    const { id } = await site.publish('guide', 1, { kind: 'page', title: 'Secret' })
+    const inMenu = await site.publish('imprint', 1, { kind: 'page' })
+    await site.publish('a', 2, { relations: [{ type: 'part-of', to: 'post:guide' }] })
+    await site.blog.changeSettings({ menu: [{ name: 'Legal', url: '/pages/imprint' }] }, 'ann')
+    const paths = ['/posts/a', '/sitemap-site.xml', '/api/posts?slug=guide']
+    await site.warm(paths)
+    for (const path of paths) expect(await site.read(path)).toContain('/pages/guide')
+    const writer = server === 'this' ? site : site.other
+    await writer.edit(id, { status: 'draft' })
+    await site.advance(0)
+    for (const path of paths) expect(await site.read(path), path).not.toContain('/pages/guide')
+
+    expect(await site.warm(['/'])).toContain('/pages/imprint')
+    await writer.edit(inMenu.id, { status: 'draft' })
+    await site.advance(0)
+    expect(await site.read('/')).not.toContain('/pages/imprint')
+  })
+})
+
+describe('the page of a post', () => {
+  async function openArchive() {
+    const site = await openSite()
+    const ids: string[] = []
+    for (const [slug, n] of Object.entries({ a: 1, b: 40, c: 100, d: 200, e: 300 })) {
+      ids.push((await site.publish(slug, n, { body: `Text of ${slug}` })).id)
+    }
+    await site.warm(['/posts/b'])
+    return { ...site, ids, renders: vi.spyOn(site.app.parts.web.rendered, 'render') }
+  }
+
+  test('is not rendered again when it expires unchanged', async () => {
+    const { read, advance, renders } = await openArchive()
+    const before = await read('/posts/b')
+    for (let round = 0; round < 3; round++) {
+      await advance(120_000)
+      expect(await read('/posts/b')).toBe(before)
+    }
+    expect(renders).not.toHaveBeenCalled()
+  })
+
+  test('shows a change whose event was lost within two minutes', async () => {
+    const { read, advance, other, ids, hooks } = await openArchive()
+    hooks.lateQuery = ({ field }) =>
+      field === 'changed_int' ? { entries: [], continuation: undefined } : undefined
+    await other.edit(ids[1] ?? '', { body: 'Corrected' })
+    await other.edit(ids[2] ?? '', { status: 'draft' })
+    await advance(60_000)
+    expect(await read('/posts/b')).toMatch(/Text of b.*\/posts\/c/s)
+    await advance(60_000)
+    const after = await read('/posts/b')
+    expect(after).toContain('Corrected')
+    expect(after).not.toContain('/posts/c')
+  })
+
+  test('needs no read after an edit of an unrelated post', async () => {
+    const { read, edit, ids, countMisses } = await openArchive()
+    await edit(ids[4] ?? '', { body: 'Corrected' })
+    await read('/posts/e')
+    const misses = await countMisses()
+    await read('/posts/b')
+    expect(await countMisses()).toBe(misses)
+  })
+
+  test.each<[string, number, PostInput, string]>([
+    ['a new next post in another month', 70, {}, '/posts/new'],
+    ['a new tag in the sidebar', 250, { tags: ['sea'] }, '/tags/sea'],
+  ])('immediately shows %s', async (_name, n, fields, link) => {
+    const { read, publish } = await openArchive()
+    await publish('new', n, fields)
+    await read('/posts/e')
+    expect(await read('/posts/b')).toContain(link)
+  })
+
+  test('shows the tag of a newly scheduled post when that post is due', async () => {
+    const { read, publish, clock, advance } = await openArchive()
+    const publishedAt = new Date(Math.ceil(clock.nowMs() / 1_000) * 1_000 + 20_000).toISOString()
+    await publish('later', 0, { publishedAt, tags: ['sea'] })
+    await read('/posts/e')
+    expect(await read('/posts/b')).not.toContain('/tags/sea')
+    await advance(21_000)
+    expect(await read('/posts/b')).toContain('/tags/sea')
+  })
+
+  test('is rendered again if an image size could not be read', async () => {
+    const { read, publish, blog, warm, advance, renders } = await openArchive()
+    const outage = new OperationError('BLOG_UNAVAILABLE', 'no node')
+    vi.spyOn(blog.media, 'beginning').mockRejectedValue(outage)
+    await publish('photo', 50, { body: `![Boat](/media/${'a'.repeat(64)}/boat.png)` })
+    await warm(['/posts/photo'])
+    renders.mockClear()
+    await advance(120_000)
+    await read('/posts/photo')
+    expect(renders).toHaveBeenCalledOnce()
+  })
+})

@@ -1,0 +1,230 @@
+/** The masthead, the sidebar and the suggestions on error pages. */
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { OperationError } from '../../../../../src/common/errors.ts'
+import { limits } from '../../../../../src/common/limits.ts'
+import { fillSampleBlog } from '../../../../support/sample-blog.ts'
+import { scriptedCheck } from '../../../../support/spam-checks.ts'
+import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+
+let app: TestApp
+beforeEach(async () => {
+  app = openTestApp()
+  await fillSampleBlog(app.blog)
+})
+const read = async (path: string): Promise<string> => (await app.get(path)).text()
+const outage = new OperationError('BLOG_UNAVAILABLE', 'gone')
+
+describe('the masthead', () => {
+  test.each([
+    ['/archive', '<a href="/archive" aria-current="page">'],
+    ['/archive/2016', '<a href="/archive" aria-current="true">'],
+    ['/tags/riak', '<a href="/tags" aria-current="true">'],
+    ['/about', '<a href="/about" aria-current="page">'],
+  ])('marks the current section on %s', async (path, link) => {
+    const page = await read(path)
+    expect(page).toContain(link)
+    expect(page.match(/aria-current=/g)).toHaveLength(1)
+  })
+
+  test('puts custom entries between the built-in sections and Subscribe', async () => {
+    const menu = [{ name: 'Imprint & co', url: '/pages/imprint' }]
+    app.blog.site_settings = { ...app.blog.site_settings, menu }
+    const links = (await read('/')).match(/<nav aria-label="Site">.*?<\/nav>/s)![0]
+    expect([...links.matchAll(/<a href="([^"]*)"/g)].map(([, path]) => path)).toEqual([
+      '/archive',
+      '/tags',
+      '/about',
+      '/pages/imprint',
+      '/subscribe',
+      '/search',
+    ])
+    expect(links).toContain('>Imprint &amp; co</a>')
+  })
+
+  test.each([
+    ['About', '/pages/about'],
+    ['Who we are', '/pages/about'],
+    ['about', '/pages/about-us'],
+    ['About this site', '/about'],
+  ])('replaces “About” with the custom entry %s for %s', async (name, url) => {
+    app.blog.site_settings = { ...app.blog.site_settings, menu: [{ name, url }] }
+    const [menu = ''] = /<nav aria-label="Site">.*?<\/nav>/s.exec(await read('/')) ?? []
+    const names = [...menu.matchAll(/<a [^>]*>([^<]*)</g)].map(([, text]) => text)
+    expect(names).toEqual(['Archive', 'Tags', name, 'Subscribe', 'Search'])
+  })
+
+  test('links to /tags once a post has a tag', async () => {
+    const { blog, get } = openTestApp()
+    const hasTags = async (): Promise<boolean> =>
+      (await (await get('/')).text()).includes('<a href="/tags">')
+    await blog.posts.create({ title: 'Plain', status: 'published' }, { by: 'ann' })
+    expect(await hasTags()).toBe(false)
+    await blog.posts.create(
+      { title: 'Of Riak', tags: ['Riak'], status: 'published' },
+      { by: 'ann' },
+    )
+    expect(await hasTags()).toBe(true)
+  })
+
+  test('marks no section on posts or the home page, and always links to search', async () => {
+    for (const path of ['/', '/posts/short', '/posts/nothing']) {
+      const page = await read(path)
+      expect(page).not.toContain('aria-current=')
+      expect(page).toContain('<a href="/search">Search</a>')
+    }
+  })
+
+  test('pages have the lang and dir of the site language', async () => {
+    const settings = { ...app.blog.site_settings }
+    app.blog.site_settings = { ...settings, language: 'ar' }
+    expect(await read('/')).toContain('<html lang="ar" dir="rtl">')
+    app.blog.change({ kind: 'settings' })
+    app.blog.site_settings = { ...settings, language: 'pt-BR' }
+    expect(await read('/archive')).toContain('<html lang="pt-BR">')
+    expect(await read('/archive')).toContain('<meta property="og:locale" content="pt_BR">')
+  })
+})
+
+describe('the sidebar', () => {
+  test('has the default block order, sorted links and a sized portrait', async () => {
+    app.blog.site_settings = {
+      ...app.blog.site_settings,
+      aboutPicture: '/media/me.png?a="b',
+      spamSince: 2004,
+      spamBefore: 1_200_000,
+    }
+    app.blog.spam_report = { killed: 34_567 }
+    const page = await read('/')
+    const titles = [...page.matchAll(/<h2 id="side-\w+">([^<]*)</g)].map((match) => match[1])
+    expect(titles).toEqual(['About me', 'Pile o’Tags', 'Stuff I use', 'Spam report', 'Colophon'])
+    expect(page).toContain('At least 1,234,567 comment spams killed since 2004.')
+    expect(page).toContain(
+      '<img class="portrait" src="/media/me.png?a=&quot;b" alt="" width="96" height="96"',
+    )
+    expect(page.indexOf('>Riak</a>')).toBeLessThan(page.indexOf('>vim</a>'))
+  })
+
+  const ticked = { look: { blocks: [{ id: 'spam' }] } }
+
+  test('hides the spam report unless it is enabled or configured', async () => {
+    app.blog.spam_report = { killed: 5_000 }
+    expect(await read('/')).not.toContain('Spam report')
+    app.blog.spam_report = { killed: 5_001 }
+    app.blog.site_settings = { ...app.blog.site_settings, spamSince: 2026 }
+    app.blog.change({ kind: 'settings' })
+    expect(await read('/')).toContain('At least 5,001 comment spams killed since 2026.')
+  })
+
+  test('credits Akismet only if it is configured', async () => {
+    const checked = openTestApp({ spam: { check: scriptedCheck(), mode: 'act' } })
+    checked.blog.site_settings = { ...checked.blog.site_settings, ...ticked }
+    checked.blog.spam_report = { killed: 700 }
+    const named = '700 comment spams killed, mostly via <a href="https://akismet.com/">Akismet</a>.'
+    expect(await (await checked.get('/tags')).text()).toContain(named)
+    expect(await read('/')).not.toContain('akismet.com')
+  })
+
+  test('hides an unknown spam count and keeps the last known one', async () => {
+    app.blog.site_settings = { ...app.blog.site_settings, ...ticked }
+    expect(await read('/')).not.toContain('Spam report')
+    app.blog.failing.set('spamReport', outage)
+    app.blog.change({ kind: 'settings' })
+    expect(await read('/')).not.toContain('Spam report')
+    app.blog.failing.clear()
+    app.blog.spam_report = { killed: 700 }
+    app.blog.change({ kind: 'settings' })
+    expect(await read('/')).toContain('At least 700 comment spams killed.')
+    for (const lost of ['fails', 'unknown', 'less'] as const) {
+      app.blog.failing.clear()
+      if (lost === 'fails') app.blog.failing.set('spamReport', outage)
+      app.blog.spam_report = lost === 'less' ? { killed: 2 } : undefined
+      app.blog.change({ kind: 'settings' })
+      expect(await read('/'), lost).toContain('At least 700 comment spams killed')
+    }
+  })
+
+  test('is loaded once for many pages, and its read errors do not fail them', async () => {
+    for (const path of ['/', '/archive', '/tags', '/posts/short']) await read(path)
+    expect(app.blog.calls.get('spamReport')).toBe(1)
+    for (const operation of ['settings', 'listings.tags', 'spamReport'])
+      app.blog.failing.set(operation, outage)
+    app.clock.advance(limits.pageFreshMs)
+    expect((await app.get('/posts/node-v8')).status).toBe(200)
+  })
+})
+
+describe('error pages', () => {
+  test('offer search and recent posts without reading listings', async () => {
+    await read('/')
+    const callsBefore = app.blog.calls.get('listings.page')
+    const answer = await app.get('/posts/nothing')
+    const page = await answer.text()
+    expect(answer.status).toBe(404)
+    expect(page.match(/role="search"/g)).toHaveLength(1)
+    expect(page).toMatch(/Recent posts.*<a href="\/posts\/everything">/s)
+    expect(app.blog.calls.get('listings.page')).toBe(callsBefore)
+  })
+
+  test('do not suggest a post that was just deleted', async () => {
+    await read('/')
+    const answer = await app.blog.posts.bySlug('short')
+    const id = answer.kind === 'post' ? answer.post.id : ''
+    await app.blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'x' })
+    app.blog.failing.set('listings.page', outage)
+    const gone = await app.get('/posts/short')
+    expect(gone.status).toBe(410)
+    expect(await gone.text()).not.toContain('A short note')
+  })
+
+  test('report an internal error and link to the home page', async () => {
+    app.blog.failing.set('listings.months', new Error('a bug'))
+    const answer = await app.get('/archive')
+    expect(answer.status).toBe(500)
+    expect(await answer.text()).toMatch(/A server error occurred.*<a href="\/">home page<\/a>/s)
+  })
+})
+
+describe('ids', () => {
+  test.each(['/posts/everything', '/posts/short'])(
+    'ids in a post never collide with the layout’s ids (%s)',
+    async (path) => {
+      const idsOf = (html: string): readonly string[] =>
+        [...html.matchAll(/ id="([^"]+)"/g)].map((match) => match[1] ?? '')
+      const around = idsOf(
+        (await read(path)).replace(/<div class="prose[^"]*" dir="auto">[\s\S]*?<\/article>/, ''),
+      )
+      const slug = path.slice('/posts/'.length)
+      const answer = await app.blog.posts.bySlug(slug)
+      const id = answer.kind === 'post' ? answer.post.id : ''
+      const body = around.map((each) => `## ${each}\n\n<p id="${each}">x</p>\n`).join('\n')
+      await app.blog.posts.save(id, { body }, { ifMatch: '*', mode: 'change', by: 'x' })
+      const ids = idsOf(await read(path))
+      expect(ids.length).toBeGreaterThan(2 * around.length)
+      expect(ids.filter((each, at) => ids.indexOf(each) !== at)).toEqual([])
+    },
+  )
+})
+
+describe('JSON-LD', () => {
+  const parseJsonLd = (html: string): Record<string, unknown> => {
+    const text = /<script type="application\/ld\+json">(.*?)<\/script>/.exec(html)?.[1] ?? 'null'
+    return JSON.parse(text) as Record<string, unknown>
+  }
+
+  test('describes the site and its search on the home page, and the blog on a post', async () => {
+    expect(parseJsonLd(await read('/'))).toMatchObject({
+      '@type': 'WebSite',
+      name: 'Ring of Keys',
+      url: 'https://blog.example/',
+      potentialAction: {
+        target: { urlTemplate: 'https://blog.example/search?q={search_term_string}' },
+      },
+    })
+    expect(parseJsonLd(await read('/posts/everything'))).toMatchObject({
+      '@type': 'BlogPosting',
+      inLanguage: 'en',
+      isPartOf: { '@type': 'Blog', name: 'Ring of Keys' },
+    })
+  })
+})

@@ -1,0 +1,25 @@
+import { setImmediate } from 'node:timers/promises'
+
+import { expect, test } from 'vitest'
+
+import { createRenderedPosts } from '../../../../../src/web/http/rendering/rendered-posts.ts'
+import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+
+test('concurrent posts are rendered one per event loop turn', async () => {
+  const turns: (() => void)[] = []
+  const posts = createRenderedPosts({
+    clock: { ...createVirtualClock(), afterTurn: (task) => void turns.push(task) },
+    log: { write: () => undefined },
+    blog: { media: { beginning: () => Promise.resolve(undefined) } },
+  })
+  const pending = ['one', 'two', 'three'].map((id) => ({
+    id,
+    rendering: posts.render({ id, revision: id, body: `*${id}*`, summary: '' }),
+  }))
+  for (const { id, rendering } of pending) {
+    await setImmediate()
+    expect(turns).toHaveLength(1)
+    turns.pop()?.()
+    expect((await rendering).html).toBe(`<p><em>${id}</em></p>\n`)
+  }
+})

@@ -1,0 +1,277 @@
+/**
+ * XSS tests for the admin interface, personalised pages, search results and machine-readable output. Public pages are
+ * covered by `hostile-words.test.ts`.
+ */
+
+import fc from 'fast-check'
+import { afterEach, describe, expect, test } from 'vitest'
+
+import { textFields } from '../../../../../buckets/posts/fields/post-fields.ts'
+import { limits } from '../../../../../src/common/limits.ts'
+import type { CommentStatus, QueuedComment } from '../../../../../src/store/blog/blog.ts'
+import {
+  addHostilePost,
+  fillHostileBlog,
+  hostileApp,
+  hostileSlug,
+  setHostileSettings,
+} from '../../../../support/hostile-blog.ts'
+import { findUnsafeHtml } from '../../../../support/unsafe-html.ts'
+import { searchOn } from '../../../../support/open-search.ts'
+import { payloads } from '../../../../support/payloads.ts'
+import { until } from '../../../../support/program.ts'
+import { rounds } from '../../../../support/rounds.ts'
+import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { parseXml } from '../../../../support/xml.ts'
+
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const cases = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
+const statuses: readonly CommentStatus[] = ['pending', 'spam', 'approved', 'deleted']
+
+/** Asserts that the response is HTML without executable content. @returns the HTML. */
+async function expectSafeHtml(input: Response | Promise<Response>, what: string): Promise<string> {
+  const response = await input
+  expect([500, 501, 502], what).not.toContain(response.status)
+  expect(response.headers.get('content-type'), what).toContain('text/html')
+  expect(response.headers.get('content-security-policy'), what).not.toMatch(/unsafe|\*/)
+  const html = await response.text()
+  expect(findUnsafeHtml(html, { isFragment: false }), what).toEqual([])
+  return html
+}
+
+/** Puts the payload into all moderation details that the queue displays. */
+function moderationDetails(text: string): Partial<QueuedComment> {
+  return {
+    decision: { status: 'pending', by: text, at: '2026-01-01T00:00:00.000Z', isOfThisText: true },
+    check: {
+      atMs: 1,
+      said: 'unknown',
+      reason: text,
+      would: 'pending',
+      isLogOnly: false,
+      traps: { honeypot: true, stamp: 'forged' },
+      visitor: { address: text, userAgent: text, referrer: text },
+      isOfThisText: true,
+    },
+  }
+}
+
+/** Creates a comment of each status and an admin account, with the payload in every field. */
+async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: string }> {
+  const app = openTestApp()
+  const { blog } = app
+  const { post } = await blog.posts.create(
+    { title: text, slug: 'here', body: 'x', status: 'published' },
+    { by: text },
+  )
+  for (const status of statuses) {
+    const input = { author: 'A', body: `${text} ${status}` }
+    const added = await blog.comments.add(post.id, input, { verdict: 'pending' })
+    const { id } = added!.comment
+    await blog.comments.moderate(id, status, text)
+    blog.stored.set(id, { author: text, email: text, url: text, ...moderationDetails(text) })
+  }
+  blog.unread = [text]
+  blog.addAccount('eve', 'admin')
+  // Remove the characters that validation would reject.
+  const bare = text.replaceAll(/[\s@\p{Cc}]/gu, '')
+  const profile = { displayName: text, email: `${bare}@x`, url: `https://x.example/${bare}` }
+  const account = await blog.authors.change('eve', profile, 'eve')
+  await blog.sessions.start(account!, { agent: text })
+  return { app, cookie: (await blog.signIn('eve')).cookie }
+}
+
+describe('XSS payloads in the admin interface', () => {
+  test.each(cases)('are inert in the moderation queue and its search: %s', async (_, n) => {
+    const text = payloads[n] ?? ''
+    const { app, cookie } = await hostileAdmin(text)
+    const encoded = encodeURIComponent(text)
+    for (const status of statuses) {
+      const html = await expectSafeHtml(
+        app.get(`/admin/comments?status=${status}`, { cookie }),
+        status,
+      )
+      expect(html).toContain('class="queued"')
+      await expectSafeHtml(
+        app.get(`/admin/comments?status=${status}&find=${encoded}`, { cookie }),
+        status,
+      )
+    }
+    for (const query of [
+      `status=${encoded}`,
+      `done=${encoded}`,
+      `nothing=${encoded}`,
+      `cursor=${encoded}`,
+    ])
+      await expectSafeHtml(app.get(`/admin/comments?${query}`, { cookie }), query)
+    const form = { one: text, all: text, shown: text, 'pick[]': text, find: text, status: text }
+    await expectSafeHtml(app.form('/admin/comments', form, { ...sameOrigin, cookie }), 'a decision')
+  })
+
+  test.each(cases)('are inert in accounts, sessions and settings: %s', async (_, n) => {
+    const text = payloads[n] ?? ''
+    const { app, cookie } = await hostileAdmin(text)
+    setHostileSettings(app.blog, n)
+    for (const path of ['/admin', '/admin/account', '/admin/settings', '/', '/posts/here'])
+      await expectSafeHtml(app.get(path, { cookie }), path)
+    const fields = Object.fromEntries(
+      ['title', 'tagline', 'about', 'colophon', 'stuff', 'language', 'spamSince', 'spamBefore']
+        .concat(['displayName', 'email', 'url', 'end', 'aboutPicture', 'shown'])
+        .map((name) => [name, text]),
+    )
+    const secrets = { old: text, password: text, again: text }
+    for (const path of ['settings', 'account', 'account/password', 'comments']) {
+      const to = `/admin/${path}`
+      const response = await app.form(to, { ...fields, ...secrets }, { ...sameOrigin, cookie })
+      if (response.status !== 303) await expectSafeHtml(response, to)
+      // After a session expires, every submitted field is echoed, including its name.
+      const odd = { ...fields, [text]: text }
+      await expectSafeHtml(app.form(to, odd, sameOrigin), `${to} signed out`)
+    }
+  })
+})
+
+describe('XSS payloads in a visitor’s own comment', () => {
+  test.each(cases)('are inert in the pending notice and the edit form: %s', async (_, n) => {
+    const text = payloads[n] ?? ''
+    const app = openTestApp()
+    await addHostilePost(app.blog, 0)
+    const path = `/posts/${hostileSlug(0)}`
+    const fields = { author: text.replaceAll(/\s/g, ' ').slice(0, 80), body: `${text} mine` }
+    const sent = await app.form(`${path}/comments`, fields, sameOrigin)
+    expect(sent.status).toBe(303)
+    const [cookie = ''] = sent.headers.getSetCookie().map((line) => line.split(';')[0] ?? '')
+    const html = await expectSafeHtml(app.get(`${path}?comment=held`, { cookie }), 'held')
+    const edit = /href="([^"]*\/comments\/[^"]*\/edit)"/.exec(html)?.[1] ?? ''
+    expect(edit).not.toBe('')
+    await expectSafeHtml(app.get(edit, { cookie }), 'edit')
+    for (const more of [{ preview: '1' }, { body: '' }] as const) {
+      const response = await app.form(edit, { body: text, ...more }, { ...sameOrigin, cookie })
+      if (response.status !== 303) await expectSafeHtml(response, JSON.stringify(more))
+    }
+  })
+})
+
+describe('XSS payloads in search results', () => {
+  const stops: (() => Promise<void>)[] = []
+  afterEach(async () => {
+    for (const stop of stops.splice(0)) await stop()
+  })
+
+  test('are inert in titles, tags, snippets and the API', async () => {
+    const opened: { search?: ReturnType<typeof searchOn> } = {}
+    const app = openTestApp({
+      search: ({ blog, clock, log }) => (opened.search = searchOn(blog, { clock, log })),
+    })
+    stops.push(async () => opened.search?.stop())
+    await fillHostileBlog(app.blog)
+    opened.search?.start()
+    await until('the archive is read', 10_000, () => opened.search?.state().isWhole === true)
+    expect(await (await app.get('/search?q=pwned')).text()).toContain('<mark>pwned</mark>')
+    const words = ['pwned', 'script', 'onerror', 'img src', 'javascript', 'shared', 'T1 B1', 'a']
+    for (const input of [...words, ...payloads]) {
+      const encoded = encodeURIComponent(input)
+      for (let page = 1; page <= 3; page++) {
+        const response = await app.get(`/search?q=${encoded}&page=${page}`)
+        await expectSafeHtml(response, input)
+      }
+      const text = await (await app.get(`/api/search?q=${encoded}`)).text()
+      for (const [, html = ''] of text.matchAll(/"(?:html|snippet)":("(?:[^"\\]|\\.)*")/g)) {
+        expect(findUnsafeHtml(JSON.parse(html) as string, { isFragment: true }), input).toEqual([])
+      }
+    }
+  }, 60_000)
+})
+
+describe('XSS payloads in machine-readable output', () => {
+  test('are escaped in the OpenSearch description', async () => {
+    const app = openTestApp()
+    for (const n of payloads.keys()) {
+      setHostileSettings(app.blog, n)
+      const text = await (await app.get('/opensearch.xml')).text()
+      const names = parseXml(text).children.map(({ name }) => name)
+      expect(names).toEqual(['ShortName', 'Description', 'InputEncoding', 'Url'])
+    }
+  })
+
+  test('are served with a non-HTML content type and nosniff', async () => {
+    const { app } = await hostileApp()
+    for (const payload of payloads) {
+      const encoded = encodeURIComponent(payload)
+      for (const path of [
+        `/api/tags/${encoded}`,
+        '/api/tags',
+        `/api/comments?find=${encoded}&status=approved`,
+        `/api/posts?cursor=${encoded}`,
+        `/api/posts?limit=${encoded}`,
+        `/api/${encoded}`,
+        '/feed.json',
+        '/healthz',
+        '/readyz',
+      ]) {
+        const response = await app.get(path, { authorization: 'Bearer W' })
+        const type = response.headers.get('content-type') ?? ''
+        expect(type, path).toMatch(/^(?:application\/(?:problem\+|feed\+)?json|text\/plain)/)
+        expect(response.headers.get('x-content-type-options')).toBe('nosniff')
+        expect(response.headers.get('content-security-policy')).toContain("default-src 'none'")
+      }
+    }
+  })
+
+  test('do not reach the metrics', async () => {
+    const { app } = await hostileApp()
+    for (const payload of payloads) await app.get(`/${encodeURIComponent(payload)}`)
+    expect(await (await app.get('/metrics')).text()).not.toMatch(/pwned/i)
+  })
+})
+
+describe('random combinations of XSS payloads', () => {
+  const words = fc
+    .array(fc.constantFrom(...payloads, '\n\n', '`', '<', '"', "'", '>', '&', '[', '](', '\\'), {
+      minLength: 1,
+      maxLength: 4,
+    })
+    .map((parts) => parts.join(''))
+    // Blank titles and comments are invalid.
+    .filter((text) => text.trim() !== '')
+
+  test('are inert in pages, feeds and the moderation queue', async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        fc.record({ title: words, body: words, summary: words, tag: words, author: words }),
+        async ({ title, body, summary, tag, author }) => {
+          const app = openTestApp()
+          const { blog } = app
+          const fields = {
+            title: title.slice(0, limits.titleCharsMax),
+            body,
+            summary: summary.slice(0, textFields.summary.charsMax),
+            tags: [tag.slice(0, limits.tagCharsMax)],
+            author: author.slice(0, limits.authorCharsMax),
+            slug: 'x',
+          }
+          const { post } = await blog.posts.create(
+            { ...fields, status: 'published', publishedAt: '2020-01-01T00:00:00.000Z' },
+            { by: author },
+          )
+          for (const [text, verdict] of [
+            [body, 'approved'],
+            [title, 'pending'],
+          ] as const) {
+            const comment = { author: 'A', body: text }
+            const added = await blog.comments.add(post.id, comment, { verdict })
+            blog.stored.set(added!.comment.id, { author, url: summary, email: tag })
+          }
+          blog.addAccount('eve', 'editor')
+          const { cookie } = await blog.signIn('eve')
+          for (const path of ['/', '/posts/x', '/tags', '/archive/2020/01'])
+            await expectSafeHtml(app.get(path), path)
+          await expectSafeHtml(app.get('/admin/comments', { cookie }), 'the queue')
+          for (const path of ['/feed.atom', '/feed.rss', '/posts/x/comments.atom'])
+            parseXml(await (await app.get(path)).text())
+        },
+      ),
+      { numRuns: rounds(10, 40) },
+    )
+  }, 60_000)
+})

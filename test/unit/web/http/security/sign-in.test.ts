@@ -1,0 +1,231 @@
+/** Session fixation, password guessing and account enumeration. Normal sign-in is covered by `admin/login.test.ts`. */
+
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { openSetup } from '../../../../../src/cli/startup/first-account.ts'
+import {
+  loginTries,
+  loginAddressBurst,
+  loginAddressRefillMs,
+  loginNameBurst,
+  loginNameRefillMs,
+} from '../../../../../src/web/http/admin/common/login-limit.ts'
+import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
+import { testPassword } from '../../../../support/watched-blog.ts'
+import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+
+type StringMap = Readonly<Record<string, string>>
+
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const at = (address: string): StringMap => ({ 'x-forwarded-for': address })
+
+let app: TestApp
+
+beforeEach(() => {
+  app = openTestApp({ trustProxy: 1 })
+  app.blog.addAccount('ana', 'admin')
+  app.blog.addAccount('eve', 'author')
+})
+
+const signIn = (fields: StringMap = {}, headers: StringMap = {}): Promise<Response> =>
+  app.form(
+    '/admin/login',
+    { name: 'ana', password: testPassword, ...fields },
+    { ...sameOrigin, ...headers },
+  )
+
+/** Returns the browser's `Cookie` header after applying the response's cookies. */
+function applyCookies(response: Response, before = ''): string {
+  const jar = new Map<string, string>()
+  const all = [...before.split(';'), ...response.headers.getSetCookie()]
+  for (const each of all) {
+    const [, name = '', value = ''] = /^\s*([^=]+)=([^;]*)/.exec(each) ?? []
+    if (name !== '') jar.set(name, value)
+  }
+  return [...jar].map(([name, value]) => `${name}=${value}`).join('; ')
+}
+
+async function whoIs(cookie: string): Promise<string | undefined> {
+  const html = await (await app.get('/admin/account', { cookie })).text()
+  return /Your username is <strong>([^<]*)</.exec(html)?.[1]
+}
+
+describe('session fixation', () => {
+  test.each([
+    ['made up', async () => `ringpost_session=${'A'.repeat(43)}`],
+    ['a real one of the attacker', async () => (await app.blog.signIn('eve')).cookie],
+    ['an earlier one of the same account', async () => (await app.blog.signIn('ana')).cookie],
+    [
+      'two, of which the second is real',
+      async () => `ringpost_session=x; ${(await app.blog.signIn('eve')).cookie}`,
+    ],
+    ['empty', async () => 'ringpost_session='],
+    ['with special characters', async () => 'ringpost_session="a b",%0d%0a\\'],
+  ])('signing in replaces and invalidates a planted session (%s)', async (_, plant) => {
+    const planted = await plant()
+    const response = await signIn({}, { cookie: planted })
+    expect(response.status).toBe(303)
+    const cookies = response.headers
+      .getSetCookie()
+      .filter((each) => /^__Host-ringpost_session=/.test(each))
+    expect(cookies).toHaveLength(1)
+    const token = /=([\w-]{43});/.exec(cookies[0] ?? '')?.[1] ?? 'none'
+    expect(planted).not.toContain(token)
+    expect(await whoIs(`__Host-ringpost_session=${token}`)).toBe('ana')
+    // A sibling domain could set the legacy cookie name, so the `__Host-` cookie takes precedence.
+    expect(await whoIs(`${planted}; __Host-ringpost_session=${token}`)).toBe('ana')
+    expect(await whoIs(planted)).toBeUndefined()
+  })
+
+  test('session tokens in URLs and forms are ignored', async () => {
+    const { cookie } = await app.blog.signIn('eve')
+    const token = cookie.split('=')[1] ?? ''
+    const response = await signIn({ ringpost_session: token, session: token })
+    expect(await whoIs(applyCookies(response))).toBe('ana')
+    for (const name of ['ringpost_session', 'session', 'token']) {
+      const page = await app.get(`/admin/account?${name}=${token}`)
+      expect([page.status, page.headers.getSetCookie()]).toEqual([303, []])
+    }
+  })
+
+  test('a password change and the initial setup also replace the session', async () => {
+    const { cookie } = await app.blog.signIn('ana')
+    const changed = { old: testPassword, password: 'some other words', again: 'some other words' }
+    const response = await app.form('/admin/account/password', changed, { ...sameOrigin, cookie })
+    expect(await whoIs(applyCookies(response, cookie))).toBe('ana')
+    expect(await whoIs(cookie)).toBeUndefined()
+
+    const { offer, token } = openSetup({
+      clock: app.clock,
+      random: seededRandom(3),
+      onDone: () => Promise.resolve(),
+    })
+    app = openTestApp({ setup: offer })
+    const planted = `ringpost_session=${'B'.repeat(43)}`
+    const first = { token, title: 'T', name: 'ana', password: testPassword, again: testPassword }
+    const made = await app.form('/admin/setup', first, { ...sameOrigin, cookie: planted })
+    expect(await whoIs(applyCookies(made, planted))).toBe('ana')
+    expect(await whoIs(planted)).toBeUndefined()
+  })
+})
+
+describe('the sign-in rate limit', () => {
+  /** @returns the number of attempts whose password was verified. */
+  async function countVerified(
+    guesses: Iterable<readonly [fields: StringMap, headers: StringMap]>,
+  ): Promise<number> {
+    const before = app.blog.calls.get('authors.verify') ?? 0
+    for (const [fields, headers] of guesses) {
+      const { status } = await signIn({ password: 'a wrong guess', ...fields }, headers)
+      expect([401, 429]).toContain(status)
+    }
+    return (app.blog.calls.get('authors.verify') ?? 0) - before
+  }
+
+  test('allows five attempts per account and IP address, regardless of other input', async () => {
+    const count = await countVerified(
+      Array.from({ length: 60 }, (_, n) => [
+        { name: n % 2 === 0 ? ' ANA ' : 'ana', next: `/admin?${n}`, password: `guess ${n}` },
+        {
+          ...at('203.0.113.9'),
+          'user-agent': `Browser ${n}`,
+          cookie: `ringpost_session=${n}; ringpost_known=${n}`,
+          'x-real-ip': `10.0.0.${n}`,
+          'client-ip': `10.0.0.${n}`,
+        },
+      ]),
+    )
+    expect(count).toBe(loginTries)
+    // The correct password is rate-limited too, so it reveals nothing.
+    const right = await signIn({}, at('203.0.113.9'))
+    expect([right.status, right.headers.getSetCookie()]).toEqual([429, []])
+  })
+
+  test('counts concurrent attempts', async () => {
+    const before = app.blog.calls.get('authors.verify') ?? 0
+    const all = Array.from({ length: 40 }, (_, n) =>
+      signIn({ password: `guess ${n}` }, at('203.0.113.9')),
+    )
+    const statuses = (await Promise.all(all)).map(({ status }) => status)
+    expect(statuses.filter((status) => status === 401)).toHaveLength(loginTries)
+    expect((app.blog.calls.get('authors.verify') ?? 0) - before).toBe(loginTries)
+  })
+
+  test('allows one IP address 30 attempts across accounts, then one every ten seconds', async () => {
+    const spray = function* (count: number): Generator<readonly [StringMap, StringMap]> {
+      for (let n = 0; n < count; n++) yield [{ name: `name-${n}` }, at('203.0.113.9')]
+    }
+    expect(await countVerified(spray(100))).toBe(loginAddressBurst)
+    app.clock.advance(loginAddressRefillMs)
+    expect(await countVerified(spray(10))).toBe(1)
+  })
+
+  test('allows one account 100 attempts across IP addresses, then one every six seconds', async () => {
+    const everywhere = function* (count: number): Generator<readonly [StringMap, StringMap]> {
+      for (let n = 0; n < count; n++) yield [{}, at(`10.${n >> 8}.${n & 255}.1`)]
+    }
+    expect(await countVerified(everywhere(300))).toBe(loginNameBurst)
+    app.clock.advance(loginNameRefillMs)
+    expect(await countVerified(everywhere(10))).toBe(1)
+  })
+
+  test('treats an IPv6 /64 as one address', async () => {
+    const count = await countVerified(
+      Array.from({ length: 50 }, (_, n) => [
+        {},
+        at(`2001:db8:0:1:${n.toString(16)}:${(n * 7).toString(16)}::${n.toString(16)}`),
+      ]),
+    )
+    expect(count).toBe(loginTries)
+  })
+
+  test('ignores forged X-Forwarded-For entries', async () => {
+    const count = await countVerified(
+      Array.from({ length: 50 }, (_, n) => [{}, at(`10.0.${n}.1, 203.0.113.9`)]),
+    )
+    expect(count).toBe(loginTries)
+  })
+
+  test('also applies to the change password form', async () => {
+    const { cookie } = await app.blog.signIn('ana')
+    const before = app.blog.calls.get('authors.verify') ?? 0
+    for (let n = 0; n < 30; n++) {
+      const guess = { old: `guess ${n}`, password: 'some other words', again: 'some other words' }
+      await app.form('/admin/account/password', guess, { ...sameOrigin, cookie })
+    }
+    expect((app.blog.calls.get('authors.verify') ?? 0) - before).toBe(loginTries)
+  })
+})
+
+describe('account enumeration', () => {
+  test('sign-in responses are identical for existing, closed and unknown accounts', async () => {
+    app.blog.addAccount('ben', 'author')
+    await app.blog.authors.close('ben', 'operator')
+    const collectResponses = async (name: string): Promise<readonly unknown[]> => {
+      const responses: unknown[] = []
+      for (let tries = 0; tries <= loginTries; tries++) {
+        const response = await signIn(
+          { name, password: 'wrong' },
+          at(`10.1.1.${name.charCodeAt(0)}`),
+        )
+        const html = (await response.text()).replaceAll(`value="${name}"`, '')
+        responses.push([response.status, [...response.headers], html])
+      }
+      return responses
+    }
+    const known = await collectResponses('ana')
+    // The names have equal lengths, so `Content-Length` is equal too.
+    for (const name of ['ben', 'zoe', 'a-b']) expect(await collectResponses(name)).toEqual(known)
+  })
+
+  test('public pages do not expose an author’s email address', async () => {
+    const { post } = await app.blog.posts.create(
+      { title: 'T', slug: 't', body: 'x', status: 'published' },
+      { by: 'ana' },
+    )
+    const paths = ['/', '/posts/t', '/feed.atom', '/feed.json', `/api/posts/${post.id}`]
+    for (const path of paths) {
+      expect(await (await app.get(path)).text(), path).not.toContain('ana@example.org')
+    }
+  })
+})
