@@ -50,7 +50,7 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
       const added = await comments.add(parseId('postId', postId), input, {
         verdict: status,
         returnsSeen: true,
-        // The store would take a different body under the same key for a retry.
+        // In a partition, the store cannot detect that a key was reused for a different comment.
         idempotencyKey: hashId([idempotencyKey, input.author, input.body, input.parent]),
       })
       if (added !== undefined) return toComment(added.comment)

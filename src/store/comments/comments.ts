@@ -19,6 +19,7 @@ import type {
   CheckRecord,
   Moderation,
 } from '../../../buckets/comments/schema.ts'
+import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { mapConcurrent, waitAtMost } from '../../common/async.ts'
 import {
@@ -326,8 +327,9 @@ async function addOnce(
 
 /** @throws OperationError `BLOG_KEY_REUSED` */
 function assertSame(stored: CommentValue, input: CheckedComment): void {
-  // The body may have been edited since, but the author and parent are immutable.
-  if (stored.text.author === input.author && stored.parent === input.parent) return
+  // An edit replaces the submitted body, but the author and parent are immutable.
+  const mayBeSameBody = stored.text.body === input.body || !isAsSubmitted(stored, 'text')
+  if (mayBeSameBody && stored.text.author === input.author && stored.parent === input.parent) return
   throw new OperationError(
     'BLOG_KEY_REUSED',
     `comment ${stored.id} was already created by a different request with the same idempotency key`,

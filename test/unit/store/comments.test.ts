@@ -53,6 +53,17 @@ describe('adding comments', () => {
     ).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
   })
 
+  test('rejects the reuse of an Idempotency-Key for another body, but not a retry after an edit', async () => {
+    const { clock, blog, post } = await setUp()
+    const add = (body: string) =>
+      blog.comments.add(post.id, guestComment(body), { ...approved, idempotencyKey: 'k' })
+    const first = await add('hello')
+    await expect(add('goodbye')).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
+    clock.advance(1000)
+    await blog.comments.edit(first!.comment.id, { body: 'hello again' })
+    expect(await add('hello')).toMatchObject({ comment: { body: 'hello again' }, changed: false })
+  })
+
   test('stores a comment once when two servers receive it concurrently', async () => {
     const { riak, blog, post } = await setUp()
     const clock = createVirtualClock()
