@@ -9,7 +9,13 @@ import { createProgram } from '../../src/cli/commands/program.ts'
 import { settingNames } from '../../src/store/blog/settings-text.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
-const pages = ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)]
+const pages = [
+  ...readdirSync('.'),
+  ...['docs', 'src', 'buckets', 'mapreduce', 'cluster', 'locales', 'test'].flatMap((root) =>
+    readdirSync(root, { recursive: true, encoding: 'utf8' }).map((name) => `${root}/${name}`),
+  ),
+].filter((path) => path.endsWith('.md'))
+const examplePaths = ['src/data', 'test/golden/blog/COMMIT.tar.gz', 'test/golden/blog/COMMIT.zip']
 const findAll = (text: string, pattern: RegExp): readonly string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '')
 
@@ -36,7 +42,8 @@ describe.each(pages)('%s', (page) => {
 
   test('names files, folders and npm scripts that exist', () => {
     const paths = findAll(text, /(?<![\w./-])((?:src|test|buckets|mapreduce|cluster)\/[\w./-]*\w)/g)
-    for (const path of paths) expect(existsSync(path), path).toBe(true)
+    for (const path of paths.filter((each) => !examplePaths.includes(each)))
+      expect([path, join(dirname(page), path)].some(existsSync), path).toBe(true)
     const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: object }
     for (const name of findAll(text, /npm run (?:--silent )?([\w:]+)/g)) {
       expect(Object.keys(scripts)).toContain(name)
@@ -74,10 +81,20 @@ test('docs/commands.md lists every command and exactly the supported options', (
   expect([...named].sort()).toEqual([...options].sort())
 })
 
-test('CONTRIBUTING.md names every folder of src', () => {
-  const page = read('CONTRIBUTING.md')
+test('src/README.md lists exactly the folders of src', () => {
   const folders = readdirSync('src', { withFileTypes: true }).filter((each) => each.isDirectory())
-  for (const { name } of folders) expect(page).toContain(`\`src/${name}\``)
+  const rows = findAll(read('src/README.md'), /^\| \[`([\w-]+)`/gm)
+  expect([...rows].sort()).toEqual(folders.map(({ name }) => name))
+})
+
+test('docs/README.md links to every page of the manual', () => {
+  const index = read('docs/README.md')
+  expect(readdirSync('docs').filter((name) => !index.includes(`](${name})`))).toEqual(['README.md'])
+})
+
+test('the README has the example of docs/library.md, which runs against the package', () => {
+  const [example] = findAll(read('docs/library.md'), /```js\n([^]*?)```/g)
+  expect(findAll(read('README.md'), /```js\n([^]*?)```/g)).toEqual([example])
 })
 
 test('the runbook sets USE_NODETOOL before running riak admin cluster plan', () => {
