@@ -1,5 +1,5 @@
 /**
- * The procedure in `docs/upgrading.md`, with real processes. Each scenario is a generator that pauses at every switch:
+ * The rolling upgrade in `docs/upgrading.md`, with real processes. Each scenario is a generator that pauses at every switch:
  *
  *     both servers old ─▶ yield ─▶ `first` new, `second` old ─▶ yield ─▶ both new
  */

@@ -123,7 +123,7 @@ function addImport(program: Command, terminal: Terminal): void {
     )
     .option(
       '--media <folder>',
-      "WordPress: the site's uploads (default: wp-content/uploads or uploads beside the file)",
+      "the old site's uploads (default for WordPress: wp-content/uploads or uploads beside the file)",
     )
     .option(
       '--fetch-media',
@@ -131,11 +131,11 @@ function addImport(program: Command, terminal: Terminal): void {
     )
     .option(
       '--old-site <address>',
-      'URL of the old site, for --fetch-media if the export omits it (Ghost, Joomla, Drupal)',
+      'URL of the old site, for links, feed IDs and --fetch-media if the source omits it',
     )
     .option(
       '--encoding <name>',
-      'Markdown, Movable Type: encoding of non-UTF-8 files, such as windows-1252 (default: report and skip them)',
+      'Markdown, CSV, Movable Type: encoding of non-UTF-8 files, such as windows-1252 (default: report and skip them)',
     )
     .addOption(
       new Option(

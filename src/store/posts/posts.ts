@@ -1,5 +1,5 @@
 /**
- * Creates and saves posts. A save writes the post, then waits up to 300 ms for its derived objects. Reads are in
+ * Creates and saves posts. A save writes the post, then waits a limited time for its derived objects. Reads are in
  * `post-reads.ts`.
  */
 

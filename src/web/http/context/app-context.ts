@@ -269,6 +269,7 @@ export interface ClusterReport {
   /** The output of RIAK_TRANSFERS_COMMAND, if it is set. */
   readonly transfers?: CommandOutput | undefined
   /** Unknown if omitted. */
+  /** @internal */
   readonly handoff?: HandoffStatus | undefined
   readonly servers?: ReportedServers | undefined
   /** Problems first, then informational findings. */
