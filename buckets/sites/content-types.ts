@@ -1,7 +1,7 @@
 /**
  * Custom content types, such as recipes. Each is a JSON Schema, stored in the site settings and merged independently.
  *
- * See `../post-fields.ts` for the values that posts store.
+ * See `../posts/fields/post-fields.ts` for the values that posts store.
  */
 
 import { z } from 'zod'

@@ -31,7 +31,7 @@ const injectedElementsScript = `
     .map((element) => element.outerHTML.slice(0, 100))
 `
 
-/** For text that is escaped rather than sanitised. `unit/http/security` checks it with every payload. */
+/** For text that is escaped rather than sanitised. `unit/web/http/security` checks it with every payload. */
 const textPayloads = variants(6, payloads)
 
 describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {

@@ -19,7 +19,7 @@ afterEach(async () => {
 
 const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
 
-// `integration/riak/foreign-nodes.test.ts` covers the client, and `unit/commands/checks` the doctor.
+// `integration/riak/foreign-nodes.test.ts` covers the client, and `unit/cli/commands/checks` the doctor.
 describe.runIf(isFullRun)('a node that restarts empty', () => {
   test('is excluded without rejected or lost writes, and is reported by the log and the doctor', async () => {
     const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember, {

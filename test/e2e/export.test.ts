@@ -50,7 +50,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     return pagesByPath
   }
 
-  // `unit/export/round-trip.test.ts` covers every format in-process.
+  // `unit/import-export/export/round-trip.test.ts` covers every format in-process.
   const formats = [
     ['a folder of JSON', 'json', 'copy'],
     ['a zip of Markdown', 'markdown', 'copy.zip'],
@@ -137,7 +137,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     ])
   })
 
-  // `unit/export/damage.test.ts` covers an interrupted export.
+  // `unit/import-export/export/damage.test.ts` covers an interrupted export.
   test.runIf(isFullRun)(
     'leaves no partial export at the target after SIGKILL, and the next run cleans up',
     async () => {

@@ -61,7 +61,7 @@ describe('spam filtering', () => {
     return found === undefined ? undefined : Number(found)
   }
 
-  // `unit/spam` and `unit/store/spam-reports.test.ts` cover the outage and the stored reports.
+  // `unit/web/spam` and `unit/store/spam-reports.test.ts` cover the outage and the stored reports.
   test.runIf(isFullRun)(
     'holds comments while Akismet is down and reports decisions later, despite a server crash',
     async () => {

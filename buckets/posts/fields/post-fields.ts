@@ -128,7 +128,7 @@ export interface PostFields extends TextFields, Flags {
   readonly title: string
   /** Markdown, LF line ends. */
   readonly body: string
-  /** Tag keys (`names.ts`), sorted, unique. */
+  /** Tag keys (`../../names.ts`), sorted, unique. */
   readonly tags: readonly string[]
   /** Tag display names that differ from their keys, sorted. */
   readonly tagNames?: readonly string[]
@@ -157,7 +157,7 @@ export interface PostFields extends TextFields, Flags {
   readonly feedId?: string
   /** The modification time of an imported post. Removed by the first local edit. */
   readonly revisedAt?: string
-  /** The publisher chose not to email the post. This is a retraction (`posts/retractions.ts`). */
+  /** The publisher chose not to email the post. This is a retraction (`../retractions.ts`). */
   readonly webOnly?: boolean
   /** The draft was submitted for review. */
   readonly inReview?: boolean
@@ -166,7 +166,7 @@ export interface PostFields extends TextFields, Flags {
    * suggest the opposite (`src/store/blog/draft-slug.ts`), and removed on publication.
    */
   readonly slugSource?: string
-  /** The name of its custom content type, such as `recipe` (`sites/content-types.ts`). */
+  /** The name of its custom content type, such as `recipe` (`../../sites/content-types.ts`). */
   readonly type?: string
   /** The values of the content type's custom fields. */
   readonly data?: PostData
@@ -310,7 +310,7 @@ export const postFieldNameSchema: z.ZodType<PostFieldName> = z.enum(postFieldNam
 
 /**
  * The values of a stored conflict's `field`. Older servers quarantine a post with any other value, so this list must not
- * grow. Conflicts in newer fields use `part` (`posts/changed-fields.ts`).
+ * grow. Conflicts in newer fields use `part` (`../changed-fields.ts`).
  */
 export const conflictFieldNames: readonly PostFieldName[] = [
   'title',

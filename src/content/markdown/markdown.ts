@@ -1,7 +1,7 @@
 /**
  * Renders the Markdown of posts and comments to sanitised HTML.
  *
- * Synchronous: `rendered-posts.ts` caches results and renders long texts in a worker.
+ * Synchronous: `src/web/http/rendering/rendered-posts.ts` caches results and renders long texts in a worker.
  */
 
 import { slug } from 'github-slugger'

@@ -37,7 +37,7 @@ export function replaceOutside(
   return applyEdits(text, Array.from(text.matchAll(pattern), edit))
 }
 
-/** As `replaceOutside`, for HTML or for text whose code is masked (`literals.ts`). */
+/** As `replaceOutside`, for HTML or for text whose code is masked (`src/import-export/import/text/literals.ts`). */
 export function replaceMatches(
   text: string,
   pattern: RegExp,

@@ -98,7 +98,7 @@ const isSpace = (char: string | undefined): boolean => char === undefined || /\s
  */
 const isEdge = (char: string | undefined): boolean =>
   isSpace(char) || (char?.length === 1 && isPunctuation(char))
-/** Includes the placeholders for the start of an image or code span (`escape-markdown.ts`). */
+/** Includes the placeholders for the start of an image or code span (`src/content/syntax/escape-markdown.ts`). */
 const isPunctuation = (char: string | undefined): boolean =>
   char !== undefined && /[\p{P}\p{S}\u000f\u0010]/u.test(char)
 
