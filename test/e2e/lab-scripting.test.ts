@@ -60,3 +60,11 @@ test('status --json fails without a node, and shows the node inside a blog serve
     nodes: [{ state: 'up' }],
   })
 })
+
+test('network faults say that the node of a blog server is not part of a lab cluster', async () => {
+  const { env } = sandbox.remember(await serve(sandbox.env()))
+  for (const command of [['heal'], ['lag', '1', '100']]) {
+    const { code, stderr } = await runToEnd(['riak', ...command], env)
+    expect([code, stderr]).toEqual([1, expect.stringContaining('not part of a lab cluster')])
+  }
+})

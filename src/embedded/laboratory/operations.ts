@@ -243,7 +243,12 @@ async function sendLabCommand(
   const { dataFolder } = lab.environment
   await assertNotPaused(lab, name)
   const result = await sendNodeCommand(dataFolder, ['laboratory', ...args], undefined, name)
-  if (result?.exitCode !== 0) throw new CommandError(`${shortName(name)} is not responding`)
+  if (result?.exitCode === 0) return
+  if (result === undefined) throw new CommandError(`${shortName(name)} is not responding`)
+  // Only a node that accepts peers has these commands.
+  throw new CommandError(
+    `${shortName(name)} on ${dataFolder} is not part of a lab cluster: start one with ${formatCliCommand('riak start --nodes 3')}`,
+  )
 }
 
 /** Runs each line of standard input as a `riak-admin` command. */
