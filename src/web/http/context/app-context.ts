@@ -268,8 +268,7 @@ export interface ClusterReport {
   readonly members?: readonly ReportedMember[] | undefined
   /** The output of RIAK_TRANSFERS_COMMAND, if it is set. */
   readonly transfers?: CommandOutput | undefined
-  /** Unknown if omitted. */
-  /** @internal */
+  /** Unknown if omitted. @internal */
   readonly handoff?: HandoffStatus | undefined
   readonly servers?: ReportedServers | undefined
   /** Problems first, then informational findings. */
