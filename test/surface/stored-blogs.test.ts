@@ -176,7 +176,7 @@ describe('a data folder that an earlier version wrote', () => {
 })
 
 describe('an export that an earlier version wrote', () => {
-  test.each(['export.zip', 'export-markdown.zip', 'd67d9d79.zip', 'adce8297.zip'])(
+  test.each(['export.zip', 'export-markdown.zip', 'd67d9d79.zip', 'adce8297.zip', '0.2.0.zip'])(
     '%s restores the entire blog, and a second restore writes nothing',
     async (name) => {
       const { blog } = await newBlog()
@@ -205,7 +205,7 @@ async function listKeys({ riak, blog }: OpenStore): Promise<{ type: string; key:
   return stored
 }
 
-test.each(['format-2.tar.gz', 'd67d9d79.tar.gz', 'adce8297.tar.gz'])(
+test.each(['format-2.tar.gz', 'd67d9d79.tar.gz', 'adce8297.tar.gz', '0.2.0.tar.gz'])(
   'every key in %s has one kind and a readable value',
   async (packed) => {
     const store = await openPackedStore(packed)

@@ -37,11 +37,12 @@ const findBreaks = withDeclarations(join(import.meta.dirname, '../..'), (entries
     [...entries.values(), ...releases.flatMap(declarationFiles)],
     handles,
   )
-  return (file: string): readonly string[] => {
+  return (file: string, direction: 'upgrade' | 'downgrade'): readonly string[] => {
     const current = entries.get(basename(file, '.d.ts'))
-    return current === undefined
-      ? [`${file}: the entry point was removed`]
-      : comparer.breakingChanges(file, current)
+    if (current === undefined) return [`${file}: the entry point was removed`]
+    return direction === 'upgrade'
+      ? comparer.breakingChanges(file, current)
+      : comparer.breakingChanges(current, file)
   }
 })
 
@@ -60,7 +61,30 @@ describe.each(releases)('release %s', (release) => {
   })
 
   test('keeps its exports, the values that callers receive and the arguments that they pass', () => {
-    expect(declarationFiles(release).flatMap(findBreaks), advice).toEqual([])
+    expect(
+      declarationFiles(release).flatMap((file) => findBreaks(file, 'upgrade')),
+      advice,
+    ).toEqual([])
+  })
+})
+
+describe('the low-level API', () => {
+  /** An addition is what a downgrade would remove. */
+  const findAdditions = (release: string): readonly string[] =>
+    findBreaks(join(folder, release, 'index.d.ts'), 'downgrade').flatMap(
+      (line) =>
+        /^(?:Blog|BlogApp|RiakKv|openBlog|createApp|connectRiak)\b.*(?=: removed$)/.exec(line) ??
+        [],
+    )
+
+  test('exports nothing that 0.2.0 did not', () => {
+    expect(findAdditions('0.2.0'), 'Tag it @internal. New operations belong in openStore.').toEqual(
+      [],
+    )
+  })
+
+  test('is checked down to the options of a nested method', () => {
+    expect(findAdditions('adce8297')).toContain('Blog.posts.save(options).idempotencyKey')
   })
 })
 

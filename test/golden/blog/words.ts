@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '0.2.0.tar.gz': [
+    'ringpost_eFLGO4Df5wQY_tldz1ryiWiVrr15JM537vfgbKVb71Q',
+    'ringpost_UOSYX51NorBpc2rBJq3a8bcXnJ1tnFfuTOa1fbg_sK4',
+    'ringpost__JIsT0deJJeaJVlwlCClkWfjVcphCCbpesEBdIAJYQs',
+  ],
   'adce8297.tar.gz': [
     'ringpost_NThn_qQJeotHGoroUc8KKk4IID4X6zPivdfeSLoz4tk',
     'ringpost_MC59s8APV1hKiLTySMJ3b-OXoweC2dUwI_Xtzw5FAew',
@@ -139,6 +144,18 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '0.2.0': {
+    atMs: 1798715609592,
+    session: 'aUmbnK1Q7rIMbpzUa4c3R7cg87W8JDt8ho2TUjpUCHk',
+    cursor: 'WyJiMjUzNDliMyIsMTc5ODcxNTU1NTAzNCwxNzk4NzE1NjA5NDc4LG51bGwsbnVsbF0g',
+    autosavedId: '01MB5WV844JFFWX58FKX4QYK9K',
+    erasedId: '01MB5WV97BPB2CJ13DTA58Y44W',
+    webhook: {
+      id: '0MMVN5JP6XW0DWG6HMPSX4YJT4',
+      url: 'http://127.0.0.1:20210/hook',
+      secret: 'whsec_y+/ZkSh9CunYlT77rc2eVrnnripRSeinPKCd+mwmneY=',
+    },
+  },
   adce8297: {
     atMs: 1798570446243,
     session: '5wj-7TDA_xj3MMYkrCt5BXClUGmOPCsycK9BCrbJPAQ',

@@ -8,6 +8,7 @@ import { cliScenarios } from './cli.ts'
 import { libraryScenarios } from './library.ts'
 import { mergeScenarios } from './merges.ts'
 import type { Scenarios } from './scenario.ts'
+import { storeScenarios } from './store.ts'
 
 export type Observation = readonly [scenario: string, step: string, value: unknown]
 
@@ -19,6 +20,8 @@ export function listScenarios(release?: string): Scenarios {
     ...(release !== '18d9da53' && frontEndScenarios),
     ...mergeScenarios,
     ...libraryScenarios,
+    // Releases before 0.2.0 are named by their commit.
+    ...((release?.includes('.') ?? true) && storeScenarios),
   }
 }
 
