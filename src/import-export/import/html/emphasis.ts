@@ -25,7 +25,7 @@ export function wrapMark(name: MarkName, inner: string): string {
   return open + inner.replaceAll(open, '').replaceAll(close, '') + close
 }
 
-/** @param hasTags - if false, emphasis that would need HTML tags is dropped. */
+/** @param hasTags - false for a comment, in which emphasis that would need HTML tags is dropped. */
 export function resolveMarks(line: string, hasTags: boolean): string {
   if (!anyMark.test(line)) return line
   const tidy = tidyMarks(line)
@@ -40,13 +40,20 @@ export function resolveMarks(line: string, hasTags: boolean): string {
         isFlanking(chars, openAt, 1) &&
         isFlanking(chars, at, -1) &&
         isUnambiguous(chars, openAt, at) &&
-        !wouldMispair(chars, openAt, at)
+        !wouldMispair(chars, openAt, at) &&
+        (hasTags || !isLiteralInComment(chars, openAt))
       output[openAt] = isPlain ? mark.sign : hasTags ? `<${mark.tag}>` : ''
       output[at] = isPlain ? mark.sign : hasTags ? `</${mark.tag}>` : ''
       openAt = -1
     }
   }
   return output.join('').replace(/[\u0001-\u0006]/g, '')
+}
+
+/** A comment shows the asterisks of products and globs as typed (`src/content/markdown/marked-rules.ts`). */
+function isLiteralInComment(chars: readonly string[], at: number): boolean {
+  const neighbours = `${nearestChar(chars, at, -1) ?? ''}${nearestChar(chars, at, 1) ?? ''}`
+  return chars[at] !== marks.del.open && /[a-z\d)][a-z\d(]|\/[./]/i.test(neighbours)
 }
 
 /** Renderers disagree about delimiters next to punctuation, so these are only used there if no emphasis is nested. */

@@ -61,6 +61,16 @@ describe('HTML to Markdown round trip', () => {
     )
   })
 
+  test.each([
+    'un<b>believ</b>able',
+    '(a)<i>b</i> c',
+    'src/<b>.env</b>',
+    '<a href="/x">a<b>b</b> c</a>',
+  ])('adds no asterisks to the comment %s', (html) => {
+    const markdown = htmlToMarkdown(html, 'comment') ?? ''
+    expect(extractVisibleText(renderCommentMarkdown(markdown))).toBe(originalText(html))
+  })
+
   test('preserves the visible text of a comment', () => {
     fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
