@@ -118,16 +118,21 @@ describe('mergeText', () => {
     )
   })
 
-  test('finds the same conflicts, or the same clean result, with the sides swapped', () => {
+  test('finds conflicts in the same places, or the same clean result, with the sides swapped', () => {
     fc.assert(
       fc.property(text, text, text, (base, a, b) => {
         const [one, other] = [mergeText(base, a, b), mergeText(base, b, a)]
-        expect(other.conflicts.map(({ base }) => base)).toEqual(
-          one.conflicts.map(({ base }) => base),
-        )
-        if (one.conflicts.length === 0) expect(other.text).toBe(one.text)
+        // Adjacent conflicts are joined only if they show the same side, so their exact ranges depend on the order.
+        for (const {
+          base: [from, to],
+        } of one.conflicts)
+          expect(other.conflicts.some(({ base }) => base[0] <= to && from <= base[1])).toBe(true)
+        if (one.conflicts.length === 0) expect(other).toEqual(one)
       }),
-      { numRuns: 1_000 },
+      {
+        numRuns: 1_000,
+        examples: [['the dog sat\nc d\n\nc d\nx', 'c d', 'c d\nb\nx\n\nx\nthe dog sat']],
+      },
     )
   })
 
@@ -151,10 +156,18 @@ describe('mergeText', () => {
           // A moved line is left out if the other side deleted it.
           const isDeleted = (each: string) =>
             base.split('\n').includes(each) && !other.split('\n').includes(each)
-          if (!shown.trim().split('\n').some(isDeleted))
-            expect(mergeText(base, a, b).text).toContain(shown)
+          // Blank lines are separators, which are dropped if there is nothing left to separate.
+          const lines = shown.trim()
+          if (!lines.split('\n').some(isDeleted))
+            expect(mergeText(base, a, b).text).toContain(lines)
         }
       }),
+      {
+        examples: [
+          ['the dog sat', 'a', '\n'],
+          ['x\n\nb', '', 'the cat sat\n\nb'],
+        ],
+      },
     )
   })
 
