@@ -15,7 +15,12 @@ const pages = [
     readdirSync(root, { recursive: true, encoding: 'utf8' }).map((name) => `${root}/${name}`),
   ),
 ].filter((path) => path.endsWith('.md'))
-const examplePaths = ['src/data', 'test/golden/blog/COMMIT.tar.gz', 'test/golden/blog/COMMIT.zip']
+const examplePaths = [
+  'src/data',
+  'src/pages',
+  'test/golden/blog/COMMIT.tar.gz',
+  'test/golden/blog/COMMIT.zip',
+]
 const findAll = (text: string, pattern: RegExp): readonly string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '')
 

@@ -92,7 +92,7 @@ describe('createRenderWorker', () => {
     const script = join(folder, 'render-one.js')
     writeFileSync(
       script,
-      `import { createRenderWorker } from './src/content/markdown/render-worker-pool.js'
+      `import { createRenderWorker } from './src/web/http/rendering/render-worker-pool.js'
       const clock = { after: () => ({ cancel: () => undefined }) }
       const alive = setInterval(() => undefined, 1_000)
       const worker = createRenderWorker({ clock, log: { write: () => undefined } })
