@@ -15,12 +15,27 @@ const formula =
 /** Matches `\sum`, `x_1` and `x^{2}`, but not the prose between `$?` and `$*`. */
 const texSyntax = /\\\S|[_^][\w{*\\]/
 
+const isTex = (inLine = ''): boolean => texSyntax.test(inLine) && !inLine.includes('](')
+
 export function escapeFormulas(text: string): string {
   if (!text.includes('$')) return text
   return replaceOutside(text, codeRanges(text), formula, ([fullMatch, block, inLine]) => {
-    if (/\n[ \t]*\n/.test(fullMatch) || inLine?.includes('](') === true) return undefined
-    if (inLine !== undefined && texSyntax.test(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
+    if (/\n[ \t]*\n/.test(fullMatch)) return undefined
+    if (isTex(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
     return block === undefined ? undefined : escapeOnce(fullMatch, escapeBlock)
+  })
+}
+
+/**
+ * Escapes two dollar signs with markup between them, which `escapeFormulas` would turn into text.
+ *
+ * @param line - generated Markdown, in which all text is already escaped.
+ */
+export function escapeDollarsAroundMarkup(line: string): string {
+  if (!line.includes('$')) return line
+  return replaceOutside(line, codeRanges(line), formula, ([fullMatch, , inLine]) => {
+    const hasMarkup = /[*~[]|<[a-z/]/.test(fullMatch.replace(/\\./g, ''))
+    return hasMarkup && isTex(inLine) ? fullMatch.replaceAll('$', '\\$&') : undefined
   })
 }
 

@@ -71,6 +71,13 @@ describe('HTML to Markdown round trip', () => {
     expect(extractVisibleText(renderCommentMarkdown(markdown))).toBe(originalText(html))
   })
 
+  test.each(['<b>$</b> my_price <b>$</b>', '<b>$</b><a href="/x">&lt;T&gt;<b>$</b> a</a>'])(
+    'does not take the markup between the dollar signs of %s for a formula',
+    (html) => {
+      expect(convertedText(html)).toBe(originalText(html))
+    },
+  )
+
   test('preserves the visible text of a comment', () => {
     fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
