@@ -11,6 +11,8 @@ import { isFullRun, rounds } from '../support/rounds.ts'
 
 const kills = rounds(2, 20)
 const concurrent = rounds(100, 500)
+/** The sweep rechecks every recent write, and a full run leaves over 5,000. */
+const repairMsMax = rounds(60_000, 300_000)
 const seed = Number(process.env['STORY_SEED'] ?? 20_261_123)
 const random = seededRandom(seed)
 const between = (low: number, high: number): number => low + (random.uint32() % (high - low + 1))
@@ -26,7 +28,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
     serverEnv: Readonly<Record<string, string>>,
   ): Promise<void> => {
     let last = ''
-    await until('index verify finds no difference', 60_000, async () => {
+    await until('index verify finds no difference', repairMsMax, async () => {
       const verify = await runToEnd(['index', 'verify'], serverEnv)
       last = verify.output
       return verify.code === 0

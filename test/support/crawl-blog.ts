@@ -56,8 +56,10 @@ export async function crawlBlog(
       if (pages.has(path)) continue
       const response = await app.request(path)
       const body = await response.text()
-      // The comment form contains its render time.
-      const page = body.replace(/name="stamp" value="[^"]*"/g, '')
+      // The comment form contains its render time, and an API cursor the time of the latest write.
+      const page = body
+        .replace(/name="stamp" value="[^"]*"/g, '')
+        .replace(/("next":"[^"~]*)~\d+/g, '$1')
       pages.set(path, `${response.status} ${response.headers.get('location') ?? ''}\n${page}`)
       queue.push(...extractLinks(body).filter((link) => !pages.has(link)))
     }
