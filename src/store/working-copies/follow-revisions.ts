@@ -131,6 +131,14 @@ async function traceBase(
   return current.join() === sources.join() ? undefined : graph
 }
 
+/** The revisions without which a save on provisional content merges with nothing (`buckets/posts/deferred.ts`). */
+function findReplays(revisions: readonly Revision[], { provisional }: Revision): readonly string[] {
+  if (provisional === undefined) return []
+  return revisions
+    .filter((each) => each.parents.includes(provisional) && each.provisional !== provisional)
+    .flatMap((replay) => [replay.id, ...findReplays(revisions, replay)])
+}
+
 /**
  * @param onOverlap - receives the content from before an outside edit that overlapped it.
  * @returns false if the document can never catch up, because its base is lost or it has diverged (`divergence.ts`).
@@ -205,12 +213,15 @@ export async function followRevisions(
       if (await isLost(revision.clock)) continue
       return true
     }
+    const isConcurrent = current.heads.some((id) => !revision.parents.includes(id))
+    const replays = isConcurrent ? findReplays(revisions, revision) : []
     const [parent, before, after] = await Promise.all([
       readSavedContent(history, post, revision.parents, mergeText),
-      readWith(revision.parents),
-      readWith([revision.id]),
+      readWith([...revision.parents, ...replays]),
+      readWith([revision.id, ...replays]),
     ])
-    if (parent === undefined || before === undefined || after === undefined) return true
+    if (parent === undefined || before === undefined || after === undefined)
+      return !(await isLost(view.clock))
     if (!(await importUpTo(before))) return false
     hasLosingSave ||= document.isOnLosingBranch(version.vector)
     document.adoptSave(after, mark)
