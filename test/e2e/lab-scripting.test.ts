@@ -64,7 +64,7 @@ test('status --json fails without a node, and shows the node inside a blog serve
 test('network faults say that the node of a blog server is not part of a lab cluster', async () => {
   const { env } = sandbox.remember(await serve(sandbox.env()))
   for (const command of [['heal'], ['lag', '1', '100']]) {
-    const { code, stderr } = await runToEnd(['riak', ...command], env)
-    expect([code, stderr]).toEqual([1, expect.stringContaining('not part of a lab cluster')])
+    const { code, output } = await runToEnd(['riak', ...command], env)
+    expect([code, output]).toEqual([1, expect.stringContaining('not part of a lab cluster')])
   }
 })
