@@ -297,7 +297,7 @@ const entryPoints = {
 }
 /** The only layer that may import each package. */
 const packageOwners = {
-  hono: '^src/(web/http|content/markdown|cli/server|testing/simulator/report)/',
+  hono: '^src/(web/http|cli/server|testing/simulator/report)/',
   '@hono/node-server': '^src/(cli/server/|testing/[^/]+$)',
   'basho-riak-client': '^src/riak/client/',
   protobufjs: '^src/riak/protocol/',
@@ -305,7 +305,7 @@ const packageOwners = {
   '@fastify/busboy': '^src/web/http/files/',
   isbot: '^src/web/http/views/',
   '@simplewebauthn/server': '^src/web/http/admin/passkeys/',
-  marked: '^src/(content/markdown/|web/http/|import-export/import/front-matter/summary)',
+  marked: '^src/(content/markdown/|import-export/import/front-matter/summary)',
   'sanitize-html': '^src/(content/markdown|web/http)/',
   'image-size': '^src/web/http/',
   commander: '^src/(cli/commands/|common/terminal/|embedded/(commands/|main))',
