@@ -56,7 +56,7 @@ export async function crawlBlog(
       if (pages.has(path)) continue
       const response = await app.request(path)
       const body = await response.text()
-      // The comment form contains its render time, and an API cursor the time of the latest write.
+      // Remove timestamps that differ between equal blogs: the comment form's and the API cursor's.
       const page = body
         .replace(/name="stamp" value="[^"]*"/g, '')
         .replace(/("next":"[^"~]*)~\d+/g, '$1')

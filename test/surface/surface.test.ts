@@ -77,13 +77,13 @@ describe('the low-level API', () => {
         [],
     )
 
-  test('exports nothing that 0.2.0 did not', () => {
+  test('has no members or options added since 0.2.0', () => {
     expect(findAdditions('0.2.0'), 'Tag it @internal. New operations belong in openStore.').toEqual(
       [],
     )
   })
 
-  test('is checked down to the options of a nested method', () => {
+  test('the check for additions detects a new option of posts.save', () => {
     expect(findAdditions('adce8297')).toContain('Blog.posts.save(options).idempotencyKey')
   })
 })

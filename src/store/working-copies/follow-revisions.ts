@@ -131,7 +131,7 @@ async function traceBase(
   return current.join() === sources.join() ? undefined : graph
 }
 
-/** The revisions without which a save on provisional content merges with nothing (`buckets/posts/deferred.ts`). */
+/** Finds the replays of the deferred save that a revision is based on. Merging the revision needs them (`buckets/posts/deferred.ts`). */
 function findReplays(revisions: readonly Revision[], { provisional }: Revision): readonly string[] {
   if (provisional === undefined) return []
   return revisions

@@ -50,7 +50,7 @@ export function resolveMarks(line: string, hasTags: boolean): string {
   return output.join('').replace(/[\u0001-\u0006]/g, '')
 }
 
-/** A comment shows the asterisks of products and globs as typed (`src/content/markdown/marked-rules.ts`). */
+/** A comment shows the asterisks in `a*b` and `src/*.js` as typed (`src/content/markdown/marked-rules.ts`). */
 function isLiteralInComment(chars: readonly string[], at: number): boolean {
   const neighbours = `${nearestChar(chars, at, -1) ?? ''}${nearestChar(chars, at, 1) ?? ''}`
   return chars[at] !== marks.del.open && /[a-z\d)][a-z\d(]|\/[./]/i.test(neighbours)

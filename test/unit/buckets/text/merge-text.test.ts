@@ -156,7 +156,7 @@ describe('mergeText', () => {
           // A moved line is left out if the other side deleted it.
           const isDeleted = (each: string) =>
             base.split('\n').includes(each) && !other.split('\n').includes(each)
-          // Blank lines are separators, which are dropped if there is nothing left to separate.
+          // The merge can drop blank lines at the start or end of a conflict.
           const lines = shown.trim()
           if (!lines.split('\n').some(isDeleted))
             expect(mergeText(base, a, b).text).toContain(lines)
