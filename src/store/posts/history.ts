@@ -86,14 +86,23 @@ export class History {
    *
    * @returns undefined if they cannot be merged yet.
    */
-  async viewAt(
+  viewAt(value: PostValue, heads: PostValue['heads']): Promise<View | undefined> {
+    return this.findView(value, heads).catch(ignoreStoreError)
+  }
+
+  /** Like `viewAt`, but propagates a read error that prevented the merge. @throws StoreError */
+  async findView(
     value: PostValue,
     heads: PostValue['heads'],
     mergeBody: TextMerge = mergeTextLegacy,
   ): Promise<View | undefined> {
     const pastValue = { ...value, heads }
-    const shown = view(pastValue, await this.bases(pastValue, mergeBody), 'authors', mergeBody)
-    return shown?.isPending === true && heads.length > 1 ? undefined : shown
+    const errors: unknown[] = []
+    const bases = await this.bases(pastValue, mergeBody, (error) => errors.push(error))
+    const shown = view(pastValue, bases, 'authors', mergeBody)
+    if (shown?.isPending !== true || heads.length === 1) return shown
+    if (errors.length > 0) throw errors[0]
+    return undefined
   }
 
   /**
@@ -134,7 +143,11 @@ export class History {
    * Reads the revisions needed to merge a post's heads. If one is unavailable, the post shows only its latest head
    * (`PostView.isPending`).
    */
-  async bases(value: PostValue, mergeBody?: TextMerge): Promise<ReadonlyMap<string, Revision>> {
+  async bases(
+    value: PostValue,
+    mergeBody?: TextMerge,
+    onReadError?: (error: unknown) => void,
+  ): Promise<ReadonlyMap<string, Revision>> {
     const bases = new Map<string, Revision>()
     const tried = new Set<string>()
     const absent = new Set<string>()
@@ -158,6 +171,7 @@ export class History {
       const read = await mapConcurrent(missing, limits.storeConcurrency, (id) =>
         this.revision(value.id, id).catch((error: unknown) => {
           this.#logReadFailure(value.id, id, error)
+          onReadError?.(error)
           return 'unread' as const
         }),
       )

@@ -3,7 +3,7 @@
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { isEmptyDraft } from '../../../buckets/posts/schema.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
-import { InvalidInputError } from '../../common/errors.ts'
+import { ignoreStoreError, InvalidInputError } from '../../common/errors.ts'
 import { reason } from '../../common/faults.ts'
 import { limits } from '../../common/limits.ts'
 import { zoneName } from '../../common/time-zone.ts'
@@ -130,7 +130,9 @@ export class CopyState {
   async merge(account: string, { changes, basedOn }: WorkingCopyEdit): Promise<void> {
     // The drafts API does not require a base.
     const heads = basedOn.length > 0 ? basedOn : (this.post?.view.heads ?? [])
-    const from = await readSavedContent(this.#core.history, this.post, heads)
+    const from = await readSavedContent(this.#core.history, this.post, heads).catch(
+      ignoreStoreError,
+    )
     if (from === undefined) await this.#core.cluster.assertSettled(`revision ${basedOn.join()}`)
     const { fields } = from ?? emptyContent
     const { title, body } = fields
@@ -231,9 +233,9 @@ export class CopyState {
     document.resolveSteps()
     const report = (before: Content): void => this.#reportOverlap(before)
     const canFollow =
-      post === undefined || (await followRevisions(this.#core, document, post, report))
+      post && (await followRevisions(this.#core, document, post, report).catch(ignoreStoreError))
     document.resolveFields().forEach(report)
-    if (!canFollow) {
+    if (canFollow === false) {
       this.snapshots.retire(document)
       this.#compact(document, this.#seed(0).content)
       return

@@ -35,18 +35,17 @@ interface Dependencies {
   readonly clock: Clock
 }
 
+/** Omits revisions that are not found. @throws StoreError */
 async function readRevisions(
   history: History,
   { value }: MergedPost,
   ids: readonly string[],
 ): Promise<readonly Revision[]> {
-  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
-    history.snapshot(value, id),
-  )
+  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) => history.find(value, id))
   return read.filter((revision) => revision !== undefined)
 }
 
-/** @returns undefined if a revision is unavailable. */
+/** @returns undefined if a revision is not found. @throws StoreError */
 export async function readSavedContent(
   history: History,
   post: MergedPost | undefined,
@@ -58,7 +57,7 @@ export async function readSavedContent(
   const heads = await readRevisions(history, post, ids)
   return heads.length < ids.length
     ? undefined
-    : history.viewAt(post.value, heads.toSorted(byClock), mergeBody)
+    : history.findView(post.value, heads.toSorted(byClock), mergeBody)
 }
 
 const hasNewConflict = (from: SavedContent, { conflicts = [] }: SavedContent): boolean =>
@@ -109,7 +108,7 @@ const expandMerges = (revisions: readonly Revision[]): readonly string[] =>
  * Finds the post's lineage back to a base. A merge that a read computed may never become an ancestor, because a later
  * read that finds one more head merges all of them again (`stored-merge.ts`). Its parents stand in for it.
  *
- * @returns undefined if the post lacks a save that the base includes, or if a revision is unavailable.
+ * @returns undefined if the post lacks a save that the base includes, or if a revision is not found.
  */
 async function traceBase(
   history: History,
@@ -142,6 +141,7 @@ function findReplays(revisions: readonly Revision[], { provisional }: Revision):
 /**
  * @param onOverlap - receives the content from before an outside edit that overlapped it.
  * @returns false if the document can never catch up, because its base is lost or it has diverged (`divergence.ts`).
+ * @throws StoreError if a read fails, which is no evidence of loss. The next call continues from the current base.
  */
 export async function followRevisions(
   { history, clock }: Dependencies,
@@ -248,11 +248,12 @@ export async function findResolvedConflicts(
     ({ field }) => field === 'body' || field === 'title' || (field === 'slug' && hasTitleConflict),
   )
   const sides = sortedUnique(conflicts.flatMap(({ shown, hidden }) => [shown, hidden]))
-  const included = (await readRevisions(history, post, sides)).flatMap(({ id, together }) => {
-    const saved = parseVersion(together?.mark)
+  const revisions = await mapConcurrent(sides, limits.storeConcurrency, (id) =>
+    history.snapshot(post.value, id),
+  )
+  const included = sides.filter((_, at) => {
+    const saved = parseVersion(revisions[at]?.together?.mark)
     return saved?.epoch === version.epoch && includesVector(version.vector, saved.vector)
-      ? [id]
-      : []
   })
   return conflicts.flatMap(({ id, shown, hidden }) =>
     included.includes(shown) && included.includes(hidden) ? [id] : [],

@@ -159,6 +159,49 @@ beforeEach(async () => {
 })
 afterEach(() => Promise.all([left.blog.stop(), right.blog.stop()]))
 
+describe('an hour after an outside edit', () => {
+  const merged = 'A The sky is grey.\n\nGrass is green.\n'
+
+  async function editBeforeNextSync(): Promise<string> {
+    const { was } = ann.capture()
+    ann.body.insert(0, 'A ')
+    await ann.sync()
+    await editByApi(left, { body: body.replace('blue', 'grey') })
+    aheadMs += 3_600_000
+    return was
+  }
+  const failReadsOf = (revision: string): Hooks => ({
+    beforeGet: ({ key }) => (key.endsWith(revision) ? Promise.reject(lost()) : undefined),
+  })
+  async function readOnNewServer(hooks: Hooks = {}): Promise<string> {
+    const blog = await blogOn(interceptRiak(left.riak, hooks), { clock })
+    return (await openTab({ ...left, blog }, 'ann')).body.toJSON()
+  }
+
+  test('a failed read of the base delays the merge and keeps the typed text', async () => {
+    const base = await editBeforeNextSync()
+    expect(await readOnNewServer(failReadsOf(base))).toBe(`A ${body}`)
+    expect(await readOnNewServer()).toBe(merged)
+  })
+
+  test('a failed read of the ancestor of two conflicting saves keeps the typed text', async () => {
+    const ancestor = ann.capture().was
+    await editByApi(left, { title: 'Left' })
+    await editByApi(right, { title: 'Right' })
+    await replicate('revisions', 'posts')
+    await ann.sync()
+    expect((await editBeforeNextSync()).split('.')).toHaveLength(2)
+    expect(await readOnNewServer(failReadsOf(ancestor))).toBe(`A ${body}`)
+    expect(await readOnNewServer()).toBe(merged)
+  })
+
+  test('a lost base restarts the working copy from the post', async () => {
+    const key = `${id}/${await editBeforeNextSync()}`
+    await left.riak.delete({ type: 'revisions', bucket: 'blog', key }, {})
+    expect(await readOnNewServer()).toBe(body.replace('blue', 'grey'))
+  })
+})
+
 describe('across a partition', () => {
   test('the title, body and tags merge, and the losing value of another field becomes a snapshot', async () => {
     for (const [name, value] of Object.entries({
