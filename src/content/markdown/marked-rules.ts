@@ -3,6 +3,7 @@
 import { Tokenizer, type MarkedExtension, type Token, type Tokens } from 'marked'
 
 import { upperFirst, escapeHtml } from '../../common/text.ts'
+import { matchCommentLiteral } from '../syntax/comment-literals.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
 import { knownTags } from './html-elements.ts'
 
@@ -14,21 +15,6 @@ const typedBackslash =
   /^\\(?:\([^\n]{0,200}?\\\)|\[(?=[^\]\n]{0,200}(?:\^|\\[a-z]))[^\n]{0,200}?\\\]|[({},;])/
 /** The rest of a word from a backslash on, up to any code, link, formula or emphasis. */
 const backslashWord = /^(?=\\)(?:\\\S?|[^\s\\`*[<&$]){1,260}/
-/** Text that a comment shows as typed: what it follows, and the text. Importers escape it, so theirs does not match. */
-const literals: readonly (readonly [before: RegExp, text: RegExp])[] = [
-  // Multiplication: `a*b`, `2**8`.
-  [/[a-z\d)]$/i, /^\*{1,2}(?=[a-z\d(])/i],
-  // Globs: `src/*.js`, `src/**/`.
-  [/\/$/, /^\*{1,2}(?=[./])/],
-  // Identifiers: `__init__`.
-  [/$/, /^__[a-z]\w{0,60}__(?!\w)/i],
-  // Emoticons: `^_^`, `>_<`, `¯\_(ツ)_/¯`.
-  [/[\^>-]$/, /^_+(?=[\^<>-])/],
-  [/¯$/, /^\\?_[^_\\\n]{1,20}_\//],
-  // A drive's root: `C:\_new`.
-  [/\b[A-Z]:$/, /^\\_(?=\w)/],
-]
-
 /** A backslash before a letter escapes nothing. A word that has one, such as a path, is not written with escapes. */
 function matchUnescapedWord(source: string): string | undefined {
   const [word] = backslashWord.exec(source) ?? []
@@ -228,12 +214,8 @@ export function commentRules(): readonly MarkedExtension[] {
           tokenizer(source, tokens) {
             const last = tokens.at(-1)
             const preceding = last?.type === 'text' ? last.raw.slice(-3) : ''
-            for (const [before, text] of literals) {
-              const [raw] = text.exec(source) ?? []
-              if (raw !== undefined && before.test(preceding))
-                return { type: 'escape', raw, text: raw }
-            }
-            return undefined
+            const raw = matchCommentLiteral(preceding, source)
+            return raw === undefined ? undefined : { type: 'escape', raw, text: raw }
           },
         },
       ],

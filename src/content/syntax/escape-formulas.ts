@@ -6,7 +6,8 @@
  */
 
 import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
-import { replaceOutside, codeRanges } from './fences.ts'
+import { replaceOutside } from './fences.ts'
+import { codeRanges } from './markdown-code.ts'
 
 /** The first alternative skips indented code. */
 const formula =

@@ -1,8 +1,6 @@
 /** Single-pass replacements in Markdown, outside code or between delimiters such as `<!--` and `-->`. */
 
-import { codeRanges, fencedRanges, isInside, type Range } from './markdown-code.ts'
-
-export { codeRanges, fencedRanges, isInside, type Range }
+import { codeRanges, isInside, type Range } from './markdown-code.ts'
 
 /** A range and its replacement. An undefined replacement leaves the range unchanged. */
 export type Edit = readonly [start: number, end: number, replacement: string | undefined]

@@ -6,12 +6,8 @@
  */
 
 import type { OriginalPost } from '../source/import-source.ts'
-import {
-  codeRanges,
-  applyEdits,
-  fencedRanges,
-  replaceEnclosed,
-} from '../../../content/syntax/fences.ts'
+import { applyEdits, replaceEnclosed } from '../../../content/syntax/fences.ts'
+import { codeRanges, fencedRanges } from '../../../content/syntax/markdown-code.ts'
 import { readContent, type Content } from './html-content.ts'
 
 export const templateTag: RegExp = /\{[{%](?:(?!\{[{%])[^]){0,2000}?[}%]\}/g

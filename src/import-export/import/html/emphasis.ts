@@ -8,6 +8,8 @@
  *     a⟨b⟩(c)⟨/b⟩d     ──▶  a<strong>(c)</strong>d      (CommonMark 0.31 §6.2, flanking runs)
  */
 
+import { matchCommentLiteral } from '../../../content/syntax/comment-literals.ts'
+
 /** The control characters, the Markdown and the HTML of each mark. */
 const marks = {
   strong: { open: '\u0001', close: '\u0002', sign: '**', tag: 'strong' },
@@ -41,7 +43,7 @@ export function resolveMarks(line: string, hasTags: boolean): string {
         isFlanking(chars, at, -1) &&
         isUnambiguous(chars, openAt, at) &&
         !wouldMispair(chars, openAt, at) &&
-        (hasTags || !isLiteralInComment(chars, openAt))
+        (hasTags || !isLiteralInComment(chars, openAt, mark.sign))
       output[openAt] = isPlain ? mark.sign : hasTags ? `<${mark.tag}>` : ''
       output[at] = isPlain ? mark.sign : hasTags ? `</${mark.tag}>` : ''
       openAt = -1
@@ -50,10 +52,9 @@ export function resolveMarks(line: string, hasTags: boolean): string {
   return output.join('').replace(/[\u0001-\u0006]/g, '')
 }
 
-/** A comment shows the asterisks in `a*b` and `src/*.js` as typed (`src/content/markdown/marked-rules.ts`). */
-function isLiteralInComment(chars: readonly string[], at: number): boolean {
-  const neighbours = `${nearestChar(chars, at, -1) ?? ''}${nearestChar(chars, at, 1) ?? ''}`
-  return chars[at] !== marks.del.open && /[a-z\d)][a-z\d(]|\/[./]/i.test(neighbours)
+function isLiteralInComment(chars: readonly string[], at: number, sign: string): boolean {
+  const source = sign + (nearestChar(chars, at, 1) ?? '')
+  return matchCommentLiteral(nearestChar(chars, at, -1) ?? '', source) !== undefined
 }
 
 /** Renderers disagree about delimiters next to punctuation, so these are only used there if no emphasis is nested. */

@@ -4,7 +4,8 @@
  */
 
 import { oneLine } from '../../../common/text.ts'
-import { applyEdits, isInside, type Edit } from '../../../content/syntax/fences.ts'
+import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
+import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { literalRanges } from '../text/literals.ts'
 import { findings, type Note } from '../text/notes.ts'
 import { truncate } from '../text/plain-text.ts'

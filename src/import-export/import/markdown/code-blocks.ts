@@ -8,7 +8,7 @@
  * The same applies to `#!python` without a path.
  */
 
-import { isInside } from '../../../content/syntax/fences.ts'
+import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { literalRanges } from '../text/literals.ts'
 
 const languageLine = /^((?: {4}|\t)+)(?::::+|#!)([\w+#.-]+)([ \t]+hl_lines=\S[^\n]*)?[ \t]*$/

@@ -14,13 +14,8 @@ import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { resolveInFolder } from './images.ts'
 import { codeBlock, escapeMarkdown } from '../../../content/syntax/escape-markdown.ts'
-import {
-  fencedRanges,
-  isInside,
-  toEdit,
-  applyEdits,
-  type Edit,
-} from '../../../content/syntax/fences.ts'
+import { toEdit, applyEdits, type Edit } from '../../../content/syntax/fences.ts'
+import { fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { notebookToMarkdown } from './notebook.ts'
 import { readFirstFile } from '../sites/site.ts'
 

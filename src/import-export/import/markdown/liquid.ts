@@ -19,7 +19,7 @@ import {
 
 import { limits } from '../../../common/limits.ts'
 import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
-import { isInside } from '../../../content/syntax/fences.ts'
+import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { codeKinds, literalRanges, mathKinds } from '../text/literals.ts'
 import { quoteFloats, useRubyArithmetic, YamlKeyword } from './ruby-liquid.ts'
 

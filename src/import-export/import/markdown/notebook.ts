@@ -11,7 +11,8 @@
 
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
-import { fencedRanges, applyEdits, type Edit } from '../../../content/syntax/fences.ts'
+import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
+import { fencedRanges } from '../../../content/syntax/markdown-code.ts'
 import type { Note } from '../text/notes.ts'
 import { tryParseJson, type JsonObject } from '../../../common/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'

@@ -1,6 +1,6 @@
 /** Places the Markdown block that replaces a template tag, so that it stays in the tag's list item or quotation. */
 
-import type { Range } from '../../../content/syntax/fences.ts'
+import type { Range } from '../../../content/syntax/markdown-code.ts'
 
 const lookbehindChars = 4_000
 const containerMarkers = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])(?=[ \t]))*/

@@ -1,6 +1,7 @@
 /** Removes the comments of template languages from a Markdown text. */
 
-import { replaceBlocks, type BlockTags, type Range } from '../../../content/syntax/fences.ts'
+import { replaceBlocks, type BlockTags } from '../../../content/syntax/fences.ts'
+import type { Range } from '../../../content/syntax/markdown-code.ts'
 import { codeKinds, literalRanges } from '../text/literals.ts'
 
 /** These cannot be mistaken for TeX or for another language, so they also count in formulas and indented text. */

@@ -19,7 +19,7 @@
 import { findings, templateNotes, type Note } from '../text/notes.ts'
 import { oneLine } from '../../../common/text.ts'
 import { truncate } from '../text/plain-text.ts'
-import { isInside, type Range } from '../../../content/syntax/fences.ts'
+import { isInside, type Range } from '../../../content/syntax/markdown-code.ts'
 import { codeKinds, literalRanges, mathKinds, rewriteProse } from '../text/literals.ts'
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { blockNames } from '../html/html-tree.ts'

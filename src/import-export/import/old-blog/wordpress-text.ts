@@ -9,12 +9,8 @@ import { rewriteProse } from '../text/literals.ts'
 import { truncate, sanitizeText } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
 import { tryParseJson, type JsonObject } from '../../../common/json.ts'
-import {
-  replaceEnclosed,
-  isInside,
-  replaceOutside,
-  type Range,
-} from '../../../content/syntax/fences.ts'
+import { replaceEnclosed, replaceOutside } from '../../../content/syntax/fences.ts'
+import { isInside, type Range } from '../../../content/syntax/markdown-code.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
 import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { convertPostHtml } from '../html/post-html.ts'

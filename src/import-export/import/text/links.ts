@@ -4,7 +4,8 @@
  */
 
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
-import { isInside, replaceMatches, applyEdits } from '../../../content/syntax/fences.ts'
+import { replaceMatches, applyEdits } from '../../../content/syntax/fences.ts'
+import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { codeKinds, literalRanges, mathKinds } from './literals.ts'
 
 export interface Destination {

@@ -6,9 +6,8 @@
  * A placeholder is one word, even for a block. If a rewrite quotes or dedents its line, the whole literal follows.
  */
 
-import { codeSpans } from '../../../content/syntax/markdown-code.ts'
+import { codeSpans, isInside, type Range } from '../../../content/syntax/markdown-code.ts'
 import { containsTex, findFormulas } from '../../../content/syntax/tex.ts'
-import { isInside, type Range } from '../../../content/syntax/fences.ts'
 import { splitMarkdownBlocks } from './markdown-blocks.ts'
 
 /** `raw` is the content of an element such as `<pre>`, or of a template tag such as `highlight`. */
