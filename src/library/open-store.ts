@@ -5,7 +5,7 @@ import { z } from 'zod'
 
 import { readEnvironment, type Environment } from '../cli/startup/environment.ts'
 import { systemMachine } from '../cli/startup/machine.ts'
-import { openStore as openForCommand } from '../cli/commands/store/open-store.ts'
+import { openCommandStore } from '../cli/commands/store/open-store.ts'
 import { OperationError, ignoreStoreError } from '../common/errors.ts'
 import type { Log } from '../common/ports.ts'
 import { defaultSiteName, siteNamePattern } from '../common/site-names.ts'
@@ -55,7 +55,7 @@ export async function openStore(options: StoreOptions): Promise<Store> {
   const machine = systemMachine('warn')
   const log: Log = options.log ?? machine.log
   const print = (text: string): void => log.write('info', text)
-  const opened = await openForCommand({
+  const opened = await openCommandStore({
     environment,
     machine: { ...machine, log },
     terminal: { print, printStderr: print, prompt: print, isInteractive: false },

@@ -17,7 +17,7 @@ import { searchSnapshotPath } from '../../src/cli/server/start-search.ts'
 import { readEnvironment } from '../../src/cli/startup/environment.ts'
 import { systemMachine } from '../../src/cli/startup/machine.ts'
 import { systemTerminal } from '../../src/common/terminal/terminal.ts'
-import { openStore, type OpenStore } from '../../src/cli/commands/store/open-store.ts'
+import { openCommandStore, type CommandStore } from '../../src/cli/commands/store/open-store.ts'
 import { pageKeys } from '../../src/riak/index-pages.ts'
 import type { Blog, PostView } from '../../src/store/blog/blog.ts'
 import {
@@ -55,7 +55,7 @@ async function openPackedStore(packed: string, startMs = Date.now()) {
   const system = systemMachine('error')
   const offsetMs = startMs - Date.now()
   const machine = { ...system, clock: { ...system.clock, nowMs: () => Date.now() + offsetMs } }
-  const store = await openStore({
+  const store = await openCommandStore({
     environment,
     machine,
     program: 'the test of stored blogs',
@@ -196,7 +196,7 @@ describe('an export that an earlier version wrote', () => {
   )
 })
 
-async function listKeys({ riak, blog }: OpenStore): Promise<{ type: string; key: string }[]> {
+async function listKeys({ riak, blog }: CommandStore): Promise<{ type: string; key: string }[]> {
   const stored = []
   for (const { type } of bucketTypes) {
     for await (const keys of pageKeys(riak, { type, bucket: blog.site }))

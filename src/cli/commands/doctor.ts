@@ -14,7 +14,7 @@ import { quietLog } from './checks/probe-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { publicUrl } from '../startup/environment.ts'
-import { openStore, type StoreRequest } from './store/open-store.ts'
+import { openCommandStore, type StoreRequest } from './store/open-store.ts'
 import { openSpamCheck } from '../server/site-workers.ts'
 import { type MailAccount, openMailer } from '../../deliveries/mail/mailer.ts'
 import {
@@ -76,7 +76,7 @@ async function openAndExamineStore(
   const { environment, machine } = request
   let store
   try {
-    store = await openStore({ ...withoutLogging(request), mayStartDown: true })
+    store = await openCommandStore({ ...withoutLogging(request), mayStartDown: true })
   } catch (error) {
     if (!(error instanceof StoreError) && !(error instanceof CommandError)) throw error
     const message = `the store cannot be opened: ${error.message}`

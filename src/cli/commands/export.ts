@@ -10,7 +10,7 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import { publicUrl } from '../startup/environment.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { exportOmissions } from './export-omissions.ts'
-import { openStore, type OpenStore, type StoreRequest } from './store/open-store.ts'
+import { openCommandStore, type CommandStore, type StoreRequest } from './store/open-store.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 
@@ -31,7 +31,7 @@ export async function runExport(
   destination: string,
   flags: ExportFlags,
 ): Promise<void> {
-  const store = await openStore(request)
+  const store = await openCommandStore(request)
   const result = await writeExport(request, store, destination, flags).finally(() => store.close())
   printSummary(destination, result, request.terminal)
 }
@@ -44,7 +44,7 @@ interface ExportResult {
 
 async function writeExport(
   { environment, machine, terminal }: StoreRequest,
-  { blog, isShared }: OpenStore,
+  { blog, isShared }: CommandStore,
   destination: string,
   { format, withoutAddresses = false, replace = false, version }: ExportFlags,
 ): Promise<ExportResult> {

@@ -29,7 +29,7 @@ import {
 } from '../../import-export/import/source/import-source.ts'
 import type { Clock } from '../../common/ports.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { openStore, type StoreRequest } from './store/open-store.ts'
+import { openCommandStore, type StoreRequest } from './store/open-store.ts'
 import { formatImportCounts, showProgress, type Progress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { ImportUpdate } from '../server/imports.ts'
@@ -94,7 +94,7 @@ async function importSource(
 ): Promise<void> {
   const { terminal, machine } = request
   const { clock } = machine
-  const store = await openStore(request)
+  const store = await openCommandStore(request)
   const { listener, end } = showImportProgress(opened, terminal, clock, isVerbose)
   // The admin page cannot pass `--verbose`, so it always gets every note.
   const allNotes = terminal.send && new CountedNotes(limits.importNotesMax)

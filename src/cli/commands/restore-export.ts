@@ -14,7 +14,7 @@ import {
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { exportOmissions } from './export-omissions.ts'
-import { openStore, type StoreRequest } from './store/open-store.ts'
+import { openCommandStore, type StoreRequest } from './store/open-store.ts'
 import { formatImportCounts, showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { ImportUpdate } from '../server/imports.ts'
@@ -81,7 +81,7 @@ async function openPath(path: string): Promise<ExportArchive> {
 async function restoreArchive(archive: ExportArchive, request: StoreRequest, run: ImportRun) {
   const { terminal, machine } = request
   const { clock } = machine
-  const store = await openStore(request)
+  const store = await openCommandStore(request)
   const { blog, where } = store
   const progress = showProgress(terminal, clock, 'posts')
   let failureCount = 0

@@ -67,7 +67,7 @@ export interface OpenRiak {
   close(): Promise<void>
 }
 
-export interface OpenStore extends OpenRiak {
+export interface CommandStore extends OpenRiak {
   readonly blog: Blog
 }
 
@@ -75,7 +75,7 @@ export interface OpenStore extends OpenRiak {
 const serverWaitMs = 10_000
 
 /** @throws CommandError, or StoreError if the store is unreachable. */
-export async function openStore(request: StoreRequest): Promise<OpenStore> {
+export async function openCommandStore(request: StoreRequest): Promise<CommandStore> {
   const open = await openRiak(request)
   try {
     const { environment, machine } = request
@@ -241,7 +241,7 @@ export async function withBlog<T>(
   request: StoreRequest,
   work: (blog: Blog, terminal: Terminal) => Promise<T>,
 ): Promise<T> {
-  const store = await openStore(request)
+  const store = await openCommandStore(request)
   try {
     return await work(store.blog, request.terminal)
   } catch (error) {

@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net'
 
 import { readEnvironment } from '../../../cli/startup/environment.ts'
 import { systemMachine } from '../../../cli/startup/machine.ts'
-import { openStore, type OpenStore } from '../../../cli/commands/store/open-store.ts'
+import { openCommandStore, type CommandStore } from '../../../cli/commands/store/open-store.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { Terminal } from '../../../common/terminal/terminal.ts'
 import type { CausalClock, RequestId } from '../world/causality.ts'
@@ -41,7 +41,7 @@ export class RealServer implements Server {
   readonly #options: RealServerOptions
   #process: Child | undefined
   #origin: string | undefined
-  #store: OpenStore | undefined
+  #store: CommandStore | undefined
 
   constructor(options: RealServerOptions) {
     this.name = options.name
@@ -59,7 +59,7 @@ export class RealServer implements Server {
       RIAK_NODES: this.nodes.join(),
       PORT: String(port),
     }
-    this.#store ??= await openStore({
+    this.#store ??= await openCommandStore({
       environment: readEnvironment(variables),
       machine: systemMachine('error'),
       program: 'ringpost chaos',
