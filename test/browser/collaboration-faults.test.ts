@@ -135,14 +135,18 @@ describe.runIf(hasBrowser && isFullRun)(
       return pages
     }
 
-    async function appendViaApi(author: Author, id: string, line: string): Promise<void> {
+    /** @returns the appended text. */
+    async function appendViaApi(author: Author, id: string, line: string): Promise<string> {
       const { body, revision } = await fetchPost(author, id, headers)
+      // Extending the last word could overlap with typing, and an overlap keeps both versions of the word.
+      const appended = `${body.endsWith('\n') ? '' : '\n'}${line}\n`
       const response = await fetch(`${author.server.url}/api/posts/${id}`, {
         method: 'PATCH',
         headers: { ...headers, 'if-match': `"${revision}"` },
-        body: JSON.stringify({ body: `${body}${line}\n` }),
+        body: JSON.stringify({ body: body + appended }),
       })
       expect(response.status, await response.text()).toBe(200)
+      return appended
     }
 
     /** Presses Update, and runs `meanwhile` before confirming. @returns the body that the publisher was shown. */
@@ -181,7 +185,9 @@ describe.runIf(hasBrowser && isFullRun)(
       const writers = pages.map((page, number) => ({ page, typist: new Typist(number) }))
       const apiClient = new Typist(pages.length)
 
-      const editViaApi = (author: Author) => appendViaApi(author, id, apiClient.fresh(3))
+      const appended: string[] = []
+      const editViaApi = async (author: Author) =>
+        appended.push(await appendViaApi(author, id, apiClient.fresh(3)))
       const setOffline = (isOffline: boolean) => pages[4]?.context().setOffline(isOffline)
       const nodeToKill = 3 + randomBelow(3)
       const phases = [
@@ -209,10 +215,8 @@ describe.runIf(hasBrowser && isFullRun)(
         await other.page.reload()
       }
 
-      const typed = [apiClient, ...writers.map(({ typist }) => typist)].flatMap((each) => [
-        ...each.characters,
-      ])
-      const expected = sorted([...typed, ...initialBody.split(''), '\n', '\n'])
+      const typed = writers.flatMap(({ typist }) => [...typist.characters])
+      const expected = sorted([initialBody, ...appended, ...typed].join(''))
       let texts: string[] = []
       await until('all editors show the same body', 120_000, async () => {
         texts = await Promise.all(pages.map((page) => readBody(page)))
@@ -264,8 +268,7 @@ describe.runIf(hasBrowser && isFullRun)(
         },
         async editViaApi() {
           apiLine = typist.fresh(3)
-          await appendViaApi(authors[randomBelow(2)]!, id, apiLine)
-          live += `${apiLine}\n`
+          live += await appendViaApi(authors[randomBelow(2)]!, id, apiLine)
         },
         async publish(page, other) {
           const shown = await pressUpdate(page, () => type(other))

@@ -105,13 +105,14 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.getByText('Appearance saved.').waitFor()
   },
   async 'Add a page to the menu'({ page, fixture, press }) {
-    await fixture.post({ title: 'Now', kind: 'page', body: 'x', status: 'published' })
-    await page.goto(`${fixture.url}/pages/now`)
+    const title = `Now ${page.viewportSize()?.width ?? 0}`
+    const { slug } = await fixture.post({ title, kind: 'page', body: 'x', status: 'published' })
+    await page.goto(`${fixture.url}/pages/${slug}`)
     await press('Edit')
     await press(page.getByRole('switch', { name: 'Show in menu' }))
     await page.locator('[aria-checked=true]').waitFor()
     await page.goto(fixture.url)
-    await page.getByRole('navigation', { name: 'Site' }).getByText('Now').waitFor()
+    await page.getByRole('navigation', { name: 'Site' }).getByText(title).waitFor()
   },
   async 'Invite a second author'({ page, press }) {
     await press(page.locator('main').getByRole('link', { name: 'Users' }))
