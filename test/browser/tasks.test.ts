@@ -4,7 +4,7 @@
  */
 
 import type { Browser, Locator, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import {
   hasBrowser,
@@ -105,19 +105,18 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.getByText('Appearance saved.').waitFor()
   },
   async 'Add a page to the menu'({ page, fixture, press }) {
-    const title = `Now ${page.viewportSize()?.width ?? 0}`
-    const { slug } = await fixture.post({ title, kind: 'page', body: 'x', status: 'published' })
-    await page.goto(`${fixture.url}/pages/${slug}`)
+    await fixture.post({ title: 'Now', kind: 'page', body: 'x', status: 'published' })
+    await page.goto(`${fixture.url}/pages/now`)
     await press('Edit')
     await press(page.getByRole('switch', { name: 'Show in menu' }))
     await page.locator('[aria-checked=true]').waitFor()
     await page.goto(fixture.url)
-    await page.getByRole('navigation', { name: 'Site' }).getByText(title).waitFor()
+    await page.getByRole('navigation', { name: 'Site' }).getByText('Now').waitFor()
   },
   async 'Invite a second author'({ page, press }) {
     await press(page.locator('main').getByRole('link', { name: 'Users' }))
     await press(page.locator('main').getByLabel('Name'))
-    await page.keyboard.type(`dee${page.viewportSize()?.width ?? 0}`)
+    await page.keyboard.type('dee')
     await press(button(page, 'Invite'))
     await page.locator('.copied').waitFor()
   },
@@ -159,9 +158,12 @@ async function commentOn(fixture: BlogFixture, title: string, verdict = 'pending
 describe.skipIf(!hasBrowser)('a new blogger', () => {
   let browser: Browser
   let fixture: BlogFixture
-  let importedFile: string | undefined
 
   beforeAll(async () => {
+    browser = await openBrowser()
+  })
+  beforeEach(async () => {
+    let importedFile: string | undefined
     const imports = {
       last: () =>
         importedFile === undefined
@@ -172,14 +174,12 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
         return Promise.resolve()
       },
     }
-    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture({ imports })])
+    fixture = await startBlogFixture({ imports })
     const eva = { name: 'eva', role: 'admin', password: 'a good long password', displayName: 'Eva' }
     await fixture.blog.authors.add({ ...eva, role: 'admin' }, 'tests')
   })
-  afterAll(async () => {
-    await browser.close()
-    await fixture.stop()
-  })
+  afterEach(() => fixture.stop())
+  afterAll(() => browser.close())
 
   const inputModes: readonly (readonly [string, object])[] = [
     ['touch', { width: 390, hasTouch: true, isMobile: true }],
