@@ -35,7 +35,7 @@ export function escapeFormulas(text: string): string {
 export function escapeDollarsAroundMarkup(line: string): string {
   if (!line.includes('$')) return line
   return replaceOutside(line, codeRanges(line), formula, ([fullMatch, , inLine]) => {
-    const hasMarkup = /[*~[]|<[a-z/]/.test(fullMatch.replace(/\\./g, ''))
+    const hasMarkup = /[*~[]|<[a-z/]|&#\d/.test(fullMatch.replace(/\\./g, ''))
     return hasMarkup && isTex(inLine) ? fullMatch.replaceAll('$', '\\$&') : undefined
   })
 }

@@ -71,12 +71,13 @@ describe('HTML to Markdown round trip', () => {
     expect(extractVisibleText(renderCommentMarkdown(markdown))).toBe(originalText(html))
   })
 
-  test.each(['<b>$</b> my_price <b>$</b>', '<b>$</b><a href="/x">&lt;T&gt;<b>$</b> a</a>'])(
-    'does not take the markup between the dollar signs of %s for a formula',
-    (html) => {
-      expect(convertedText(html)).toBe(originalText(html))
-    },
-  )
+  test.each([
+    '<b>$</b> my_price <b>$</b>',
+    '<b>$</b><a href="/x">&lt;T&gt;<b>$</b> a</a>',
+    '<a href="/x">$*]($ a</a>',
+  ])('does not take the markup between the dollar signs of %s for a formula', (html) => {
+    expect(convertedText(html)).toBe(originalText(html))
+  })
 
   test('preserves the visible text of a comment', () => {
     fc.assert(
