@@ -33,7 +33,7 @@ describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
     for (let n = 0; !done.signal.aborted; n++) await write(`during-${n}`)
     const result = await pending
     expect(result.code, result.output).toBe(0)
-    expect(result.stdout).toMatch(/^checkpoint of \d{4}-.* in .*\/copy \(\d+ records, .* MB\)/)
+    expect(result.stdout).toMatch(/^checkpoint of \d{4}-.* in .*\/copy \([\d,]+ records, .* MB\)/)
     await write('after')
     expect(readdirSync(path()).sort()).toEqual(['copy', 'data'])
     expect(readdirSync(target).sort()).toEqual(['no-account-yet', 'riak', 'session-secret'])
