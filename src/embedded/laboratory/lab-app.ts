@@ -168,7 +168,8 @@ export function createLab(
 ): (request: HttpRequest) => Promise<HttpResponse> {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
   const routeRequest = async (request: HttpRequest, url: URL): Promise<HttpResponse> => {
-    const { method } = request
+    // The HTTP server omits the body.
+    const method = request.method === 'HEAD' ? 'GET' : request.method
     const text = z.string()
     const file = files.get(url.pathname)
     if (file !== undefined && method === 'GET') {

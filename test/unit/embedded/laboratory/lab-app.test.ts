@@ -65,6 +65,13 @@ describe('Lab HTTP handler', () => {
     expect(acts).toEqual([['kill', ['dev2@127.0.0.1']]])
   })
 
+  test.each(['/', '/state', '/missing'])('answers HEAD %s like GET', async (path) => {
+    const { ask: request } = openLab()
+    const get = await request(path, '127.0.0.1:8000')
+    const head = await request(path, '127.0.0.1:8000', { method: 'HEAD' })
+    expect([head.status, [...head.headers]]).toEqual([get.status, [...get.headers]])
+  })
+
   test('passes quorums from 1 to 3 to the store, and rejects others', async () => {
     const { ask: request } = openLab()
     const read = (query: string) => request(`/text?node=dev1&${query}`, '127.0.0.1:8000')
