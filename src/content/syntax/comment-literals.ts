@@ -14,7 +14,7 @@ const literals: readonly (readonly [before: RegExp, text: RegExp])[] = [
   [/\b[A-Z]:$/, /^\\_(?=\w)/],
 ]
 
-/** @returns the literal text with which `source` starts, given the text that precedes it. */
+/** @returns the literal text with which `source` starts, such as `**` for `**8` if `preceding` is `2`. */
 export function matchCommentLiteral(preceding: string, source: string): string | undefined {
   for (const [before, text] of literals) {
     const [raw] = text.exec(source) ?? []
