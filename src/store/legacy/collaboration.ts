@@ -67,7 +67,9 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
   }
 
   async function load(post: MergedPost, id: string): Promise<SharedDocument> {
-    const first = isHash(id) ? await history.snapshot(post.value, id) : undefined
+    const first = isHash(id)
+      ? await history.find(post.value, id).catch(ignoreStoreError)
+      : undefined
     if (first === undefined) throw unsettled(`revision ${id}`)
     const { SharedDocument } = await import('./shared-document.ts')
     return new SharedDocument(options, post, first)

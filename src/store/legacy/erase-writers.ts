@@ -35,7 +35,7 @@ export async function eraseWritersAt(
   if (!values.some(({ writers }) => Object.values(writers).some(isErased))) return false
 
   const post = (await options.source.read(postId, 'edit'))?.merged
-  const first = post && (await options.history.snapshot(post.value, name))
+  const first = post && (await options.history.find(post.value, name))
   if (post !== undefined && first !== undefined) {
     const { accounts, body, basedOn } = await new SharedDocument(
       options,

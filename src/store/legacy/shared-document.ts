@@ -30,7 +30,7 @@ import {
   type SharedDocumentValue,
 } from '../../../buckets/legacy/shared-document.ts'
 import { sleep } from '../../common/async.ts'
-import { InvalidInputError } from '../../common/errors.ts'
+import { ignoreStoreError, InvalidInputError } from '../../common/errors.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
 import type {
   SharedDocumentUpdate,
@@ -323,11 +323,12 @@ export class SharedDocument {
     const now = `${view.heads.join()} ${this.#summarise().stamp}`
     if (now === this.#checkedVersion && this.#saves.includes(view.heads)) return
     const { history } = this.#core
-    const revision = (id: string): Promise<Revision | undefined> => history.snapshot(value, id)
+    const revision = (id: string): Promise<Revision | undefined> =>
+      history.find(value, id).catch(ignoreStoreError)
     const viewAt = async (ids: readonly string[]): Promise<View | undefined> => {
       const heads = (await Promise.all(ids.map(revision))).filter((head) => head !== undefined)
       if (heads.length < ids.length) return undefined
-      return history.viewAt(value, heads)
+      return history.viewAt(value, heads).catch(ignoreStoreError)
     }
     await this.#saves.follow(view.heads, { revision, view: viewAt })
     const text = getBodyText(this.#doc)

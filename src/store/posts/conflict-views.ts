@@ -90,7 +90,7 @@ async function readConflictView(
   const { id, field, part, range } = conflict
   const fieldPath = part ?? field
   const read = (revision: string): Promise<Revision | undefined> =>
-    history.snapshot(value, revision)
+    history.find(value, revision).catch(ignoreStoreError)
   const [base, hidden, shown] = await Promise.all([
     conflict.base === null ? undefined : read(conflict.base),
     read(conflict.hidden),
@@ -150,7 +150,9 @@ async function findOriginalSave(
 ): Promise<Revision> {
   let found = merged
   for (let steps = 0; found.author === systemActors.merge && steps < mergesMax; steps++) {
-    const parents = await Promise.all(found.parents.map((id) => history.snapshot(value, id)))
+    const parents = await Promise.all(
+      found.parents.map((id) => history.find(value, id).catch(ignoreStoreError)),
+    )
     const [next] = parents
       .flatMap((parent) => (parent !== undefined && containsText(parent) ? [parent] : []))
       .sort(newestFirst)
@@ -178,11 +180,11 @@ export async function listIncomingSaves(
     others.slice(0, 2 * incomingSavesMax),
     limits.storeConcurrency,
     async ({ id }) => {
-      const revision = await history.snapshot(value, id)
+      const revision = await history.find(value, id).catch(ignoreStoreError)
       if (revision === undefined || revision.author === systemActors.merge) return []
       const { author: by, savedAtMs } = revision
       const parents = await Promise.all(
-        revision.parents.map((parent) => history.snapshot(value, parent)),
+        revision.parents.map((parent) => history.find(value, parent).catch(ignoreStoreError)),
       )
       const known = parents.flatMap((parent) => (parent === undefined ? [] : [parent.fields]))
       const hasAllParents = known.length === parents.length

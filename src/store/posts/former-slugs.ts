@@ -9,6 +9,7 @@ import {
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
 import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import { isId } from '../../common/ids.ts'
 import { limits } from '../../common/limits.ts'
 import type { PostView } from '../blog/blog.ts'
@@ -154,7 +155,7 @@ export async function wasPublic(
   const lineage = [...value.heads, ...value.ancestors]
   if (lineage.length > draftRevisionsMax) return mayHaveBeenPublic(post, nowMs)
   const revisions = await mapConcurrent(lineage, limits.storeConcurrency, ({ id }) =>
-    history.snapshot(value, id),
+    history.find(value, id).catch(ignoreStoreError),
   )
   return revisions.some((revision) => {
     if (revision === undefined) return mayHaveBeenPublic(post, nowMs)
@@ -181,7 +182,7 @@ export async function isDraftOnlySlug(
   // The slug ended with this save, or with the merge that followed it.
   const rename = lineage.findLast(({ clock, parents }) => clock <= endMs && parents.length === 1)
   if (rename === undefined) return false
-  const renamed = await history.snapshot(value, rename.id)
+  const renamed = await history.find(value, rename.id).catch(ignoreStoreError)
   // API clients and publishing apps were given the draft's URL, and rely on its redirect.
   if (renamed?.together === undefined || renamed.fields.slug === slug) return false
 
@@ -196,7 +197,7 @@ export async function isDraftOnlySlug(
   const isComplete = lineage.every(({ parents }) => parents.every((id) => known.has(id)))
   if (!isComplete || others.size > draftRevisionsMax) return false
   for (const id of [...others].toReversed()) {
-    const fields = (await history.snapshot(value, id))?.fields
+    const fields = (await history.find(value, id).catch(ignoreStoreError))?.fields
     if (fields === undefined || fields.deferred !== undefined) return false
     if (fields.status === 'published') return false
     if (rename.parents.includes(id) && fields.slug !== slug) return false

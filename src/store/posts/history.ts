@@ -6,7 +6,8 @@
  * Invariant: when `acknowledge` resolves, a quorum has stored the revision.
  *
  * A disk failure can lose a revision. Once the loss is certain, its nearest readable ancestor or an empty post is
- * substituted. The merge then finds more conflicts, but no post stays pending forever.
+ * substituted. The merge then finds more conflicts, but no post stays pending forever. A failed read is no evidence of
+ * loss: it throws, or leaves the post pending.
  */
 
 import { byClock, sortedUnique } from '../../../buckets/lattice.ts'
@@ -26,7 +27,7 @@ import { neededBases, view, type View } from '../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
 import type { TextMerge } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../common/async.ts'
-import { ignoreStoreError } from '../../common/errors.ts'
+import { ignoreStoreError, logStoreError } from '../../common/errors.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
 import { limits } from '../../common/limits.ts'
 import type { Log } from '../../common/ports.ts'
@@ -69,12 +70,7 @@ export class History {
     return revision
   }
 
-  /** Reads a revision from the post's heads or the `revisions` bucket. @returns undefined if it is unavailable. */
-  snapshot(value: PostValue, id: string): Promise<Revision | undefined> {
-    return this.find(value, id).catch(ignoreStoreError)
-  }
-
-  /** Like `snapshot`, but propagates read errors. @throws StoreError */
+  /** Like `revision`, but looks among the post's heads first. @throws StoreError */
   async find(value: PostValue, id: string): Promise<Revision | undefined> {
     const head = value.heads.find((version) => version.id === id)
     if (head !== undefined && !isReference(head)) return head
@@ -85,13 +81,9 @@ export class History {
    * The post's view at these heads, by default as a response showed it (`stored-merge.ts`).
    *
    * @returns undefined if they cannot be merged yet.
+   * @throws StoreError if a failed read prevented the merge.
    */
-  viewAt(value: PostValue, heads: PostValue['heads']): Promise<View | undefined> {
-    return this.findView(value, heads).catch(ignoreStoreError)
-  }
-
-  /** Like `viewAt`, but propagates a read error that prevented the merge. @throws StoreError */
-  async findView(
+  async viewAt(
     value: PostValue,
     heads: PostValue['heads'],
     mergeBody: TextMerge = mergeTextLegacy,
@@ -151,6 +143,14 @@ export class History {
     const bases = new Map<string, Revision>()
     const tried = new Set<string>()
     const absent = new Set<string>()
+    const reportFailure = (id: string, error: unknown): 'unread' => {
+      logStoreError(this.#log, 'warn', 'a base revision cannot be read', error, {
+        postId: value.id,
+        id,
+      })
+      onReadError?.(error)
+      return 'unread'
+    }
     let parents: readonly string[] = []
     let nextPlanAt = 0
     for (;;) {
@@ -162,18 +162,16 @@ export class History {
         const gone = needed.filter((id) => absent.delete(id))
         if (gone.length === 0 || !(await this.canTrustAbsence())) return bases
         for (const id of gone) {
-          const substitute = await this.#substitute(value, id)
-          if (substitute !== undefined) bases.set(id, substitute)
+          const substitute = await this.#substitute(value, id).catch((error: unknown) =>
+            reportFailure(id, error),
+          )
+          if (substitute !== undefined && substitute !== 'unread') bases.set(id, substitute)
         }
         continue
       }
       for (const id of missing) tried.add(id)
       const read = await mapConcurrent(missing, limits.storeConcurrency, (id) =>
-        this.revision(value.id, id).catch((error: unknown) => {
-          this.#logReadFailure(value.id, id, error)
-          onReadError?.(error)
-          return 'unread' as const
-        }),
+        this.revision(value.id, id).catch((error: unknown) => reportFailure(id, error)),
       )
       for (const [at, id] of missing.entries()) {
         const revision = read[at]
@@ -194,7 +192,7 @@ export class History {
 
   /**
    * Builds a substitute for a lost revision. @returns undefined for a head with no readable ancestor, to avoid showing
-   * an empty post.
+   * an empty post. @throws StoreError
    */
   async #substitute(value: PostValue, id: string): Promise<Revision | undefined> {
     const versions = new Map(
@@ -206,7 +204,7 @@ export class History {
     for (let step = 0; step < substituteDepthMax && before === undefined; step++) {
       const [parent] = parents
       if (parent === undefined) break
-      before = await this.snapshot(value, parent)
+      before = await this.find(value, parent)
       parents = versions.get(parent)?.parents ?? []
     }
     const isHead = value.heads.some((head) => head.id === id)
@@ -244,11 +242,6 @@ export class History {
     // Keep the earlier clock, as the store does: the clocks of replayed saves depend on it.
     if ((this.#snapshots.get(key)?.clock ?? Infinity) < revision.clock) return
     if (revision.fields.body.length <= cachedCharsMax) this.#snapshots.set(key, revision)
-  }
-
-  #logReadFailure(postId: string, id: string, error: unknown): void {
-    ignoreStoreError(error)
-    this.#log.write('warn', 'a base revision cannot be read', { postId, id, error: String(error) })
   }
 }
 

@@ -267,7 +267,9 @@ async function readBase(
   if (ids.join() === view.heads.join()) return view
   const read = await Promise.all(ids.map((id) => readParent(context, value, id)))
   const heads = read.filter((revision) => revision !== undefined)
-  return heads.length < ids.length ? undefined : context.history.viewAt(value, heads)
+  return heads.length < ids.length
+    ? undefined
+    : context.history.viewAt(value, heads).catch(ignoreStoreError)
 }
 
 /** @returns undefined if the revision is unavailable but belongs, or may belong, to this post. */

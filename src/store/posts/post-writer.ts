@@ -217,11 +217,15 @@ export class PostWriter {
     const read = await Promise.all(
       ids.map(
         async (id) =>
-          loadedHeads.find((head) => head.id === id) ?? this.#history.snapshot(value, id),
+          loadedHeads.find((head) => head.id === id) ??
+          this.#history.find(value, id).catch(ignoreStoreError),
       ),
     )
     const heads = read.filter((head) => head !== undefined)
-    const view = heads.length < ids.length ? undefined : await this.#history.viewAt(value, heads)
+    const view =
+      heads.length < ids.length
+        ? undefined
+        : await this.#history.viewAt(value, heads).catch(ignoreStoreError)
     if (view === undefined || view.isPending) throw unsettled(`a revision of post ${value.id}`)
     return view
   }

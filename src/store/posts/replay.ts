@@ -141,6 +141,6 @@ async function readDescendant(
 }
 
 async function readHeads(history: History, value: PostValue): Promise<readonly Revision[]> {
-  const heads = await Promise.all(value.heads.map(({ id }) => history.snapshot(value, id)))
+  const heads = await Promise.all(value.heads.map(({ id }) => history.find(value, id)))
   return heads.filter((head) => head !== undefined)
 }

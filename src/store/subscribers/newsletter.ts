@@ -115,7 +115,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   ): Promise<Revision | undefined> => {
     const versions = [...value.ancestors, ...value.heads].sort(byClock)
     for (const { id } of versions) {
-      const revision = await history.snapshot(value, id)
+      const revision = await history.find(value, id)
       if (revision === undefined) await cluster.assertSettled(`revision ${id}`)
       const replacedMs = versions.find(({ parents }) => parents.includes(id))?.clock ?? untilMs
       if (revision && isListedPost(revision.fields, replacedMs - 1)) return revision

@@ -130,9 +130,7 @@ export class CopyState {
   async merge(account: string, { changes, basedOn }: WorkingCopyEdit): Promise<void> {
     // The drafts API does not require a base.
     const heads = basedOn.length > 0 ? basedOn : (this.post?.view.heads ?? [])
-    const from = await readSavedContent(this.#core.history, this.post, heads).catch(
-      ignoreStoreError,
-    )
+    const from = await readSavedContent(this.#core.history, this.post, heads)
     if (from === undefined) await this.#core.cluster.assertSettled(`revision ${basedOn.join()}`)
     const { fields } = from ?? emptyContent
     const { title, body } = fields
@@ -232,10 +230,12 @@ export class CopyState {
     this.#snapshotBeforeEdits()
     document.resolveSteps()
     const report = (before: Content): void => this.#reportOverlap(before)
+    // A missing post or a failed read only delays the merge.
     const canFollow =
-      post && (await followRevisions(this.#core, document, post, report).catch(ignoreStoreError))
+      post === undefined ||
+      ((await followRevisions(this.#core, document, post, report).catch(ignoreStoreError)) ?? true)
     document.resolveFields().forEach(report)
-    if (canFollow === false) {
+    if (!canFollow) {
       this.snapshots.retire(document)
       this.#compact(document, this.#seed(0).content)
       return

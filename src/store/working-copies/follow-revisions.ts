@@ -17,6 +17,7 @@ import {
 import type { Revision } from '../../../buckets/posts/schema.ts'
 import { mergeText, type TextMerge } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
 import { systemActors } from '../../common/reserved-names.ts'
@@ -45,7 +46,7 @@ async function readRevisions(
   return read.filter((revision) => revision !== undefined)
 }
 
-/** @returns undefined if a revision is not found. @throws StoreError */
+/** @returns undefined if a revision is not found, or if the revisions cannot be merged yet. @throws StoreError */
 export async function readSavedContent(
   history: History,
   post: MergedPost | undefined,
@@ -57,7 +58,7 @@ export async function readSavedContent(
   const heads = await readRevisions(history, post, ids)
   return heads.length < ids.length
     ? undefined
-    : history.findView(post.value, heads.toSorted(byClock), mergeBody)
+    : history.viewAt(post.value, heads.toSorted(byClock), mergeBody)
 }
 
 const hasNewConflict = (from: SavedContent, { conflicts = [] }: SavedContent): boolean =>
@@ -249,7 +250,7 @@ export async function findResolvedConflicts(
   )
   const sides = sortedUnique(conflicts.flatMap(({ shown, hidden }) => [shown, hidden]))
   const revisions = await mapConcurrent(sides, limits.storeConcurrency, (id) =>
-    history.snapshot(post.value, id),
+    history.find(post.value, id).catch(ignoreStoreError),
   )
   const included = sides.filter((_, at) => {
     const saved = parseVersion(revisions[at]?.together?.mark)

@@ -68,8 +68,9 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
   async function update<T>(
     postId: string,
     change: (state: CopyState) => T | Promise<T>,
+    readingPost = readPost(postId),
   ): Promise<T> {
-    const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    const [found, replica] = await Promise.all([readingPost, getReplica(postId)])
     if (isErased(found)) throw new ErasedPostError(postId)
     return replica.run({ post: unlessBlank(found?.merged), change, respond: (result) => result })
   }
@@ -192,7 +193,9 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       })
     },
 
-    merge: (postId, account, edit) => update(postId, (state) => state.merge(account, edit)),
+    // A failed read of the post must throw, or the edit's base would count as lost.
+    merge: (postId, account, edit) =>
+      update(postId, (state) => state.merge(account, edit), source.read(postId, 'merge')),
     setTags: (postId, account, tags) => update(postId, (state) => state.setTags(account, tags)),
     restore: (postId, account, changes) =>
       update(postId, (state) => state.restore(account, changes)),

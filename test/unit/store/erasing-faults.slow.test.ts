@@ -168,7 +168,7 @@ describe('an erased person', () => {
     expect(await findObjectsContaining(riak, name)).toEqual([])
   })
 
-  test('is removed from collaborative documents, whose other writers keep their unsaved text', async () => {
+  async function typeWithBen() {
     await blog.authors.add(account, by)
     const post = (await blog.posts.read(postId))!
     const [theirs, bens] = [new SharedWindow(name, post), new SharedWindow('ben', post)]
@@ -180,6 +180,28 @@ describe('an erased person', () => {
       window.typeBehind('sky', text)
       await window.exchange(blog)
     }
+    return { post, bens }
+  }
+
+  test('keeps the unsaved text of other writers if a revision read fails', async () => {
+    const { post } = await typeWithBen()
+    await blog.posts.save(postId, { summary: 'Blue' }, { by, ifMatch: '*', mode: 'change' })
+    await blog.settle()
+    const server = await blogOn(interceptRiak(riak, hooks))
+    hooks.beforeGet = ({ type, key }) => {
+      if (type === 'revisions' && key.endsWith(post.revision)) throw lost()
+    }
+    await Promise.allSettled([server.erasures.erase(person, by)])
+    hooks.beforeGet = undefined
+    await runBackgroundJobs()
+    expect(await findObjectsContaining(riak, name)).toEqual([])
+    expect(await blog.drafts.read(postId, 'ben')).toMatchObject({
+      versions: [{ fields: { body: 'The sky above is blue.' } }],
+    })
+  })
+
+  test('is removed from collaborative documents, whose other writers keep their unsaved text', async () => {
+    const { post, bens } = await typeWithBen()
     await blog.erasures.erase(person, by)
     bens.typeBehind('blue', '!')
     expect((await bens.exchange(blog))?.shared?.isFull).toBe(true)

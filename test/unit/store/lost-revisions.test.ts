@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, PostView, SaveResult } from '../../../src/store/blog/blog.ts'
+import { interceptRiak, lost as failure } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { splitOff } from '../../support/split-blog.ts'
 
 const by = 'ann'
 const lines = (...texts: string[]): string => texts.join('\n\n')
@@ -66,6 +68,58 @@ describe('a permanently lost revision', () => {
     expect(saved.post.body).toContain('one, changed')
     expect(saved.post.body).toContain('three, changed')
   })
+})
+
+describe('a failed read is no evidence of loss', () => {
+  const failingToRead = (riak: MemoryRiakKv, keySuffix: string): Promise<Blog> =>
+    blogOn(
+      interceptRiak(riak, {
+        beforeGet: ({ type, key }) =>
+          type !== 'sites' && key.endsWith(keySuffix) ? Promise.reject(failure()) : undefined,
+      }),
+    )
+
+  test('the ancestor of a lost base is not skipped, which would restore deleted text', async () => {
+    const riak = memoryRiak()
+    const author = await blogOn(riak)
+    const start = await publish(author, lines('one', 'two', 'three'))
+    const { id } = start
+    const ancestor = (
+      await edit(author, id, start.revision, lines('one', 'secret', 'two', 'three'))
+    ).post
+    const base = (await edit(author, id, ancestor.revision, lines(ancestor.body, 'end'))).post
+    await author.settle()
+    const { other, heal } = await splitOff(riak)
+    await edit(author, id, base.revision, lines('one', 'two', 'three', 'end'))
+    await edit(other, id, base.revision, base.body.replace('three', 'THREE'))
+    await Promise.all([author.settle(), other.settle()])
+    await heal()
+    await lose(riak, id, base.revision)
+
+    const failing = await failingToRead(riak, ancestor.revision)
+    expect(await failing.posts.read(id)).toMatchObject({ isPending: true })
+    const merged = await (await blogOn(riak)).posts.read(id)
+    expect(merged?.isPending).toBe(false)
+    expect(merged?.body).not.toContain('secret')
+  })
+
+  test.each(['id', 'revision'] as const)(
+    'a private draft is not merged without its base if the read by %s fails',
+    async (key) => {
+      const riak = memoryRiak()
+      const author = await blogOn(riak)
+      const start = await publish(author, lines('one', 'secret', 'two'))
+      await edit(author, start.id, start.revision, lines('one', 'two'))
+      await author.settle()
+      const draft = { changes: { body: lines(start.body, 'three') }, basedOn: [start.revision] }
+
+      const failing = await failingToRead(riak, start[key])
+      await expect(failing.workingCopies.merge(start.id, by, draft)).rejects.toThrow(failure())
+      await author.workingCopies.merge(start.id, by, draft)
+      const copy = await author.workingCopies.read(start.id, 'UTC')
+      expect(copy?.values.body).toBe(lines('one', 'two', 'three'))
+    },
+  )
 })
 
 test('a retried save of a pending post is recognised, although the first attempt took over a retraction', async () => {

@@ -6,10 +6,13 @@ import { newsletterKey, newsletters } from '../../../../buckets/subscribers/news
 import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { subscriberObjectKey, subscribers } from '../../../../buckets/subscribers/subscriber.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
+import { systemActors } from '../../../../src/common/reserved-names.ts'
 import { EmailDeferred } from '../../../../src/deliveries/mail/mailer.ts'
 import { ClusterState } from '../../../../src/store/objects/cluster-state.ts'
 import { corruptObject } from '../../../support/corrupt-object.ts'
 import { openNewsletterLab, type NewsletterLab } from '../../../support/newsletter-lab.ts'
+import { blogOn } from '../../../support/open-blog.ts'
+import { patientClock } from '../../../support/patient-clock.ts'
 
 const hourMs = 3_600_000
 const [first, second] = ['r100@example.org', 'r101@example.org']
@@ -99,6 +102,30 @@ describe('announcing posts', () => {
     failing.mockRestore()
     await lab.run()
     expect(listInboxes()[0]).toEqual(['Bread', 'Soup'])
+  })
+
+  test('does not mistake an edited import for a new post if a revision read fails', async () => {
+    lab.clock.advance(1_001)
+    const { posts } = await blogOn(lab.riak, {
+      clock: { ...patientClock(), nowMs: lab.clock.nowMs },
+    })
+    const input = { title: 'Imported', body: 'Text', status: 'published' } as const
+    const { post } = await posts.create(input, { by: systemActors.importer })
+    lab.clock.advance(1_001)
+    await posts.save(post.id, { body: 'Edited' }, { ifMatch: '*', mode: 'change', by: 'ada' })
+    await lab.publish('Bread')
+    const get = lab.riak.get.bind(lab.riak)
+    const failing = vi
+      .spyOn(lab.riak, 'get')
+      .mockImplementation((at, ...rest) =>
+        at.key.endsWith(post.revision)
+          ? Promise.reject(new OperationError('BLOG_REFUSED_BY_RIAK', 'rejected'))
+          : get(at, ...rest),
+      )
+    await lab.run()
+    failing.mockRestore()
+    await lab.run(2)
+    expect(listInboxes()[0]).toEqual(['Bread'])
   })
 
   test('claims the slug of a post whose save was interrupted, so that its link works', async () => {
