@@ -19,13 +19,17 @@ import {
   type SideName,
   type Three,
 } from './regions.ts'
-import { isBlank, parseSentences, splitTokens } from './tokens.ts'
+import { countShared, findOverlaps } from './similarity.ts'
+import { findWords, isBlank, parseSentences, splitTokens } from './tokens.ts'
 
 export interface CombinedText {
   readonly text: string
-  /** The edits conflict, so the result needs review. Two insertions at one position do not count. */
+  /** The edits conflict, so the result needs review. Two unrelated insertions at one position do not count. */
   readonly hasOverlap: boolean
 }
+
+/** The lines or sentences that each side inserted at one position. */
+type Insertions = Both<readonly string[]>
 
 type Combine = (texts: Three<string>) => string
 
@@ -52,7 +56,9 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
     )
       .map((part) => {
         const text = mergePart(part) ?? applyBesideInsertion(part)
-        hasOverlap ||= text === undefined && !isBlank(part.base)
+        hasOverlap ||=
+          text === undefined &&
+          (!isBlank(part.base) || areVariants(mapBoth((side) => [part[side].trim()])))
         return text ?? concatenate(part)
       })
       .join('')
@@ -75,6 +81,7 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
         const { region, links } = outcome
         // For a unit that stayed in place, `combine` decides.
         hasOverlap ||= links.length > 0 || region.hunks.some((hunk) => rangeSize(hunk.base) > 0)
+        hasOverlap ||= areVariants(listAdded(alignment, region))
         return keepBoth(alignment, region, combine)
       })
       return joinPieces(alignment.texts, pieces, separator)
@@ -89,19 +96,44 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
 const isMovedByThem = (alignment: Alignment, unit: Unit): boolean =>
   alignment.isMoved(unit, 'later') && !alignment.isMoved(unit, 'earlier')
 
-/** Keeps every unit that either side wrote or edited, once. */
-function keepBoth(alignment: Alignment, region: Region, combine: Combine): readonly Piece[] {
-  const isNew = ({ at }: Unit): boolean => at.base === undefined
-  const added = mapBoth((side) =>
+const isNew = ({ at }: Unit): boolean => at.base === undefined
+
+function listAdded(alignment: Alignment, region: Region): Insertions {
+  return mapBoth((side) =>
     alignment
       .unitsIn(region, side)
       .filter(isNew)
-      .map(({ texts }) => texts[side]),
+      .map(({ texts }) => texts[side] ?? ''),
   )
-  const redundant = sideNames.find((side) =>
+}
+
+/** The side whose insertion is part of the other's. */
+const findRedundant = (added: Insertions): SideName | undefined =>
+  sideNames.find((side) =>
     findSurroundings(added[otherSide(side)].join('\n'), added[side].join('\n')),
   )
-  const ours = new Set(redundant ? [] : added.earlier)
+
+/**
+ * Whether the insertions, or a unit of each, share most of their words. They may then be two edits of text that the
+ * base lacks, such as unsaved text that a form displayed, and keeping both repeats it.
+ */
+function areVariants(added: Insertions): boolean {
+  if (findRedundant(added) !== undefined) return false
+  const units = mapBoth((side) => added[side].map(findWords))
+  const { earlier, later } = mapBoth((side) => units[side].flat())
+  return (
+    2 * countShared(earlier, later) > Math.min(earlier.length, later.length) ||
+    findOverlaps(units.earlier, units.later).some(
+      ({ count, containment }) => count > 1 && containment > 0.5,
+    )
+  )
+}
+
+/** Keeps every unit that either side wrote or edited, once. */
+function keepBoth(alignment: Alignment, region: Region, combine: Combine): readonly Piece[] {
+  const added = listAdded(alignment, region)
+  const redundant = findRedundant(added)
+  const ours = new Set<string | undefined>(redundant ? [] : added.earlier)
   const isKept = (unit: Unit, side: SideName): boolean => {
     const { texts } = unit
     if (isNew(unit)) {
