@@ -1,7 +1,7 @@
 /**
  * Objects that are created during the faults, and then used through another server, which may reach none of their replicas.
- * A read may then report one as missing, but only with evidence. A write is never finally rejected, and nothing is lost.
- * A revoked token stays revoked although its replicas are unreachable.
+ * A read may then report one as missing, but only with evidence. Saves and comments are accepted, other writes are never
+ * finally rejected, and nothing is lost. A revoked token stays revoked although its replicas are unreachable.
  */
 
 import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
@@ -33,6 +33,8 @@ const notFoundCacheMs = 1_000
 const revokedTokenCount = 4
 /** Every server has read the revocation list after this long. */
 const revocationMs = 10_000
+
+const isUnavailable = (status: number): boolean => status > 500
 
 /** What must hold in the end if a write was acknowledged. */
 interface Expectation {
@@ -107,7 +109,7 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
     expectations.set(write, expectation)
     await actor.send(write, request, {
       what: expectation.what,
-      mayReject: ({ status }) => status > 500 || expectation.mayReject?.(status) === true,
+      mayReject: ({ status }) => expectation.mayReject?.(status) === true,
     })
   }
 
@@ -154,6 +156,7 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
         const request = { to: `DELETE /api/tokens/${created.id}`, headers: token }
         await send(actor, request, {
           what: 'the revocation of a new token',
+          mayReject: isUnavailable,
           invariant: 'retraction',
           holds: async (observer) =>
             (await observer.find('/api/settings', bearer(created.token))) === undefined,
@@ -182,6 +185,7 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
         }
         await send(actor, request, {
           what: 'unsubscribing a new subscriber',
+          mayReject: isUnavailable,
           invariant: 'retraction',
           holds: async (observer) =>
             (await observer.findInStore(({ subscribers }) => subscribers.read(key)))?.state !==
