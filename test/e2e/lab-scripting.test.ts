@@ -15,6 +15,7 @@ test('status and connected_nodes show a partition, and heal --wait returns after
   const lab = await Laboratory.start(sandbox.path(), sandbox.remember, { nodes: 2 })
   onTestFinished(() => lab.killAll())
   const status = async () => JSON.parse(await lab.riak('status', '--json')) as Status
+  await expect(lab.riak('partition', '1', '--', '1,2')).rejects.toThrow('dev1 is on both sides')
   await lab.riak('partition', '1')
   const partitioned = await status()
   expect(partitioned).toMatchObject({

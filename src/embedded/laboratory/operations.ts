@@ -194,7 +194,10 @@ export async function partitionNodes(
     others === undefined ? all.filter((name) => !left.includes(name)) : parseSide(others)
   const unknown = [...left, ...right].find((name) => !all.includes(name))
   if (unknown !== undefined) throw new CommandError(`${shortName(unknown)} is not running`)
-  if (left.length === 0 || right.length === 0 || left.some((name) => right.includes(name))) {
+  const repeated = left.find((name) => right.includes(name))
+  if (repeated !== undefined)
+    throw new CommandError(`${shortName(repeated)} is on both sides; name each node once`, 2)
+  if (left.length === 0 || right.length === 0) {
     throw new CommandError('a partition has two sides: partition 1,2 -- 3,4,5', 2)
   }
   // Check every node first, so that the partition is not applied partially.
