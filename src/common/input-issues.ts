@@ -103,7 +103,10 @@ export class Issues {
     if (value === null) return null
     const ms = typeof value === 'string' ? parseTime(value) : undefined
     if (ms === undefined) {
-      this.add(field, 'a time in ISO 8601, for example 2026-11-23T10:00:00Z, or null')
+      this.add(
+        field,
+        'must be a string with a time in ISO 8601, for example 2026-11-23T10:00:00Z, or null',
+      )
       return null
     }
     return new Date(ms).toISOString()

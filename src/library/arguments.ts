@@ -12,12 +12,16 @@ export function parseArgument<T>(name: string, schema: z.ZodType<T>, value: unkn
     throw new InvalidInputError([{ field: name, message: 'is a promise; await it first' }])
   const parsed = schema.safeParse(value)
   if (parsed.success) return parsed.data
+  const names = schema instanceof z.ZodObject ? Object.keys(schema.shape) : []
   throw new InvalidInputError(
     parsed.error.issues.flatMap((issue) =>
       issue.code === 'unrecognized_keys'
         ? issue.keys.map((key) => ({
             field: [...issue.path, key].join('.'),
-            message: `is not a known name in ${name}`,
+            message:
+              issue.path.length === 0 && names.length > 0
+                ? `is unknown; use one of ${names.join(', ')}`
+                : 'is unknown',
           }))
         : [{ field: issue.path.join('.') || name, message: issue.message }],
     ),

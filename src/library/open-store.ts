@@ -16,26 +16,29 @@ import type { Store, StoreOptions } from './store.ts'
 
 const name = z.string().regex(siteNamePattern, 'must be up to 63 letters, digits, dots, _ and -')
 
+const usage =
+  "must have either a folder or Riak nodes, such as { data: './data' } or { nodes: ['riak1:8087'] }"
+
 const optionsSchema = z
-  .strictObject({
-    data: z.string().regex(/^\P{Cc}+$/u, 'must be the path of a folder'),
-    nodes: z.array(z.string()).min(1),
-    login: z.strictObject({
-      user: z.string(),
-      password: z.string(),
-      ca: z.string().exactOptional(),
-      certificate: z.strictObject({ cert: z.string(), key: z.string() }).exactOptional(),
-    }),
-    centre: name,
-    site: name,
-    url: z.url({ protocol: /^https?$/ }),
-    log: z.object({ write: z.function() }),
-  })
-  .partial()
-  .refine(
-    ({ data, nodes }) => (data === undefined) !== (nodes === undefined),
-    "must have either a folder or Riak nodes, such as { data: './data' } or { nodes: ['riak1:8087'] }",
+  .strictObject(
+    {
+      data: z.string().regex(/^\P{Cc}+$/u, 'must be the path of a folder'),
+      nodes: z.array(z.string()).min(1),
+      login: z.strictObject({
+        user: z.string(),
+        password: z.string(),
+        ca: z.string().exactOptional(),
+        certificate: z.strictObject({ cert: z.string(), key: z.string() }).exactOptional(),
+      }),
+      centre: name,
+      site: name,
+      url: z.url({ protocol: /^https?$/ }),
+      log: z.object({ write: z.function() }),
+    },
+    usage,
   )
+  .partial()
+  .refine(({ data, nodes }) => (data === undefined) !== (nodes === undefined), usage)
 
 function toEnvironment(options: unknown = {}): Environment {
   const { data, nodes, login, centre, site, url } = parseArgument('options', optionsSchema, options)
