@@ -4,6 +4,7 @@
  * A node timestamps the puts that it coordinates, so a put to a single replica reads that node's clock. The clock is
  * wrong if it is over `limits.clockSkewMsMax` ahead of, or behind, most reachable nodes. A jump shows as a change of
  * the wall clock against the monotonic clock, and is measured immediately, because the nodes may have jumped too.
+ * Until a node responds, which can take as long as a partition lasts, the jump of a correct clock is ignored.
  *
  * If only one node responds, either clock may be wrong: the one that has jumped since they agreed. A server that has
  * just started cannot know that, so a probe records when its node's clock last agreed with any server's.
@@ -158,8 +159,10 @@ export class ClockMonitor implements ClockCheck {
 
   #nowMs(): number {
     const { clock } = this.#options
-    if (this.#measuring === undefined && this.#hasJumped()) void this.verify()
-    const offsetMs = this.#last?.correctOffsetMs
+    const hasJumped = this.#hasJumped()
+    if (this.#measuring === undefined && hasJumped) void this.verify()
+    const ignoresJump = hasJumped && this.#isEnabled && this.skewMs() === undefined
+    const offsetMs = ignoresJump ? this.#last?.ownOffsetMs : this.#last?.correctOffsetMs
     return offsetMs === undefined ? clock.nowMs() : Math.round(clock.monotonicMs() + offsetMs)
   }
 
