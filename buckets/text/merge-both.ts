@@ -107,7 +107,7 @@ function listAdded(alignment: Alignment, region: Region): Insertions {
   )
 }
 
-/** The side whose insertion is part of the other's. */
+/** Finds the side whose insertion can be dropped, because the other side's insertion contains it. */
 const findRedundant = (added: Insertions): SideName | undefined =>
   sideNames.find((side) =>
     findSurroundings(added[otherSide(side)].join('\n'), added[side].join('\n')),
@@ -115,7 +115,7 @@ const findRedundant = (added: Insertions): SideName | undefined =>
 
 /**
  * Whether the insertions, or a unit of each, share most of their words. They may then be two edits of text that the
- * base lacks, such as unsaved text that a form displayed, and keeping both repeats it.
+ * base lacks, such as an autosave that a form displayed, and keeping both repeats it.
  */
 function areVariants(added: Insertions): boolean {
   if (findRedundant(added) !== undefined) return false

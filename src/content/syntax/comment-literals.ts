@@ -14,7 +14,7 @@ const literals: readonly (readonly [before: RegExp, text: RegExp])[] = [
   [/\b[A-Z]:$/, /^\\_(?=\w)/],
 ]
 
-/** @returns the literal text with which `source` starts, such as `**` for `**8` if `preceding` is `2`. */
+/** @returns the prefix of `source` to show as typed. For example, `matchCommentLiteral('2', '**8')` is `'**'`. */
 export function matchCommentLiteral(preceding: string, source: string): string | undefined {
   for (const [before, text] of literals) {
     const [raw] = text.exec(source) ?? []

@@ -193,7 +193,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       })
     },
 
-    // A failed read of the post must throw, or the edit's base would count as lost.
+    // Unlike `readPost`, this read throws on failure. Otherwise, the edit would be merged from an empty base.
     merge: (postId, account, edit) =>
       update(postId, (state) => state.merge(account, edit), source.read(postId, 'merge')),
     setTags: (postId, account, tags) => update(postId, (state) => state.setTags(account, tags)),

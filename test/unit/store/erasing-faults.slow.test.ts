@@ -183,7 +183,7 @@ describe('an erased person', () => {
     return { post, bens }
   }
 
-  test('keeps the unsaved text of other writers if a revision read fails', async () => {
+  test('is removed without losing the autosaves of co-authors if a revision read fails', async () => {
     const { post } = await typeWithBen()
     await blog.posts.save(postId, { summary: 'Blue' }, { by, ifMatch: '*', mode: 'change' })
     await blog.settle()
@@ -200,7 +200,7 @@ describe('an erased person', () => {
     })
   })
 
-  test('is removed from collaborative documents, whose other writers keep their unsaved text', async () => {
+  test('is removed from collaborative documents, whose co-authors keep their changes as autosaves', async () => {
     const { post, bens } = await typeWithBen()
     await blog.erasures.erase(person, by)
     bens.typeBehind('blue', '!')

@@ -79,7 +79,7 @@ describe('a failed read is no evidence of loss', () => {
       }),
     )
 
-  test('the ancestor of a lost base is not skipped, which would restore deleted text', async () => {
+  test('a merge stays pending while the ancestor of its lost base is unreadable', async () => {
     const riak = memoryRiak()
     const author = await blogOn(riak)
     const start = await publish(author, lines('one', 'two', 'three'))

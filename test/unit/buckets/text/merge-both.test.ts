@@ -1,4 +1,4 @@
-/** A form that displayed unsaved text shares it with the working copy, although their base lacks it. */
+/** A form that displayed an autosave has text in common with the working copy that their merge base lacks. */
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -15,7 +15,7 @@ test.each([
   expect(mergeKeepingBoth(base, other, one).hasOverlap).toBe(true)
 })
 
-test('unrelated insertions with a few common words are no overlap', () => {
+test('unrelated insertions with a few common words merge cleanly', () => {
   const [ours, theirs] = ['The tide is low at noon.', 'The ferry is late again today.']
   expect(mergeKeepingBoth('Boats\n', `Boats\n${ours}\n`, `Boats\n${theirs}\n`)).toEqual({
     text: `Boats\n${ours}\n${theirs}\n`,
@@ -23,7 +23,7 @@ test('unrelated insertions with a few common words are no overlap', () => {
   })
 })
 
-test('text that both sides have edited is never repeated without an overlap', () => {
+test('a merge that repeats a shared insertion of three or more words reports an overlap', () => {
   const sentence = fc.tuple(
     fc.integer({ min: 3, max: 8 }),
     fc.constantFrom(' ', '. ', '.\n', '.\n\n'),
