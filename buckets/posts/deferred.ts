@@ -112,3 +112,19 @@ export function blankBase(save: Revision, post: PostFields): ReplayBase {
   }
   return { fields, conflicts: [], heads: [save.id], clock: save.clock }
 }
+
+/**
+ * Replays a save to a post that turns out not to exist, as after a mistyped id. The result is unpublished with a tag
+ * that no provisional revision has, so only a save on the result can publish it.
+ */
+export function replayAsDraft(save: Revision, edit: Edit): readonly Revision[] {
+  const status = edit.input.status === 'deleted' ? 'deleted' : 'draft'
+  const unpublishing: Edit = {
+    ...edit,
+    base: [save.id],
+    input: { ...edit.input, status },
+    retracts: [...edit.retracts, 'unpublished'],
+    nonce: save.id,
+  }
+  return replaySave(save, unpublishing, blankBase(save, { ...save.fields, publishedAt: null }))
+}

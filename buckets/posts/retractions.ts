@@ -23,6 +23,15 @@ const retractions = [
 ] as const
 export type Retraction = (typeof retractions)[number]
 
+/** The retraction that each field can hold. A deleted post is also unpublished. */
+export const retractedFields: ReadonlyMap<string, Retraction> = new Map([
+  ['status', 'unpublished'],
+  ['publishedAt', 'postponed'],
+  ['unlisted', 'unlisted'],
+  ['commentsClosed', 'commentsClosed'],
+  ['webOnly', 'webOnly'],
+])
+
 /** Concurrent tags beyond this limit are replaced by a single tag, which counts as a new retraction. */
 const tagsMax = 16
 
@@ -52,6 +61,13 @@ function readTags(fields: Visibility, retraction: Retraction): readonly string[]
 
 export function isRetracted(fields: Visibility, retraction: Retraction): boolean {
   return readTags(fields, retraction).length > 0
+}
+
+/** Identifies the retractions that are in effect. */
+export function listTags(fields: Visibility): readonly string[] {
+  return retractions.flatMap((retraction) =>
+    readTags(fields, retraction).map((tag) => `${retraction} ${tag}`),
+  )
 }
 
 export function isRetractedSince(

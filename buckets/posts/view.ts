@@ -6,6 +6,9 @@
  * Invariants: a view depends only on the heads, unless it is pending. A pending view shows the latest readable head
  * with the retractions of all heads applied. It must not be saved or used to derive data.
  *
+ * A head that waits for the replay of a deferred save (`deferred.ts`) does not hold up the other heads. The view leaves
+ * it out, like a save that has not arrived yet, and the store applies its retractions in a revision of their own.
+ *
  * See `merge-fields.ts` and `../text` for the three-way merge itself.
  */
 
@@ -34,6 +37,7 @@ import {
   isEmptyDraft,
   makeRevision,
   isReference,
+  type Head,
   type OpenConflict,
   type Revision,
   type RevisionFields,
@@ -59,6 +63,8 @@ export interface View {
   readonly isPending: boolean
   /** The id of the deferred save whose provisional content a pending view shows. */
   readonly provisional?: string
+  /** Ids of the heads that a view which is not pending leaves out, because they wait for a replay. */
+  readonly waiting?: readonly string[]
 }
 
 /** The public modification time, in ISO 8601. Importing a post does not count as a change. */
@@ -86,12 +92,11 @@ export function unreplayedSaves(
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
 ): readonly string[] {
-  const isOrdinary = value.heads.every((head) => !isReference(head) && !findDeferredSave(head))
-  return isOrdinary ? [] : new HeadMerger(value, bases).unreplayed()
+  return mayHaveDeferredSave(value) ? new HeadMerger(value, bases).unreplayed() : []
 }
 
 /**
- * @param audience - readers are never shown an unconfirmed head (`deferred.ts`).
+ * @param audience - readers are never shown an unconfirmed head (`deferred.ts`), and authors only if there is no other.
  * @param mergeBody - `mergeTextLegacy` gives the view of earlier releases, which merge a retry as a separate edit.
  * @returns undefined where there is no head to show, e.g. because all are references and none was read.
  */
@@ -103,32 +108,31 @@ export function view(
 ): View | undefined {
   const heads = new HeadMerger(value, bases, mergeBody)
   const merge = heads.plan()
-  const isPending = merge === undefined
-  const canShow = (id: string): boolean =>
-    !heads.missing.has(id) && (audience === 'authors' || !heads.isUnconfirmed(id))
-  const showable = heads.ids.filter(canShow)
+  if (merge !== undefined) return heads.mergedView(merge())
+  const readable = heads.ids.filter((id) => !heads.missing.has(id))
+  const confirmed = readable.filter((id) => !heads.isUnconfirmed(id))
   // A stale save of a draft does not unpublish the post in a merge, so it must not hide the post until then.
-  const preferred =
-    audience === 'readers' ? showable.filter((id) => !heads.isUnretractedDraft(id)) : []
-  const shown = isPending ? (preferred.length > 0 ? preferred : showable).slice(-1) : heads.ids
-  if (shown[0] === undefined) return undefined
-  const provisional = isPending ? heads.deferredSave(shown[0]) : undefined
-  const { fields, conflicts } = isPending ? heads.planMerge(shown)() : merge()
-  const latest = value.heads.filter(({ id }) => heads.ids.includes(id))
-  const unmerged = latest
-    .filter(({ id }) => !shown.includes(id))
-    .flatMap((head) =>
-      isReference(head) ? (bases.get(head.id)?.fields ?? head.visibility ?? []) : head.fields,
-    )
-  return {
-    fields: unmerged.reduce(restrict, fields),
-    conflicts,
-    heads: shown.toSorted(compareText),
-    clock: Math.max(...latest.map(({ clock }) => clock)),
-    updatedAtMs: Math.max(...latest.map(({ savedAtMs }) => savedAtMs)),
-    isPending,
-    ...(provisional && { provisional }),
-  }
+  const shown =
+    audience === 'readers'
+      ? (confirmed.findLast((id) => !heads.isUnretractedDraft(id)) ?? confirmed.at(-1))
+      : (confirmed.at(-1) ?? readable.at(-1))
+  return shown === undefined ? undefined : heads.pendingView(shown)
+}
+
+/** The pending view for the author of one of these revisions, if that revision waits for a replay. */
+export function viewOwnSave(
+  value: PostValue,
+  bases: ReadonlyMap<string, Revision>,
+  ids: readonly string[],
+): View | undefined {
+  if (ids.length === 0 || !mayHaveDeferredSave(value)) return undefined
+  const heads = new HeadMerger(value, bases)
+  const shown = heads.findWaitingDescendant(ids)
+  return shown === undefined ? undefined : heads.pendingView(shown)
+}
+
+function mayHaveDeferredSave({ heads }: PostValue): boolean {
+  return heads.some((head) => isReference(head) || findDeferredSave(head) !== undefined)
 }
 
 /** Finds heads that the given revisions prove to be ancestors of other heads, for `dropSupersededHeads`. */
@@ -187,6 +191,8 @@ class HeadMerger {
   readonly possibleAttempts: Set<string> = new Set()
   /** The attempts of each retried request, by the id of their virtual parent in the graph. */
   readonly #attempts: ReadonlyMap<string, readonly Lineage[]>
+  /** The heads that cannot be merged before a replay, in the order of `ids`. */
+  readonly #waiting: readonly string[]
   readonly #graph: Graph
   readonly #value: PostValue
   readonly #bases: ReadonlyMap<string, Revision>
@@ -208,20 +214,78 @@ class HeadMerger {
     const findsRetries = this.ids.length > 1 && mergeBody !== mergeTextLegacy
     this.#attempts = findsRetries ? groupAttempts(graph, this.ids, read) : new Map()
     this.#graph = addCommonParents(graph, this.#attempts)
+    this.#waiting = this.#order(this.ids).waiting
   }
 
-  /** Records missing revisions. Returns a function that merges all heads, or undefined if that is not possible yet. */
+  /**
+   * Records missing revisions. Returns a function that merges all heads but the waiting ones, or undefined if that is
+   * not possible yet. It is also undefined if readers may see the provisional content of the latest save.
+   */
   plan(): (() => Side) | undefined {
-    if (this.unreplayed().length > 0) {
+    const latest = this.ids.findLast((id) => !this.#waiting.includes(id) || !this.isUnconfirmed(id))
+    if (latest === undefined || this.#waiting.includes(latest)) {
       for (const id of this.ids) this.#planSide(id)
       return undefined
     }
-    const merge = this.planMerge(this.ids)
+    const merge = this.planMerge(this.#ready())
     return this.missing.size === 0 ? merge : undefined
   }
 
+  mergedView({ fields, conflicts }: Side): View {
+    const ready = this.#ready()
+    return {
+      fields,
+      conflicts,
+      heads: ready.toSorted(compareText),
+      ...this.#times(ready),
+      isPending: false,
+      ...(this.#waiting.length > 0 && { waiting: this.#waiting }),
+    }
+  }
+
+  /** Shows one readable head, with the retractions of all others. */
+  pendingView(shown: string): View {
+    const { fields, conflicts } = this.#planSide(shown)()
+    const others = this.#heads(this.ids.filter((id) => id !== shown)).flatMap((head) =>
+      isReference(head) ? (this.#bases.get(head.id)?.fields ?? head.visibility ?? []) : head.fields,
+    )
+    const provisional = this.deferredSave(shown)
+    return {
+      fields: others.reduce(restrict, fields),
+      conflicts,
+      heads: [shown],
+      ...this.#times(this.ids),
+      isPending: true,
+      ...(provisional && { provisional }),
+    }
+  }
+
+  /** The clock covers waiting heads too, like `postClock`, but they do not count as an update. */
+  #times(saves: readonly string[]): Pick<View, 'clock' | 'updatedAtMs'> {
+    return {
+      clock: Math.max(...this.#heads(this.ids).map(({ clock }) => clock)),
+      updatedAtMs: Math.max(...this.#heads(saves).map(({ savedAtMs }) => savedAtMs)),
+    }
+  }
+
+  #heads(ids: readonly string[]): readonly Head[] {
+    return this.#value.heads.filter(({ id }) => ids.includes(id))
+  }
+
+  #ready(): readonly string[] {
+    return this.ids.filter((id) => !this.#waiting.includes(id))
+  }
+
   unreplayed(): readonly string[] {
-    return [...new Set(this.#order(this.ids).waiting.flatMap((id) => this.deferredSave(id) ?? []))]
+    return [...new Set(this.#waiting.flatMap((id) => this.deferredSave(id) ?? []))]
+  }
+
+  /** The latest waiting head that is, or descends from, one of these revisions. */
+  findWaitingDescendant(ids: readonly string[]): string | undefined {
+    return this.#waiting.findLast((head) => {
+      const ancestors = collectAncestors(this.#graph, [head])
+      return ids.some((id) => ancestors.has(id))
+    })
   }
 
   isUnconfirmed(id: string): boolean {

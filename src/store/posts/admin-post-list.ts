@@ -146,8 +146,8 @@ export function wasOnEarlierPage(
   )
 }
 
-function toAdminEntry(post: PostView, { value }: MergedPost): AdminPostEntry {
-  const last = value.heads.at(-1)
+function toAdminEntry(post: PostView, { value, view }: MergedPost): AdminPostEntry {
+  const last = value.heads.findLast(({ id }) => view.heads.includes(id))
   const savedBy = last === undefined || isReference(last) ? '' : last.author
   return { ...withoutBody(post), savedBy, conflicts: post.conflicts.length }
 }

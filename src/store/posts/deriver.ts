@@ -328,14 +328,11 @@ export class PostDeriver {
       const { view, value } = current
       if (view.isPending || view.fields.slug !== replaced) return { kind: 'nothing' }
       const revision: Revision = makeRevision({
-        parents: value.heads.map((head) => head.id),
+        parents: view.heads,
         fields: { ...view.fields, slug },
         author: systemActors.slugs,
         conflicts: view.conflicts,
-        clock: nextClock(
-          nowMs,
-          value.heads.map((head) => head.clock),
-        ),
+        clock: nextClock(nowMs, [postClock(value)]),
         savedAtMs: nowMs,
       })
       const renamed = addRevision(

@@ -92,6 +92,7 @@ export class History {
     const errors: unknown[] = []
     const bases = await this.bases(pastValue, mergeBody, (error) => errors.push(error))
     const shown = view(pastValue, bases, 'authors', mergeBody)
+    if (shown?.waiting !== undefined) return undefined
     if (shown?.isPending !== true || heads.length === 1) return shown
     if (errors.length > 0) throw errors[0]
     return undefined

@@ -6,7 +6,7 @@ import { postClock } from '../../../buckets/posts/bucket.ts'
 import { hasPlaceholders } from '../../../buckets/posts/deferred.ts'
 import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
-import { view, changedAt, type View } from '../../../buckets/posts/view.ts'
+import { view, viewOwnSave, changedAt, type View } from '../../../buckets/posts/view.ts'
 import type { PostView, PostUpdate } from '../blog/blog.ts'
 
 /** Number of former slugs under which incoming relations are looked up. */
@@ -29,6 +29,12 @@ export class MergedPost {
   /** Returns the same view over a value with updated slugs and memberships. */
   with(value: PostValue): MergedPost {
     return new MergedPost(value, this.view, this.bases)
+  }
+
+  /** The post for the author of these revisions, who sees their own save while it waits for its base. */
+  withOwnSave(ids: readonly string[]): MergedPost {
+    const own = viewOwnSave(this.value, this.bases, ids)
+    return own === undefined ? this : new MergedPost(this.value, own, this.bases)
   }
 
   /** The public view. Memoised, because searches read the same posts repeatedly. */

@@ -67,7 +67,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       const first = await source.read(id, 'edit', tuning)
       if (isErased(first)) return undefined
       const result = await withOwnWrites(options, id, first?.merged, known)
-      if (result !== undefined) return result
+      if (result !== undefined) return { ...result, merged: result.merged.withOwnSave(known) }
     }
     const merged = await read(id, tuning)
     return merged && { merged, isSpreading: false }

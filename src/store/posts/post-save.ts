@@ -237,7 +237,10 @@ async function planMerge(
   if (joined.view.isPending) {
     return { kind: 'put', next: joined, fresh: [saved], merge: 'pending' }
   }
-  if (joined.value.heads.length === 1) {
+  if (joined.view.waiting?.includes(saved.id) === true) {
+    return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'pending' }
+  }
+  if (joined.view.heads.length === 1) {
     return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'none' }
   }
   const merged = mergeRevision(joined.view)
@@ -260,9 +263,10 @@ async function planMerge(
  */
 async function readBase(
   context: SaveContext,
-  { value, view, isBlank }: MergedPost,
+  current: MergedPost,
   ids: readonly string[],
 ): Promise<View | undefined> {
+  const { value, view, isBlank } = current.withOwnSave(ids)
   if (ids.length === 0) return isBlank ? undefined : view
   if (ids.join() === view.heads.join()) return view
   const read = await Promise.all(ids.map((id) => readParent(context, value, id)))

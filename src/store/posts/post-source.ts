@@ -111,7 +111,8 @@ export class PostSource {
     const stored = await storeMerge(this.#history, merged)
     if (stored !== undefined) return this.merged(stored)
     // Cache only results that depend on no other revision, since availability can change.
-    if (merged.bases.size === 0 && !merged.view.isPending) this.#merged.set(value, merged)
+    const { isPending, waiting } = merged.view
+    if (merged.bases.size === 0 && !isPending && !waiting) this.#merged.set(value, merged)
     return merged
   }
 

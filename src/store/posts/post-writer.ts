@@ -346,7 +346,8 @@ function concurrentOutcome(
   planned: Extract<SavePlan, { kind: 'put' }>,
   merged: MergedPost,
 ): MergeOutcome {
-  if (merged.view.isPending) return 'pending'
+  const ids = planned.fresh.map(({ id }) => id)
+  if (merged.withOwnSave(ids).view.isPending) return 'pending'
   if (planned.merge === 'conflict') return 'conflict'
   const known = new Set(planned.next.view.conflicts.map(({ id }) => id))
   return merged.view.conflicts.every(({ id }) => known.has(id)) ? 'clean' : 'conflict'

@@ -131,7 +131,8 @@ export function openPosts(options: PostsOptions): Posts {
           afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before, save),
           listIncomingSaves(history, written.merged.value, known),
         ])
-        return { ...saved, own: submitted, cameIn: incoming }
+        const post = findPendingSave(written, submitted) ?? saved.post
+        return { ...saved, post, own: submitted, cameIn: incoming }
       }
       return saveUnseen(options, id, checked, save)
     },
@@ -223,6 +224,15 @@ async function afterWrite(
   return { ...saved, post: { ...post, slug }, isTrailing: true }
 }
 
+/** The response to a save that waits for its base shows that save, although the post does not. */
+function findPendingSave(
+  { merged }: PostWriteResult,
+  own: readonly string[],
+): PostView | undefined {
+  const shown = merged.withOwnSave(own)
+  return shown === merged ? undefined : shown.forAuthors
+}
+
 /** Like `afterWrite`, for posts created with `isOneOfMany`. */
 async function afterBatchedWrite(
   { deriver }: PostsOptions,
@@ -261,7 +271,7 @@ async function saveUnseen(
       { ...written, isFresh: false },
       checked.slug === undefined,
     )
-    const { post } = outcome
+    const post = findPendingSave(written, [revision.id]) ?? outcome.post
     const slug = post.isPending && checked.slug === undefined ? slugOfId(id) : post.slug
     return {
       ...outcome,

@@ -1,12 +1,17 @@
-/** Replays the deferred saves of a post (`buckets/posts/deferred.ts`) whose bases have become readable. */
+/**
+ * Replays the deferred saves of a post (`buckets/posts/deferred.ts`) whose bases have become readable, and applies the
+ * retractions of the others.
+ */
 
 import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
 import {
   blankBase,
   findDeferredSave,
+  replayAsDraft,
   replaySave,
   type ReplayBase,
 } from '../../../buckets/posts/deferred.ts'
+import { applyRetractions, withoutReversed } from '../../../buckets/posts/deferred-retractions.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import {
   makeRevision,
@@ -15,7 +20,7 @@ import {
   type PostValue,
   type Revision,
 } from '../../../buckets/posts/schema.ts'
-import { unreplayedSaves } from '../../../buckets/posts/view.ts'
+import { unreplayedSaves, view } from '../../../buckets/posts/view.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { History } from './history.ts'
 
@@ -34,12 +39,36 @@ export async function replayDeferred(
   for (;;) {
     const bases = await history.bases(value)
     const before = value
-    for (const id of unreplayedSaves(value, bases).filter((each) => !tried.has(each))) {
+    const saves = unreplayedSaves(value, bases)
+    for (const id of saves.filter((each) => !tried.has(each))) {
       tried.add(id)
       value = (await replay(history, value, id).catch(ignoreStoreError)) ?? value
     }
+    if (value === before && saves.length > 0) value = await retract(history, value, bases)
     if (value === before) return { value, bases }
   }
+}
+
+/** Applies the retractions of the next head that the view leaves out, if any are left. */
+async function retract(
+  history: History,
+  value: PostValue,
+  bases: ReadonlyMap<string, Revision>,
+): Promise<PostValue> {
+  const merged = view(value, bases)
+  if (merged?.waiting === undefined) return value
+  for (const id of merged.waiting) {
+    const head = bases.get(id) ?? (await history.find(value, id))
+    const revision = head && applyRetractions(value, merged, head)
+    if (revision === undefined) continue
+    const next = addRevision(value, revision)
+    // After a failure, the next read computes the same revision and tries again.
+    await history
+      .acknowledgeAll(value.id, [...droppedHeads([value], next), revision])
+      .catch(ignoreStoreError)
+    return next
+  }
+  return value
 }
 
 async function replay(
@@ -51,15 +80,29 @@ async function replay(
   const edit = save?.fields.deferred
   const base = save && edit && (await readBase(history, value, save, edit))
   if (save === undefined || edit === undefined || base === undefined) return undefined
-  // A post cannot be published without a title, and a mistyped id has none.
-  const { status, ...input } = edit.input
-  const staysDraft =
-    status === 'published' && ![base, save, ...(await readHeads(history, value))].some(hasTitle)
-  const replayed = replaySave(save, staysDraft ? { ...edit, input } : edit, base)
+  const replayed =
+    base === 'none'
+      ? replayAsDraft(save, edit)
+      : replaySave(save, await adjustEdit(history, value, save, edit, base), base)
   const revisions = connectToHeads(value, replayed)
   const next = revisions.reduce(addRevision, value)
   await history.acknowledgeAll(value.id, [...droppedHeads([value], next), ...revisions])
   return next
+}
+
+/** Removes what must no longer take effect from the request of a deferred save. */
+async function adjustEdit(
+  history: History,
+  value: PostValue,
+  save: Revision,
+  edit: Edit,
+  base: ReplayBase,
+): Promise<Edit> {
+  const heads = await readHeads(history, value)
+  // A post cannot be published without a title.
+  const { status, ...input } = edit.input
+  const staysDraft = status === 'published' && ![base, save, ...heads].some(hasTitle)
+  return withoutReversed(staysDraft ? { ...edit, input } : edit, save, value, heads)
 }
 
 /**
@@ -102,13 +145,13 @@ async function substituteSave(
   return { ...save, fields: { ...input, deferred } }
 }
 
-/** @returns undefined while the base is unreadable, but may still exist. */
+/** @returns undefined while the base is unreadable, but may still exist; `none` if the post has only deferred saves. */
 async function readBase(
   history: History,
   value: PostValue,
   save: Revision,
   edit: Edit,
-): Promise<ReplayBase | undefined> {
+): Promise<ReplayBase | 'none' | undefined> {
   if (edit.base.length > 0) {
     const read = await Promise.all(edit.base.map((id) => history.find(value, id)))
     const heads = read.filter((head) => head !== undefined)
@@ -123,8 +166,8 @@ async function readBase(
     }
   }
   const post = (await readHeads(history, value)).findLast((head) => !findDeferredSave(head))
-  if (post === undefined && !(await history.canTrustAbsence())) return undefined
-  return blankBase(save, (post ?? save).fields)
+  if (post !== undefined) return blankBase(save, post.fields)
+  return (await history.canTrustAbsence()) ? 'none' : undefined
 }
 
 /** A head that contains the changes of a lost base, and so can supply the fields that were not sent. */

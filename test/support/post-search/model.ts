@@ -94,6 +94,8 @@ export interface Write {
   readonly shown: PostView | undefined
   /** The writes that had reached the server of that response, or its earlier authors. */
   readonly seen: readonly Write[]
+  /** That response had only the retractions of a write whose base was unreadable. */
+  readonly omitsSave: boolean
 }
 
 const findWords = (text = ''): readonly string[] => text.match(/w\d+/g) ?? []
@@ -163,7 +165,8 @@ export function* checkHealed(
   if (has('reverses') && !has('retracts') && post.status !== 'published')
     yield 'the post is unpublished, although nobody retracted it'
   const last = writes.at(-1)
-  if (last?.shown?.isPending !== false || last.seen.length < writes.length - 1) return
+  if (last?.shown?.isPending !== false || last.omitsSave || last.seen.length < writes.length - 1)
+    return
   for (const [name, value] of Object.entries(last.input)) {
     if ((post[name as keyof PostView] ?? false) !== value)
       yield `${last.word} had seen every write, but its ${name} was not applied`

@@ -2,6 +2,7 @@
 
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { KeyedQueue } from '../../../src/common/async.ts'
+import { ignoreUnsettled } from '../../../src/common/errors.ts'
 import type { Posts } from '../../../src/store/blog/blog.ts'
 import { unsettled, type ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import type { Objects } from '../../../src/store/objects/objects.ts'
@@ -36,6 +37,19 @@ export function replicate(from: Replica, to: Replica, type?: string): Replica {
 
 /** A server with empty caches, for which "not found" proves nothing. It derives no slugs or listings. */
 export function openServer(replica: Replica, nowMs: number, seed: number): Posts {
+  const parts = openParts(replica, nowMs, seed)
+  return openPosts({ ...parts, writer: new PostWriter(parts) })
+}
+
+/** Whether the post leaves out a save whose base is unreadable. */
+export async function hasWaitingSave(replica: Replica, id: string): Promise<boolean> {
+  const read = await openParts(new Map(replica), 0, 0)
+    .source.read(id, 'edit')
+    .catch(ignoreUnsettled)
+  return read?.merged?.view.waiting !== undefined
+}
+
+function openParts(replica: Replica, nowMs: number, seed: number) {
   const read = (_bucket: unknown, key: string) => {
     const value = replica.get(key)?.value
     return Promise.resolve(value && { value, isUniform: true, unreadable: [] })
@@ -62,7 +76,7 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
   const ignore = (): void => undefined
   const log = { write: ignore }
   const history = new History(objects, log, cluster)
-  const parts = {
+  return {
     clock: { ...realClock(), nowMs: () => nowMs },
     random: seededRandom(seed),
     source: new PostSource({ objects, history }),
@@ -75,7 +89,6 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     cluster,
     log,
   } as unknown as PostsOptions & ConstructorParameters<typeof PostWriter>[0]
-  return openPosts({ ...parts, writer: new PostWriter(parts) })
 }
 
 const partitioned = unsettled('an object')

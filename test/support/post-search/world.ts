@@ -13,7 +13,7 @@ import {
   type ActionName,
   type Write,
 } from './model.ts'
-import { openServer, replicate, type Replica } from './replica.ts'
+import { hasWaitingSave, openServer, replicate, type Replica } from './replica.ts'
 
 export type SideName = 'A' | 'B'
 
@@ -45,6 +45,7 @@ interface Side {
 interface Response {
   readonly post: PostView | undefined
   readonly seen: readonly Write[]
+  readonly omitsSave?: boolean
   readonly write?: Write
 }
 
@@ -87,13 +88,23 @@ export async function runStep(world: World, step: Step): Promise<World> {
       : new Map(own.replica)
   const server = serve(replica, world.setup, step.side, number)
   const read = () => server.read(id, { seen: [] }).catch(ignoreUnsettled)
-  const finish = (post: PostView | undefined, added: readonly Write[], write?: Write): World => {
+  const current = async (): Promise<Response> => ({
+    post: await read(),
+    seen: withSeen(own.writes),
+    omitsSave: await hasWaitingSave(replica, id),
+  })
+  const finish = async (
+    post: PostView | undefined,
+    added: readonly Write[],
+    write?: Write,
+  ): Promise<World> => {
     const writes = [...new Set([...own.writes, ...added])]
+    const response = { post, seen: withSeen(writes), omitsSave: await hasWaitingSave(replica, id) }
     return {
       ...world,
       [step.side]: { replica, writes },
       steps: [...world.steps, step],
-      responses: [...world.responses, { post, seen: withSeen(writes), ...(write && { write }) }],
+      responses: [...world.responses, { ...response, ...(write && { write }) }],
       writes: write === undefined ? world.writes : [...world.writes, write],
     }
   }
@@ -107,17 +118,19 @@ export async function runStep(world: World, step: Step): Promise<World> {
     if (first.ifMatch !== '*' || own.writes.some(({ word }) => word === first.word))
       return finish(await send(first), first.ifMatch === '*' ? [] : [first], first)
     // With `*`, the first attempt to reach a side applies to whatever that side has.
-    const attempt = { ...first, shown: await read(), seen: withSeen(own.writes) }
+    const { post: shown, ...known } = await current()
+    const attempt = { ...first, ...known, shown }
     return finish(await send(attempt), [attempt], attempt)
   }
-  const { post, seen } =
-    step.base === '*'
-      ? { post: await read(), seen: withSeen(own.writes) }
-      : world.responses[step.base]!
+  const {
+    post,
+    seen,
+    omitsSave = false,
+  } = step.base === '*' ? await current() : world.responses[step.base]!
   const word = `w${number}`
   const input = actions[step.action].input(post ?? initial, word)
   const ifMatch = step.base === '*' || post === undefined ? '*' : post.revision.split('.')
-  const write: Write = { word, action: step.action, input, ifMatch, shown: post, seen }
+  const write: Write = { word, action: step.action, input, ifMatch, shown: post, seen, omitsSave }
   return finish(await send(write), [write], write)
 }
 
@@ -128,7 +141,8 @@ export async function findViolation(world: World): Promise<string | undefined> {
   const visible = await serve(new Map(world[side].replica), setup, side, 0)
     .read(id)
     .catch(ignoreUnsettled)
-  const [early] = visible ? checkRetractions(visible, world[side].writes) : []
+  const isPending = visible?.isPending === true || (await hasWaitingSave(world[side].replica, id))
+  const [early] = visible ? checkRetractions({ ...visible, isPending }, world[side].writes) : []
   if (early !== undefined) return `on side ${side}, ${early}`
   const server = serve(replicate(A.replica, B.replica), setup, 'B', 0)
   const post = (await server.read(id))!

@@ -55,13 +55,13 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     expect(await healed()).toMatchObject({ status: 'draft', title: 'New', body, conflicts: [] })
   })
 
-  test('an edit based on an unpublish that has not replicated yet is shown only to authors', async () => {
+  test('an edit based on an unpublish that has not replicated yet is shown only to its author', async () => {
     const { a, post, heal, isolate, healed } = await setUp('published')
     await heal()
     const b = await isolate()
-    await save(b, await save(a, post, { status: 'draft' }), { body: 'Notes' })
+    const own = await save(b, await save(a, post, { status: 'draft' }), { body: 'Notes' })
     expect(await b.posts.bySlug('post')).toMatchObject({ post: { body } })
-    expect(await b.posts.read(post.id, { seen: [] })).toMatchObject({ body: 'Notes' })
+    expect(await b.posts.read(post.id, { seen: [own.revision] })).toMatchObject({ body: 'Notes' })
     expect(await healed()).toMatchObject({ status: 'draft', body: 'Notes' })
   })
 

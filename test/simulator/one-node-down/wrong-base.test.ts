@@ -1,0 +1,46 @@
+import { expect, onTestFinished, test } from 'vitest'
+
+import { startCluster } from '../../../src/testing/index.ts'
+
+const minuteMs = 60_000
+
+test('with one of five nodes down, a wrong base hides no correction and a wrong id publishes nothing', async () => {
+  const cluster = await startCluster({ nodes: 5, servers: 2 })
+  onTestFinished(() => cluster.stop())
+  const [writer, reader] = [cluster.servers[0], cluster.servers[1]!]
+  const { posts, newsletter, subscribers } = writer.blog
+  const post = await writer.createPost({ title: 'News', body: 'Wrong.' })
+  const other = await writer.createPost({ title: 'Other', body: 'Text.' })
+  await subscribers.importOne({ email: 'r@example.org', state: 'each', createdMs: undefined })
+  await cluster.advance(minuteMs)
+  await newsletter.setEnabled(true, 'ada')
+  await cluster.kill('n4')
+  await cluster.advance(6 * minuteMs)
+
+  const wrongBase = { by: 'ada', ifMatch: [other.revision], mode: 'change' } as const
+  const mistypedId = '01HZ0000000000000000000000'
+  await posts.save(post.id, { summary: 'Deferred.' }, wrongBase)
+  await posts.save(mistypedId, { title: 'Mistyped', status: 'published' }, wrongBase)
+  await posts.save(post.id, { title: 'Corrected' }, { ...wrongBase, ifMatch: '*' })
+  await cluster.advance(minuteMs)
+  const readPages = (paths: string[]) =>
+    Promise.all(paths.map(async (path) => (await reader.fetch(path)).text()))
+  for (const page of await readPages([
+    '/posts/news',
+    '/',
+    '/feed.atom',
+    '/api/search?q=corrected',
+  ])) {
+    expect(page).toContain('Corrected')
+    expect(page).not.toContain('Deferred.')
+  }
+
+  await cluster.restart('n4')
+  await cluster.advance(8 * minuteMs)
+  for (const page of await readPages(['/api/posts', '/api/search?q=corrected'])) {
+    expect(page).toContain('Deferred.')
+    expect(page).not.toContain('Mistyped')
+  }
+  expect(await posts.read(mistypedId)).toMatchObject({ title: 'Mistyped', status: 'draft' })
+  expect(cluster.emails).toEqual([])
+})
