@@ -162,6 +162,8 @@ export interface Lineage {
   readonly clock: number
   /** Posts only: see `Revision.request`. Older versions omit it when they turn a head into an ancestor. */
   readonly request?: string
+  /** Posts only: see `Revision.key`. Older versions omit it likewise. */
+  readonly key?: string
 }
 
 export interface HeadSet<H extends Lineage, A extends Lineage> {
@@ -230,8 +232,14 @@ export function newestAncestors<A extends Lineage>(
   return ancestors.length <= max ? ancestors : ancestors.toSorted(newestFirst).slice(0, max)
 }
 
-export function toLineage({ id, parents, clock, request }: Lineage): Lineage {
-  return { id, parents, clock, ...(request !== undefined && { request }) }
+export function toLineage({ id, parents, clock, request, key }: Lineage): Lineage {
+  return {
+    id,
+    parents,
+    clock,
+    ...(request !== undefined && { request }),
+    ...(key !== undefined && { key }),
+  }
 }
 
 /** Equal ids have equal parents; their clocks may differ, and the smaller one is kept. */

@@ -214,8 +214,8 @@ function joinHead(a: Head, b: Head): Head {
     const known = { schema, id, parents: largerJson(a.parents, b.parents), isReference: mark }
     return withUnknown<RevisionReference>(a, b, { ...known, ...times })
   }
-  const { request } = joinLineage(toLineage(a), toLineage(b))
-  return { ...(isReference(a) ? b : a), ...times, ...(request !== undefined && { request }) }
+  const { parents: _parents, ...lineage } = joinLineage(toLineage(a), toLineage(b))
+  return { ...(isReference(a) ? b : a), ...lineage, ...times }
 }
 
 function referenceTo(head: Revision): RevisionReference {

@@ -32,7 +32,7 @@ export function hasPlaceholders({ title, body }: PostFields): boolean {
 /** Who saved, when, and how. */
 export type SaveDetails = Pick<
   Revision,
-  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo' | 'request'
+  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo' | 'request' | 'key'
 >
 
 /** Returns the revision's id if it is a deferred save, or else the id of the deferred save that it is based on. */

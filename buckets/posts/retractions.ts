@@ -70,6 +70,12 @@ export function listTags(fields: Visibility): readonly string[] {
   )
 }
 
+export function reversesRetraction(base: Visibility, saved: Visibility): boolean {
+  return retractions.some(
+    (retraction) => isRetracted(base, retraction) && !isRetracted(saved, retraction),
+  )
+}
+
 export function isRetractedSince(
   base: Visibility,
   side: Visibility,

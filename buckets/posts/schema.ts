@@ -139,6 +139,8 @@ export interface Revision {
   readonly provisional?: string
   /** Not part of the id. Identifies the request that saved it, and is the same for its retries (`retries.ts`). */
   readonly request?: string
+  /** Not part of the id. A hash of the user and the idempotency key, if the request named no base (`key-uses.ts`). */
+  readonly key?: string
 }
 
 export interface CollaborationInfo {
@@ -167,7 +169,7 @@ export const openConflictSchema: z.ZodType<OpenConflict> = z.looseObject({
 
 const retractionsSchema = z.record(z.string(), z.array(z.string())).exactOptional()
 
-const requestSchema = z.string().exactOptional()
+const requestShape = { request: z.string().exactOptional(), key: z.string().exactOptional() }
 
 const editSchema: z.ZodType<Edit> = z.looseObject({
   base: z.array(hashSchema),
@@ -196,7 +198,7 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   together: z.looseObject({ mark: z.string(), writers: z.array(z.string()) }).exactOptional(),
   returnsTo: z.array(hashSchema).exactOptional(),
   provisional: hashSchema.exactOptional(),
-  request: requestSchema,
+  ...requestShape,
 })
 
 /**
@@ -213,12 +215,13 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
     author: input.author,
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
-  const { clock, savedAtMs, together, returnsTo, provisional, request } = input
+  const { clock, savedAtMs, together, returnsTo, provisional, request, key } = input
   const annotations = {
     ...(together && { together }),
     ...(returnsTo && { returnsTo }),
     ...(provisional && { provisional }),
     ...(request && { request }),
+    ...(key && { key }),
   }
   return { ...content, id: hashId(content), clock, savedAtMs, ...annotations }
 }
@@ -309,7 +312,7 @@ const referenceSchema: z.ZodType<RevisionReference> = z.looseObject({
   clock: clockSchema,
   savedAtMs: timeMsSchema,
   isReference: z.literal(true),
-  request: requestSchema,
+  ...requestShape,
   visibility: z
     .looseObject({
       status: z.enum(['draft', 'published', 'deleted']),
@@ -333,7 +336,7 @@ export const postSchema: z.ZodType<PostValue> = z.looseObject({
       id: hashSchema,
       parents: z.array(hashSchema),
       clock: clockSchema,
-      request: requestSchema,
+      ...requestShape,
     }),
   ),
   slugs: z.array(

@@ -82,6 +82,8 @@ export interface SaveResult {
   readonly merge: MergeOutcome
   /** False if nothing was written, because the request was a retry or changed nothing. */
   readonly changed: boolean
+  /** @internal The request was recognised as a retry, and was not applied again. */
+  readonly isReplay?: true
   /** Revision ids of the submitted content before merging. Pass them as `ifMatch` for further edits to that content. */
   readonly own: readonly string[]
   /** Whether some derived objects are still being written in the background. */

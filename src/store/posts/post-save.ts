@@ -17,7 +17,8 @@ import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
-import { statedRetractions } from '../../../buckets/posts/retractions.ts'
+import { identifyKeyUse, recordKeyUse } from '../../../buckets/posts/key-uses.ts'
+import { reversesRetraction, statedRetractions } from '../../../buckets/posts/retractions.ts'
 import { hashRequest } from '../../../buckets/posts/retries.ts'
 import {
   isEmptyDraft,
@@ -63,6 +64,8 @@ export type AuthorSavePlan = SavePlan & {
   readonly known: readonly string[]
   /** The revision of the text as it was sent, before any merge. */
   readonly own: readonly string[]
+  /** An earlier attempt of the request has been stored. */
+  readonly isReplay?: true
 }
 
 /** @throws OperationError `BLOG_NOT_A_REVISION`, `BLOG_UNSETTLED` */
@@ -76,21 +79,24 @@ export async function planSave(
   const view = await readBase(context, current, parents)
   const resent = findResentBase(view, options)
   const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
-  const { request, ...identity } = identifyRequest(context, parents, input, options)
-  const edit = { ...toEdit(parents, completed, options, context, resent), ...identity }
+  const { nonce, ...identity } = identifyRequest(context, parents, input, options)
+  const edit = { ...toEdit(parents, completed, options, context, resent), nonce }
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
-  const details = describeSave(options, request, context.nowMs, [
+  const described = describeSave(options, identity, context.nowMs, [
     view?.clock ?? 0,
     current.view.clock,
   ])
+  const request = chooseRequest(current.value, view, edit, described)
+  const details = { ...described, request }
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     const planned = await planMerge(context, current, saved)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
   const repeat = (id: string): AuthorSavePlan => ({
-    kind: 'nothing',
+    ...planWithoutRevision(current, identity),
     known: [...parents, id],
     own: [id],
+    isReplay: true,
   })
   if (view === undefined) {
     const earlier = findEarlierAttempt(current.value, request, options)
@@ -111,7 +117,7 @@ export async function planSave(
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
   const isEcho = isLatest && input.title !== undefined && input.body !== undefined
   if (!isChanged && (edit.retracts.length === 0 || isEcho)) {
-    return { kind: 'nothing', known: view.heads, own: view.heads }
+    return { ...planWithoutRevision(current, identity), known: view.heads, own: view.heads }
   }
 
   const provisional = parents.length > 0 && view.provisional
@@ -124,7 +130,34 @@ export async function planSave(
   return classifyRevision(current.value, saved.id) === undefined ? put(saved) : repeat(saved.id)
 }
 
-/** Computes `Revision.request` and `Edit.nonce`. A request with neither a base nor an idempotency key is always new. */
+interface RequestIdentity extends Pick<Revision, 'key'> {
+  readonly request: string
+}
+
+/**
+ * With `If-Match: *`, repeated input is a new request if its user has since used the key for other input. It may also
+ * be a delayed retry, so it must not reverse a retraction.
+ */
+function chooseRequest(
+  value: PostValue,
+  base: View | undefined,
+  edit: Edit,
+  details: SaveDetails & RequestIdentity,
+): string {
+  const { key, request } = details
+  if (key === undefined) return request
+  const { last, next } = identifyKeyUse(value, { key, request })
+  if (next === undefined || base === undefined) return last
+  return reversesRetraction(base.fields, applyEdit(base, edit, details).fields) ? last : next
+}
+
+function planWithoutRevision(current: MergedPost, { key, request }: RequestIdentity): SavePlan {
+  const value = key === undefined ? undefined : recordKeyUse(current.value, { key, request })
+  if (value === undefined) return { kind: 'nothing' }
+  return { kind: 'put', next: current.with(value), fresh: [], merge: 'none' }
+}
+
+/** Computes `Revision.request`, `Revision.key` and `Edit.nonce`. A request with neither a base nor an idempotency key is always new. */
 function identifyRequest(
   { random }: SaveContext,
   parents: readonly string[],
@@ -137,12 +170,13 @@ function identifyRequest(
     idempotencyKey,
     submitted = { input, resolves },
   }: SaveOptions,
-): Pick<Edit, 'nonce' | 'hasIdempotencyKey'> & { readonly request: string } {
+): Pick<Edit, 'nonce'> & RequestIdentity {
   const base = ifMatch === '*' && idempotencyKey !== undefined ? ifMatch : parents
   const request = hashRequest({ by, base, mode, submitted, idempotencyKey })
   if (idempotencyKey !== undefined) {
     // A retraction's tag replaces the tags of its base, so attempts on different bases must not share one.
-    return { request, nonce: hashRequest({ request, parents }), hasIdempotencyKey: true }
+    const nonce = hashRequest({ request, parents })
+    return { request, nonce, ...(base === '*' && { key: hashRequest({ by, idempotencyKey }) }) }
   }
   const nonce = random.bytes(8).join('.')
   return { request: parents.length === 0 ? nonce : request, nonce }
@@ -206,21 +240,21 @@ export function planUnseenSave(
   options: SaveOptions,
 ): Revision {
   const parents = options.ifMatch === '*' ? [] : sortedUnique(options.ifMatch)
-  const { request, ...identity } = identifyRequest(context, parents, input, options)
-  const edit = { ...toEdit(parents, input, options, context), ...identity }
-  return deferSave(edit, undefined, describeSave(options, request, context.nowMs, []))
+  const { nonce, ...identity } = identifyRequest(context, parents, input, options)
+  const edit = { ...toEdit(parents, input, options, context), nonce }
+  return deferSave(edit, undefined, describeSave(options, identity, context.nowMs, []))
 }
 
 function describeSave(
   { by, together, returnsTo }: SaveOptions,
-  request: string,
+  identity: RequestIdentity,
   nowMs: number,
   seenClocks: readonly number[],
-): SaveDetails {
+): SaveDetails & RequestIdentity {
   const times = { clock: nextClock(nowMs, seenClocks), savedAtMs: nowMs }
   return {
     author: by,
-    request,
+    ...identity,
     ...times,
     ...(together && { together }),
     ...(returnsTo && { returnsTo }),
@@ -320,7 +354,7 @@ function toEdit(
   { nowMs }: SaveContext,
   resent: CheckedPost = {},
 ): Omit<Edit, 'nonce'> {
-  const { mode, resolves = [], isForm = false, by } = options
+  const { mode, resolves = [], isForm = false, by, idempotencyKey } = options
   const changed = Object.entries(input).filter(
     ([name, value]) => value !== resent[name as keyof CheckedPost],
   )
@@ -328,5 +362,6 @@ function toEdit(
   const stated =
     by === systemActors.importer ? [] : statedRetractions(Object.fromEntries(changed), nowMs)
   const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))
-  return { base, input, mode, resolves, retracts }
+  const hasIdempotencyKey = idempotencyKey !== undefined
+  return { base, input, mode, resolves, retracts, ...(hasIdempotencyKey && { hasIdempotencyKey }) }
 }

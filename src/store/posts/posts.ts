@@ -42,7 +42,7 @@ import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { findRequestedSlug } from './former-slugs.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
-import { isBaseUntitled, planSave, planUnseenSave } from './post-save.ts'
+import { isBaseUntitled, planSave, planUnseenSave, type AuthorSavePlan } from './post-save.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
 import { forecastSlug } from './slug-forecast.ts'
@@ -68,6 +68,7 @@ export function openPosts(options: PostsOptions): Posts {
       const checked = isEmpty ? checkEmptyDraft(input) : checkPostInput(input, 'whole')
       const { id, isNewId } = chooseId(options, create)
       let submitted = ''
+      let replay: Pick<SaveResult, 'isReplay'> = {}
       const first = (nowMs: number): Revision => {
         const revision = firstRevision(id, checked, create, nowMs)
         submitted = revision.id
@@ -82,6 +83,7 @@ export function openPosts(options: PostsOptions): Posts {
             (isEmpty || hasDerivedObjects(options, id, fields.slug)),
           assertRetry: async (current, revision) => {
             submitted = await findEarlierAttempt(options, current.value, revision)
+            replay = { isReplay: true }
           },
           beforeNew: create.beforeNew,
           isOneOfMany: create.isOneOfMany,
@@ -94,7 +96,8 @@ export function openPosts(options: PostsOptions): Posts {
         })
       const finish = create.isOneOfMany === true ? afterBatchedWrite : afterWrite
       const isSlugImplicit = create.isSlugImplicit ?? checked.slug === undefined
-      return { ...(await finish(options, written, isSlugImplicit)), own: [submitted], cameIn: [] }
+      const saved = await finish(options, written, isSlugImplicit)
+      return { ...saved, ...replay, own: [submitted], cameIn: [] }
     },
 
     flushListings: options.flushListings,
@@ -107,17 +110,14 @@ export function openPosts(options: PostsOptions): Posts {
       let checked = needsBase ? undefined : checkSave(id, input, save)
       if (!isId(id)) return undefined
       let before: MergedPost | undefined
-      let submitted: readonly string[] = []
-      let known: readonly string[] = []
+      let planned: AuthorSavePlan = { kind: 'nothing', known: [], own: [] }
       const written = await writer.update(
         id,
         async (current, nowMs) => {
           const context = { source, history, cluster, random: options.random, nowMs }
           before = current
           checked ??= checkSave(id, input, save, await isBaseUntitled(context, current, save))
-          const planned = await planSave(context, current, checked, save)
-          known = planned.known
-          submitted = planned.own
+          planned = await planSave(context, current, checked, save)
           return planned
         },
         {
@@ -127,12 +127,13 @@ export function openPosts(options: PostsOptions): Posts {
       )
       checked ??= checkSave(id, input, save)
       if (written !== undefined) {
+        const { known, own, isReplay } = planned
         const [saved, incoming] = await Promise.all([
           afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before, save),
           listIncomingSaves(history, written.merged.value, known),
         ])
-        const post = findPendingSave(written, submitted) ?? saved.post
-        return { ...saved, post, own: submitted, cameIn: incoming }
+        const post = findPendingSave(written, own) ?? saved.post
+        return { ...saved, post, own, cameIn: incoming, ...(isReplay && { isReplay }) }
       }
       return saveUnseen(options, id, checked, save)
     },

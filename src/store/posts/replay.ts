@@ -138,7 +138,7 @@ async function substituteSave(
   if (!(await history.canTrustAbsence())) return undefined
   const head = (await readHeads(history, value)).find(({ provisional }) => provisional === id)
   if (head === undefined) return undefined
-  const { provisional: _lost, request: _own, ...save } = head
+  const { provisional: _lost, request: _own, key: _key, ...save } = head
   const input = withoutMetadata(head.fields)
   const retracts = Object.keys(head.fields.retractions ?? {})
   const deferred: Edit = { base: [], input, mode: 'change', resolves: [], retracts, nonce: id }

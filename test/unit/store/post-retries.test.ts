@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
+import type { Blog, PostInput, PostView, SaveOptions } from '../../../src/store/blog/blog.ts'
 import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
 import { exportsFolder, newBlog, runTestExport, runTestRestore } from '../../support/round-trip.ts'
 import { createPost, savePost } from '../../support/save-post.ts'
@@ -121,4 +121,95 @@ test('joined ids keep standing for the text of earlier releases, which count a r
   )
   expect((await a.posts.revision(draft.id, saved!.own[0]!))?.body).toBe(longer)
   expect(saved?.post.title).toBe('New')
+})
+
+describe('one idempotency key for several saves without a base', () => {
+  async function setUp(input: PostInput = {}) {
+    const { blog } = await newBlog()
+    const post = await createPost(blog, input)
+    const send = async (change: PostInput, options: Partial<SaveOptions> = {}) =>
+      (await blog.posts.save(post.id, change, { by: 'ana', mode: 'change', ...keyed, ...options }))!
+    return { blog, post, send }
+  }
+
+  test.each<[PostInput, PostInput]>([
+    [{ status: 'draft' }, { status: 'published' }],
+    [{ commentsClosed: true }, { commentsClosed: false }],
+    [{ title: 'One' }, { title: 'Two' }],
+  ])('applies %o again after %o, and recognises its retry', async (first, second) => {
+    const { blog, send } = await setUp()
+    await send(first)
+    await send(second)
+    const again = await send(first)
+    expect(again).toMatchObject({ changed: true, post: first })
+    expect(again.isReplay).toBeUndefined()
+
+    const post = await savePost(blog, again.post, second, { by: 'ben' })
+    expect(await send(first)).toMatchObject({ isReplay: true, own: again.own, post })
+  })
+
+  test('applies every one of several alternating edits', async () => {
+    const { send } = await setUp()
+    for (const title of ['One', 'Two', 'One', 'Two', 'One', 'Three', 'One'])
+      expect((await send({ title })).post.title).toBe(title)
+  })
+
+  test.each<[PostInput, PostInput]>([
+    [{ status: 'published' }, { status: 'draft' }],
+    [{ status: 'draft' }, { status: 'deleted' }],
+    [{ unlisted: false, title: 'Listed' }, { unlisted: true }],
+    [{ publishedAt: '2001-01-01T00:00:00.000Z' }, { publishedAt: '2100-01-01T00:00:00.000Z' }],
+  ])('does not repeat %o to reverse %o', async (first, retraction) => {
+    const { send } = await setUp({ status: 'draft' })
+    await send(first)
+    await send(retraction)
+    expect(await send(first)).toMatchObject({ isReplay: true, post: retraction })
+  })
+
+  test('unpublishes again after other input that changed nothing', async () => {
+    const { blog, send } = await setUp()
+    const { post } = await send({ status: 'draft' })
+    const { revision } = await savePost(blog, post, { status: 'published' }, { by: 'ben' })
+    expect((await send({ status: 'published' })).post.revision).toBe(revision)
+    expect((await send({ status: 'draft' })).post.status).toBe('draft')
+  })
+
+  test('unpublishes again after other input that was replayed', async () => {
+    const { blog, send } = await setUp({ status: 'draft' })
+    await send({ status: 'published' })
+    const { post } = await send({ status: 'draft' })
+    expect(await send({ status: 'published' })).toMatchObject({ isReplay: true, post })
+    await savePost(blog, post, { status: 'published' }, { by: 'ben' })
+    expect((await send({ status: 'draft' })).post.status).toBe('draft')
+  })
+
+  test('still replays a save if only another user or key has had other input', async () => {
+    const { send } = await setUp()
+    await send({ title: 'One' })
+    await send({ title: 'Two' }, { by: 'ben' })
+    await send({ title: 'Three' }, { idempotencyKey: 'two' })
+    expect(await send({ title: 'One' })).toMatchObject({ isReplay: true, post: { title: 'Three' } })
+  })
+
+  test('still replays a save that names its base', async () => {
+    const { post, send } = await setUp()
+    const named = { ifMatch: [post.revision] }
+    await send({ title: 'One' }, named)
+    await send({ title: 'Two' })
+    expect(await send({ title: 'One' }, named)).toMatchObject({ post: { title: 'Two' } })
+  })
+
+  test('counts the repeated save once if it is retried across a partition', async () => {
+    const { a, b, heal, draft } = await partitionDraft()
+    await savePost(a, draft, { body: longer }, keyed)
+    await savePost(a, draft, { body }, keyed)
+    await heal()
+    await savePost(a, draft, { body: longer }, keyed)
+    await savePost(b, draft, { summary: 'From b' })
+    const retry = await savePost(b, draft, { body: longer }, keyed)
+    expect(retry.body).toBe(longer)
+    await savePost(b, retry, { body })
+    await heal()
+    expect(await read(a, draft)).toMatchObject({ body, summary: 'From b', conflicts: [] })
+  })
 })

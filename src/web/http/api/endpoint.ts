@@ -34,7 +34,7 @@ export type ErrorCode = StoreErrorCode | WebErrorCode
 
 /** Headers that `openapi.ts` describes. */
 export type RequestHeader = 'If-Match' | 'If-None-Match' | 'Idempotency-Key'
-export type ResponseHeader = 'ETag' | 'Location' | 'Ringpost-Merge'
+export type ResponseHeader = 'ETag' | 'Location' | 'Ringpost-Merge' | 'Idempotent-Replayed'
 
 interface EndpointMetadata {
   /** The `operationId`. It must never change, because generated clients use it as a function name. */

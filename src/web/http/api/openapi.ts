@@ -114,6 +114,11 @@ const responseHeaderSchemas: Readonly<Record<ResponseHeader, JsonSchema>> = {
       '`none`: there was no concurrent save. `clean`: the edits were merged. `conflict`: the edits overlap. `pending`: a revision is unavailable and will be merged later.',
     schema: { type: 'string', enum: ['none', 'clean', 'conflict', 'pending'] },
   },
+  'Idempotent-Replayed': {
+    description:
+      'Present if the request repeats an earlier one, and was not applied again. The response shows the current post.',
+    schema: { type: 'string', enum: ['true'] },
+  },
 }
 
 const ignoredHeader: JsonSchema = {

@@ -56,9 +56,13 @@ async function replySaved(
   saved: SaveResult,
   status: 200 | 201,
 ): Promise<Reply<PostJson>> {
-  const { post, merge } = saved
+  const { post, merge, isReplay } = saved
   const value = await serializePost(web, post)
-  const headers = { etag: `"${post.revision}"`, 'ringpost-merge': merge }
+  const headers = {
+    etag: `"${post.revision}"`,
+    'ringpost-merge': merge,
+    ...(isReplay && { 'idempotent-replayed': 'true' }),
+  }
   if (status === 200) return { value, headers }
   const location = web.links.absolute(`/api/posts/${post.id}`)
   return { value, status, headers: { ...headers, location } }
@@ -120,7 +124,7 @@ const saveOptions = {
   query: z.object(writeQuorumParams),
   response: postSchema,
   statuses: { 200: 'The saved post, merged with any concurrent changes.' },
-  responseHeaders: ['ETag', 'Ringpost-Merge'],
+  responseHeaders: ['ETag', 'Ringpost-Merge', 'Idempotent-Replayed'],
   errorCodes: [
     ...(['BLOG_IF_MATCH_REQUIRED', 'BLOG_BAD_IF_MATCH', 'BLOG_NOT_A_REVISION'] as const),
     'BLOG_TOO_LARGE',
@@ -162,7 +166,7 @@ export const postEndpoints: readonly Endpoint[] = [
     statuses: {
       201: 'The new post. A retry with the same idempotency key gets the same response.',
     },
-    responseHeaders: ['Location', 'ETag', 'Ringpost-Merge'],
+    responseHeaders: ['Location', 'ETag', 'Ringpost-Merge', 'Idempotent-Replayed'],
     errorCodes: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
     async run({ web, c, caller, query, body }) {
       const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers) }

@@ -65,8 +65,28 @@ describe('creating a post', () => {
       headers: { 'idempotency-key': 'abc' },
     })
     expect([again.status, (await json(again))['id']]).toEqual([201, first['id']])
+    expect(again.headers.get('idempotent-replayed')).toBe('true')
     const other = await app.send('POST', '/api/posts', { ...hello, title: 'Other' }, { headers })
     expect([other.status, (await json(other))['code']]).toEqual([422, 'BLOG_KEY_REUSED'])
+  })
+
+  test('applies each change of status that reuses an Idempotency-Key, and marks only a retry', async () => {
+    const created = await app.send('POST', '/api/posts', { ...hello, status: 'published' })
+    expect(created.headers.has('idempotent-replayed')).toBe(false)
+    const path = `/api/posts/${String((await json(created))['id'])}`
+    const headers = { 'if-match': '*', 'idempotency-key': 'constant' }
+    const results = []
+    for (const status of ['draft', 'published', 'draft', 'draft', 'published']) {
+      const response = await app.send('PATCH', path, { status }, { headers })
+      results.push([(await json(response))['status'], response.headers.get('idempotent-replayed')])
+    }
+    expect(results).toEqual([
+      ['draft', null],
+      ['published', null],
+      ['draft', null],
+      ['draft', 'true'],
+      ['draft', 'true'],
+    ])
   })
 
   test('accepts a date with any offset and returns it in UTC', async () => {
