@@ -10,16 +10,42 @@
 
 import { collectAncestors, buildRevisionGraph } from './graph.ts'
 import { findDeferredSave } from './deferred.ts'
-import { isRetracted, listTags, restrict, retractedFields } from './retractions.ts'
+import {
+  isRetracted,
+  isRetractedSince,
+  listTags,
+  restrict,
+  retractedFields,
+} from './retractions.ts'
 import { hashRequest } from './retries.ts'
-import type { Edit, PostValue, Revision } from './schema.ts'
+import type { Edit, PostValue, Revision, Visibility } from './schema.ts'
 import { mergeRevision, type View } from './view.ts'
 
-const identify = (head: Revision): string =>
-  hashRequest({ save: findDeferredSave(head), tags: listTags(head.fields) })
+interface Retractions {
+  readonly visibility: Visibility
+  /** The value of `R.request`. */
+  readonly request: string
+}
 
-function findApplied({ heads, ancestors }: PostValue, head: Revision): readonly string[] {
-  const request = identify(head)
+/**
+ * Provisional content has the status of the post that its server read. That may have been published since, so it counts
+ * only if a request has set it.
+ *
+ * @param save - the deferred save that `head` is or descends from. If it is unreadable, the status counts.
+ */
+function readRetractions(head: Revision, save: Revision | undefined): Retractions {
+  const edit = save?.fields.deferred
+  const status = edit?.input.status ?? (edit?.mode === 'change' ? 'published' : 'draft')
+  const isGuess =
+    save !== undefined &&
+    status === 'published' &&
+    !isRetractedSince(save.fields, head.fields, 'unpublished')
+  const visibility: Visibility = isGuess ? { ...head.fields, status } : head.fields
+  const request = hashRequest({ save: findDeferredSave(head), tags: listTags(visibility) })
+  return { visibility, request }
+}
+
+function findApplied({ heads, ancestors }: PostValue, request: string): readonly string[] {
   return [...heads, ...ancestors].flatMap((each) => (each.request === request ? each.id : []))
 }
 
@@ -27,12 +53,12 @@ function findApplied({ heads, ancestors }: PostValue, head: Revision): readonly 
 export function applyRetractions(
   value: PostValue,
   merged: View,
-  waiting: Revision,
+  head: Revision,
+  save: Revision | undefined,
 ): Revision | undefined {
-  if (listTags(waiting.fields).length === 0 || findApplied(value, waiting).length > 0)
-    return undefined
-  const fields = restrict(merged.fields, waiting.fields)
-  return { ...mergeRevision({ ...merged, fields }), request: identify(waiting) }
+  const { visibility, request } = readRetractions(head, save)
+  if (listTags(visibility).length === 0 || findApplied(value, request).length > 0) return undefined
+  return { ...mergeRevision({ ...merged, fields: restrict(merged.fields, visibility) }), request }
 }
 
 /**
@@ -47,7 +73,7 @@ export function withoutReversed(
 ): Edit {
   const names = Object.keys(edit.input)
   if (edit.mode === 'replace' || !names.every((name) => retractedFields.has(name))) return edit
-  const applied = findApplied(value, save)
+  const applied = findApplied(value, readRetractions(save, save).request)
   const graph = buildRevisionGraph(value, new Map())
   const later = heads.filter(({ id }) => {
     const ancestors = collectAncestors(graph, [id])

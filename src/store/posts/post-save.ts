@@ -93,7 +93,7 @@ export async function planSave(
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
   const repeat = (id: string): AuthorSavePlan => ({
-    ...planWithoutRevision(current, identity),
+    ...planWithoutRevision(context, current, identity),
     known: [...parents, id],
     own: [id],
     isReplay: true,
@@ -117,7 +117,11 @@ export async function planSave(
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
   const isEcho = isLatest && input.title !== undefined && input.body !== undefined
   if (!isChanged && (edit.retracts.length === 0 || isEcho)) {
-    return { ...planWithoutRevision(current, identity), known: view.heads, own: view.heads }
+    return {
+      ...planWithoutRevision(context, current, identity),
+      known: view.heads,
+      own: view.heads,
+    }
   }
 
   const provisional = parents.length > 0 && view.provisional
@@ -151,13 +155,17 @@ function chooseRequest(
   return reversesRetraction(base.fields, applyEdit(base, edit, details).fields) ? last : next
 }
 
-function planWithoutRevision(current: MergedPost, { key, request }: RequestIdentity): SavePlan {
+function planWithoutRevision(
+  { source }: SaveContext,
+  current: MergedPost,
+  { key, request }: RequestIdentity,
+): SavePlan {
   const value = key === undefined ? undefined : recordKeyUse(current.value, { key, request })
   if (value === undefined) return { kind: 'nothing' }
-  return { kind: 'put', next: current.with(value), fresh: [], merge: 'none' }
+  return { kind: 'put', next: source.complete(current.with(value)), fresh: [], merge: 'none' }
 }
 
-/** Computes `Revision.request`, `Revision.key` and `Edit.nonce`. A request with neither a base nor an idempotency key is always new. */
+/** A request with neither a base nor an idempotency key is always new. */
 function identifyRequest(
   { random }: SaveContext,
   parents: readonly string[],

@@ -59,7 +59,12 @@ async function retract(
   if (merged?.waiting === undefined) return value
   for (const id of merged.waiting) {
     const head = bases.get(id) ?? (await history.find(value, id))
-    const revision = head && applyRetractions(value, merged, head)
+    if (head === undefined) continue
+    const save =
+      head.provisional === undefined
+        ? head
+        : await history.find(value, head.provisional).catch(ignoreStoreError)
+    const revision = applyRetractions(value, merged, head, save)
     if (revision === undefined) continue
     const next = addRevision(value, revision)
     // After a failure, the next read computes the same revision and tries again.

@@ -65,6 +65,16 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     expect(await healed()).toMatchObject({ status: 'draft', body: 'Notes' })
   })
 
+  test('an edit based on a publication that has not replicated yet does not unpublish the post', async () => {
+    const { a, post, heal, isolate, healed } = await setUp('published')
+    const draft = await save(a, post, { status: 'draft' })
+    await heal()
+    const b = await isolate()
+    const edited = await save(b, await save(a, draft, { status: 'published' }), { body: 'Edited' })
+    await save(b, edited, { pinned: true })
+    expect(await healed()).toMatchObject({ status: 'published', body: 'Edited', conflicts: [] })
+  })
+
   test('a side without a replica stores partial saves, and serves no placeholders', async () => {
     const { post, isolate, healed } = await setUp('published')
     const b = await isolate()
