@@ -6,8 +6,8 @@
  * Invariants: a view depends only on the heads, unless it is pending. A pending view shows the latest readable head
  * with the retractions of all heads applied. It must not be saved or used to derive data.
  *
- * A head that waits for the replay of a deferred save (`deferred.ts`) does not hold up the other heads. The view leaves
- * it out, like a save that has not arrived yet, and the store applies its retractions in a revision of their own.
+ * A head that waits for the replay of a deferred save (`deferred.ts`) makes the view pending only while it is the latest.
+ * After that, the view leaves it out, like a save that has not arrived yet (`waiting-heads.ts`).
  *
  * See `merge-fields.ts` and `../text` for the three-way merge itself.
  */
@@ -96,7 +96,7 @@ export function unreplayedSaves(
 }
 
 /**
- * @param audience - readers are never shown an unconfirmed head (`deferred.ts`), and authors only if there is no other.
+ * @param audience - readers are never shown an unconfirmed head (`deferred.ts`).
  * @param mergeBody - `mergeTextLegacy` gives the view of earlier releases, which merge a retry as a separate edit.
  * @returns undefined where there is no head to show, e.g. because all are references and none was read.
  */
@@ -108,15 +108,25 @@ export function view(
 ): View | undefined {
   const heads = new HeadMerger(value, bases, mergeBody)
   const merge = heads.plan()
-  if (merge !== undefined) return heads.mergedView(merge())
-  const readable = heads.ids.filter((id) => !heads.missing.has(id))
-  const confirmed = readable.filter((id) => !heads.isUnconfirmed(id))
+  if (merge !== undefined && !heads.isLatestWaiting()) return heads.mergedView(merge())
+  const showable = heads.ids.filter(
+    (id) => !heads.missing.has(id) && (audience === 'authors' || !heads.isUnconfirmed(id)),
+  )
   // A stale save of a draft does not unpublish the post in a merge, so it must not hide the post until then.
-  const shown =
-    audience === 'readers'
-      ? (confirmed.findLast((id) => !heads.isUnretractedDraft(id)) ?? confirmed.at(-1))
-      : (confirmed.at(-1) ?? readable.at(-1))
+  const preferred =
+    audience === 'readers' ? showable.filter((id) => !heads.isUnretractedDraft(id)) : []
+  const shown = preferred.at(-1) ?? showable.at(-1)
   return shown === undefined ? undefined : heads.pendingView(shown)
+}
+
+/** Merges the heads that do not wait for a replay, even if a waiting one is later. Undefined if that is impossible. */
+export function viewReadyHeads(
+  value: PostValue,
+  bases: ReadonlyMap<string, Revision>,
+): View | undefined {
+  const heads = new HeadMerger(value, bases)
+  const merge = heads.plan()
+  return merge && heads.mergedView(merge())
 }
 
 /** The pending view for the author of one of these revisions, if that revision waits for a replay. */
@@ -217,18 +227,15 @@ class HeadMerger {
     this.#waiting = this.#order(this.ids).waiting
   }
 
-  /**
-   * Records missing revisions. Returns a function that merges all heads but the waiting ones, or undefined if that is
-   * not possible yet. It is also undefined if readers may see the provisional content of the latest save.
-   */
+  /** Records missing revisions. Returns a function that merges the ready heads, or undefined if that is not possible yet. */
   plan(): (() => Side) | undefined {
-    const latest = this.ids.findLast((id) => !this.#waiting.includes(id) || !this.isUnconfirmed(id))
-    if (latest === undefined || this.#waiting.includes(latest)) {
-      for (const id of this.ids) this.#planSide(id)
-      return undefined
-    }
-    const merge = this.planMerge(this.#ready())
+    const ready = this.#ready()
+    const merge = ready.length === 0 ? undefined : this.planMerge(ready)
     return this.missing.size === 0 ? merge : undefined
+  }
+
+  isLatestWaiting(): boolean {
+    return this.#waiting.includes(this.ids.at(-1) ?? '')
   }
 
   mergedView({ fields, conflicts }: Side): View {

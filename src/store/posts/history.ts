@@ -191,6 +191,11 @@ export class History {
     return this.#cluster.verifySettled()
   }
 
+  /** Whether all reachable replicas of a revision may have missed it. One failed node cannot cause that. */
+  mayMissRevisions(): boolean {
+    return this.#cluster.mayMissWrites()
+  }
+
   /**
    * Builds a substitute for a lost revision. @returns undefined for a head with no readable ancestor, to avoid showing
    * an empty post. @throws StoreError

@@ -1,6 +1,6 @@
 /**
- * Replays the deferred saves of a post (`buckets/posts/deferred.ts`) whose bases have become readable, and applies the
- * retractions of the others.
+ * Replays the deferred saves of a post (`buckets/posts/deferred.ts`) whose bases have become readable, and lets the post
+ * move on without the others.
  */
 
 import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
@@ -11,7 +11,6 @@ import {
   replaySave,
   type ReplayBase,
 } from '../../../buckets/posts/deferred.ts'
-import { applyRetractions, withoutReversed } from '../../../buckets/posts/deferred-retractions.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import {
   makeRevision,
@@ -20,7 +19,8 @@ import {
   type PostValue,
   type Revision,
 } from '../../../buckets/posts/schema.ts'
-import { unreplayedSaves, view } from '../../../buckets/posts/view.ts'
+import { unreplayedSaves, view, viewReadyHeads } from '../../../buckets/posts/view.ts'
+import { bypassHead, withoutReversed } from '../../../buckets/posts/waiting-heads.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { History } from './history.ts'
 
@@ -35,6 +35,7 @@ export async function replayDeferred(
   stored: PostValue,
 ): Promise<{ readonly value: PostValue; readonly bases: ReadonlyMap<string, Revision> }> {
   const tried = new Set<string>()
+  const withoutBase = new Set<string>()
   let value = stored
   for (;;) {
     const bases = await history.bases(value)
@@ -42,21 +43,36 @@ export async function replayDeferred(
     const saves = unreplayedSaves(value, bases)
     for (const id of saves.filter((each) => !tried.has(each))) {
       tried.add(id)
-      value = (await replay(history, value, id).catch(ignoreStoreError)) ?? value
+      const replayed = await replay(history, value, id).catch(ignoreStoreError)
+      if (replayed === 'no base') withoutBase.add(id)
+      else value = replayed ?? value
     }
-    if (value === before && saves.length > 0) value = await retract(history, value, bases)
+    if (value === before && saves.length > 0)
+      value = await bypassWaitingHead(history, value, bases, withoutBase)
     if (value === before) return { value, bases }
   }
 }
 
-/** Applies the retractions of the next head that the view leaves out, if any are left. */
-async function retract(
+/**
+ * Adds the next revision that lets the ready heads take effect (`buckets/posts/waiting-heads.ts`), if one is needed.
+ *
+ * In a partition, the latest save's base is probably a newer version of the post, which may be private. Authors then
+ * continue from that save. With at most one node down, a base that was not found is probably wrong.
+ *
+ * @param withoutBase - the deferred saves whose base was not found.
+ */
+async function bypassWaitingHead(
   history: History,
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
+  withoutBase: ReadonlySet<string>,
 ): Promise<PostValue> {
-  const merged = view(value, bases)
+  const merged = viewReadyHeads(value, bases)
   if (merged?.waiting === undefined) return value
+  const { isPending = false, provisional = '', fields } = view(value, bases) ?? {}
+  const isProbablyWrong =
+    withoutBase.has(provisional) && fields?.isUnconfirmed === true && !history.mayMissRevisions()
+  if (isPending && !isProbablyWrong) return value
   for (const id of merged.waiting) {
     const head = bases.get(id) ?? (await history.find(value, id))
     if (head === undefined) continue
@@ -64,7 +80,7 @@ async function retract(
       head.provisional === undefined
         ? head
         : await history.find(value, head.provisional).catch(ignoreStoreError)
-    const revision = applyRetractions(value, merged, head, save)
+    const revision = bypassHead(value, merged, head, { save, isForced: isPending })
     if (revision === undefined) continue
     const next = addRevision(value, revision)
     // After a failure, the next read computes the same revision and tries again.
@@ -80,13 +96,13 @@ async function replay(
   history: History,
   value: PostValue,
   id: string,
-): Promise<PostValue | undefined> {
+): Promise<PostValue | 'no base'> {
   const save = (await history.find(value, id)) ?? (await substituteSave(history, value, id))
   const edit = save?.fields.deferred
   const base = save && edit && (await readBase(history, value, save, edit))
-  if (save === undefined || edit === undefined || base === undefined) return undefined
+  if (save === undefined || edit === undefined || base === undefined) return 'no base'
   const replayed =
-    base === 'none'
+    base === 'no post'
       ? replayAsDraft(save, edit)
       : replaySave(save, await adjustEdit(history, value, save, edit, base), base)
   const revisions = connectToHeads(value, replayed)
@@ -150,13 +166,13 @@ async function substituteSave(
   return { ...save, fields: { ...input, deferred } }
 }
 
-/** @returns undefined while the base is unreadable, but may still exist; `none` if the post has only deferred saves. */
+/** @returns undefined while the base is unreadable, but may still exist; `no post` if the post has only deferred saves. */
 async function readBase(
   history: History,
   value: PostValue,
   save: Revision,
   edit: Edit,
-): Promise<ReplayBase | 'none' | undefined> {
+): Promise<ReplayBase | 'no post' | undefined> {
   if (edit.base.length > 0) {
     const read = await Promise.all(edit.base.map((id) => history.find(value, id)))
     const heads = read.filter((head) => head !== undefined)
@@ -172,7 +188,7 @@ async function readBase(
   }
   const post = (await readHeads(history, value)).findLast((head) => !findDeferredSave(head))
   if (post !== undefined) return blankBase(save, post.fields)
-  return (await history.canTrustAbsence()) ? 'none' : undefined
+  return (await history.canTrustAbsence()) ? 'no post' : undefined
 }
 
 /** A head that contains the changes of a lost base, and so can supply the fields that were not sent. */

@@ -35,21 +35,22 @@ export function replicate(from: Replica, to: Replica, type?: string): Replica {
   return merged
 }
 
-/** A server with empty caches, for which "not found" proves nothing. It derives no slugs or listings. */
-export function openServer(replica: Replica, nowMs: number, seed: number): Posts {
-  const parts = openParts(replica, nowMs, seed)
-  return openPosts({ ...parts, writer: new PostWriter(parts) })
+interface Server extends Posts {
+  /** Whether the post leaves out a save whose base is unreadable. */
+  hasWaitingSave(id: string): Promise<boolean>
 }
 
-/** Whether the post leaves out a save whose base is unreadable. */
-export async function hasWaitingSave(replica: Replica, id: string): Promise<boolean> {
-  const read = await openParts(new Map(replica), 0, 0)
-    .source.read(id, 'edit')
-    .catch(ignoreUnsettled)
-  return read?.merged?.view.waiting !== undefined
-}
-
-function openParts(replica: Replica, nowMs: number, seed: number) {
+/**
+ * A server with empty caches, for which "not found" proves nothing. It derives no slugs or listings.
+ *
+ * @param isCutOff - more than one node is unreachable.
+ */
+export function openServer(
+  replica: Replica,
+  nowMs: number,
+  seed: number,
+  isCutOff: boolean,
+): Server {
   const read = (_bucket: unknown, key: string) => {
     const value = replica.get(key)?.value
     return Promise.resolve(value && { value, isUniform: true, unreadable: [] })
@@ -69,6 +70,7 @@ function openParts(replica: Replica, nowMs: number, seed: number) {
   } as unknown as Objects
   const cluster = {
     isSettled: () => false,
+    mayMissWrites: () => isCutOff,
     verifySettled: () => Promise.resolve(false),
     assertSettled: reject,
     assertSteady: reject,
@@ -76,7 +78,7 @@ function openParts(replica: Replica, nowMs: number, seed: number) {
   const ignore = (): void => undefined
   const log = { write: ignore }
   const history = new History(objects, log, cluster)
-  return {
+  const parts = {
     clock: { ...realClock(), nowMs: () => nowMs },
     random: seededRandom(seed),
     source: new PostSource({ objects, history }),
@@ -89,6 +91,12 @@ function openParts(replica: Replica, nowMs: number, seed: number) {
     cluster,
     log,
   } as unknown as PostsOptions & ConstructorParameters<typeof PostWriter>[0]
+  return {
+    ...openPosts({ ...parts, writer: new PostWriter(parts) }),
+    hasWaitingSave: async (id) =>
+      (await parts.source.read(id, 'edit').catch(ignoreUnsettled))?.merged?.view.waiting !==
+      undefined,
+  }
 }
 
 const partitioned = unsettled('an object')

@@ -13,7 +13,7 @@ import {
   type ActionName,
   type Write,
 } from './model.ts'
-import { hasWaitingSave, openServer, replicate, type Replica } from './replica.ts'
+import { openServer, replicate, type Replica } from './replica.ts'
 
 export type SideName = 'A' | 'B'
 
@@ -64,7 +64,7 @@ function serve(replica: Replica, { clocks }: Setup, side: SideName, step: number
   const skewMs = { exact: 3, frozen: 0, 'B ahead': 3_600_000, 'B behind': -3_600_000 }[clocks]
   const nowMs =
     1_800_000_000_001 + (clocks === 'frozen' ? 0 : step * 10) + (side === 'B' ? skewMs : 0)
-  return openServer(replica, nowMs, step)
+  return openServer(replica, nowMs, step, side === 'B')
 }
 
 export async function createWorld(setup: Setup): Promise<World> {
@@ -91,7 +91,7 @@ export async function runStep(world: World, step: Step): Promise<World> {
   const current = async (): Promise<Response> => ({
     post: await read(),
     seen: withSeen(own.writes),
-    omitsSave: await hasWaitingSave(replica, id),
+    omitsSave: await server.hasWaitingSave(id),
   })
   const finish = async (
     post: PostView | undefined,
@@ -99,7 +99,7 @@ export async function runStep(world: World, step: Step): Promise<World> {
     write?: Write,
   ): Promise<World> => {
     const writes = [...new Set([...own.writes, ...added])]
-    const response = { post, seen: withSeen(writes), omitsSave: await hasWaitingSave(replica, id) }
+    const response = { post, seen: withSeen(writes), omitsSave: await server.hasWaitingSave(id) }
     return {
       ...world,
       [step.side]: { replica, writes },
@@ -138,10 +138,9 @@ export async function runStep(world: World, step: Step): Promise<World> {
 export async function findViolation(world: World): Promise<string | undefined> {
   const { A, B, setup, writes } = world
   const side = world.steps.at(-1)?.side ?? 'A'
-  const visible = await serve(new Map(world[side].replica), setup, side, 0)
-    .read(id)
-    .catch(ignoreUnsettled)
-  const isPending = visible?.isPending === true || (await hasWaitingSave(world[side].replica, id))
+  const local = serve(new Map(world[side].replica), setup, side, 0)
+  const visible = await local.read(id).catch(ignoreUnsettled)
+  const isPending = visible?.isPending === true || (await local.hasWaitingSave(id))
   const [early] = visible ? checkRetractions({ ...visible, isPending }, world[side].writes) : []
   if (early !== undefined) return `on side ${side}, ${early}`
   const server = serve(replicate(A.replica, B.replica), setup, 'B', 0)

@@ -1,8 +1,9 @@
 /** With a node down, a save whose base is not found is stored, because the base may be on that node. */
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
+import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createPost, savePost } from '../../support/save-post.ts'
 
@@ -20,6 +21,9 @@ async function withNodeDown(input: PostInput = {}) {
   const post = await createPost(blog, { body, ...input })
   await blog.settle()
   riak.setHealth(4, 5)
+  // The in-memory Riak has no ring to probe, so the store cannot trace the failure to one node.
+  const mayMissWrites = vi.spyOn(ClusterState.prototype, 'mayMissWrites').mockReturnValue(false)
+  onTestFinished(() => mayMissWrites.mockRestore())
   const recover = async (id = post.id) => {
     await blog.settle()
     riak.setHealth(5, 5)
@@ -29,7 +33,7 @@ async function withNodeDown(input: PostInput = {}) {
     expect(await recovered.jobs.verify()).toEqual([])
     return recovered
   }
-  return { blog, post, wrongBase: { ...post, revision: unknownRevision }, recover }
+  return { blog, post, mayMissWrites, wrongBase: { ...post, revision: unknownRevision }, recover }
 }
 
 describe('beside a save with an unknown base', () => {
@@ -51,6 +55,16 @@ describe('beside a save with an unknown base', () => {
       expect(merged).toMatchObject({ ...corrected, summary: 'Deferred' })
     },
   )
+
+  test('authors in a partition get the deferred save, until somebody saves another version', async () => {
+    const { blog, post, mayMissWrites, wrongBase } = await withNodeDown()
+    mayMissWrites.mockReturnValue(true)
+    const deferred = await savePost(blog, wrongBase, { summary: 'Deferred', commentsClosed: true })
+    expect(await read(blog, post.id)).toEqual(deferred)
+    await savePost(blog, post, { title: 'Corrected' })
+    expect(await read(blog, post.id)).toMatchObject({ summary: '', commentsClosed: true })
+    expect(await listTitles(blog)).toEqual(['Corrected'])
+  })
 
   test('concurrent saves are merged', async () => {
     const { blog, post, wrongBase } = await withNodeDown()

@@ -55,13 +55,13 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     expect(await healed()).toMatchObject({ status: 'draft', title: 'New', body, conflicts: [] })
   })
 
-  test('an edit based on an unpublish that has not replicated yet is shown only to its author', async () => {
+  test('an edit based on an unpublish that has not replicated yet is shown only to authors', async () => {
     const { a, post, heal, isolate, healed } = await setUp('published')
     await heal()
     const b = await isolate()
-    const own = await save(b, await save(a, post, { status: 'draft' }), { body: 'Notes' })
+    await save(b, await save(a, post, { status: 'draft' }), { body: 'Notes' })
     expect(await b.posts.bySlug('post')).toMatchObject({ post: { body } })
-    expect(await b.posts.read(post.id, { seen: [own.revision] })).toMatchObject({ body: 'Notes' })
+    expect(await b.posts.read(post.id, { seen: [] })).toMatchObject({ body: 'Notes' })
     expect(await healed()).toMatchObject({ status: 'draft', body: 'Notes' })
   })
 
@@ -70,8 +70,8 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     const draft = await save(a, post, { status: 'draft' })
     await heal()
     const b = await isolate()
-    const edited = await save(b, await save(a, draft, { status: 'published' }), { body: 'Edited' })
-    await save(b, edited, { pinned: true })
+    await save(b, await save(a, draft, { status: 'published' }), { body: 'Edited' })
+    await save(b, draft, { pinned: true })
     expect(await healed()).toMatchObject({ status: 'published', body: 'Edited', conflicts: [] })
   })
 

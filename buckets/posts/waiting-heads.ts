@@ -1,5 +1,5 @@
 /**
- * Applies the retractions of a deferred save S (`deferred.ts`) before it can be replayed. Pure.
+ * Lets a post move on while a deferred save S (`deferred.ts`) waits for its replay. Pure.
  *
  *     H ◀── R ◀── E       R has the content of H and the retractions of S. E is a later save.
  *           S             waits for its base
@@ -49,15 +49,20 @@ function findApplied({ heads, ancestors }: PostValue, request: string): readonly
   return [...heads, ...ancestors].flatMap((each) => (each.request === request ? each.id : []))
 }
 
-/** @returns R, or undefined if the waiting head has no retractions or the post has R already. */
-export function applyRetractions(
+/**
+ * @param merged - the view of the ready heads.
+ * @param options.isForced - R is needed even without new retractions, so that the waiting head is no longer the latest.
+ * @returns R, or undefined if the waiting head has no retractions that are still to be applied.
+ */
+export function bypassHead(
   value: PostValue,
   merged: View,
   head: Revision,
-  save: Revision | undefined,
+  { save, isForced }: { readonly save: Revision | undefined; readonly isForced: boolean },
 ): Revision | undefined {
   const { visibility, request } = readRetractions(head, save)
-  if (listTags(visibility).length === 0 || findApplied(value, request).length > 0) return undefined
+  if (listTags(visibility).length === 0 || findApplied(value, request).length > 0)
+    return isForced ? mergeRevision(merged) : undefined
   return { ...mergeRevision({ ...merged, fields: restrict(merged.fields, visibility) }), request }
 }
 
