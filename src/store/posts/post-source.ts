@@ -7,6 +7,7 @@
 
 import {
   addMemberships,
+  droppedHeads,
   dropSupersededHeads,
   holdSlug,
   newPost,
@@ -118,9 +119,12 @@ export class PostSource {
 
   /** Like `merged`, for a caller that saves the merge as a revision itself. */
   async mergeHeads(stored: PostValue): Promise<MergedPost> {
-    const { value, bases } = await replayDeferred(this.#history, stored)
-    const proven = findSupersededHeads(value, bases)
+    const { value, bases: read } = await replayDeferred(this.#history, stored)
+    const proven = findSupersededHeads(value, read)
     const current = proven.size === 0 ? value : dropSupersededHeads(value, proven)
+    // A head that turned out to be an ancestor may be a merge base.
+    const dropped = droppedHeads([value], current)
+    const bases = new Map([...read, ...dropped.map((head) => [head.id, head] as const)])
     const mergedView = view(current, bases)
     // All heads are references, and none of their revisions can be read: the post exists without its text.
     if (mergedView === undefined) throw unsettled(`the text of post ${value.id}`)

@@ -66,3 +66,8 @@ test('a post and its conflicts agree after retries of deferred saves are replaye
   const { failure } = await searchRandom(6_851, 1, 14)
   expect(failure, failure).toBeUndefined()
 })
+
+test('a head that turns out to be an ancestor can still be the base of a merge', async () => {
+  const { failure } = await searchRandom(3_305, 1, 10)
+  expect(failure, failure).toBeUndefined()
+})
