@@ -176,24 +176,28 @@ describe('a data folder that an earlier version wrote', () => {
 })
 
 describe('an export that an earlier version wrote', () => {
-  test.each(['export.zip', 'export-markdown.zip', 'd67d9d79.zip', 'adce8297.zip', '0.2.0.zip'])(
-    '%s restores the entire blog, and a second restore writes nothing',
-    async (name) => {
-      const { blog } = await newBlog()
-      onTestFinished(() => blog.stop())
-      const { report, failed } = await runTestRestore(blog, golden(name))
-      expect([report.damage, failed]).toEqual([[], []])
-      await expectPosts(blog)
-      await expectConflict(blog)
-      await expectTheRest(blog)
-      expect(await blog.jobs.verify()).toEqual([])
+  test.each([
+    'export.zip',
+    'export-markdown.zip',
+    'd67d9d79.zip',
+    'adce8297.zip',
+    '0.2.0.zip',
+    '9b394100.zip',
+  ])('%s restores the entire blog, and a second restore writes nothing', async (name) => {
+    const { blog } = await newBlog()
+    onTestFinished(() => blog.stop())
+    const { report, failed } = await runTestRestore(blog, golden(name))
+    expect([report.damage, failed]).toEqual([[], []])
+    await expectPosts(blog)
+    await expectConflict(blog)
+    await expectTheRest(blog)
+    expect(await blog.jobs.verify()).toEqual([])
 
-      const again = await runTestRestore(blog, golden(name))
-      const [created, updated, unchanged, lost] = sumCounts(again.report)
-      expect([created, updated, lost]).toEqual([0, 0, 0])
-      expect(unchanged).toBeGreaterThan(0)
-    },
-  )
+    const again = await runTestRestore(blog, golden(name))
+    const [created, updated, unchanged, lost] = sumCounts(again.report)
+    expect([created, updated, lost]).toEqual([0, 0, 0])
+    expect(unchanged).toBeGreaterThan(0)
+  })
 })
 
 async function listKeys({ riak, blog }: CommandStore): Promise<{ type: string; key: string }[]> {
@@ -205,18 +209,21 @@ async function listKeys({ riak, blog }: CommandStore): Promise<{ type: string; k
   return stored
 }
 
-test.each(['format-2.tar.gz', 'd67d9d79.tar.gz', 'adce8297.tar.gz', '0.2.0.tar.gz'])(
-  'every key in %s has one kind and a readable value',
-  async (packed) => {
-    const store = await openPackedStore(packed)
-    const stored = await listKeys(store)
-    expect(stored).not.toEqual([])
-    expect(stored.filter((at) => matchKinds(at).length !== 1)).toEqual([])
-    const { riak, blog, machine } = store
-    const scans = await scanStore({ ...machine, riak, site: blog.site, isFullScan: true })
-    expect(scans.flatMap(({ unreadable }) => unreadable)).toEqual([])
-  },
-)
+test.each([
+  'format-2.tar.gz',
+  'd67d9d79.tar.gz',
+  'adce8297.tar.gz',
+  '0.2.0.tar.gz',
+  '9b394100.tar.gz',
+])('every key in %s has one kind and a readable value', async (packed) => {
+  const store = await openPackedStore(packed)
+  const stored = await listKeys(store)
+  expect(stored).not.toEqual([])
+  expect(stored.filter((at) => matchKinds(at).length !== 1)).toEqual([])
+  const { riak, blog, machine } = store
+  const scans = await scanStore({ ...machine, riak, site: blog.site, isFullScan: true })
+  expect(scans.flatMap(({ unreadable }) => unreadable)).toEqual([])
+})
 
 describe.each(Object.entries(generated))('the other records of %s', (release, values) => {
   const open = () => openPackedStore(`${release}.tar.gz`, values.atMs + 60_000)

@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '9b394100.tar.gz': [
+    'ringpost_s2_20aAXgos-W5C9hAmPV2-2jLRbwiGvqPI0iM0w5Eg',
+    'ringpost_wDdzJzn8NUSO-XppISm0PJZYQm0G5JjaVCk6Hnk2bxI',
+    'ringpost_2IraZ3Oli2Wo_YSwd3lrhRoYV1-Byt078LRNjdogzIM',
+  ],
   '0.2.0.tar.gz': [
     'ringpost_eFLGO4Df5wQY_tldz1ryiWiVrr15JM537vfgbKVb71Q',
     'ringpost_UOSYX51NorBpc2rBJq3a8bcXnJ1tnFfuTOa1fbg_sK4',
@@ -144,6 +149,18 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '9b394100': {
+    atMs: 1798764529320,
+    session: 'So78UT5yYAXmAlRPHFFX4UNwcOumSY6T4oa1jM1sJGg',
+    cursor: 'WyJiMjUzNDliMyIsMTc5ODc2NDQ4NTQ2NiwxNzk4NzY0NTI5MjU3LG51bGwsbnVsbF0g',
+    autosavedId: '01MB7BGSCBCW2JK5041N5TW3T0',
+    erasedId: '01MB7BGSZ2BKV2EABF7PQZ1WB3',
+    webhook: {
+      id: '0VYCCJZ4FRNGESKTFQ83XNDDGT',
+      url: 'http://127.0.0.1:20190/hook',
+      secret: 'whsec_OGZPDbUjgjyq65NerWyQbOaKDXjHDca0EyM7VZPzMkc=',
+    },
+  },
   '0.2.0': {
     atMs: 1798715609592,
     session: 'aUmbnK1Q7rIMbpzUa4c3R7cg87W8JDt8ho2TUjpUCHk',
