@@ -81,8 +81,10 @@ function parseHeads(value: Uint8Array): readonly PostHead[] {
   })
 }
 
-/** Names an object of the blog or the test that does not have exactly `n_val` equal replicas, if there is one. */
+/** Names an object that awaits handoff or anti-entropy, because it does not have exactly `n_val` equal replicas. */
 export async function findUnrepairedObject({ cluster }: World): Promise<string | undefined> {
+  // Both run only between nodes. On a single node, an object written with `n_val=1` keeps one replica until it is read.
+  if (cluster.members.length === 1) return undefined
   for (const [key, replicas] of await readReplicas(cluster.members.map(({ disk }) => disk))) {
     const parts = key.split(/\0./s)
     const [type = Buffer.of(), bucket = Buffer.of()] = parts.map((part) =>

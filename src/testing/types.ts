@@ -189,7 +189,8 @@ export interface TestCluster<Servers extends number = number> extends Outgoing {
   /** Advances virtual time until the condition holds. @param timeoutMs - virtual; default 8 minutes. */
   waitFor(condition: () => boolean | Promise<boolean>, timeoutMs?: number): Promise<void>
   /**
-   * Waits until handoff has finished, all replicas agree, and every server trusts "not found" again.
+   * Waits until handoff has finished, all replicas agree, and every server trusts "not found" again. A single node
+   * runs no anti-entropy, so its replicas are not compared.
    *
    * @throws Error if a fault is still active.
    */

@@ -87,6 +87,14 @@ describe('assertInvariants', () => {
     }
   })
 
+  test('accepts a single node, even with an object that has only one replica', async () => {
+    const { cluster } = await setUp({ nodes: 1 })
+    const client = await cluster.connect()
+    const content = { value: Buffer.from('One'), contentType: 'text/plain' }
+    await client.put({ type: 'default', bucket: 'b', key: 'k' }, content, { firstOwnerOnly: true })
+    await cluster.assertInvariants()
+  })
+
   test('reports a post and a comment whose only disk was wiped', async () => {
     const { cluster, a, post } = await setUp({ nodes: 1 })
     await a.blog.comments.add(post.id, hello, approved)
