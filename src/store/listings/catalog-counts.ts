@@ -4,7 +4,7 @@
  *
  *     directory ─▶ segments with such posts, a few at most ─▶ { count, moments } ─▶ catalog
  *
- * Counts cannot be merged. The last write wins, and the sweeper recounts.
+ * A tag's row also has its name (`tag-name.ts`). Rows cannot be merged. The last write wins, and the sweeper recounts.
  */
 
 import { alwaysCountedRange, conditionalDates } from '../../../buckets/indexes/bucket.ts'
@@ -23,13 +23,14 @@ import type {
   SegmentRef,
 } from '../../../buckets/listings/listing-schema.ts'
 import { covers, sortTime } from '../../../buckets/listings/listing.ts'
-import { tagName } from '../../../buckets/names.ts'
+import { mapPaced, type Pace } from '../../common/background-pace.ts'
 import { StoreError, ignoreStoreError } from '../../common/errors.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { ListingReader } from './listing-reader.ts'
 import type { ListingWriter, WriteMode, ListingAccess } from './listing-writer.ts'
 import { monthCatalog, parseListingKey, tagCatalog } from './listings.ts'
-import type { EntryUpdater } from './stored-listings.ts'
+import type { EntryUpdater, WriteResult } from './stored-listings.ts'
+import { findTagName, spellsTag } from './tag-name.ts'
 
 /** Maximum number of segments read to count a listing. */
 const catalogSegmentsMax = 8
@@ -50,6 +51,9 @@ export function locateInCatalog(name: string): CatalogLocation | undefined {
     : { catalog: monthCatalog, id: listing.month, month: listing.month }
 }
 
+/** The stored name stays if `name` is undefined. */
+type Counted = Omit<CatalogRow, 'name'> & { readonly name?: string | undefined }
+
 export class CatalogCounts {
   readonly #catalogs: ListingAccess<CatalogRow>
   readonly #listings: ListingReader<PostRow>
@@ -65,12 +69,18 @@ export class CatalogCounts {
     this.#clock = options.clock
   }
 
-  /** Counts a listing after a write. @param directory - the directory just written. */
-  async update(name: string, directory: Directory<PostRow>, mode: WriteMode): Promise<void> {
+  /** Counts a listing after a write. */
+  async update(
+    name: string,
+    { directory, changed }: WriteResult<PostRow>,
+    mode: WriteMode,
+  ): Promise<void> {
     const at = locateInCatalog(name)
     // The count of a partial listing would replace the correct one.
     if (at === undefined || directory.isPartial === true) return
-    const row = await this.#count(name, directory, at)
+    // Most saves cannot change the tag's name, so they read no segments for it. The sweeper always does.
+    const readsSegments = mode !== 'cached' || changed.some((entry) => spellsTag(entry, at.id))
+    const row = await this.#count(name, directory, at, readsSegments)
     const storing = this.#storeCount(at, row, mode)
     // A batch does not wait for individual counts, because the catalogs are flushed at its end.
     if (mode !== 'batched') await storing
@@ -102,36 +112,64 @@ export class CatalogCounts {
     return found.flat()
   }
 
+  /** Names of the tag listings whose row has the wrong name. */
+  async findMisnamedTags(pace: Pace): Promise<readonly string[]> {
+    const rows = await pace(() => this.#catalogs.reader.all(tagCatalog, 'edit'))
+    const found = await mapPaced(pace, rows, async ({ id, data }) => {
+      const name = await this.#readName(`tag/${id}`, { catalog: tagCatalog, id })
+      return name === undefined || name === (data?.name ?? id) ? [] : [`tag/${id}`]
+    })
+    return found.flat()
+  }
+
   /** Like `recount`, but does not trust the segment counts in the directory. */
   async recountAllSegments(name: string): Promise<boolean> {
     const at = locateInCatalog(name)
     if (at === undefined) return false
-    return (await this.#storeCount(at, await this.countAllSegments(name, at), 'fresh')).isWritten
+    const row = { ...(await this.countAllSegments(name, at)), name: await this.#readName(name, at) }
+    return (await this.#storeCount(at, row, 'fresh')).isWritten
   }
 
   /** An unreadable listing counts as empty. */
-  async countAllSegments(name: string, at: CatalogLocation): Promise<CatalogRow> {
+  async countAllSegments(name: string, at: CatalogLocation): Promise<Omit<CatalogRow, 'name'>> {
     const when = { month: at.month, nowMs: this.#clock.nowMs() }
     const dates: DateCount[] = []
     let count = 0
-    let spelling: Pick<CatalogRow, 'name'> | undefined
     try {
       for await (const part of this.#listings.scan(name)) {
         count += part.count
         const live = part.entries.filter(({ present }) => present)
         dates.push(...conditionalDates(live.map(toMoment), when))
-        // The first part is the directory, which has the newest entries.
-        spelling ??= pickTagName(at, live, when.nowMs)
       }
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'BLOG_UNREADABLE_VALUE') throw error
     }
-    return { count, moments: conditionalDates(dates, when), ...spelling }
+    return { count, moments: conditionalDates(dates, when) }
+  }
+
+  /** @returns undefined for a month, or if the listing is unavailable. */
+  async #readName(name: string, { id, month }: CatalogLocation): Promise<string | undefined> {
+    if (month !== undefined) return undefined
+    const directory = await this.#listings.directory(name, 'edit').catch(ignoreStoreError)
+    return directory && this.#findName(name, directory, id, true)
+  }
+
+  #findName(
+    name: string,
+    directory: Directory<PostRow>,
+    tag: string,
+    readsSegments: boolean,
+  ): Promise<string | undefined> {
+    return findTagName(tag, directory, this.#clock.nowMs(), async (ref) => {
+      if (!readsSegments) return undefined
+      const read = await this.#listings.segments(name, [ref], 'edit').catch(ignoreStoreError)
+      return read?.get(ref.id)
+    })
   }
 
   #storeCount(
     { catalog, id, month }: CatalogLocation,
-    row: CatalogRow,
+    row: Counted,
     mode: WriteMode,
   ): ReturnType<ListingWriter<CatalogRow>['renew']> {
     const updater = updateCount(id, row, { month, nowMs: this.#clock.nowMs() })
@@ -142,7 +180,8 @@ export class CatalogCounts {
     name: string,
     directory: Directory<PostRow>,
     counted: CatalogLocation,
-  ): Promise<CatalogRow> {
+    readsSegments = true,
+  ): Promise<Counted> {
     const at = { month: counted.month, nowMs: this.#clock.nowMs() }
     const timeSensitive = timeSensitiveSegments(directory, at)
     const refs = timeSensitive.slice(0, catalogSegmentsMax).map(({ ref }) => ref)
@@ -156,7 +195,10 @@ export class CatalogCounts {
     return {
       count: countEntries(directory),
       moments: conditionalDates([...moments, ...listMoments(directory, directory)], at),
-      ...pickTagName(counted, directory.entries, at.nowMs),
+      name:
+        counted.month === undefined
+          ? await this.#findName(name, directory, counted.id, readsSegments)
+          : undefined,
     }
   }
 }
@@ -187,29 +229,11 @@ function toMoment({ sort }: Entry<unknown>): DateCount {
   return [sortTime(sort), 1]
 }
 
-/**
- * The spelling of a tag, from the newest post that spells it differently from its key. Scheduled posts are
- * used only if there are no others.
- *
- * @param entries - the newest ones of its listing.
- */
-function pickTagName(
-  { id, month }: CatalogLocation,
-  entries: readonly Entry<PostRow>[],
-  nowMs: number,
-): Pick<CatalogRow, 'name'> {
-  if (month !== undefined) return {}
-  const published = entries.filter(({ sort }) => sortTime(sort) <= nowMs)
-  const rows = (published.some(({ present }) => present) ? published : entries).flatMap(
-    ({ data }) => data ?? [],
-  )
-  const newest = rows.findLast((row) => tagName(row, id) !== id)
-  return newest === undefined ? {} : { name: tagName(newest, id) }
-}
-
-function updateCount(id: string, row: CatalogRow, at: CountContext): EntryUpdater<CatalogRow> {
+function updateCount(id: string, counted: Counted, at: CountContext): EntryUpdater<CatalogRow> {
   return (stored) => {
     const known = stored?.present === true ? stored.data : null
+    const { name = known?.name ?? id, ...counts } = counted
+    const row = name === id ? counts : { ...counts, name }
     if (isSameCount(known, row, at)) return undefined
     const clock = nextClock(at.nowMs, stored === undefined ? [] : [stored.clock])
     const present = row.count > 0

@@ -14,7 +14,7 @@
  * Invariant: only the newest version of each entry is pending.
  */
 
-import type { Directory, Entry } from '../../../buckets/listings/listing-schema.ts'
+import type { Entry } from '../../../buckets/listings/listing-schema.ts'
 import {
   compareFreshness,
   emptyDirectory,
@@ -86,7 +86,7 @@ export class ListingWriter<D> {
   readonly #clock: Clock
   readonly #log: Log
   /** Called after each write of a listing, to update its count. */
-  readonly #onFlush: (name: string, directory: Directory<D>, mode: WriteMode) => Promise<void>
+  readonly #onFlush: (name: string, result: WriteResult<D>, mode: WriteMode) => Promise<void>
   readonly #pending = new Map<string, Batch<D>>()
   readonly #running = new Map<string, Promise<void>>()
   readonly #backoffs = createLruCache<Backoff>(backoffsMax)
@@ -94,7 +94,7 @@ export class ListingWriter<D> {
   constructor(
     options: StoredListingsOptions<D> & {
       readonly log: Log
-      readonly onFlush?: (name: string, directory: Directory<D>, mode: WriteMode) => Promise<void>
+      readonly onFlush?: (name: string, result: WriteResult<D>, mode: WriteMode) => Promise<void>
     },
   ) {
     this.#type = options.bucket.type
@@ -239,11 +239,11 @@ export class ListingWriter<D> {
       this.#pending.delete(name)
       const startedMs = this.#clock.monotonicMs()
       try {
-        const { directory, isWritten, hasCollided } = await this.#flushAll(name, batch)
-        this.#updateBackoff(name, startedMs, hasCollided)
+        const result = await this.#flushAll(name, batch)
+        this.#updateBackoff(name, startedMs, result.hasCollided)
         // This updates another listing: the next write of this one need not wait for it.
-        this.#onFlush(name, directory, batch.mode).then(() => {
-          batch.resolve({ isWritten })
+        this.#onFlush(name, result, batch.mode).then(() => {
+          batch.resolve({ isWritten: result.isWritten })
         }, batch.reject)
       } catch (error) {
         this.#log.write('warn', 'failed to write a listing', {
@@ -275,13 +275,15 @@ export class ListingWriter<D> {
     let isWritten = false
     let hasCollided = false
     let directory = emptyDirectory<D>()
+    const changed: Entry<D>[] = []
     for (const chunk of chunkBySize([...waiting.values()])) {
       const flushed = await this.#stored.write(name, chunk, mode === 'cached')
       directory = flushed.directory
+      changed.push(...flushed.changed)
       isWritten ||= flushed.isWritten
       hasCollided ||= flushed.hasCollided
     }
-    return { directory, isWritten, hasCollided }
+    return { directory, changed, isWritten, hasCollided }
   }
 }
 

@@ -40,7 +40,7 @@ export function openLists(core: StoreCore): Lists {
       /^(?:all$|tag\/|author\/)/.test(name) && core.cluster.isSteady()
         ? limits.listingPosts
         : undefined,
-    onFlush: (name, directory, mode) => counts.update(name, directory, mode),
+    onFlush: (name, result, mode) => counts.update(name, result, mode),
   })
   const threads = {
     reader: new ListingReader({ ...core, bucket: threadBucket, lost: lostThreads }),

@@ -90,6 +90,8 @@ export interface WriteResult<D> extends Pick<
   'isWritten' | 'hasCollided'
 > {
   readonly directory: Directory<D>
+  /** The old and the new version of each entry that has changed. */
+  readonly changed: readonly Entry<D>[]
 }
 
 /** Maximum number of repeated splits per write. The next write continues the work. */
@@ -155,11 +157,17 @@ export class StoredListings<D> {
       if (ref === undefined) directoryChanges.push(change)
       else bySegment.set(ref.from, [...(bySegment.get(ref.from) ?? []), change])
     }
-    const segments = await mapConcurrent([...bySegment], limits.storeConcurrency, ([from, group]) =>
-      this.#putInSegment(name, from, group, isCached),
+    const changed: Entry<D>[] = []
+    const segments = await mapConcurrent(
+      [...bySegment],
+      limits.storeConcurrency,
+      async ([from, group]) => {
+        const object = await this.#readSegment(name, from, isCached)
+        return this.#putObject(object, this.#applyChanges(object.value, group, changed))
+      },
     )
     const next = this.#withCounts(
-      this.#applyChanges(read.value, directoryChanges),
+      this.#applyChanges(read.value, directoryChanges, changed),
       segments.map(({ value }) => value),
     )
     const put = await this.#putObject(read, next)
@@ -168,22 +176,18 @@ export class StoredListings<D> {
     const settled = await this.#relocate(name, directory, segments)
     return {
       directory: settled.directory,
+      changed,
       isWritten: put.isWritten || isSegmentWritten || settled.isWritten,
       hasCollided: [put, ...segments].some(({ hasCollided }) => hasCollided),
     }
   }
 
-  async #putInSegment(
-    name: string,
-    from: string,
-    group: readonly EntryChange<D>[],
-    isCached: boolean,
-  ): Promise<PutResult<D, Segment<D>>> {
-    const object = await this.#readSegment(name, from, isCached)
-    return this.#putObject(object, this.#applyChanges(object.value, group))
-  }
-
-  #applyChanges<L extends Listing<D>>(value: L, waiting: readonly EntryChange<D>[]): L {
+  /** @param changed - collects `WriteResult.changed`. */
+  #applyChanges<L extends Listing<D>>(
+    value: L,
+    waiting: readonly EntryChange<D>[],
+    changed: Entry<D>[],
+  ): L {
     const stored = new Map(value.entries.map((entry) => [entryKey(entry), entry]))
     const now = this.#clock.nowMs()
     const entries = waiting.flatMap(({ key, renew }) => {
@@ -192,7 +196,9 @@ export class StoredListings<D> {
       if (entry === undefined || (before !== undefined && isSameEntry(before, entry))) return []
       // `compact` drops tombstones after 30 days, so do not rewrite expired ones.
       const isExpired = !entry.present && entry.clock < now - tombstoneRetentionMs
-      return isExpired && before === undefined ? [] : [entry]
+      if (isExpired && before === undefined) return []
+      changed.push(...(before === undefined ? [entry] : [before, entry]))
+      return [entry]
     })
     return entries.length === 0 ? value : putEntries<L, D>(value, entries)
   }

@@ -199,7 +199,7 @@ async function isAhead(
   return value === undefined || (value.erased === undefined && commentClock(value) < clock)
 }
 
-/** Corrects the counts of tags and months. */
+/** Corrects the counts of tags and months, and the names of tags. */
 async function recount(
   { counts }: IndexJobsOptions,
   names: ReadonlySet<string>,
@@ -207,8 +207,11 @@ async function recount(
 ): Promise<number> {
   const corrected = await mapPaced(pace, [...names], (name) => counts.recountAllSegments(name))
   const legacy = await pace(() => unlessUnreadable(() => counts.findLegacyCounts()))
-  const upgraded = await mapPaced(pace, legacy, (name) => counts.recount(name))
-  return [...corrected, ...upgraded].filter(Boolean).length
+  const misnamed = (await counts.findMisnamedTags(pace).catch(ignoreStoreError)) ?? []
+  const updated = await mapPaced(pace, [...new Set([...legacy, ...misnamed])], (name) =>
+    counts.recount(name),
+  )
+  return [...corrected, ...updated].filter(Boolean).length
 }
 
 /** Names of the listings with a wrong catalog count, or all of them if the catalog is unreadable. */

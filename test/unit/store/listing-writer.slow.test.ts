@@ -29,7 +29,10 @@ function openServer(riak: RiakKv, clock: Clock = realClock()): Server {
   const objects = new Objects({ riak, site: 'blog', clock, log, cluster })
   const flushed: Directory<PostRow>[] = []
   const lost = new Set<string>()
-  const onFlush = (_name: string, directory: Directory<PostRow>): Promise<void> => {
+  const onFlush = (
+    _name: string,
+    { directory }: { directory: Directory<PostRow> },
+  ): Promise<void> => {
     flushed.push(directory)
     return Promise.resolve()
   }
