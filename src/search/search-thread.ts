@@ -36,7 +36,7 @@ export const searchHangTimeoutMs = 30_000
 /** The search thread is starting (`BLOG_UNAVAILABLE`) or busy (`BLOG_OVERLOADED`, `BLOG_TIMEOUT`). */
 export class SearchUnavailableError extends OperationError {}
 
-/** OpenSearch is unreachable, slow or failing. */
+/** OpenSearch is unreachable, slow or failing, or rejects the index. */
 export class SearchOutageError extends SearchUnavailableError {}
 
 /** The heap limit of the search thread. 50,000 posts need about 60 MiB. */

@@ -1,7 +1,9 @@
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 import { catalogs } from '../../buckets/indexes/bucket.ts'
 import { findKind } from '../../buckets/registry/lookup.ts'
+import { checkSearch } from '../../src/cli/commands/checks/search.ts'
+import { readEnvironment } from '../../src/cli/startup/environment.ts'
 import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
 import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
@@ -43,7 +45,9 @@ describe.skipIf(!hasOpenSearch)(
     let node: OpenSearchNode
     let prefixes = 0
     beforeAll(async () => {
-      node = await startOpenSearch()
+      node = await startOpenSearch({
+        settings: { 'discovery.type': 'single-node', 'node.attr.zone': 'a' },
+      })
     })
     afterAll(() => node.remove())
 
@@ -229,6 +233,73 @@ describe.skipIf(!hasOpenSearch)(
         ;({ generation } = await waitUntilLive(generation + 1))
         await waitForHits(search, 'otter', ['A'])
       }
+    })
+
+    describe('with replicas balanced across zones', () => {
+      const reason = 'a multiple of total awareness attributes [4]'
+      const balance = (zones: string | null) =>
+        node.request('PUT', '/_cluster/settings', {
+          transient: {
+            'cluster.routing.allocation.awareness.attributes': zones && 'zone',
+            'cluster.routing.allocation.awareness.force.zone.values': zones,
+            'cluster.routing.allocation.awareness.balance': zones && true,
+          },
+        })
+      afterEach(() => balance(null))
+
+      async function runDoctor(prefix: string): Promise<string[]> {
+        const variables = { RINGPOST_SEARCH_URL: node.url, RINGPOST_SEARCH_PREFIX: prefix }
+        const findings = await checkSearch(readEnvironment(variables), { clock: realClock() })
+        return findings.map(({ state, what }) => `${state}: ${what}`)
+      }
+      const waitForFailure = (blog: Blog) =>
+        until('the admin shows a failure', waitMs, () =>
+          blog.jobRunner
+            .statuses()
+            .flatMap(({ failedItems = [] }) => failedItems)
+            .at(0),
+        )
+
+      test('reports why an index is rejected, except to readers, and recovers with two zones', async () => {
+        await balance('a,b,c,d')
+        const blog = await blogOn(memoryRiak())
+        await publish(blog, { title: 'A', body: 'otter' })
+        const { search, prefix, indexes } = startServer(blog)
+        expect(await runDoctor(prefix)).toEqual([
+          expect.stringMatching(/^wrong: .*attributes \[4\]/),
+        ])
+        expect((await waitForFailure(blog)).error).toContain(reason)
+        await expect(search.find('otter', firstPage)).rejects.toThrow(
+          /^Search is temporarily unavailable\.$/,
+        )
+        await balance('a,b')
+        await waitForHits(search, 'otter', ['A'])
+        expect(blog.jobRunner.statuses().filter(({ failedItems }) => failedItems)).toEqual([])
+        await balance('a,b,c')
+        expect(await indexes.findRejection()).toBeUndefined()
+        const created = await node.request<object>('GET', `/${prefix}-*/_alias`)
+        expect(Object.keys(created)).toHaveLength(1)
+      })
+
+      test('keeps the live index up to date while its replacement is rejected', async () => {
+        await balance('a,b,c')
+        const { blog, prefix, url, stop, index, indexes } = await startBehindProxy(['A'])
+        await stop()
+        await balance('a,b,c,d')
+        await blog.localState.reset()
+        const restartedMs = Date.now()
+        startServer(blog, { prefix, url })
+        await until(
+          'the live index has had another pass',
+          waitMs,
+          async () => ((await indexes.status(index.name)).syncedAtMs ?? 0) >= restartedMs,
+        )
+        expect((await waitForFailure(blog)).error).toContain(reason)
+        expect(await runDoctor(prefix)).toEqual([
+          expect.stringMatching(/^ok: /),
+          expect.stringMatching(/^note: .*attributes \[4\]/),
+        ])
+      })
     })
 
     test('replaces the index of another store, and resumes its own after a restart', async () => {

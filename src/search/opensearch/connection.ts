@@ -27,6 +27,10 @@ export class OpenSearchError extends Error {
 export const isMissingIndex = (error: unknown): boolean =>
   error instanceof OpenSearchError && error.type === 'index_not_found_exception'
 
+/** Whether a request is invalid or forbidden, so that repeating it does not help. */
+export const isRejection = (error: unknown): error is OpenSearchError =>
+  error instanceof OpenSearchError && (error.status === 400 || error.status === 403)
+
 export interface OpenSearchRequest<Response> {
   readonly method: 'GET' | 'PUT' | 'POST'
   readonly path: string

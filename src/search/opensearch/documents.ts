@@ -38,8 +38,8 @@ const number = { type: 'long' }
 export const indexDefinition: object = {
   settings: {
     number_of_shards: 1,
-    // A cluster that enforces balance across three zones rejects a maximum of two copies.
-    auto_expand_replicas: '0-2',
+    // With zone balance enforced, the maximum number of copies must be a multiple of the number of zones: 6 suits 2 and 3.
+    auto_expand_replicas: '0-5',
     analysis: {
       filter: {
         split: { type: 'pattern_capture', patterns: ['([^|]+)'], preserve_original: false },

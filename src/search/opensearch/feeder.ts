@@ -11,7 +11,7 @@ import type { JobName } from '../../common/job-table.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import type { Blog, ChangeBatch, ChangeSubscription } from '../../store/blog/blog.ts'
 import { primaryLanguage } from '../text/stems.ts'
-import { OpenSearchError, type OpenSearchConnection } from './connection.ts'
+import { isRejection, OpenSearchError, type OpenSearchConnection } from './connection.ts'
 import { copyChanges, type CopyOptions } from './copy-posts.ts'
 import { indexFormat } from './documents.ts'
 import { SiteIndexes, type Progress, type SiteIndex } from './site-indexes.ts'
@@ -159,12 +159,7 @@ export class OpenSearchFeeder implements JobGroup {
     if (newest === undefined)
       newest = await this.#create(newest, await this.#readSignature(), 'there is no index')
     // Unless the cluster is steady, the signature may be based on old values.
-    else if (blog.ring.isSteady()) {
-      const signature = await this.#readSignature()
-      const why =
-        'the index is from before a cache reset, language change or upgrade, or from another store'
-      if (newest.signature !== signature) newest = await this.#create(newest, signature, why)
-    }
+    else if (blog.ring.isSteady()) newest = await this.#replaceIfOutdated(newest)
     const live = existing.findLast(({ isLive }) => isLive) ?? newest
     const others = existing.filter(({ name }) => name !== live.name && name !== newest.name)
     // Without an older index, searches use the new one while it is being built.
@@ -178,6 +173,25 @@ export class OpenSearchFeeder implements JobGroup {
     if (!isRebuilding || !isComplete) return
     await this.#indexes.activate(newest, [live])
     log.write('info', 'switched to the new search index', { site: blog.site, index: newest.name })
+  }
+
+  /** @returns the index to fill. If OpenSearch rejects a new one, the old one is kept up to date. */
+  async #replaceIfOutdated(index: SiteIndex): Promise<SiteIndex> {
+    const { blog, alias } = this.#deps
+    const failedItems = blog.jobRunner.failedItems('sync-search-index')
+    const signature = await this.#readSignature()
+    const why =
+      'the index is from before a cache reset, language change or upgrade, or from another store'
+    try {
+      const newest =
+        index.signature === signature ? index : await this.#create(index, signature, why)
+      failedItems.delete(alias)
+      return newest
+    } catch (error) {
+      if (!isRejection(error)) throw error
+      failedItems.add(alias, `cannot replace the outdated search index: ${error.message}`)
+      return index
+    }
   }
 
   /** A damaged index must not prevent the rebuild that replaces it. */

@@ -40,6 +40,8 @@ export function searchOnOpenSearch({
   let syncedAtMs = clock.nowMs()
   let isFailing = false
   let searches = 0
+  /** Holds the alias while it is missing and OpenSearch rejects a new index. */
+  const rejected = blog.jobRunner.failedItems('read-search-status')
 
   const openIndexes = (signal: AbortSignal | undefined): SiteIndexes =>
     new SiteIndexes(
@@ -50,7 +52,21 @@ export function searchOnOpenSearch({
   async function readStatus(indexes: SiteIndexes): Promise<IndexStatus> {
     status = await indexes.status()
     syncedAtMs = status.syncedAtMs ?? syncedAtMs
+    rejected.delete(alias)
     return status
+  }
+
+  /** Every server checks why an index is missing, because only the holder of the lease tries to create it. */
+  async function pollStatus(indexes: SiteIndexes): Promise<void> {
+    try {
+      await readStatus(indexes)
+    } catch (error) {
+      if (!isMissingIndex(error)) throw error
+      status = noIndex
+      const rejection = await indexes.findRejection()
+      if (rejection === undefined) rejected.delete(alias)
+      else rejected.add(alias, `cannot create the search index: ${rejection.message}`)
+    }
   }
 
   /** Logs once for each outage. */
@@ -64,10 +80,9 @@ export function searchOnOpenSearch({
     async run() {
       await connection.load()
       try {
-        await readStatus(openIndexes(stopping.signal))
+        await pollStatus(openIndexes(stopping.signal))
       } catch (error) {
-        if (isMissingIndex(error)) status = noIndex
-        else if (!stopping.signal.aborted) report(error)
+        if (!stopping.signal.aborted) report(error)
         return
       }
       isFailing = false
@@ -101,9 +116,9 @@ export function searchOnOpenSearch({
       return await findIds({ indexes, status: await readStatus(indexes) }, text, page)
     } catch (error) {
       if (!(error instanceof OpenSearchError)) throw error
-      if (isMissingIndex(error))
+      if (isMissingIndex(error) && rejected.list().length === 0)
         throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'The search is starting.')
-      if (signal?.aborted !== true) report(error)
+      if (!isMissingIndex(error) && signal?.aborted !== true) report(error)
       // Readers see this message, so it does not name the cluster.
       throw new SearchOutageError('BLOG_UNAVAILABLE', 'Search is temporarily unavailable.')
     } finally {

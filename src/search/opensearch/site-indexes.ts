@@ -12,7 +12,7 @@ import { z } from 'zod'
 
 import { sha256 } from '../../common/ids.ts'
 import type { Checkpoint } from '../../store/blog/blog.ts'
-import { OpenSearchError, type Send } from './connection.ts'
+import { isRejection, OpenSearchError, type Send } from './connection.ts'
 import { indexDefinition, type PostMarker } from './documents.ts'
 
 export interface SiteIndex {
@@ -124,6 +124,26 @@ export class SiteIndexes {
     const body = { ...indexDefinition, aliases: { [writeAlias(name)]: {} } }
     await this.send({ method: 'PUT', path: `/${name}`, body, response: acknowledged })
     return { name, generation, signature, isLive: false }
+  }
+
+  /**
+   * Why OpenSearch would reject a new index, if it would. Creates nothing: the request has an invalid alias, and
+   * OpenSearch validates aliases after permissions, settings and shard limits.
+   */
+  async findRejection(): Promise<OpenSearchError | undefined> {
+    const body = { ...indexDefinition, aliases: { [`${this.alias}#`]: {} } }
+    try {
+      await this.send({
+        method: 'PUT',
+        path: `/${this.alias}.dry-run`,
+        body,
+        response: acknowledged,
+      })
+    } catch (error) {
+      if (!isRejection(error)) throw error
+      if (error.type !== 'invalid_alias_name_exception') return error
+    }
+    return undefined
   }
 
   /** Points the alias to an index and deletes others, in one atomic step. */

@@ -18,12 +18,16 @@ import { fullIndexAdvice, fullIndexProblem } from '../../../search/search-indexe
 import { searchSnapshotPath } from '../../server/start-search.ts'
 import { formatAge, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
+const permissionsAdvice = 'give the user the permissions listed in docs/opensearch.md'
+
 export interface SearchIndexFacts {
   readonly alias: string
   /** The index that searches use. */
   readonly live: IndexStatus | undefined
   /** The number of posts in an index that will replace it. */
   readonly rebuiltPosts: number | undefined
+  /** Why OpenSearch would reject a new index. */
+  readonly rejection?: OpenSearchError | undefined
 }
 
 export async function checkSearch(
@@ -70,6 +74,8 @@ async function readIndexFacts(indexes: SiteIndexes): Promise<SearchIndexFacts> {
       newest === undefined || newest === live
         ? undefined
         : (await indexes.status(newest.name)).posts,
+    // An index that is being built has been accepted, and may have taken the last shard that the cluster allows.
+    rejection: newest === live ? await indexes.findRejection() : undefined,
   }
 }
 
@@ -89,7 +95,7 @@ export function assessSearchError({ message, status, type }: OpenSearchError): F
       'free disk space on the OpenSearch nodes, or remove the block from the index',
     )
   if (status === 401) return advise('check the username and password in RINGPOST_SEARCH_URL')
-  if (status === 403) return advise('give the user the permissions listed in docs/opensearch.md')
+  if (status === 403) return advise(permissionsAdvice)
   if (/certificate/i.test(message))
     return advise(
       'the host in RINGPOST_SEARCH_URL must match the certificate; for a private CA, set NODE_EXTRA_CA_CERTS to its file',
@@ -103,10 +109,21 @@ export function assessSearchError({ message, status, type }: OpenSearchError): F
   )
 }
 
+/** @param assess - `wrong` if search has no index, and `note` if only a rebuild would fail. */
+function assessRejection({ message, type }: OpenSearchError, assess: typeof wrong): Finding {
+  return assess(
+    `OpenSearch rejects a new search index: ${message}`,
+    type === 'security_exception'
+      ? permissionsAdvice
+      : 'change the OpenSearch setting or remove the block that causes this: see docs/opensearch.md',
+  )
+}
+
 export function assessSearchIndex(
-  { alias, live, rebuiltPosts }: SearchIndexFacts,
+  { alias, live, rebuiltPosts, rejection }: SearchIndexFacts,
   nowMs: number,
 ): Findings {
+  if (live === undefined && rejection !== undefined) return [assessRejection(rejection, wrong)]
   if (live === undefined)
     return [
       note(
@@ -115,10 +132,12 @@ export function assessSearchIndex(
       ),
     ]
   const posts = pluralise(live.posts, 'post')
-  const rebuild =
-    rebuiltPosts === undefined
-      ? []
-      : [note(`a new search index is being built (${pluralise(rebuiltPosts, 'post')} so far)`)]
+  const rebuild: Finding[] = []
+  if (rebuiltPosts !== undefined)
+    rebuild.push(
+      note(`a new search index is being built (${pluralise(rebuiltPosts, 'post')} so far)`),
+    )
+  if (rejection !== undefined) rebuild.push(assessRejection(rejection, note))
   if (live.syncedAtMs === undefined)
     return [note(`the search index ${alias} is being built (${posts} so far)`), ...rebuild]
   const lagMs = Math.max(0, nowMs - live.syncedAtMs)
