@@ -58,9 +58,9 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
     },
 
     async get(postId, id) {
-      const found = await comments
-        .readForModerator(parseId('id', id), parseId('postId', postId))
-        .catch(ignoreProvisionalAbsence)
+      parseId('id', id)
+      if (!isId(parseId('postId', postId))) return undefined
+      const found = await comments.readForModerator(id, postId).catch(ignoreProvisionalAbsence)
       return found && toComment(found)
     },
 
@@ -85,11 +85,8 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
       const { id, postId, revision = '' } = parseArgument('comment', reviewedSchema, comment)
       const { by = systemActors.operator } = parseWriteOptions(options)
       parseArgument('status', statusSchema, status)
-      const stored = await comments.moderate(id, status, by, {
-        postId,
-        ifMatch: [revision],
-        returnsSeen: true,
-      })
+      const selection = { postId, ifMatch: [revision], returnsSeen: true } as const
+      const stored = isId(postId) ? await comments.moderate(id, status, by, selection) : undefined
       if (stored === undefined)
         throw new OperationError('BLOG_NOT_FOUND', `there is no comment ${id} on post ${postId}`)
       if (stored.status === status) return toComment(stored)

@@ -142,7 +142,7 @@ export interface Comments {
   ): Promise<CommentView | undefined>
   /** Finds a comment by idempotency key. */
   withKey(postId: string, idempotencyKey: string): Promise<CommentView | undefined>
-  /** @param postId - avoids a secondary index query, which needs more nodes to be up. */
+  /** @param postId - excludes other posts' comments, and avoids an index query, which needs more nodes to be up. */
   read(id: string, postId?: string, options?: ReadTuning): Promise<CommentView | undefined>
   /** Like `read`, with what only moderators see. */
   readForModerator(

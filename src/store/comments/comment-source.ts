@@ -33,6 +33,10 @@ interface CreateOptions {
   readonly findEarlier?: (() => Promise<CommentValue | undefined>) | undefined
 }
 
+/** A `postId` that is not an id names no post, and is ignored. */
+const isKeyInPost = (key: string | undefined, postId = ''): boolean =>
+  key !== undefined && (!isId(postId) || key.startsWith(`${postId}/`))
+
 export class CommentSource {
   /** See `Comments.setIdSecret`. */
   idSecret: string | undefined
@@ -46,11 +50,20 @@ export class CommentSource {
 
   /**
    * @param postId - avoids a secondary index query, which needs coverage of every partition.
-   * @returns the key `<post>/<comment>`, or undefined if the comment does not exist.
+   * @returns the key `<post>/<comment>`, or undefined if the comment does not exist or belongs to another post.
    */
   async findKey(id: string, postId?: string): Promise<string | undefined> {
     // A successful read caches the key.
-    if (!this.#keys.has(id)) await this.#readInPost(postId, id)
+    if (!isKeyInPost(this.#keys.get(id), postId)) await this.#readInPost(postId, id)
+    return this.#findKeyInPost(id, postId)
+  }
+
+  async #findKeyInPost(id: string, postId: string | undefined): Promise<string | undefined> {
+    const key = await this.#findAnyKey(id)
+    return isKeyInPost(key, postId) ? key : undefined
+  }
+
+  async #findAnyKey(id: string): Promise<string | undefined> {
     const known = this.#keys.get(id)
     if (known !== undefined) return known
     const { cluster } = this.#core
@@ -101,7 +114,7 @@ export class CommentSource {
   ): Promise<CommentValue | undefined> {
     const value = await this.#readInPost(postId, id, tuning)
     if (value !== undefined) return value
-    const key = await this.findKey(id)
+    const key = await this.#findKeyInPost(id, postId)
     return key === undefined ? undefined : (await this.#readExisting(key, tuning))?.value
   }
 

@@ -107,6 +107,28 @@ test('approving a comment needs its current revision', async () => {
   expect(await store.comments.moderate(current!, 'approved')).toMatchObject({ status: 'approved' })
 })
 
+test("a comment cannot be read, moderated or listed with another post's id", async () => {
+  const other = await store.posts.create({ title: 'Trains', status: 'published' })
+  const comment = await store.comments.add(post.id, hello)
+  await store.comments.add(post.id, hello)
+  const { next: cursor } = await store.comments.list(post.id, { limit: 1 })
+  for (const postId of [other.id, unknownId, post.slug, '']) {
+    expect(await store.comments.get(postId, comment.id)).toBeUndefined()
+    await expect(store.comments.moderate({ ...comment, postId }, 'spam')).rejects.toMatchObject({
+      code: 'BLOG_NOT_FOUND',
+    })
+    expect((await store.comments.list(postId, { cursor })).comments).toEqual([])
+  }
+  expect(await store.comments.get(post.id, comment.id)).toEqual(comment)
+})
+
+test("a post cannot be updated from another post's revision", async () => {
+  const { id } = await store.posts.create({ title: 'Trains' })
+  await expect(store.posts.update({ ...post, id }, { title: 'T' })).rejects.toMatchObject({
+    code: 'BLOG_NOT_A_REVISION',
+  })
+})
+
 test('a read of an unknown id is undefined, and a write is rejected', async () => {
   expect(await store.posts.get(unknownId)).toBeUndefined()
   expect(await store.comments.get(post.id, unknownId)).toBeUndefined()

@@ -70,7 +70,7 @@ const postIdQuery = z.object({
   postId: z
     .string()
     .describe(
-      'The id of the comment’s post. Providing it lets the lookup succeed in the minute after a Riak node fails.',
+      'The id of the comment’s post. A comment on another post is not found. Providing it lets the lookup succeed in the minute after a Riak node fails.',
     )
     .exactOptional(),
 })

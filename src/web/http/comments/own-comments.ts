@@ -179,7 +179,7 @@ async function loadEditableComments(
   const read = await Promise.all(
     listed.map(async ({ id, untilMs }) => {
       const comment = await web.blog.comments.read(id, postId).catch(() => undefined)
-      const isShown = comment?.postId === postId && comment.status !== 'deleted'
+      const isShown = comment !== undefined && comment.status !== 'deleted'
       return isShown ? [{ comment, untilMs }] : []
     }),
   )

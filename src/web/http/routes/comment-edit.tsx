@@ -153,7 +153,10 @@ async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined
   const { untilMs } = cookieEntry
   try {
     const postId = await web.blog.posts.findOwnerId({ slug }).catch(ignoreStoreError)
-    const comment = await web.blog.comments.read(id, postId)
+    // The cookie authorises the edit, and another post may have taken over the slug.
+    const comment =
+      (postId === undefined ? undefined : await web.blog.comments.read(id, postId)) ??
+      (await web.blog.comments.read(id))
     const exists = comment !== undefined && comment.status !== 'deleted'
     // Deleting the comment is allowed even if its post is gone.
     const isAllowed =

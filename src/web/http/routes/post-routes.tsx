@@ -163,9 +163,7 @@ async function redirectToComment(
     first.next === null
       ? undefined
       : await web.blog.comments.read(id, post.id).catch(ignoreProvisionalAbsence)
-  if (comment?.status !== 'approved' || comment.postId !== post.id) {
-    return missingPage(web, dependsOn)
-  }
+  if (comment?.status !== 'approved') return missingPage(web, dependsOn)
   return to(`?comments=${encodeURIComponent(web.blog.comments.cursorAt(comment))}`)
 }
 

@@ -51,3 +51,17 @@ test('moderating through the API with a postId works while index queries fail', 
   })
   expect([response.status, await statusNow()]).toEqual([200, 'spam'])
 })
+
+test("the API does not find a comment with another post's id, and ignores a postId that is not an id", async () => {
+  const { token } = await blogs[1].tokens.create({ name: 'program', scope: 'write' })
+  const { post } = await blogs[1].posts.create({ title: 'B' }, { by: 'ann' })
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
+  const moderateAndRead = async (postId: string) => {
+    const path = `/api/comments/${comment.id}?postId=${postId}`
+    const body = JSON.stringify({ status: 'spam' })
+    const moderated = await other.request(path, { method: 'PATCH', headers, body })
+    return [moderated.status, (await other.request(path, { headers })).status, await statusNow()]
+  }
+  expect(await moderateAndRead(post.id)).toEqual([404, 404, 'pending'])
+  expect(await moderateAndRead('')).toEqual([200, 200, 'spam'])
+})
