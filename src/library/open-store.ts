@@ -7,6 +7,7 @@ import { readEnvironment, type Environment } from '../cli/startup/environment.ts
 import { systemMachine } from '../cli/startup/machine.ts'
 import { openCommandStore } from '../cli/commands/store/open-store.ts'
 import { OperationError, ignoreStoreError } from '../common/errors.ts'
+import { keepAlive } from '../common/keep-alive.ts'
 import type { Log } from '../common/ports.ts'
 import { defaultSiteName, siteNamePattern } from '../common/site-names.ts'
 import { CommandError } from '../common/terminal/command-error.ts'
@@ -54,6 +55,16 @@ function toEnvironment(options: unknown = {}): Environment {
 }
 
 export async function openStore(options: StoreOptions): Promise<Store> {
+  const allowExit = keepAlive()
+  try {
+    return await open(options, allowExit)
+  } catch (error) {
+    allowExit()
+    throw error
+  }
+}
+
+async function open(options: StoreOptions, onClosed: () => void): Promise<Store> {
   const environment = toEnvironment(options)
   const machine = systemMachine('warn')
   const log: Log = options.log ?? machine.log
@@ -73,5 +84,5 @@ export async function openStore(options: StoreOptions): Promise<Store> {
   // A script may end before the first scheduled sweep, and no server would complete its interrupted writes.
   if (!opened.isShared) await sweeper.catchUp().catch(ignoreStoreError)
   sweeper.startRepairs()
-  return createStore(opened.blog, machine.clock, () => opened.close())
+  return createStore(opened.blog, machine.clock, () => opened.close().finally(onClosed))
 }

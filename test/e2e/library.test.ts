@@ -1,9 +1,10 @@
 /** `openStore`, in a project that has the package's published files and its dependencies. */
 
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import manifest from '../../package.json' with { type: 'json' }
@@ -100,4 +101,40 @@ test('posts are listed as soon as the store is reopened after an exit without cl
     console.log((await store.posts.list({ limit: 100 })).posts.length)
     await store.close()`)
   expect(printed).toBe('90\n')
+})
+
+test.concurrent.for([
+  [
+    'an open store keeps the process alive until it is closed',
+    `const store = await openStore({ nodes })
+    await node.stop()
+    await store.posts.create({ title: 'T' }).catch(report)
+    await new Promise((resolve) => setTimeout(resolve, 50).unref())
+    await store.close()`,
+  ],
+  [
+    'a call of a Riak client keeps the process alive until it settles',
+    `const riak = await connectRiak({ nodes })
+    await node.stop()
+    await riak.ping().catch(report)`,
+  ],
+  [
+    'a call of a blog keeps the process alive until it settles',
+    `const blog = await openBlog({ riak: await connectRiak({ nodes }), site: 'blog' })
+    await blog.ring.start()
+    await node.stop()
+    await blog.posts.create({ title: 'T' }, { by: 'ann' }).catch(report)`,
+  ],
+])('after its node has stopped, %s', async ([, program], { expect }) => {
+  const script = `
+    import { connectRiak, openBlog, openStore } from 'ringpost'
+    import { startRiak } from 'ringpost/riak'
+    import { bucketTypes } from 'ringpost/testing'
+    const node = await startRiak({ bucketTypes })
+    const nodes = ['127.0.0.1:' + node.pbPort]
+    const report = (error) => console.log(error.code)
+    ${program}`
+  const args = ['--input-type=module', '--eval', script]
+  const { stdout } = await promisify(execFile)('node', args, { cwd: project, timeout: 60_000 })
+  expect(stdout).toBe('BLOG_UNAVAILABLE\n')
 })

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { CommanderError, type Command } from 'commander'
 import { StoreError } from '../errors.ts'
+import { keepAlive } from '../keep-alive.ts'
 import { CommandError } from './command-error.ts'
 import { isLongRunning } from './shutdown.ts'
 import { systemTerminal, type Terminal } from './terminal.ts'
@@ -32,8 +33,7 @@ export async function runProgram(program: Program): Promise<void> {
 
 /** @returns 0 on success, 1 on failure, 2 for invalid usage or configuration. */
 async function runCommand(create: () => Command, print: (error: unknown) => void): Promise<number> {
-  // Timers of `Clock` do not keep the process alive: without this, a command that waits for one would end.
-  const keepAlive = setInterval(() => undefined, 2 ** 30)
+  const allowExit = keepAlive()
   try {
     await create().parseAsync(process.argv.slice(2), { from: 'user' })
     return 0
@@ -43,7 +43,7 @@ async function runCommand(create: () => Command, print: (error: unknown) => void
     if (!(error instanceof CommandError && error.message === '')) print(error)
     return error instanceof CommandError ? error.exitCode : 1
   } finally {
-    clearInterval(keepAlive)
+    allowExit()
   }
 }
 

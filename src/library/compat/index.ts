@@ -9,6 +9,7 @@ import {
   type DeprecatedBlogOptions,
   type DeprecatedConnectOptions,
 } from './deprecated.ts'
+import { keepAliveInCalls, keepAliveInParts, keepAliveUntil } from './pending-calls.ts'
 import { createApp as appOf, type AppDeps, type BlogApp } from '../../web/http/app.tsx'
 import { checkConfig } from '../../web/http/context/check-config.ts'
 import { connectRiak as connect, type ConnectOptions } from '../../riak/client/connect-riak.ts'
@@ -47,7 +48,8 @@ export function connectRiak({
   callOwn: _ignored,
   ...options
 }: ClientOptions): Promise<RiakKv> {
-  return connect({ clock, random: dice ?? random, log, ...options })
+  const connecting = connect({ clock, random: dice ?? random, log, ...options })
+  return keepAliveUntil(connecting).then(keepAliveInCalls)
 }
 
 export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blog> {
@@ -58,7 +60,7 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
     passwords,
     firstBlog: beside,
     ...options,
-  }).then(addDeprecatedNames)
+  }).then((blog) => addDeprecatedNames(keepAliveInParts(blog)))
 }
 
 /**
@@ -71,5 +73,5 @@ export function createApp(options: AppOptions): BlogApp {
     throw new TypeError('createApp: blog must be the result of `await openBlog({ riak, site })`')
   const { beside, ...deps } = options
   const config = checkConfig(deps.config, deps.log ?? log, random)
-  return appOf({ clock, log, firstApp: beside, ...deps, config })
+  return keepAliveInCalls(appOf({ clock, log, firstApp: beside, ...deps, config }))
 }
