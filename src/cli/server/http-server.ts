@@ -19,6 +19,7 @@ import { listenAt } from '../../common/adapters/listen-at.ts'
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { systemCode } from '../../common/errors.ts'
+import type { SlowPhase } from '../../web/http/app.tsx'
 import { createRequestScheduler } from './request-scheduler.ts'
 
 /** After this many requests the connection is closed, so that a load balancer can choose another server. */
@@ -36,13 +37,6 @@ export const httpRequestsPerTurn = 64
 const uncachedPerTurn = (waitedMs: number): number => (waitedMs < 100 ? 1 : 3)
 /** The grace period for requests in flight at shutdown. */
 const stopMsMax = 10_000
-
-/** Path and query of requests that upload files. */
-const uploadPath = /^\/(?:(?:api|admin)\/media|admin\/import)(?:\?|$)/
-/** Micropub uploads. An invalid token in the header is rejected immediately. */
-const appUploadPath = /^\/micropub(?:\/media)?(?:\?|$)/
-/** This response starts only after the export is complete. */
-const exportPath = /^\/admin\/export(?:\?|$)/
 
 export interface FetchHandler {
   fetch(request: Request, bindings: object): Response | Promise<Response>
@@ -67,7 +61,7 @@ export const defaultHttpLimits = {
   httpConnectionsMax: 8_192,
   /** How often connection timeouts are checked. */
   httpCheckEveryMs: 5_000,
-  /** The timeout for uploads (the largest file at 600 kbit/s) and for preparing an export. */
+  /** The timeout for uploads (the largest file at 600 kbit/s) and slow responses, which routes opt into with `extendTimeout`. */
   httpUploadMs: 900_000,
   /** A client that stops reading its response for this long is disconnected. */
   httpSilenceMs: 60_000,
@@ -87,16 +81,16 @@ function toServerOptions(bounds: PageServerBounds): ServerOptions {
   }
 }
 
-/** Uploads and exports get longer timeouts. The app rejects them immediately without a valid session. */
+/** The timer of each request whose body must arrive within `httpRequestMs`. */
+const bodyTimers = new WeakMap<IncomingMessage, NodeJS.Timeout>()
+
 function enforceBodyTimeout(incoming: IncomingMessage, bounds: PageServerBounds): void {
-  const { method, url = '' } = incoming
-  if (method === 'GET' || method === 'HEAD' || uploadPath.test(url)) return
-  if (appUploadPath.test(url) && /^Bearer +\S+$/i.test(incoming.headers.authorization ?? '')) return
-  if (exportPath.test(url)) incoming.setTimeout(bounds.httpUploadMs)
+  if (incoming.method === 'GET' || incoming.method === 'HEAD') return
   const timer = setTimeout(() => {
     // defence: body-timeout
     if (!incoming.complete) incoming.socket.destroy()
   }, bounds.httpRequestMs)
+  bodyTimers.set(incoming, timer)
   incoming.once('close', () => clearTimeout(timer))
 }
 
@@ -126,7 +120,11 @@ export async function startPageServer(
   // quarter of the time.
   const handleRequest = getRequestListener(
     (request, { incoming, outgoing }) => {
-      const bindings = { incoming, outgoing, uncachedTurn }
+      const extendTimeout = (phase: SlowPhase): void => {
+        if (phase === 'upload') clearTimeout(bodyTimers.get(incoming as IncomingMessage))
+        else incoming.socket.setTimeout(bounds.httpUploadMs)
+      }
+      const bindings = { incoming, outgoing, uncachedTurn, extendTimeout }
       return (
         app?.fetch(request, bindings) ??
         appReady.then((handler) => handler.fetch(request, bindings))

@@ -40,6 +40,7 @@ export type {
   ReportedMember,
   ReportedServers,
 } from './context/app-context.ts'
+export type { SlowPhase } from './request/env.ts'
 export type { Metrics } from './metrics/metrics.ts'
 export type { FileToImport, Imports, ImportState } from './context/app-context.ts'
 export { createRenderedPosts, type RenderedPosts }

@@ -14,7 +14,7 @@ import { InvalidInputError, OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { errorPage, UnsavedText } from '../pages/error-pages.tsx'
-import type { Env } from '../request/env.ts'
+import { extendTimeout, type Env } from '../request/env.ts'
 import {
   WebError,
   describeError,
@@ -105,6 +105,8 @@ const routesForSite = ({ isAdditionalSite }: AppContext): readonly AdminRoute[] 
 async function authorize(context: GuestContext, route: AdminRoute): Promise<AdminContext> {
   const { web, c } = context
   const signedIn = await requireRole(web, c, route.role)
+  if (route.upload !== undefined) extendTimeout(c.env, 'upload')
+  if (route.isSlow === true) extendTimeout(c.env, 'response')
   const menu = routesForSite(web).flatMap(({ path, menu: name, role, under, isOffered }) =>
     name !== undefined && hasRole(signedIn.role, role) && isOffered?.(web) !== false
       ? [{ path, name, under }]

@@ -80,10 +80,12 @@ export interface AdminRoute {
   /** Must have no side effects. */
   readonly get?: (context: AdminContext) => Promise<Response>
   readonly post?: (context: AdminFormContext) => Promise<Response>
-  /** A POST with files, which are read only after the role was checked. */
+  /** A POST with files, which are read only after the role was checked. It gets the upload timeout. */
   readonly upload?: (context: AdminContext) => Promise<Response>
   /** The maximum body size. Defaults to `limits.formBytesMax`. */
   readonly formBytesMax?: number
+  /** Whether the response may take minutes to start. Raise the timeout in the documented proxy configurations too. */
+  readonly isSlow?: boolean
 }
 
 const admin = { role: 'admin' } as const
@@ -166,7 +168,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: kinds.path, ...tab('kinds'), get: kinds.show, post: kinds.submit },
   { path: importPath, ...tab('import'), get: importing.show, upload: importing.startImport },
   { path: nextStepPath, ...admin, post: importing.confirmOrUndo },
-  { path: exportPath, ...admin, post: importing.downloadExport },
+  { path: exportPath, ...admin, isSlow: true, post: importing.downloadExport },
   { path: people.path, ...tab('people'), get: people.show, post: people.submit },
   {
     path: subscribers.filePath,

@@ -23,7 +23,7 @@ import { limits } from '../../../common/limits.ts'
 import type { Blog, Scope, ReadTuning, WriteTuning } from '../../../store/blog/blog.ts'
 import { apiKey } from '../cache/page-key.ts'
 import type { AppContext } from '../context/app-context.ts'
-import type { Env } from '../request/env.ts'
+import { extendTimeout, type Env } from '../request/env.ts'
 import { requireFound, WebError, type WebErrorCode } from '../request/problem.ts'
 import { readJsonObject } from '../request/read-body.ts'
 import { corsHeaders } from './cors.ts'
@@ -51,7 +51,7 @@ interface EndpointMetadata {
   readonly responseHeaders?: readonly ResponseHeader[]
   /** Error codes in addition to the common ones. */
   readonly errorCodes?: readonly ErrorCode[]
-  /** Whether the body is a file, either raw or multipart. */
+  /** Whether the body is a file, either raw or multipart. It gets the upload timeout. */
   readonly takesFile?: true
   /** Optional parameters or fields that are ignored if they are invalid. See `IgnoredInput.parse`. */
   readonly lenient?: readonly string[]
@@ -123,6 +123,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
       const { scope } = definition
       const authenticated = await authenticate(web.blog, c.req.raw.headers)
       const caller = scope === 'none' ? authenticated : requireScope(authenticated, scope)
+      if (definition.takesFile) extendTimeout(c.env, 'upload')
       const ignored = new IgnoredInput(c.req.header('prefer'))
       const parameters = readParameters(c.req.url)
       ignored.checkParameters(

@@ -1,5 +1,8 @@
 /** The app's Hono bindings and context variables. */
 
+/** What may take minutes: receiving the request's body, or starting its response. */
+export type SlowPhase = 'upload' | 'response'
+
 /** Handed over by `@hono/node-server`; absent under `app.request()`. */
 export interface NodeBindings {
   readonly incoming?: {
@@ -9,6 +12,8 @@ export interface NodeBindings {
   }
   /** Resolves when an admitted cache miss may start, which spreads them over event loop turns. */
   readonly uncachedTurn?: () => Promise<void>
+  /** @internal */
+  readonly extendTimeout?: (phase: SlowPhase) => void
   /** The server requests one of its own pages to update the cache (`cache/page-revalidator.ts`). */
   readonly isRevalidation?: true
 }
@@ -25,3 +30,8 @@ export type Env = {
 
 export const isRevalidation = (bindings: NodeBindings | undefined): boolean =>
   bindings?.isRevalidation === true
+
+/** Gives this request the server's upload timeout. Call it only after the sender is authorised. */
+export function extendTimeout(bindings: NodeBindings | undefined, phase: SlowPhase): void {
+  bindings?.extendTimeout?.(phase)
+}

@@ -1,10 +1,18 @@
 /** Tests the limits on deliberately slow clients, with timeouts shortened to fractions of a second. */
 
+import type { IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 
 import { startPageServer, defaultHttpLimits } from '../../../../src/cli/server/http-server.ts'
-import type { PageServer, PageServerBounds } from '../../../../src/cli/server/http-server.ts'
+import type {
+  FetchHandler,
+  PageServer,
+  PageServerBounds,
+} from '../../../../src/cli/server/http-server.ts'
+import { limits } from '../../../../src/common/limits.ts'
+import { adminRoutes } from '../../../../src/web/http/admin/routes.ts'
+import { openTestApp } from '../../../support/test-app.ts'
 import { parseRawResponses, openRaw, type Peer } from '../../../support/raw-http.ts'
 import { until } from '../../../support/program.ts'
 
@@ -21,7 +29,14 @@ const relaxedLimits: PageServerBounds = {
 
 let server: PageServer | undefined
 const sockets: Socket[] = []
+/** The requests that reached the app of `startApp`. */
+let received: IncomingMessage[] = []
+/** By URL, the socket's idle timeout when that app responded. */
+let idleTimeouts = new Map<string | undefined, number | undefined>()
 afterEach(async () => {
+  vi.useRealTimers()
+  received = []
+  idleTimeouts = new Map()
   for (const socket of sockets.splice(0)) socket.destroy()
   await server?.close()
   server = undefined
@@ -30,11 +45,26 @@ afterEach(async () => {
 /** Starts a server that reads each body and responds with its length. */
 async function start(
   bounds: Partial<PageServerBounds>,
-  reply: (request: Request) => Response | Promise<Response> = async (request) =>
+  reply: FetchHandler['fetch'] = async (request) =>
     new Response(String((await request.arrayBuffer()).byteLength)),
 ): Promise<void> {
   server = await startPageServer({ host: '127.0.0.1', port: 0 }, { ...relaxedLimits, ...bounds })
   server.attach({ fetch: reply })
+}
+
+/** Serves the real app. @returns an administrator's request headers. */
+async function startApp(bounds: Partial<PageServerBounds>) {
+  const app = openTestApp({ imports: { last: () => undefined, begin: () => Promise.resolve() } })
+  app.blog.addAccount('ann', 'admin')
+  const { cookie } = await app.blog.signIn('ann')
+  await start(bounds, async (request, bindings) => {
+    const { incoming } = bindings as { incoming: IncomingMessage }
+    received.push(incoming)
+    const response = await app.fetch(request, bindings)
+    idleTimeouts.set(incoming.url, incoming.socket.timeout)
+    return response
+  })
+  return { app, headers: `Cookie: ${cookie}\r\nSec-Fetch-Site: same-origin\r\n` }
 }
 
 async function open(): Promise<Peer> {
@@ -93,21 +123,45 @@ test('an endless body hits the request timeout', async () => {
   await isServed()
 })
 
-test('only uploads get the longer upload timeout', async () => {
-  await start({ httpRequestMs: 200 })
-  const begin = async (path: string): Promise<Peer> => {
-    const peer = await open()
-    peer.socket.write(`POST ${path} HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nhalf `)
-    return peer
+test('only authorised uploads outlast the request timeout', async () => {
+  const { app, headers } = await startApp({})
+  const { token } = await app.blog.tokens.create({ name: 'app', scope: 'write' })
+  const verifications = vi.spyOn(app.blog.apps, 'holder')
+  const uploads = [
+    ...adminRoutes.filter(({ upload }) => upload !== undefined).map(({ path }) => path),
+    ...['/api/media?name=a.png', '/micropub', '/micropub/media', '/xmlrpc'],
+  ]
+  const others = ['/admin/settings', '/api/posts', '/micropub?anonymous', '/xmlrpc?anonymous']
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  for (const path of [...uploads, ...others]) {
+    // MetaWeblog has its token in the body, which is verified once the body is too large for a form.
+    const body = path === '/xmlrpc' ? token.padEnd(limits.postFormBytesMax + 1) : '--b'
+    const credentials = path.startsWith('/admin') ? headers : `Authorization: Bearer ${token}\r\n`
+    const { socket } = await open()
+    socket.write(
+      `POST ${path} HTTP/1.1\r\nHost: x\r\n${path.endsWith('anonymous') ? '' : credentials}` +
+        `Content-Type: ${path === '/api/posts' ? 'application/json' : 'multipart/form-data; boundary=b'}\r\n` +
+        `Content-Length: ${body.length + 1}\r\n\r\n${body}`,
+    )
   }
-  const [file, text] = [await begin('/api/media?name=a.png'), await begin('/api/mediate')]
-  await until('the ordinary request times out', 10_000, () => text.isClosed)
-  file.socket.write('whole')
-  await until('the upload completes', 10_000, () => file.said.endsWith('10'))
-  await server?.close()
-  await start({ httpUploadMs: 200, httpHeadersMs: 200 })
-  const endless = await begin('/admin/media')
-  await until('the upload times out', 10_000, () => endless.isClosed)
+  await vi.waitFor(() => {
+    const reading = received.filter(({ readableDidRead }) => readableDidRead)
+    expect(reading.map(({ url }) => url).sort()).toEqual([...uploads, ...others].sort())
+    expect(verifications.mock.settledResults).toHaveLength(3)
+  }, 10_000)
+  vi.advanceTimersByTime(longTimeoutMs)
+  const closed = received.filter(({ socket }) => socket.destroyed)
+  expect(closed.map(({ url }) => url).sort()).toEqual(others.sort())
+})
+
+test('an endless upload hits the upload timeout', async () => {
+  const { headers } = await startApp({ httpUploadMs: 200, httpHeadersMs: 200 })
+  const peer = await open()
+  peer.socket.write(
+    `POST /admin/media HTTP/1.1\r\nHost: x\r\n${headers}Content-Length: 10\r\n\r\nhalf`,
+  )
+  await until('it is closed', 10_000, () => peer.isClosed)
+  expect(parseRawResponses(peer.said).map(({ status }) => status)).toEqual([408])
 })
 
 test('connections with a missing or truncated body are closed', async () => {
@@ -130,18 +184,18 @@ test('an idle connection is closed after the keep-alive timeout', async () => {
 })
 
 test('an export download may take longer to start than other responses', async () => {
-  let pack: () => void = () => undefined
-  const packed = new Promise<void>((resolve) => (pack = resolve))
-  await start({ httpSilenceMs: 200 }, () => packed.then(() => new Response('PK')))
-  const send = async (path: string): Promise<Peer> => {
-    const peer = await open()
-    peer.socket.write(`POST ${path} HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n`)
-    return peer
+  const { headers } = await startApp({ httpUploadMs: 2 * longTimeoutMs })
+  for (const path of ['/admin/export', '/admin/posts']) {
+    const { socket } = await open()
+    socket.write(
+      `POST ${path} HTTP/1.1\r\nHost: x\r\n${headers}Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 0\r\n\r\n`,
+    )
   }
-  const [download, other] = [await send('/admin/export'), await send('/admin/posts')]
-  await until('the ordinary request times out', 10_000, () => other.isClosed)
-  pack()
-  await until('the export arrives', 10_000, () => download.said.endsWith('PK'))
+  await until('both are handled', 10_000, () => idleTimeouts.size === 2)
+  expect(Object.fromEntries(idleTimeouts)).toEqual({
+    '/admin/export': 2 * longTimeoutMs,
+    '/admin/posts': longTimeoutMs,
+  })
 })
 
 test('a client that does not read its response is disconnected, freeing its slot', async () => {

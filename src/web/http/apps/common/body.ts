@@ -1,9 +1,12 @@
 /** Reads request bodies that may contain files and the access token. */
 
+import type { Context } from 'hono'
+
 import { limits } from '../../../../common/limits.ts'
 import { decodeUri, unique } from '../../../../common/text.ts'
 import type { TokenHolder } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
+import { extendTimeout, type Env } from '../../request/env.ts'
 import { WebError } from '../../request/problem.ts'
 import { throwTruncatedBody } from '../../request/read-body.ts'
 import { bearerToken, requireGrant, requireToken, uploadGrants } from './permissions.ts'
@@ -31,11 +34,12 @@ async function authenticate(web: AppContext, request: Request, body: Buffer): Pr
 
 /**
  * Accepts an unauthenticated body only up to the comment form's size limit. Above the post form's limit, the token
- * must allow uploads, and the bytes count towards the limit for all uploads while `act` runs.
+ * must allow uploads, the request gets the upload timeout, and the bytes count towards the limit for all uploads while
+ * `act` runs.
  */
 export async function withBody<T>(
   web: AppContext,
-  request: Request,
+  { req: { raw: request }, env }: Context<Env>,
   bytesMax: number,
   act: (body: Buffer) => Promise<T>,
 ): Promise<T> {
@@ -67,6 +71,7 @@ export async function withBody<T>(
     await authenticate(web, request, Buffer.concat(chunks, tokenWithinBytes)),
     uploadGrants,
   )
+  extendTimeout(env, 'upload')
   return web.uploads.hold(declared, async () => {
     if (!(await endsWithin(bytesMax))) throw tooLarge
     return act(Buffer.concat(chunks.splice(0)))

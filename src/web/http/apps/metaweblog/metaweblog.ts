@@ -152,7 +152,7 @@ function xmlResponse(xml: string, type: string): Response {
  * Faults are sent with status 200 and use an HTTP status as their code. Code 403 makes apps prompt for the password.
  */
 export async function call(web: AppContext, c: Context<Env>): Promise<Response> {
-  const xml = await withBody(web, c.req.raw, callBytesMax, (body) => dispatch(web, body)).catch(
+  const xml = await withBody(web, c, callBytesMax, (body) => dispatch(web, body)).catch(
     (error: unknown) => {
       const { status, code, description } = toFailure(web, c, error)
       return writeFault(

@@ -16,7 +16,7 @@ import { appPaths } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { parseBoundary } from '../../files/multipart.ts'
 import { storeUpload, type UploadedFile } from '../../files/uploads.ts'
-import type { Env } from '../../request/env.ts'
+import { extendTimeout, type Env } from '../../request/env.ts'
 import {
   AppError,
   validate,
@@ -115,15 +115,17 @@ export const query: Handler = withJsonErrors(async (web, c) => {
 /** A token in the header is verified before the body is read. */
 async function receive(
   web: AppContext,
-  { req: { raw: request } }: Context<Env>,
+  c: Context<Env>,
   handle: (context: TokenContext, submission: Submission) => Promise<Response>,
 ): Promise<Response> {
-  const token = bearerToken(request.headers)
+  const { headers } = c.req.raw
+  const token = bearerToken(headers)
   const byHeader = token === undefined ? undefined : await requireToken(web, token)
-  const type = request.headers.get('content-type')
+  if (byHeader !== undefined) extendTimeout(c.env, 'upload')
+  const type = headers.get('content-type')
   const withFiles = limits.mediaBytesMax + limits.uploadFormBytesMax
   const bytesMax = parseBoundary(type) === undefined ? limits.requestBytesMax : withFiles
-  return withBody(web, request, bytesMax, async (body) => {
+  return withBody(web, c, bytesMax, async (body) => {
     const submission = await readSubmission(type, body)
     if (token !== undefined && (submission.token ?? token) !== token) throw new TwoTokensError()
     return handle(
