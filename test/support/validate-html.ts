@@ -1,4 +1,4 @@
-/** Runs html-validate with the same rules for public and admin pages. */
+/** Validates public and admin pages with the same rules: those of html-validate, and one for versioned forms. */
 
 import { HtmlValidate, StaticConfigLoader } from 'html-validate'
 
@@ -25,7 +25,25 @@ const validator = new HtmlValidate(loader)
 /** Returns each error as `rule: message (selector)`. */
 export async function findHtmlErrors(html: string): Promise<string[]> {
   const report = await validator.validateString(html)
-  return report.results.flatMap(({ messages }) =>
+  const errors = report.results.flatMap(({ messages }) =>
     messages.map((error) => `${error.ruleId}: ${error.message} (${error.selector ?? ''})`),
   )
+  return [...errors, ...findRestorableVersions(html)]
+}
+
+/** The hidden fields of the forms that browsers may restore. Any other is assumed to be a version. */
+const unversionedFields: ReadonlySet<string> = new Set([
+  ...['next', 'username', 'key', 'token', 'zone'], // Signing in and setting a password.
+  ...['ticket', 'stamp', 'parent', 'author', 'status', 'find', 'cursor'], // Comments and replies.
+])
+
+/** Finds forms in which Back would restore old values beside a current version. */
+function findRestorableVersions(html: string): string[] {
+  return [...html.matchAll(/(<form [^>]*method="post"[^>]*>)(.*?)<\/form>/gs)]
+    .filter(([, tag = '']) => !tag.includes('autocomplete="off"'))
+    .flatMap(([, tag = '', content = '']) =>
+      [...content.matchAll(/<input(?=[^>]* type="hidden")[^>]* name="([^"]*)"/g)]
+        .filter(([, name = '']) => !unversionedFields.has(name))
+        .map(([, name]) => `restorable-version: "${name}" needs autocomplete="off" (${tag})`),
+    )
 }

@@ -33,7 +33,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'passkey.js': script('passkey', 'esm'),
   'picture.js': script('picture', 'esm'),
   'publish-step.js': script('publish-step', 'esm'),
-  'reply.js': script('reply', 'esm'),
+  'unsaved-text.js': script('unsaved-text', 'esm'),
   'setup.js': script('setup', 'esm'),
   'lab.js': script('lab', 'esm'),
   'lab-collaboration.js': script('lab-collaboration', 'esm'),

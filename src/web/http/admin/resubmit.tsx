@@ -8,6 +8,7 @@ import { UnsavedText } from '../pages/error-pages.tsx'
 import { WebError } from '../request/problem.ts'
 import { localiseReason, useAdminMessages } from '../i18n/locale.ts'
 import { fill, fillWith } from '../i18n/messages.ts'
+import { Form } from '../pages/form.tsx'
 import { barePage, type GuestContext } from './common/admin-page.tsx'
 import { loginPath, accountPath } from './common/paths.ts'
 import { Submit } from './common/field.tsx'
@@ -32,12 +33,12 @@ function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): 
     return <p>{fillWith(messages.passwords, { account: linkTo(accountPath) })}</p>
   }
   return (
-    <form method="post" action={path}>
+    <Form action={path}>
       {fields.map(([name, value]) => (
         <input type="hidden" name={name} value={value} />
       ))}
       <Submit label={messages.submit} />
-    </form>
+    </Form>
   )
 }
 

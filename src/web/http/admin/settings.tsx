@@ -13,6 +13,7 @@ import {
 import { localiseDefaults } from '../page-data/layout-data.ts'
 import { ignoreStoreError, UnseenRetractionError } from '../../../common/errors.ts'
 import { fillWith } from '../i18n/messages.ts'
+import { Form } from '../pages/form.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   TextArea,
@@ -100,7 +101,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
         ) : null}
         {hasErrors ? <Notice isBad>{messages.validationFailed}</Notice> : null}
         <SkippedFields fields={skipped.map(([name, text]) => [settings[name].label, text])} />
-        <form method="post" action={path}>
+        <Form action={path}>
           <Hidden seen={state.seen} seenOrigins={state.seenOrigins.join(' ')} />
           <ShownHashFields hashes={hashes} />
           {settingNames.map((name) => {
@@ -120,7 +121,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
             )
           })}
           <Submit label={messages.save} />
-        </form>
+        </Form>
       </>
     ),
   })

@@ -49,8 +49,8 @@ export interface Assets {
   readonly setupScript: Asset
   /** For the publish step: makes the browser's Back button work. */
   readonly publishStepScript: Asset
-  /** @internal Warns before a typed reply is discarded. */
-  readonly replyScript: Asset
+  /** @internal Warns before typed text is discarded. */
+  readonly unsavedTextScript: Asset
   /** Adds uploading to image URL fields. */
   readonly imageUploadScript: Asset
   /** For signing in with a passkey, and adding one. */
@@ -163,7 +163,7 @@ function readAssets(): Assets {
     setupScript: script('setup'),
     passkeyScript: script('passkey'),
     appearanceScript: script('appearance'),
-    replyScript: script('reply'),
+    unsavedTextScript: script('unsaved-text'),
     imageUploadScript: script('picture'),
 
     listingScript: script('listing'),

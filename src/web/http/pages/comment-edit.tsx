@@ -15,6 +15,7 @@ import {
 } from '../comments/comment-form.tsx'
 import { UnsavedText } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
+import { Form } from './form.tsx'
 import { useLocale } from '../i18n/locale.ts'
 import { fill, fillWith } from '../i18n/messages.ts'
 
@@ -44,14 +45,14 @@ export function EditForm(props: EditProps): Child {
       </p>
       {preview === undefined ? null : <Preview comment={preview} isFocused={errors.size === 0} />}
       <FormErrors errors={errors} />
-      <form method="post" action={action} class="respond">
+      <Form action={action} class="respond">
         <input type="hidden" name="stamp" value={stamp} />
         <input type="hidden" name="seen" value={seen} />
         <BodyField value={body} error={errors.get('body')} isFocused={errors.has('body')} />
         <Honeypot />
         <SubmitButtons send={commentForm.save} />
-      </form>
-      <form method="post" action={action} class="respond">
+      </Form>
+      <Form action={action} class="respond">
         <details>
           <summary>{editComment.delete}</summary>
           <p>{editComment.deleteHint}</p>
@@ -61,7 +62,7 @@ export function EditForm(props: EditProps): Child {
             </button>
           </p>
         </details>
-      </form>
+      </Form>
     </section>
   )
 }

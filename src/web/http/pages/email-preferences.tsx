@@ -11,6 +11,7 @@ import { secretUrlHeaders } from '../request/security.ts'
 import { useMessages } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
 import { htmlPage } from './layout.tsx'
+import { Form } from './form.tsx'
 
 export interface EmailPreferencesProps {
   /** The signed key in the link. */
@@ -53,7 +54,7 @@ function EmailPreferences({ key, choices, comment, isResult }: EmailPreferencesP
           <a href={path}>{replyNotifications.change}</a>
         </p>
       ) : (
-        <form method="post" action={path} class="respond">
+        <Form action={path} class="respond">
           <input type="hidden" name="seen" value={choices.version ?? ''} />
           <p class="buttons">
             {buttons.map(({ choice, words }, at) => (
@@ -67,7 +68,7 @@ function EmailPreferences({ key, choices, comment, isResult }: EmailPreferencesP
               </button>
             ))}
           </p>
-        </form>
+        </Form>
       )}
       {comment === undefined ? null : (
         <p>

@@ -10,6 +10,7 @@ import { secretUrlHeaders } from '../request/security.ts'
 import { useMessages } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
 import { htmlPage } from './layout.tsx'
+import { Form } from './form.tsx'
 
 const frequencies = ['each', 'weekly'] as const
 
@@ -22,7 +23,7 @@ export interface SubscribeFormProps {
 export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFormProps): Child {
   const { newsletter, replyNotifications, layout } = useMessages()
   return (
-    <form method="post" action="/subscribe">
+    <Form action="/subscribe" autocomplete="on">
       <div class={error === undefined ? 'field' : 'field wrong'}>
         <label for="address">{newsletter.email}</label>
         <input
@@ -50,7 +51,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
       <p class="buttons">
         <button type="submit">{layout.subscribe}</button>
       </p>
-    </form>
+    </Form>
   )
 }
 
@@ -58,7 +59,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
 export function SignupBox(): Child {
   const { newsletter, replyNotifications, layout } = useMessages()
   return (
-    <form class="notice signup" method="post" action="/subscribe">
+    <Form class="notice signup" action="/subscribe" autocomplete="on">
       <h2>{newsletter.title}</h2>
       <p class="buttons">
         <input
@@ -73,7 +74,7 @@ export function SignupBox(): Child {
       </p>
       <Honeypot id="signup-fax" />
       <p class="hint">{replyNotifications.optInHint}</p>
-    </form>
+    </Form>
   )
 }
 
@@ -152,7 +153,7 @@ export function SubscriptionChoices(props: {
       <p>
         <bdi>{email}</bdi>
       </p>
-      <form method="post" action={action}>
+      <Form action={action}>
         <input type="hidden" name="seen" value={subscriber.version ?? ''} />
         <p class="buttons">
           {buttons.map(([choice, label], at) => (
@@ -166,7 +167,7 @@ export function SubscriptionChoices(props: {
             </button>
           ))}
         </p>
-      </form>
+      </Form>
     </>
   )
 }

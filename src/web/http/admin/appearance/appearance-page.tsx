@@ -16,6 +16,7 @@ import { buildNavigation } from '../../pages/layout.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { useAdminMessages, useMessages } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { Button, Field } from '../common/field.tsx'
 import { linkTo } from '../common/components.tsx'
 
@@ -178,7 +179,7 @@ export function AppearanceForm(props: {
   const home = knownOrDefault(homeNames, look.home)
   return (
     <div class="appearance">
-      <form method="post" action={appearancePath} id="look">
+      <Form action={appearancePath} id="look">
         {/* Enter in a field activates the first button, so that button must not save anything. */}
         <p class="buttons">
           <Button
@@ -257,7 +258,7 @@ export function AppearanceForm(props: {
             {`\n${look.css ?? ''}`}
           </textarea>
         </details>
-      </form>
+      </Form>
       <div class="look-shown">
         <noscript>
           <p class="hint">{messages.previewHint}</p>
@@ -267,7 +268,7 @@ export function AppearanceForm(props: {
           <iframe name="look" title={messages.preview}></iframe>
         </div>
       </div>
-      <form class="theme" method="post" action={themePath} enctype="multipart/form-data">
+      <Form class="theme" action={themePath} enctype="multipart/form-data">
         <h2>{messages.file}</h2>
         <p>
           {fillWith(messages.exportTheme, {
@@ -281,7 +282,7 @@ export function AppearanceForm(props: {
         <label for="file">{messages.importFile}</label>
         <input id="file" name="file" type="file" accept="application/json,.json" required={true} />
         <button type="submit">{messages.importTheme}</button>
-      </form>
+      </Form>
     </div>
   )
 }

@@ -13,6 +13,7 @@ import { Notice } from '../common/components.tsx'
 import { freshSecret, TokenList, TokenToCopy } from '../users/tokens.tsx'
 import { allGrants, createCode, getIssuer, readRequest } from './authorization.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
+import { Form } from '../../pages/form.tsx'
 
 const path = appPaths.consent
 
@@ -44,12 +45,12 @@ async function show(
         {created && <TokenToCopy {...created} />}
         <p>{fillWith(apps.intro, { address: <code>{web.links.absolute('/')}</code> })}</p>
         <TokenList tokens={tokens} action={path} />
-        <form method="post" action={path} class="narrow">
+        <Form action={path} class="narrow">
           <h2>{messages.create}</h2>
           <Hidden secret={freshSecret(context)} />
           <Field name="name" label={messages.name} hint={apps.tokenHint} isRequired />
           <Submit label={messages.createButton} does="create" />
-        </form>
+        </Form>
       </>
     ),
   })
@@ -113,7 +114,7 @@ function showConsent(context: AdminContext, fields: URLSearchParams): Promise<Re
     title: fill(messages.consentTitle, { app: client.host }),
     headers: { 'content-security-policy': policy },
     children: (
-      <form method="post" action={appPaths.consent} class="narrow">
+      <Form action={appPaths.consent} class="narrow">
         <Hidden
           {...Object.fromEntries(
             requestFields.map((name) => [name, fields.get(name) ?? undefined]),
@@ -142,7 +143,7 @@ function showConsent(context: AdminContext, fields: URLSearchParams): Promise<Re
           <Button class="strong" name="do" value="allow" label={messages.allow} />{' '}
           <Button name="do" value="deny" label={messages.deny} />
         </p>
-      </form>
+      </Form>
     ),
   })
 }

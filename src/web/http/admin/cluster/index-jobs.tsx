@@ -6,6 +6,7 @@ import { jobPhases, jobTypes, type IndexJob } from '../../../../../buckets/index
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { WebError } from '../../request/problem.ts'
+import { Form } from '../../pages/form.tsx'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { Notice, Stats } from '../common/components.tsx'
 
@@ -37,13 +38,13 @@ export function IndexJobs({ job }: { job: IndexJob | undefined }): Child {
       <h2 id="indexes">{messages.title}</h2>
       <p>{messages.intro}</p>
       {job === undefined ? null : <JobStatus job={job} />}
-      <form method="post" action={path} class="acts">
+      <Form action={path} class="acts">
         {jobTypes.map((type) => (
           <button type="submit" name="do" value={type} disabled={job?.state === 'running'}>
             {messages[type].button}
           </button>
         ))}
-      </form>
+      </Form>
     </>
   )
 }

@@ -19,6 +19,7 @@ import { contentSecurityPolicy, emailObfuscationOff } from '../../request/securi
 import { accountPath, openConflictsPath } from './paths.ts'
 import { Tabs, formatCount } from './components.tsx'
 import { waitAtMost } from '../../../../common/async.ts'
+import { Form } from '../../pages/form.tsx'
 
 /** The context of a request that need not be authenticated. */
 export interface GuestContext {
@@ -150,14 +151,14 @@ export async function adminPage(context: AdminContext, page: AdminPage): Promise
           </li>
         </ul>
       </nav>
-      <form class="who" method="post" action="/admin/logout">
+      <Form class="who" action="/admin/logout">
         <a href={accountPath} aria-label={fill(messages.account, { name: signedIn.displayName })}>
           {signedIn.displayName}
         </a>
         <button type="submit" class="compact">
           {messages.signOut}
         </button>
-      </form>
+      </Form>
     </>
   )
   // Pages that share an entry of the menu.

@@ -13,6 +13,7 @@ import {
   type Locale,
 } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 
 export interface FieldProps {
   readonly name: string
@@ -153,10 +154,10 @@ export function Button({ label, ...rest }: ButtonProps): Child {
 export function ButtonForm(props: ButtonProps & { action: string; fields: HiddenFields }): Child {
   const { action, fields, ...button } = props
   return (
-    <form method="post" action={action}>
+    <Form action={action}>
       <Hidden {...fields} />
       <Button {...button} />
-    </form>
+    </Form>
   )
 }
 

@@ -35,6 +35,7 @@ import { limits } from '../../../../common/limits.ts'
 import { getInputType, type FieldInputType } from '../../../../store/blog/custom-fields.ts'
 import { tryParseJson } from '../../../../common/json.ts'
 import { upperFirst } from '../../../../common/text.ts'
+import { Form } from '../../pages/form.tsx'
 import { readSeen } from '../common/seen.ts'
 
 export const path = '/admin/kinds'
@@ -64,6 +65,7 @@ export async function show(
   const kind = edited ?? kinds.find(({ name }) => name === c.req.query('kind'))
   return adminPage(context, {
     title: kind === undefined ? menu.kinds.label : kind.schema.title,
+    script: kind && web.assets.unsavedTextScript.path,
     status: errorMessage === undefined ? (skipped.length > 0 ? 409 : 200) : 422,
     children: (
       <>
@@ -116,7 +118,7 @@ function ContentTypeList({ kinds, seen }: { kinds: readonly ContentType[]; seen:
         </ul>
       )}
       {others.length === 0 ? null : (
-        <form method="post" action={path}>
+        <Form action={path}>
           <h2>{messages.presets}</h2>
           <Hidden do="begin" seen={seen} />
           <p class="acts">
@@ -124,16 +126,16 @@ function ContentTypeList({ kinds, seen }: { kinds: readonly ContentType[]; seen:
               <Button name="kind" value={name} label={schema.title} />
             ))}
           </p>
-        </form>
+        </Form>
       )}
-      <form method="post" action={path} class="narrow">
+      <Form action={path} class="narrow">
         <h2>{messages.custom}</h2>
         <Hidden seen={seen} />
         <Field name="title" label={messages.name} hint={messages.nameHint} isRequired />
         <p>
           <Button name="do" value="make" label={messages.create} />
         </p>
-      </form>
+      </Form>
     </>
   )
 }
@@ -149,7 +151,7 @@ function ContentTypeForm({
   const empty: Row = { name: '', title: '', use: 'line' }
   const rows = [...toRows(kind), ...Array.from({ length: rowsToAdd }, () => empty)]
   return (
-    <form method="post" action={path} class="narrow">
+    <Form action={path} class="narrow">
       <Hidden kind={kind.name} was={was} />
       <Field name="title" label={messages.name} value={kind.schema.title} isRequired />
       <fieldset class="kind-fields">
@@ -164,7 +166,7 @@ function ContentTypeForm({
         <Button class="strong" name="do" value="save" label={messages.save} />{' '}
         <a href={path}>{messages.all}</a>
       </p>
-    </form>
+    </Form>
   )
 }
 

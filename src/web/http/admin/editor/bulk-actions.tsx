@@ -36,6 +36,7 @@ import {
   type TaggedPost,
 } from '../../../../store/blog/retag.ts'
 import { checkPostInput } from '../../../../store/blog/post-input.ts'
+import { Form } from '../../pages/form.tsx'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { readPostName } from '../common/post-name.ts'
 import { buildInput } from './build-input.ts'
@@ -404,9 +405,9 @@ export function BulkActionNotice({
         </ul>
       )}
       {undo.length === 0 && renamed === undefined ? null : (
-        <form method="post" action={listPath(view)} class="acts">
+        <Form action={listPath(view)} class="acts">
           <Button name="undo" value={sealed} label={moderation.undo} />
-        </form>
+        </Form>
       )}
     </div>
   )

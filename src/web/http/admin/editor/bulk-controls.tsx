@@ -4,6 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { limits } from '../../../../common/limits.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
+import { Form } from '../../pages/form.tsx'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { listPath, type ListView } from './find-posts.ts'
@@ -59,7 +60,7 @@ export function RenameTag(props: { context: AdminContext; view: ListView; name: 
   const { context, view, name } = props
   const messages = useAdminMessages().posts
   return (
-    <form method="post" action={listPath(view)} class="find rename">
+    <Form action={listPath(view)} class="find rename">
       <input type="hidden" name="begun" value={context.c.req.query('done')} />
       <label for="rename">{messages.renameTo}</label>
       <input
@@ -76,6 +77,6 @@ export function RenameTag(props: { context: AdminContext; view: ListView; name: 
       <p class="hint" id="rename-hint">
         {messages.renameHint}
       </p>
-    </form>
+    </Form>
   )
 }

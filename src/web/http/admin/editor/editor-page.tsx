@@ -39,6 +39,7 @@ import {
 } from './post-form.ts'
 import { toolbarProps, BottomAction, EditorToolbar } from './toolbar.tsx'
 import type { SyncState } from '../../../../common/collaboration/protocol.ts'
+import { Form } from '../../pages/form.tsx'
 
 function dataNames(kinds: readonly ContentType[]): readonly string[] {
   return kinds.flatMap(({ name, schema }) =>
@@ -308,12 +309,10 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
   }
 
   return (
-    <form
+    <Form
       id="writing"
       class="writing"
-      method="post"
       action={editorPath(postId)}
-      autocomplete="off"
       data-style={themeStylePath}
       data-lang={lang}
       data-dir={dir}
@@ -378,6 +377,6 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
           </p>
         </section>
       </div>
-    </form>
+    </Form>
   )
 }

@@ -17,6 +17,7 @@ import type {
 import { useDates, useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import {
   changesPath,
   historyPath,
@@ -371,7 +372,7 @@ function PostList(props: PostListProps): Child {
       <h2 class="unseen">{messages[view.shelf]}</h2>
       {page.posts.length === 0 && page.next === null ? <Empty view={view} /> : null}
       {first === undefined ? null : (
-        <form method="post" action={listPath(view)} class="many">
+        <Form action={listPath(view)} class="many">
           <input type="hidden" name="seen" value={toPostsVersion(page.posts)} />
           <BaseRevisions context={context} posts={page.posts} />
           <BulkActionBar
@@ -384,7 +385,7 @@ function PostList(props: PostListProps): Child {
               <Entry {...props} post={withDraftChanges(context, post, props.copies.get(post.id))} />
             ))}
           </ul>
-        </form>
+        </Form>
       )}
       <KnownTags tags={context.web.layoutCache.cached().tags} />
       <Pagination

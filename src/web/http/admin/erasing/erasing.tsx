@@ -31,6 +31,7 @@ import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { readPostName } from '../common/post-name.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { Form } from '../../pages/form.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
 import { Notice, UnreadableRecords } from '../common/components.tsx'
 
@@ -133,15 +134,15 @@ function Confirm({
       </p>
       {postsLeft === 0 ? null : (
         // A separate form, so that Enter in the field below does not activate this button.
-        <form method="post" action={erasingPath}>
+        <Form action={erasingPath}>
           {target}
           <p>
             {formatPlural(locale, messages.postsStay, postsLeft)}{' '}
             <Button name="do" value="with-posts" label={messages.withPosts} />
           </p>
-        </form>
+        </Form>
       )}
-      <form method="post" action={erasingPath} class="narrow">
+      <Form action={erasingPath} class="narrow">
         {target}
         <Field
           name="sure"
@@ -154,7 +155,7 @@ function Confirm({
           <Button class="danger" name="do" value="erase" label={messages.erase} />
           <a href={erasingPath}>{messages.cancel}</a>
         </div>
-      </form>
+      </Form>
     </>
   )
 }
@@ -177,10 +178,10 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
           </li>
         ))}
       </ul>
-      <form method="post" action={erasingPath}>
+      <Form action={erasingPath}>
         <p class="hint">{messages.mayReappear}</p>
         <Button name="do" value="again" label={messages.checkAgain} />
-      </form>
+      </Form>
     </>
   )
 }
@@ -212,7 +213,7 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
       ))}
       {isSettled && found?.isPartial !== true ? null : <p class="hint">{messages.outage}</p>}
       {found === undefined ? (
-        <form method="post" action={erasingPath} class="narrow">
+        <Form action={erasingPath} class="narrow">
           <p>{messages.intro}</p>
           <Field
             name="who"
@@ -222,7 +223,7 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
             isFirst
           />
           <Submit label={locale.admin.lists.search} does="find" />
-        </form>
+        </Form>
       ) : (
         <Confirm found={found} isUnconfirmed={outcome.isUnconfirmed === true} />
       )}

@@ -23,6 +23,7 @@ import { InEnglish, Notice, linkTo } from '../common/components.tsx'
 import { openUpload } from './upload-stream.ts'
 import { Confirm, EarlierImports, UndoResult } from './undoing.tsx'
 import type { Reason } from '../../../../common/faults.ts'
+import { Form } from '../../pages/form.tsx'
 
 /** The platforms for which the page explains how to export. */
 const sources = {
@@ -42,12 +43,11 @@ const sources = {
 } as const
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
 
-function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
+function ImportForm({ encodings }: { readonly encodings: readonly string[] }): Child {
   const messages = useAdminMessages().importing
   return (
-    <form
+    <Form
       class="drop"
-      method="post"
       action={importPath}
       enctype="multipart/form-data"
       data-bytes-max={String(limits.importFileBytesMax)}
@@ -98,7 +98,7 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
         <Button formaction={`${importPath}?dry-run`} label={messages.dryRun} />
       </p>
       <div class="sending" role="status"></div>
-    </form>
+    </Form>
   )
 }
 
@@ -249,7 +249,7 @@ export async function show(
         <Notice isBad>{rejection && localiseReason(locale, rejection)}</Notice>
         <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
         {imports !== undefined ? (
-          <Form encodings={last?.encodings ?? []} />
+          <ImportForm encodings={last?.encodings ?? []} />
         ) : (
           <p>{messages.unavailable}</p>
         )}
@@ -266,11 +266,11 @@ export async function show(
           ))}
         </dl>
         {imports?.pack !== undefined ? (
-          <form method="post" action={exportPath}>
+          <Form action={exportPath}>
             <h2>{messages.exportTitle}</h2>
             <p class="hint">{messages.exportHint}</p>
             <button type="submit">{messages.download}</button>
-          </form>
+          </Form>
         ) : null}
       </>
     ),

@@ -6,6 +6,7 @@ import type { LoggedImport } from '../../../../store/blog/blog.ts'
 import type { ImportState } from '../../context/app-context.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { editorPath, importPath } from '../common/paths.ts'
 import { Button } from '../common/field.tsx'
 import { SavedAt } from '../common/components.tsx'
@@ -17,7 +18,7 @@ export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }
   if (imports.length === 0) return null
   const messages = useAdminMessages().importing
   return (
-    <form method="post" action={nextStepPath}>
+    <Form action={nextStepPath}>
       <h2>{messages.previousImports}</h2>
       {imports.map(({ id, name, sinceMs }) => (
         <p>
@@ -32,16 +33,16 @@ export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }
           />
         </p>
       ))}
-    </form>
+    </Form>
   )
 }
 
 /** The button that executes a dry run. */
 export function Confirm({ last, label }: { last: ImportState; label: string }): Child {
   return (
-    <form method="post" action={nextStepPath}>
+    <Form action={nextStepPath}>
       <Button name="confirm" value={last.dryRun} class="strong" label={label} />
-    </form>
+    </Form>
   )
 }
 

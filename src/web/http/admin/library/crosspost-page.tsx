@@ -8,6 +8,7 @@ import { postPath } from '../../urls/links.ts'
 import { requireFound } from '../../request/problem.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { crosspostPath, editorPath, postLibraryPath } from '../common/paths.ts'
@@ -43,6 +44,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const fieldProps = createFieldProps(submitted, errors)
   return adminPage(context, {
     title: seen.title,
+    script: web.assets.unsavedTextScript.path,
     status: outcome.errors === undefined ? 200 : 422,
     children: (
       <>
@@ -51,7 +53,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         </p>
         {c.req.query('done') === undefined ? null : <Notice>{messages.saved}</Notice>}
         <CrosspostStatus post={post} seen={seen} />
-        <form method="post" action={crosspostPath(post.id)}>
+        <Form action={crosspostPath(post.id)}>
           <input type="hidden" name="was" value={was} />
           <Field
             {...fieldProps('title')}
@@ -72,7 +74,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
               <Button name="do" value="show" label={messages.restore} />
             )}
           </p>
-        </form>
+        </Form>
       </>
     ),
   })

@@ -5,6 +5,7 @@ import type { Child } from 'hono/jsx'
 import type { SessionView, Passkey } from '../../../../store/blog/blog.ts'
 import { useDates, useAdminMessages, formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import {
@@ -93,7 +94,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
             role: <strong>{roles[signedIn.role]}</strong>,
           })}
         </p>
-        <form method="post" action={accountPath}>
+        <Form action={accountPath}>
           <h2>{messages.profile}</h2>
           <ShownHashFields hashes={rejected.hashes ?? hashFields(stored)} />
           <Field {...fieldProps('displayName')} label={messages.displayName} autocomplete="name" />
@@ -113,8 +114,8 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
           />
           <Field {...fieldProps('url')} label={messages.url} type="url" autocomplete="url" />
           <Submit label={messages.save} />
-        </form>
-        <form method="post" action={passwordPath}>
+        </Form>
+        <Form action={passwordPath} autocomplete="on">
           <h2>{messages.password}</h2>
           <p class="hint">{messages.passwordHint}</p>
           {/* For password managers. */}
@@ -122,7 +123,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
           <CurrentPassword {...fieldProps('old')} label={messages.oldPassword} />
           <NewPassword label={messages.newPassword} errors={errors} />
           <Submit label={messages.changePassword} />
-        </form>
+        </Form>
         {passkeys === undefined ? null : (
           <PasskeyList passkeys={passkeys} isOffered={supportsPasskeys(web)} errors={errors} />
         )}
@@ -273,13 +274,13 @@ function PasskeyList(props: {
         </ul>
       )}
       {isOffered ? (
-        <form method="post" action={passkeysPath}>
+        <Form action={passkeysPath} autocomplete="on">
           <CurrentPassword
             {...createFieldProps({ confirm: '' }, errors)('confirm')}
             label={account.ownPassword}
           />
           <Submit label={messages.add} />
-        </form>
+        </Form>
       ) : null}
     </section>
   )

@@ -19,6 +19,7 @@ import { verifySignature, createSignature } from '../../request/security.ts'
 import { identifySender } from '../../request/sender.ts'
 import { type AdminLocale, formatPlural, useAdminMessages } from '../../i18n/locale.ts'
 import { fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit, Hidden, CurrentPassword } from '../common/field.tsx'
 import { safeNext } from '../common/paths.ts'
@@ -91,7 +92,7 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
       <div class="narrow">
         <Notice>{notice}</Notice>
         <Notice isBad>{error}</Notice>
-        <form method="post" action="/admin/login">
+        <Form action="/admin/login" autocomplete="on">
           <Field
             name="name"
             label={messages.name}
@@ -103,7 +104,7 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
           <CurrentPassword name="password" label={messages.password} isFirst={name !== ''} />
           {nextField}
           <Submit label={messages.signIn} />
-        </form>
+        </Form>
         {supportsPasskeys(web) ? (
           <PasskeyForm
             action="/admin/login"

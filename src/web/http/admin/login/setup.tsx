@@ -35,6 +35,7 @@ import {
   type AccountNames,
 } from '../common/account-names.tsx'
 import { fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import {
   Field,
@@ -134,7 +135,7 @@ function setupPage(
     status,
     headers: secretUrlHeaders,
     children: (
-      <form class="narrow" method="post" action="/admin/setup">
+      <Form class="narrow" action="/admin/setup" autocomplete="on">
         <Notice isBad>{notice}</Notice>
         <p>{messages.intro}</p>
         <Hidden token={values.token} zone={values.zone} />
@@ -163,7 +164,7 @@ function setupPage(
         <EmailField web={web} email={values.email} errors={errors} />
         <NewPassword label={messages.password} errors={errors} />
         <Submit label={messages.start} />
-      </form>
+      </Form>
     ),
   })
 }

@@ -7,6 +7,7 @@ import { useAdminMessages } from '../../i18n/locale.ts'
 import { fillWith } from '../../i18n/messages.ts'
 import { readFileUsage, type FileUsage } from '../../queries/file-usage.ts'
 import { isStoreOutage, requireFound } from '../../request/problem.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
 import { Notice } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
@@ -33,7 +34,7 @@ export async function confirmFileDeletion(context: AdminContext): Promise<Respon
   return adminPage(context, {
     title: messages.title,
     children: (
-      <form method="post" action={deletePath} class="narrow">
+      <Form action={deletePath} class="narrow">
         <p>
           {fillWith(messages.intro, {
             name: (
@@ -49,7 +50,7 @@ export async function confirmFileDeletion(context: AdminContext): Promise<Respon
           <Button class="danger" label={messages.title} />
           <a href={libraryPath}>{locale.admin.erasing.cancel}</a>
         </div>
-      </form>
+      </Form>
     ),
   })
 }

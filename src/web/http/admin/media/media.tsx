@@ -17,6 +17,7 @@ import {
   localiseReason,
 } from '../../i18n/locale.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { withQuery } from '../common/paths.ts'
 import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
 import { Pagination, Notice } from '../common/components.tsx'
@@ -145,9 +146,8 @@ function UploadForm(): Child {
   const locale = useLocale()
   const messages = useAdminMessages().media
   return (
-    <form
+    <Form
       class="drop"
-      method="post"
       action={path}
       enctype="multipart/form-data"
       data-bytes-max={String(limits.mediaBytesMax)}
@@ -169,7 +169,7 @@ function UploadForm(): Child {
         {messages.upload}
       </button>
       <ul class="uploads" aria-live="polite"></ul>
-    </form>
+    </Form>
   )
 }
 

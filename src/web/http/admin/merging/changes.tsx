@@ -10,6 +10,7 @@ import type { WorkingCopyView } from '../../../../store/blog/blog.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { hasNoSavedText, previewFields } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
@@ -37,13 +38,13 @@ function Comparison(props: {
   return (
     <>
       {props.button && (
-        <form method="post" action={editorPath(copy.postId)} class="bring-back">
+        <Form action={editorPath(copy.postId)} class="bring-back">
           <Hidden copy={copy.version} />
           <p>
             <Button {...props.button} />
           </p>
           <p class="hint">{props.hint}</p>
-        </form>
+        </Form>
       )}
       <FieldDifferences before={before} after={after} />
       {before.body === after.body ? (

@@ -36,6 +36,7 @@ import type { ContentType } from '../../../../../buckets/sites/content-types.ts'
 import { diffTexts } from '../../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../../buckets/text/hunks.ts'
 import { useDates, useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
+import { Form } from '../../pages/form.tsx'
 import { Pieces, SyncNotice, conflictName } from '../diff/diff-view.tsx'
 import { SavedAt, linkTo, NoticeLine } from '../common/components.tsx'
 import { Submit } from '../common/field.tsx'
@@ -82,6 +83,7 @@ export async function show(
   const messages = locale.admin.conflicts
   return adminPage(context, {
     title: post.title === '' ? messages.title : fill(messages.titleIn, { post: post.title }),
+    script: context.web.assets.unsavedTextScript.path,
     children: (
       <>
         <p>
@@ -92,7 +94,7 @@ export async function show(
         <OrphanedTexts {...props} />
         {conflicts.length === 0 && settled === 0 ? <p class="empty">{messages.none}</p> : null}
         {conflicts.length === 0 ? null : (
-          <form method="post" action={conflictsPath(post.id)}>
+          <Form action={conflictsPath(post.id)}>
             <input type="hidden" name="was" value={post.revision} />
             {post.status === 'published' && <input type="hidden" name="live" value="yes" />}
             <p>{messages.intro}</p>
@@ -107,7 +109,7 @@ export async function show(
               <Conflict {...props} conflict={conflict} choice={choices.get(conflict.id)} />
             ))}
             <Submit label={messages.save} />
-          </form>
+          </Form>
         )}
       </>
     ),

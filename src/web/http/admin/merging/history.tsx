@@ -45,6 +45,7 @@ import { HistoryPage } from './history-page.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { systemActors } from '../../../../common/reserved-names.ts'
+import { Form } from '../../pages/form.tsx'
 import { readEditableCopy } from '../editor/working-copy-actions.ts'
 import { readSnapshotHistory } from './changes.tsx'
 
@@ -70,7 +71,7 @@ function AutosaveHistory({
               <SavedAt at={version.savedAt} />
             </h3>
             <AutosaveDiff version={version} post={post} />
-            <form method="post" action={historyPath(postId)} class="acts">
+            <Form action={historyPath(postId)} class="acts">
               <Button
                 name="take"
                 value={version.id}
@@ -78,7 +79,7 @@ function AutosaveHistory({
                 label={messages.continue}
               />
               <Button name="drop" value={version.id} label={messages.delete} />
-            </form>
+            </Form>
           </li>
         ))}
       </ul>
@@ -119,7 +120,7 @@ function restoreFields(old: PostFields, current: PostFields): PostFields {
 function RestoreForm({ post, restore }: { post: PostView; restore: string }): Child {
   const { compare: messages, workingCopy } = useAdminMessages()
   return (
-    <form method="post" action={historyPath(post.id)} class="bring-back">
+    <Form action={historyPath(post.id)} class="bring-back">
       <Hidden was={post.revision} restore={restore} />
       <p>
         <button class="strong" type="submit">
@@ -127,7 +128,7 @@ function RestoreForm({ post, restore }: { post: PostView; restore: string }): Ch
         </button>
       </p>
       <p class="hint">{workingCopy.restoreHint}</p>
-    </form>
+    </Form>
   )
 }
 

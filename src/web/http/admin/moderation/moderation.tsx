@@ -51,6 +51,7 @@ import {
 import { Button, Hidden } from '../common/field.tsx'
 import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 
 /** The page size. The outcome of a bulk action on a full page must fit into a URL. */
 export const queuePageComments = 50
@@ -95,7 +96,7 @@ async function showQueue(
   const decisions = page.comments.map(({ decision }) => decision)
   return adminPage(context, {
     title: locale.admin.menu.comments.label,
-    script: context.c.req.query('reply') ? context.web.assets.replyScript.path : undefined,
+    script: context.c.req.query('reply') ? context.web.assets.unsavedTextScript.path : undefined,
     children: (
       <ModerationPage
         {...{ context, view, page, counts, isSteady, outcome }}
@@ -205,7 +206,7 @@ function ModerationPage(props: ModerationPageProps): Child {
       {isShort ? null : <SearchForm view={view} />}
       <QueueNotes {...props} />
       {page.comments.length === 0 ? null : (
-        <form method="post" action={queuePath} class="queue">
+        <Form action={queuePath} class="queue">
           <ViewFields view={view} />
           <input type="hidden" name="shown" value={page.comments.map(encodeSelection).join(' ')} />
           {hasBulkActions ? <BulkActionBar {...props} position="above" /> : null}
@@ -230,7 +231,7 @@ function ModerationPage(props: ModerationPageProps): Child {
             ))}
           </ol>
           {hasBulkActions ? <BulkActionBar {...props} position="below" /> : null}
-        </form>
+        </Form>
       )}
       {replying === undefined ? null : <ReplyForm parent={encodeSelection(replying)} view={view} />}
       <Pagination
@@ -313,11 +314,11 @@ function Outcome(
       {outcome.isUndo || outcome.done.length === 0 ? null : isInline ? (
         <p class="acts">{buttons}</p>
       ) : (
-        <form method="post" action={queuePath} class="acts">
+        <Form action={queuePath} class="acts">
           <ViewFields view={view} />
           <input type="hidden" name="undo" value={sealed} />
           {buttons}
-        </form>
+        </Form>
       )}
     </div>
   )

@@ -8,6 +8,7 @@ import { readCommentTarget, requireCommentsOpen } from '../../comments/admission
 import { validateComment } from '../../comments/comment-draft.ts'
 import { useAdminMessages, useMessages, formatPlural } from '../../i18n/locale.ts'
 import { describeError, isStoreOutage, logFailure, WebError } from '../../request/problem.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminFormContext } from '../common/admin-page.tsx'
 import { Notice } from '../common/components.tsx'
 import { Hidden, TextArea } from '../common/field.tsx'
@@ -56,7 +57,7 @@ export function ReplyControls(props: { label: string; view: QueueView; anchor: s
 export function ReplyForm(props: { parent: string; view: QueueView; children?: Child }): Child {
   const { parent, view, children } = props
   return (
-    <form id={formId} method="post" action={replyFormPath}>
+    <Form id={formId} action={replyFormPath} autocomplete="on">
       <Hidden
         parent={parent}
         status={view.status}
@@ -64,7 +65,7 @@ export function ReplyForm(props: { parent: string; view: QueueView; children?: C
         cursor={view.cursor}
       />
       {children}
-    </form>
+    </Form>
   )
 }
 

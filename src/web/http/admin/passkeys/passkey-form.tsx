@@ -3,6 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { useAdminMessages } from '../../i18n/locale.ts'
+import { Form } from '../../pages/form.tsx'
 import { Button } from '../common/field.tsx'
 
 const hidden: Readonly<Record<string, string>> = { hidden: 'hidden' }
@@ -16,13 +17,7 @@ export function PasskeyForm(props: {
 }): Child {
   const { action, options, label, children } = props
   return (
-    <form
-      id="passkey"
-      method="post"
-      action={action}
-      data-options={JSON.stringify(options)}
-      {...hidden}
-    >
+    <Form id="passkey" action={action} data-options={JSON.stringify(options)} {...hidden}>
       <input type="hidden" name="credential" value="" />
       {children}
       <p class="error" role="alert" {...hidden}>
@@ -31,6 +26,6 @@ export function PasskeyForm(props: {
       <p>
         <Button label={label} />
       </p>
-    </form>
+    </Form>
   )
 }

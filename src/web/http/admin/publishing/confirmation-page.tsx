@@ -9,6 +9,7 @@ import { postPath } from '../../urls/links.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
 import { formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, contentLanguage, type AdminFormContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
 import { Notice, SavedAt } from '../common/components.tsx'
@@ -234,7 +235,7 @@ export async function confirmationPage(
       <>
         <Notice isBad={notice?.isBad === true}>{notice?.text}</Notice>
         {posts.some((post) => post.goesOffline) && <Notice isBad>{messages.goesOffline}</Notice>}
-        <form id="publish-step" class="publish-step" method="post" action={pathname + search}>
+        <Form id="publish-step" class="publish-step" action={pathname + search}>
           {[...context.form].map(([name, value]) =>
             ownFields.has(name) ? null : <input type="hidden" name={name} value={value} />,
           )}
@@ -259,7 +260,7 @@ export async function confirmationPage(
             </p>
           </div>
           {emails.length === 0 ? null : <EmailPreview {...props} />}
-        </form>
+        </Form>
       </>
     ),
   })

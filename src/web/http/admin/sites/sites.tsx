@@ -6,6 +6,7 @@ import type { OtherSite } from '../../../../store/blog/blog.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   toFieldErrors,
@@ -47,7 +48,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         {outcome.added === undefined ? null : <Added {...outcome.added} />}
         <p>{messages.intro}</p>
         {others.length === 0 ? <p class="empty">{messages.none}</p> : <List others={others} />}
-        <form method="post" action={path} class="narrow">
+        <Form action={path} class="narrow">
           <h2>{messages.add}</h2>
           <Hidden seen={seen} />
           <Field
@@ -64,7 +65,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
             isRequired
           />
           <Submit label={messages.addButton} does="add" />
-        </form>
+        </Form>
       </>
     ),
   })

@@ -24,6 +24,7 @@ import {
   subscriberColumns,
   subscriberLine,
 } from '../../../../import-export/import/csv/subscriber-csv.ts'
+import { Form } from '../../pages/form.tsx'
 import { readSeen } from '../common/seen.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
 import { ImportSummary } from './import-summary.tsx'
@@ -125,7 +126,7 @@ function Switch({ isOn, seen }: { isOn: boolean; seen: string | undefined }): Ch
   const messages = useAdminMessages().subscribers
 
   return (
-    <form method="post" action={path} class="panel setting">
+    <Form action={path} class="panel setting">
       <Hidden seen={seen} />
       <p>{isOn ? fillWith(messages.isOn, { page: linkTo('/subscribe') }) : messages.isOff}</p>
       <p>
@@ -136,19 +137,19 @@ function Switch({ isOn, seen }: { isOn: boolean; seen: string | undefined }): Ch
           label={isOn ? messages.turnOff : messages.turnOn}
         />
       </p>
-    </form>
+    </Form>
   )
 }
 
 function RestoreAll(): Child {
   const messages = useAdminMessages().subscribers
   return (
-    <form method="post" action={path}>
+    <Form action={path}>
       <p>{messages.restoreHint}</p>
       <p>
         <Button name="restore" value="all" label={messages.restoreAll} />
       </p>
-    </form>
+    </Form>
   )
 }
 
@@ -204,7 +205,7 @@ function Row(subscriber: Subscriber): Child {
         <LastFailure {...subscriber} />
       </p>
       {isFrequency(state) || isRestorable ? (
-        <form method="post" action={path}>
+        <Form action={path}>
           {isRestorable ? (
             <Hidden seen={version} frequency={delivery.frequency ?? question?.frequency} />
           ) : null}
@@ -214,7 +215,7 @@ function Row(subscriber: Subscriber): Child {
             label={isRestorable ? admin.subscribers.restore : publicMessages.newsletter.unsubscribe}
             aria-describedby={`of-${reader}`}
           />
-        </form>
+        </Form>
       ) : null}
     </li>
   )
@@ -224,7 +225,7 @@ function ImportForm(): Child {
   const { subscribers: messages, importing, menu } = useAdminMessages()
 
   return (
-    <form method="post" action={filePath} enctype="multipart/form-data" class="narrow">
+    <Form action={filePath} enctype="multipart/form-data" class="narrow">
       <h2>{menu.import.label}</h2>
       <p>
         {fillWith(messages.download, { those: linkTo(filePath), all: linkTo(`${filePath}?all`) })}
@@ -244,7 +245,7 @@ function ImportForm(): Child {
         <Button class="strong" label={importing.import} />{' '}
         <Button formaction={`${filePath}?dry-run`} label={importing.dryRun} />
       </p>
-    </form>
+    </Form>
   )
 }
 

@@ -9,6 +9,7 @@ import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { EmailField } from '../common/account-names.tsx'
 import { accountPath } from '../common/paths.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
@@ -64,7 +65,7 @@ function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
     status,
     headers: secretUrlHeaders,
     children: (
-      <form class="narrow" method="post" action={path}>
+      <Form class="narrow" action={path} autocomplete="on">
         <Notice isBad>{notice}</Notice>
         <p>{fillWith(messages.intro, { name: <strong>{account.name}</strong> })}</p>
         <input type="hidden" name="key" value={key} />
@@ -85,7 +86,7 @@ function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
         )}
         <NewPassword label={login.password} errors={errors} />
         <Submit label={login.signIn} />
-      </form>
+      </Form>
     ),
   })
 }

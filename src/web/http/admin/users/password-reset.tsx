@@ -15,6 +15,7 @@ import { readForm } from '../../request/read-body.ts'
 import { createRateLimit, identifySender, type RateLimit } from '../../request/sender.ts'
 import type { AdminLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit } from '../common/field.tsx'
 import { Notice } from '../common/components.tsx'
@@ -104,10 +105,10 @@ export function forgottenPage(context: GuestContext, wait = 0): Promise<Response
         <Notice>{isSent ? messages.sent : undefined}</Notice>
         <Notice isBad>{wait > 0 ? formatWaitMessage(locale, wait) : undefined}</Notice>
         {web.sendLetter === undefined || isSent ? null : (
-          <form method="post" action={forgottenPath}>
+          <Form action={forgottenPath} autocomplete="on">
             <Field name="name" label={messages.name} autocomplete="username" isRequired isFirst />
             <Submit label={messages.send} />
-          </form>
+          </Form>
         )}
         <p class="hint">
           <ManualResetHint web={web} />

@@ -18,6 +18,7 @@ import {
 } from '../common/field.tsx'
 import { CopyableValue, Notice, UnreadableRecords } from '../common/components.tsx'
 import { dayMs } from '../../../../common/time-zone.ts'
+import { Form } from '../../pages/form.tsx'
 
 export const path = '/admin/tokens'
 
@@ -118,7 +119,7 @@ function NewToken({
 }: FormState & { secret: string }): Child {
   const messages = useAdminMessages().tokens
   return (
-    <form method="post" action={path} class="narrow">
+    <Form action={path} class="narrow">
       <h2>{messages.create}</h2>
       {/* The token is derived from this value, so submitting the form twice creates only one. */}
       <input type="hidden" name="secret" value={secret} />
@@ -149,7 +150,7 @@ function NewToken({
         error={errors.get('expiresAt')}
       />
       <Submit label={messages.createButton} does="create" />
-    </form>
+    </Form>
   )
 }
 

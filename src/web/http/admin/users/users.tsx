@@ -12,6 +12,7 @@ import type { AuthorView, Role } from '../../../../store/blog/blog.ts'
 import { useDates, useAdminMessages } from '../../i18n/locale.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
+import { Form } from '../../pages/form.tsx'
 import {
   AccountField,
   toNameErrors,
@@ -161,14 +162,14 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
         {messages.manage}
         <span class="unseen"> {displayName}</span>
       </summary>
-      <form method="post" action={path} class="acts">
+      <Form action={path} class="acts">
         <Hidden name={name} seen={account.roleVersion} />
         <label for={id}>{messages.role}</label>
         <select id={id} name="role">
           <Options of={roleOptions()} chosen={role} />
         </select>
         <Button name="do" value="role" label={messages.changeRole} />
-      </form>
+      </Form>
       <div class="acts">
         {button('link', hasPassword ? messages.createResetLink : messages.newLink)}
         {button('end', messages.signOutEverywhere)}
@@ -185,7 +186,7 @@ function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: str
   )
   const { invite: messages, role } = useAdminMessages().accounts
   return (
-    <form method="post" action={path} class="narrow">
+    <Form action={path} class="narrow">
       <h2>{messages.title}</h2>
       <Hidden seen={seen} />
       <p class="hint">{messages.intro}</p>
@@ -206,7 +207,7 @@ function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: str
         error={errors.get('role')}
       />
       <Submit label={messages.submit} does="invite" />
-    </form>
+    </Form>
   )
 }
 

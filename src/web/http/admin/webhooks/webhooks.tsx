@@ -9,6 +9,7 @@ import { defaultEventTypes, siteChangedType } from '../../../../store/blog/webho
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { requireFound } from '../../request/problem.ts'
+import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
 import { CopyableValue, InEnglish, Notice, SavedAt } from '../common/components.tsx'
 import {
@@ -185,7 +186,7 @@ function NewWebhook({ errors, submitted, formId }: FormState & { formId: string 
   const fieldProps = createFieldProps({ url: submitted?.get('url') ?? '' }, errors)
   const eventsError = errors?.get('events')
   return (
-    <form method="post" action={path} class="narrow">
+    <Form action={path} class="narrow">
       <h2>{messages.create}</h2>
       {/* Submitting the form twice creates only one webhook. */}
       <Hidden formId={formId} />
@@ -227,7 +228,7 @@ function NewWebhook({ errors, submitted, formId }: FormState & { formId: string 
         hint={messages.includePrivateHint}
       />
       <Submit label={messages.createButton} does="create" />
-    </form>
+    </Form>
   )
 }
 

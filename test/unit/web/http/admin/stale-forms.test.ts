@@ -1,5 +1,6 @@
 /** A form cannot reverse a retraction that its page did not display. The same form, reloaded, can. */
 
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { createApp } from '../../../../../src/web/http/app.tsx'
@@ -52,6 +53,15 @@ async function setUp(status: 'draft' | 'published' = 'published') {
     submit(path, { undo: /name="undo" value="([^"]*)"/.exec(html)![1]! })
   return { app, blog, ana, post, open, submit, undo }
 }
+
+test('every form that saves is a <Form>, whose values browsers do not restore after Back', () => {
+  const root = 'src/web/http'
+  const withOwnForm = readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.tsx?$/.test(path))
+    .filter((path) => /<form\s[^>]*method=(?!"get")/.test(readFileSync(`${root}/${path}`, 'utf8')))
+  // The comment form has no version, and its folder cannot import `pages`.
+  expect(withOwnForm.sort()).toEqual(['comments/comment-form.tsx', 'pages/form.tsx'])
+})
 
 describe('bulk actions on posts', () => {
   const retractions: [string, PostInput[]][] = [
