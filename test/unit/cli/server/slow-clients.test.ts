@@ -29,14 +29,8 @@ const relaxedLimits: PageServerBounds = {
 
 let server: PageServer | undefined
 const sockets: Socket[] = []
-/** The requests that reached the app of `startApp`. */
-let received: IncomingMessage[] = []
-/** By URL, the socket's idle timeout when that app responded. */
-let idleTimeouts = new Map<string | undefined, number | undefined>()
 afterEach(async () => {
   vi.useRealTimers()
-  received = []
-  idleTimeouts = new Map()
   for (const socket of sockets.splice(0)) socket.destroy()
   await server?.close()
   server = undefined
@@ -52,11 +46,14 @@ async function start(
   server.attach({ fetch: reply })
 }
 
-/** Serves the real app. @returns an administrator's request headers. */
+/** Serves the real app. The returned `headers` are those of an administrator. */
 async function startApp(bounds: Partial<PageServerBounds>) {
   const app = openTestApp({ imports: { last: () => undefined, begin: () => Promise.resolve() } })
   app.blog.addAccount('ann', 'admin')
   const { cookie } = await app.blog.signIn('ann')
+  const received: IncomingMessage[] = []
+  /** By URL, the socket's idle timeout when the app responded. */
+  const idleTimeouts = new Map<string | undefined, number | undefined>()
   await start(bounds, async (request, bindings) => {
     const { incoming } = bindings as { incoming: IncomingMessage }
     received.push(incoming)
@@ -64,7 +61,12 @@ async function startApp(bounds: Partial<PageServerBounds>) {
     idleTimeouts.set(incoming.url, incoming.socket.timeout)
     return response
   })
-  return { app, headers: `Cookie: ${cookie}\r\nSec-Fetch-Site: same-origin\r\n` }
+  return {
+    app,
+    received,
+    idleTimeouts,
+    headers: `Cookie: ${cookie}\r\nSec-Fetch-Site: same-origin\r\n`,
+  }
 }
 
 async function open(): Promise<Peer> {
@@ -124,7 +126,7 @@ test('an endless body hits the request timeout', async () => {
 })
 
 test('only authorised uploads outlast the request timeout', async () => {
-  const { app, headers } = await startApp({})
+  const { app, headers, received } = await startApp({})
   const { token } = await app.blog.tokens.create({ name: 'app', scope: 'write' })
   const verifications = vi.spyOn(app.blog.apps, 'holder')
   const uploads = [
@@ -184,7 +186,7 @@ test('an idle connection is closed after the keep-alive timeout', async () => {
 })
 
 test('an export download may take longer to start than other responses', async () => {
-  const { headers } = await startApp({ httpUploadMs: 2 * longTimeoutMs })
+  const { headers, idleTimeouts } = await startApp({ httpUploadMs: 2 * longTimeoutMs })
   for (const path of ['/admin/export', '/admin/posts']) {
     const { socket } = await open()
     socket.write(
