@@ -68,6 +68,13 @@ describe('within the comment edit window', () => {
     expect((await stored(id)).status).toBe('deleted')
   })
 
+  test('an edit link works if its slug belongs to another post', async () => {
+    const { id, cookie } = await send()
+    await app.blog.posts.create({ title: 'Successor', status: 'published' }, { by: 'ann' })
+    await app.form(`/posts/successor/comments/${id}/edit`, { body: 'Second' }, { cookie })
+    expect((await stored(id)).body).toBe('Second')
+  })
+
   test('an edit is stored, held for moderation and shown to its author', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
