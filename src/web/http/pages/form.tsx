@@ -9,7 +9,7 @@ import type { Child, JSX } from 'hono/jsx'
  *
  * @param props.autocomplete - set it to `on` only if the form displays no stored value, like the sign-in form.
  */
-export function Form(props: Omit<JSX.IntrinsicElements['form'], 'method'>): Child {
+export function Form(props: JSX.IntrinsicElements['form'] & { readonly method?: never }): Child {
   const { autocomplete = 'off', ...rest } = props
   return <form method="post" {...rest} autocomplete={autocomplete} />
 }
