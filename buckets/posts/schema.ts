@@ -1,7 +1,7 @@
 /**
  * The stored form of a post and its revisions.
  *
- *     posts/<site>/<post id>            PostValue: heads, ancestors, slugs, places
+ *     posts/<site>/<post id>            PostValue: heads, ancestors, slugs, places, and `preview-resets.ts`
  *     revisions/<site>/<post>/<rev>     Revision: never changes; its id is a hash of its content
  *
  * An id also covers what the server added to a save, so retries are recognised by `Revision.request`.

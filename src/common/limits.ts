@@ -13,6 +13,8 @@ export const limits = {
   segmentBytesMax: 65_536,
   /** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
   postAncestorsMax: 500,
+  /** The earlier resets that a reset of preview links lists, so that merging with an older copy leaves new links valid. */
+  previewResetsMax: 32,
   /** The search for a merge base ends once this many revisions have been read. */
   mergeBaseReadsMax: 2_000,
   /** As UTF-8. */

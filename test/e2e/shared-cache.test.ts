@@ -123,7 +123,7 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
       ) as { id: string }
       for (const url of [
         `${path}?comment=held`,
-        previewLink(draft.id, Date.now(), sessionSecret).path,
+        previewLink(draft, Date.now(), sessionSecret).path,
         '/admin/login',
         '/api/posts',
         '/readyz',

@@ -205,7 +205,7 @@ async function readPages(fixture: Fixture): Promise<void> {
   await read(fixture, `/posts/series?comments=${more}`)
   const reply = /\?reply=([^#"]+)/.exec(pages.get('/posts/two') ?? '')?.[1] ?? 'none'
   await read(fixture, `/posts/two?reply=${reply}`)
-  await read(fixture, previewLink(posts.get('draft')!.id, app.clock.nowMs(), secret).path)
+  await read(fixture, previewLink(posts.get('draft')!, app.clock.nowMs(), secret).path)
 }
 
 async function readSearch(fixture: Fixture): Promise<void> {

@@ -159,6 +159,14 @@ export interface Posts {
    * @throws OperationError `BLOG_NOT_A_REVISION`
    */
   save(id: string, input: PostInput, options: SaveOptions): Promise<SaveResult | undefined>
+  /**
+   * @internal Revokes every preview link of a post of any status, including those of servers that have not seen this
+   * reset yet. Creates no revision. Repeating it revokes the links issued in between.
+   *
+   * @returns the post with its new `previewVersion`, or undefined if it does not exist or was erased.
+   * @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist.
+   */
+  resetPreviewLinks(id: string): Promise<PostView | undefined>
   /** Rederives a stored post: its slugs immediately, and its listings on the next `flushListings`. */
   complete(id: string): Promise<void>
   /**

@@ -40,6 +40,8 @@ export interface PostView extends PostFields, Publication {
   readonly isPending: boolean
   /** The reader's own last save has not reached all replicas yet: others may still see an older text. */
   readonly isSpreading?: true
+  /** @internal The version that a preview link must name. Absent until the first reset, and in views for readers. */
+  readonly previewVersion?: string
 }
 
 /** A post in a listing, without its body. */

@@ -24,6 +24,7 @@ import { findLastListed } from './last-listed.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostAbsence } from './post-absence.ts'
 import { isErased, type PostSource } from './post-source.ts'
+import { withPreviewVersion } from './preview-links.ts'
 import { readSiblings } from './siblings.ts'
 import { chooseOwner, type Slugs } from './slugs.ts'
 
@@ -92,9 +93,13 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     async read(id, options) {
       const result = await readAsAuthor(id, options)
       if (result === undefined) return undefined
+      const { merged } = result
       // Only authors' requests include `seen` revisions.
-      const post = options?.seen === undefined ? result.merged.post : result.merged.forAuthors
-      if (post.isUnconfirmed === true || result.merged.isBlank) throw unsettled(`post ${id}`)
+      const post =
+        options?.seen === undefined
+          ? merged.post
+          : withPreviewVersion(merged.forAuthors, merged.value)
+      if (post.isUnconfirmed === true || merged.isBlank) throw unsettled(`post ${id}`)
       return result.isSpreading ? { ...post, isSpreading: true } : post
     },
 

@@ -45,6 +45,7 @@ import { openPostReads, type PostReadsOptions } from './post-reads.ts'
 import { isBaseUntitled, planSave, planUnseenSave, type AuthorSavePlan } from './post-save.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
+import { resetPreviewLinks, withPreviewVersion } from './preview-links.ts'
 import { forecastSlug } from './slug-forecast.ts'
 
 /** A save waits longer for the slug claim, because the response contains the slug. */
@@ -132,11 +133,14 @@ export function openPosts(options: PostsOptions): Posts {
           afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before, save),
           listIncomingSaves(history, written.merged.value, known),
         ])
-        const post = findPendingSave(written, own) ?? saved.post
+        const shown = findPendingSave(written, own) ?? saved.post
+        const post = withPreviewVersion(shown, written.merged.value)
         return { ...saved, post, own, cameIn: incoming, ...(isReplay && { isReplay }) }
       }
       return saveUnseen(options, id, checked, save)
     },
+
+    resetPreviewLinks: (id) => resetPreviewLinks(options, id),
 
     ...openPostReads(options),
 

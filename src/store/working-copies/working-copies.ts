@@ -18,6 +18,7 @@ import { paginateByIndex } from '../objects/index-pagination.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { isErased } from '../posts/post-source.ts'
+import { withPreviewVersion } from '../posts/preview-links.ts'
 import type { CopyState, Dependencies } from './copy-state.ts'
 import type { Replica } from './replica.ts'
 
@@ -102,7 +103,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       const merged = unlessBlank(latest.found?.merged)
       if (!latest.isConfirmed || merged === undefined || merged.post.isUnconfirmed === true)
         throw unconfirmed(`post ${postId}`)
-      const { post } = merged
+      const post = withPreviewVersion(merged.post, merged.value)
       if (post.status !== 'draft') return { post, copy: undefined }
       const replica = await getReplica(postId)
       return replica.run({
@@ -186,7 +187,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
           return {
             state: state && isDeferred ? { ...state, isDeferred } : state,
             others: listOthers(),
-            post: post?.forAuthors,
+            post: post && withPreviewVersion(post.forAuthors, post.value),
             copy: document && replica.toView(document, zone),
           }
         },

@@ -1,13 +1,15 @@
 /**
  * Signed links that let someone without an account read an unpublished post.
  *
- *     /preview/<post id>?key=<expiry in days since 1970>.<signature of both>
+ *     /preview/<post id>?key=<expiry in days since 1970>[.<preview version>].<signature of all of these>
  *
- * They are stateless: any server can verify them, and they expire automatically.
+ * Links are not stored, and a forged or expired one is rejected without a read. A post has a preview version once its
+ * links have been reset (`buckets/posts/preview-resets.ts`).
  */
 
 import { verifySignature, createSignature } from '../request/security.ts'
 import { dayMs } from '../../../common/time-zone.ts'
+import type { PostView } from '../../../store/blog/blog.ts'
 
 export const previewLinkDays = 7
 
@@ -19,22 +21,28 @@ export interface PreviewLink {
   readonly untilMs: number
 }
 
-/** Returns the same link throughout a UTC day. */
-export function previewLink(postId: string, nowMs: number, secret: string): PreviewLink {
+/** Returns the same link throughout a UTC day, until it is reset. */
+export function previewLink(
+  { id, previewVersion }: Pick<PostView, 'id' | 'previewVersion'>,
+  nowMs: number,
+  secret: string,
+): PreviewLink {
   const day = Math.floor(nowMs / dayMs) + previewLinkDays + 1
-  const key = `${day}.${createSignature(purpose, `${postId} ${day}`, secret)}`
-  return { path: `/preview/${postId}?key=${key}`, untilMs: day * dayMs }
+  const claims = previewVersion === undefined ? `${day}` : `${day}.${previewVersion}`
+  const key = `${claims}.${createSignature(purpose, `${id} ${claims}`, secret)}`
+  return { path: `/preview/${id}?key=${key}`, untilMs: day * dayMs }
 }
 
-/** @returns the expiry time, or undefined if the link is expired or invalid. */
+/** @returns undefined if the link is expired or invalid. The caller must compare `previewVersion` with the post's. */
 export function verifyPreviewLink(
   postId: string,
   key: string,
   nowMs: number,
   secret: string,
-): number | undefined {
-  const [, day = '', signature = ''] = /^(\d{1,9})\.([\w-]{27})$/.exec(key) ?? []
+): { readonly untilMs: number; readonly previewVersion: string | undefined } | undefined {
+  const [, claims = '', day = '', previewVersion, signature = ''] =
+    /^((\d{1,9})(?:\.(\w{1,64}))?)\.([\w-]{27})$/.exec(key) ?? []
   const untilMs = Number(day) * dayMs
-  if (!verifySignature(signature, purpose, `${postId} ${day}`, secret)) return undefined
-  return untilMs > nowMs ? untilMs : undefined
+  if (!verifySignature(signature, purpose, `${postId} ${claims}`, secret)) return undefined
+  return untilMs > nowMs ? { untilMs, previewVersion } : undefined
 }

@@ -2,7 +2,7 @@
 
 import type { Context } from 'hono'
 
-import { isPublic, type PostKind } from '../../../../buckets/posts/fields/post-fields.ts'
+import { isListed, isPublic, type PostKind } from '../../../../buckets/posts/fields/post-fields.ts'
 import { isSlug } from '../../../../buckets/names.ts'
 import { ignoreProvisionalAbsence, ignoreUnsettled } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
@@ -229,18 +229,19 @@ export async function handlePreview(
   id: string,
 ): Promise<Response> {
   const nowMs = web.clock.nowMs()
-  const untilMs = verifyPreviewLink(id, c.req.query('key') ?? '', nowMs, web.config.secret)
-  const found = untilMs === undefined ? undefined : await web.blog.posts.read(id)
-  if (untilMs === undefined || found === undefined) throw new WebError('BLOG_NOT_FOUND')
-  // An outdated version may contain text that the author removed before sharing the link.
-  const { post, copy } =
-    found.status === 'deleted' || isPublic(found, nowMs)
-      ? { post: found, copy: undefined }
-      : await web.blog.workingCopies.readConfirmed(id, getTimeZone(web))
+  const link = verifyPreviewLink(id, c.req.query('key') ?? '', nowMs, web.config.secret)
+  const found = link === undefined ? undefined : await web.blog.posts.read(id)
+  if (link === undefined || found === undefined) throw new WebError('BLOG_NOT_FOUND')
+  // These responses reveal nothing private, unlike a redirect to an unlisted post.
+  if (found.status === 'deleted') throw new WebError('BLOG_GONE')
+  if (isListed(found, nowMs)) return c.redirect(postPath(found), 302)
+  // An outdated version may lack a reset, or contain text that the author removed before sharing the link.
+  const { post, copy } = await web.blog.workingCopies.readConfirmed(id, getTimeZone(web))
+  if (post.previewVersion !== link.previewVersion) throw new WebError('BLOG_NOT_FOUND')
   if (post.status === 'deleted') throw new WebError('BLOG_GONE')
   if (isPublic(post, nowMs)) return c.redirect(postPath(post), 302)
   const { messages, dates } = (await web.layoutCache.load()).locale
-  const time = dates.exactDate(new Date(untilMs).toISOString())
+  const time = dates.exactDate(new Date(link.untilMs).toISOString())
   const notice = fill(messages.post.preview, { time })
   const { fields, rendered } = await renderCurrentDraft(web, post, copy)
   return web.pages.once(c, await previewPage(web, fields, rendered, notice))

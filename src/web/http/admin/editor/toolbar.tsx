@@ -118,7 +118,7 @@ export function toolbarProps(
   const nowMs = clock.nowMs()
   const status = getDisplayStatus(post, nowMs)
   const isUnpublished = status === 'draft' || status === 'scheduled'
-  const link = post && isUnpublished ? previewLink(post.id, nowMs, config.secret) : undefined
+  const link = post && isUnpublished ? previewLink(post, nowMs, config.secret) : undefined
   const mayErase = hasRole(context.signedIn.role, 'admin')
   const isShared =
     status === 'published' && post?.unlisted !== true && hasOtherSites(context.web.library)

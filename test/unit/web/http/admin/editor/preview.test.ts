@@ -91,7 +91,7 @@ describe('the editor preview', () => {
 })
 
 describe('a preview link', () => {
-  const linkNow = (): string => previewLink(post.id, app.clock.nowMs(), 'a secret of tests').path
+  const linkNow = (): string => previewLink(post, app.clock.nowMs(), 'a secret of tests').path
 
   test('shows the draft without login, and disables indexing, caching and referrers', async () => {
     const response = await app.get(linkNow())
@@ -124,6 +124,26 @@ describe('a preview link', () => {
     ]) {
       expect((await app.get(path)).status).toBe(404)
     }
+  })
+
+  test('stops working once it is reset, and cannot be given the new version', async () => {
+    const first = linkNow()
+    expect(first).toMatch(/key=\d+\.[\w-]{27}$/)
+    post = (await app.blog.posts.resetPreviewLinks(post.id))!
+    const second = linkNow()
+    expect((await app.get(second)).status).toBe(200)
+    post = (await app.blog.posts.resetPreviewLinks(post.id))!
+    const altered = second.replace(/\.\w+\./, `.${post.previewVersion}.`)
+    for (const path of [first, second, altered]) expect((await app.get(path)).status).toBe(404)
+    expect((await app.get(linkNow())).status).toBe(200)
+  })
+
+  test('does not reveal the URL of an unlisted post once it is reset', async () => {
+    const input = { status: 'published', unlisted: true } as const
+    await app.blog.posts.save(post.id, input, { ifMatch: '*', mode: 'change', by: 'ed' })
+    expect((await app.get(linkNow())).status).toBe(302)
+    await app.blog.posts.resetPreviewLinks(post.id)
+    expect((await app.get(linkNow())).status).toBe(404)
   })
 
   test('redirects once the post is published and returns 410 once it is deleted', async () => {
