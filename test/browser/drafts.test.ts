@@ -131,4 +131,17 @@ describe.skipIf(!hasBrowser)('drafts', { timeout: 120_000 }, () => {
     }`)
     await expect.poll(() => readBody(page), { timeout: 30_000 }).toBe('The pier is old.')
   })
+
+  test('resetting the preview link scrolls to the new link and focuses it', async () => {
+    await edit()
+    await page.fill('#title', 'Tides')
+    await page.fill('#body', 'High water.\n\n'.repeat(40))
+    await page.getByText('More', { exact: true }).click()
+    await page.evaluate('scrollTo(0, 1000)')
+    await page.getByRole('button', { name: 'Reset preview link' }).click()
+    const link = page.locator('#said a:focus')
+    expect((await link.boundingBox())?.y).toBeGreaterThan(0)
+    const preview = await fetch(`${fixture.url}${await link.getAttribute('href')}`)
+    expect(await preview.text()).toContain('High water.')
+  })
 })

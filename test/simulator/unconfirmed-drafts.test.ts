@@ -1,5 +1,6 @@
 /** Drafts and credentials on five nodes, through a server that has not written them. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { ignoreUnsettled } from '../../src/common/errors.ts'
 import { startCluster, type TestCluster } from '../../src/testing/index.ts'
 
 const notice = 'recent changes may be missing'
@@ -48,6 +49,18 @@ test('in a partition, an outdated draft has a notice and its preview link return
     expect((await get(`/admin/preview/${id}`)).html).toContain(notice)
   }
   expect(outdated).toBeGreaterThan(0)
+})
+
+test('a server that is cut off from a reset returns 503 for the old preview link', async () => {
+  await isolateSecondServer()
+  const [writer] = cluster.servers
+  const statuses = new Set<number>()
+  for (const { id, link } of drafts) {
+    await writer.blog.posts.resetPreviewLinks(id).catch(ignoreUnsettled)
+    // Otherwise, the writer lacks a majority of the primaries.
+    if ((await writer.fetch(link)).status === 404) statuses.add((await get(link)).status)
+  }
+  expect([...statuses]).toEqual([503])
 })
 
 test('with one node down, drafts have no notice and unknown credentials are rejected', async () => {

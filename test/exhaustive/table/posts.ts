@@ -2,7 +2,7 @@
 
 import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
-import type { HttpRequest, User } from '../harness/user.ts'
+import { send, type HttpRequest, type User } from '../harness/user.ts'
 import * as post from './post-fixture.ts'
 
 const { viaApi, viaEditor, viaList, confirmed, reportsSave, reportsSuccess } = post
@@ -216,6 +216,36 @@ const draft = defineSubject({
   ],
 })
 
+const findPreviewLink = async (user: User): Promise<string> =>
+  /\/preview\/\w+\?key=[\w.-]+/.exec((await user.load(post.editorPath)).text)?.[0] ?? ''
+
+const sharedDraft = defineSubject({
+  name: 'a draft with a preview link',
+  async setUp(user) {
+    await post.createPost(user.server, { status: 'draft' })
+    return findPreviewLink(user)
+  },
+  async read(user, sharedLink: string, store) {
+    const open = async (path: string): Promise<number> =>
+      (await send(user.server, { method: 'GET', path, headers: {} })).status
+    return {
+      ...(await post.readPostFacts(user, sharedLink, store)),
+      sharedLink: await open(sharedLink),
+      currentLink: await open(await findPreviewLink(user)),
+    }
+  },
+  operations: [
+    {
+      name: 'reset the preview link',
+      prepare: (user) =>
+        user.fill(post.editorPath, 'id="writing"', { button: ['store', 'reset-preview-link'] }),
+      effect: { sharedLink: 404 },
+      isRetraction: true,
+    },
+    addSentence,
+  ],
+})
+
 const resendAsDraft: Operation = {
   name: 'send it back unchanged as a draft',
   prepare: viaApi('PATCH', ({ title, body }) => ({ title, body, status: 'draft' })),
@@ -357,6 +387,7 @@ const taggedPost = defineSubject({
 export const postSubjects = [
   publishedPost,
   draft,
+  sharedDraft,
   retractedPost,
   postInConflict,
   postWithSavedConflict,

@@ -65,6 +65,9 @@ async function submit(session: Session, content: Fields, repeatsLeft = 2): Promi
     }
     showFieldErrors([])
     showParts(parts)
+    // The confirmation may be out of view, and closing the menu has dropped the focus.
+    if (content['store'] !== undefined && document.activeElement === document.body)
+      form.querySelector<HTMLElement>('#said .preview-link')?.focus()
     history.replaceState(null, '', form.action)
     const isLive = content['do'] === 'keep' && form.querySelector('#standing .published') !== null
     const hasConflict = form.querySelector('#said .bad') !== null

@@ -57,6 +57,7 @@ import { readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
 import { Notice, linkTo } from '../common/components.tsx'
 import { getTimeZone, readCurrentContent } from '../../queries/current-draft.ts'
 import { PresenceNotice, readOtherEditors } from './presence.tsx'
+import { PreviewResetNotice } from './reset-preview-link.tsx'
 import { isMergedInCopy, savePost } from './save-post.ts'
 import { applyCopyAction, isCopyAction } from './working-copy-actions.ts'
 import { readCopyNotices, readUnpublishedChanges } from './working-copy-notices.tsx'
@@ -103,12 +104,16 @@ function greeting({ web, c, signedIn, locale }: AdminContext): Child {
 }
 
 /** Shows the outcome of the last save, or else any open conflicts. */
-function postNotices({ web, c, locale }: AdminContext, post: PostView): Child {
+function postNotices(context: AdminContext, post: PostView): Child {
+  const { web, c, locale } = context
   const { history, publishing } = locale.admin
   const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
   const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
   return [
     c.req.query('restored') !== undefined && <Notice>{history.restored}</Notice>,
+    c.req.query('preview-reset') !== undefined && (
+      <PreviewResetNotice context={context} post={post} />
+    ),
     c.req.query('outdated') !== undefined && (
       <Notice isBad>{publishing.statusChanged[post.status]}</Notice>
     ),

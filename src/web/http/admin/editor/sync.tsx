@@ -52,7 +52,7 @@ export async function syncWorkingCopy(context: AdminFormContext): Promise<Respon
 
   const accounts = sortedUnique(others.map(({ account }) => account))
   const shown = hashId([
-    [post?.revision ?? '', getDisplayStatus(post, web.clock.nowMs())],
+    [post?.revision ?? '', post?.previewVersion ?? '', getDisplayStatus(post, web.clock.nowMs())],
     [copy.isChanged, copy.writers, listOffers(copy, signedIn.name)],
     accounts,
   ])

@@ -38,6 +38,9 @@ const remove: ToolbarAction = { action: 'delete', name: 'delete', variant: 'dang
 /** Offered only if other sites may crosspost the post. A withdrawn post stays deleted even after a concurrent edit. */
 const withdraw: ToolbarAction = { action: 'withdraw', name: 'withdraw', variant: 'danger' }
 
+/** A value of the `store` button, because a server of an older release would treat an unknown button as a save. */
+export const resetPreviewAction = 'reset-preview-link'
+
 const unpublish: ToolbarAction = { action: 'draft', name: 'unpublish' }
 
 /**
@@ -195,6 +198,11 @@ function Actions(props: ToolbarProps): Child {
                   })}
                 </small>
               </a>
+            )}
+            {link === undefined ? null : (
+              <button type="submit" name="store" value={resetPreviewAction} id="reset-preview-link">
+                {messages.resetPreviewLink} <small>{messages.resetPreviewLinkHint}</small>
+              </button>
             )}
             <a href={`${newPostPath}?like=${post.id}`}>{messages.duplicate}</a>
             <a href={relatedPostsPath(post.id)}>{messages.related}</a>

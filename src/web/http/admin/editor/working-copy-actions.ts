@@ -6,6 +6,7 @@
  *     revert             replaces the content with a snapshot
  *     take, drop         merges or archives one of the user's private drafts
  *     step=back, store   only stores the form, for browsers without JavaScript
+ *     store=reset-preview-link   also resets the preview link
  */
 
 import type {
@@ -23,8 +24,10 @@ import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited } from './first-edit.ts'
 import { readFormValues, toFormValues } from './post-form.ts'
+import { resetPreviewLink } from './reset-preview-link.tsx'
 import { discardedError, formatEditorPath, markDateUnsynced, mergeForm } from './save-post.ts'
 import { matchesStoredPost, storeAutosave } from './store-autosave.ts'
+import { resetPreviewAction } from './toolbar.tsx'
 
 const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store']
 
@@ -125,6 +128,7 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   if (form.has('discard') && !wouldEmptyDraft) await workingCopies.discard(id, field('copy'))
   else await storeForm(context, post)
 
+  if (field('store') === resetPreviewAction) return resetPreviewLink(context, requireFound(post))
   if (form.has('restore')) {
     await workingCopies.merge(id, account, await requireSnapshot(context, copy, field('restore')))
   } else if (form.has('revert')) {
