@@ -34,8 +34,8 @@ export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter
 /** A step that starts within this time of a request overlaps it. */
 const inFlightMs = 40
 
-/** `withExtraWorkloads` adds these to the workloads that a seed has drawn. */
-const extraWorkloads = ['archive', 'crossposts', 'restore', 'firstEdits', 'absence']
+/** These are added to the workloads that a seed has drawn. */
+const extraWorkloads = ['archive', 'crossposts', 'restore', 'firstEdits', 'absence', 'previews']
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
 const candidates = [
@@ -113,10 +113,11 @@ function withDuration(steps: readonly Step[], durationMs: number): readonly Step
 /** Adds a step of the workload beside one in `interval` of the existing steps. */
 function withWorkload(plan: Plan, choose: Choices, workload: string, interval: number): Plan {
   const operations = chooseOperations(choose, workload)
+  const firstId = 1 + Math.max(...plan.steps.map(({ id }) => id))
   const added = plan.steps
     .filter(() => choose.oneIn(interval))
     .map(({ atMs, server, seed }, index) => ({
-      id: plan.steps.length + index,
+      id: firstId + index,
       operation: choose.one(operations),
       atMs,
       server,
@@ -137,6 +138,12 @@ function withExtraWorkloads(drawn: Plan, choose: Choices, hasLongOutage: boolean
   if (extra.oneIn(8)) plan = withWorkload(plan, extra, 'firstEdits', 2)
   if (hasLongOutage || extra.oneIn(8)) plan = withWorkload(plan, extra, 'absence', 3)
   return plan
+}
+
+/** Runs last, with choices of its own, so that it leaves the plan's other steps as they are. */
+function withPreviews(plan: Plan): Plan {
+  const choose = new Choices(plan.seed ^ 0x11c5_0000)
+  return choose.oneIn(12) ? withWorkload(plan, choose, 'previews', 3) : plan
 }
 
 function withRestoreChecks(plan: Plan): Plan {
@@ -229,12 +236,13 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
   const isVaried = (options.faults ?? operations) === undefined
   const outage = new Choices(seed ^ 0x0ff1_0000)
   const hasLongOutage = isVaried && duration === undefined && outage.oneIn(6)
+  const drawsWorkloads = !operations && !options.workloads
   const extended = withRestoreChecks(
-    operations || options.workloads ? plan : withExtraWorkloads(plan, choose, hasLongOutage),
+    drawsWorkloads ? withExtraWorkloads(plan, choose, hasLongOutage) : plan,
   )
-  const varied = isVaried ? varyPlan(extended, choose) : extended
-  if (hasLongOutage) return withLongOutage(varied, outage)
-  return duration === undefined
-    ? varied
-    : { ...varied, steps: withDuration(varied.steps, 1_000 * duration) }
+  let varied = isVaried ? varyPlan(extended, choose) : extended
+  if (hasLongOutage) varied = withLongOutage(varied, outage)
+  if (duration !== undefined)
+    varied = { ...varied, steps: withDuration(varied.steps, 1_000 * duration) }
+  return drawsWorkloads ? withPreviews(varied) : varied
 }

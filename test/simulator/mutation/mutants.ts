@@ -281,6 +281,12 @@ const checks = {
     find: "fields.slug === '' && !isEmpty",
     replace: "fields.slug === ''",
   },
+  'latest-preview-reset-wins': {
+    workloads: ['previews'],
+    file: 'buckets/posts/preview-resets.ts',
+    find: 'hashId(heads)',
+    replace: 'hashId(heads.slice(-1))',
+  },
 }
 
 /** By group and name. The runner reports each group's share separately. */

@@ -18,6 +18,7 @@ import { merges } from './merges.ts'
 import { newPosts } from './new-posts.ts'
 import { notifications } from './notifications.ts'
 import { posts } from './posts.ts'
+import { previews } from './previews.ts'
 import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
 import { restore } from './restore.ts'
@@ -58,6 +59,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     surfaces,
     restore,
     absence,
+    previews,
     faults,
   }),
 )
