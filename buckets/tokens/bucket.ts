@@ -40,6 +40,8 @@ export interface TokenValue {
   readonly name: string
   readonly scope: Scope
   readonly createdAtMs: number
+  /** The username of an API token's creator, or `operator` for the CLI. Older servers omit this field. */
+  readonly createdBy?: string
   /** Always set for sessions, optional for tokens. */
   readonly expiresAtMs?: number
   /** When it was revoked; cannot be undone. */
@@ -67,6 +69,7 @@ const tokenSchema: z.ZodType<TokenValue> = z.looseObject({
   name: z.string(),
   scope: z.enum(['read', 'write', 'admin']),
   createdAtMs: timeMsSchema,
+  createdBy: z.string().exactOptional(),
   expiresAtMs: timeMsSchema.exactOptional(),
   revokedAtMs: timeMsSchema.exactOptional(),
   account: z.exactOptional(z.string()),
@@ -106,6 +109,7 @@ const mergeFields = struct<TokenValue>({
   name: largerString,
   scope: highest<Scope>((scope) => -scopeRank[scope]),
   createdAtMs: Math.min,
+  createdBy: optional(largerJson),
   expiresAtMs: optional(Math.min),
   revokedAtMs: optional(Math.min),
   account: optional(largerJson),

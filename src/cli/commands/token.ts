@@ -1,5 +1,6 @@
 /** `ringpost token …`: tokens for the JSON API. `create` prints only the token on stdout. */
 
+import { systemActors } from '../../common/reserved-names.ts'
 import type { TokenInput, TokenView } from '../../store/blog/blog.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { BlogCommand } from './store/open-store.ts'
@@ -10,7 +11,10 @@ export async function createToken(
   flags: Pick<TokenInput, 'name' | 'scope'> & { readonly expires?: string },
 ): Promise<void> {
   const input = { name: flags.name, scope: flags.scope, expiresAt: flags.expires ?? null }
-  const { name, scope, expiresAt, token } = await blog.tokens.create(input)
+  const { name, scope, expiresAt, token } = await blog.tokens.create({
+    ...input,
+    createdBy: systemActors.operator,
+  })
   const until = expiresAt === null ? '' : ` until ${expiresAt}`
   terminal.printStderr(
     `Created a token for "${name}" with scope ${scope}${until}. It is shown only once:`,

@@ -14,7 +14,7 @@ import { limits } from '../../common/limits.ts'
 import { isReservedName } from '../../common/reserved-names.ts'
 import { isHash } from '../../common/ids.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
-import type { Scope, TokenInput, TokenView, Tokens } from '../blog/blog.ts'
+import type { TokenInput, TokenView, Tokens } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readAppAccount, type AppsOptions } from './apps.ts'
 import {
@@ -26,7 +26,7 @@ import {
   secretHash,
 } from './credentials.ts'
 
-type Identity = { readonly name: string; readonly scope: Scope }
+type Identity = Pick<TokenView, 'name' | 'scope' | 'createdBy'>
 
 /** Makes tokens recognisable to users and secret scanners. */
 const prefix = 'ringpost_'
@@ -94,9 +94,16 @@ function buildToken(input: TokenInput, nowMs: number): TokenValue {
     issues.add('expiresAt', 'must be in the future')
   }
   issues.throwIfAny()
-  const { scope } = input
-  const value = { schema: 1, kind: 'token', name, scope, createdAtMs: nowMs } as const
-  return expiresAt === null ? value : { ...value, expiresAtMs: Date.parse(expiresAt) }
+  const { scope, createdBy } = input
+  return {
+    schema: 1,
+    kind: 'token',
+    name,
+    scope,
+    createdAtMs: nowMs,
+    ...(createdBy !== undefined && { createdBy }),
+    ...(expiresAt !== null && { expiresAtMs: Date.parse(expiresAt) }),
+  }
 }
 
 /** @throws OperationError `BLOG_KEY_REUSED` */
@@ -116,7 +123,8 @@ async function identify(options: AppsOptions, id: string): Promise<Identity | un
   const value = await readUnrevoked(options, 'token', id)
   if (value?.kind !== 'token' || !isLive(value, options.clock.nowMs())) return undefined
   recordLastUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
-  return { name: value.name, scope: value.scope }
+  const { name, scope, createdBy } = value
+  return { name, scope, ...(createdBy !== undefined && { createdBy }) }
 }
 
 /**
@@ -145,6 +153,8 @@ async function readIndexed(
 function toTokenView(id: string, value: TokenValue): TokenView {
   const time = (ms: number | undefined): string | null =>
     ms === undefined ? null : new Date(ms).toISOString()
+  // An app token is named after the account that authorised it.
+  const createdBy = value.app === undefined ? value.createdBy : value.name
   return {
     id,
     name: value.name,
@@ -153,5 +163,6 @@ function toTokenView(id: string, value: TokenValue): TokenView {
     expiresAt: time(value.expiresAtMs),
     usedAt: time(value.seenAtMs),
     ...(value.app && { app: value.app.client }),
+    ...(createdBy !== undefined && { createdBy }),
   }
 }

@@ -14,6 +14,8 @@ export interface TokenInput {
   readonly expiresAt?: string | null
   /** 256 random bits in base64url, so that a retry creates the same token. Generated if omitted. */
   readonly secret?: string
+  /** @internal The creator's username, or `operator` for the CLI. */
+  readonly createdBy?: string | undefined
 }
 
 /** Token metadata, without the secret. */
@@ -29,6 +31,8 @@ export interface TokenView {
   readonly usedAt: string | null
   /** URL or name of the app that account `name` authorized. Absent for JSON API tokens. */
   readonly app?: string
+  /** @internal As in `TokenInput`. Absent if the creator is unknown. */
+  readonly createdBy?: string
 }
 
 export interface Tokens {
@@ -43,7 +47,15 @@ export interface Tokens {
     unread?: string[],
   ): Promise<readonly TokenView[]>
   /** `admin` includes `write`, which includes `read`. */
-  authenticate(token: string): Promise<{ readonly name: string; readonly scope: Scope } | undefined>
+  authenticate(token: string): Promise<
+    | {
+        readonly name: string
+        readonly scope: Scope
+        /** @internal */
+        readonly createdBy?: string
+      }
+    | undefined
+  >
   /** Revokes the token. Other servers notice within seconds. @returns false if it does not exist. */
   revoke(id: string, options?: WriteTuning): Promise<boolean>
 }

@@ -236,7 +236,10 @@ describe('tokens', () => {
       optionalTime('expiresAtMs'),
       optionalTime('revokedAtMs'),
       optionalTime('seenAtMs'),
-      fc.record({ account: word, generation: word, agent: word }, { requiredKeys: [] }),
+      fc.record(
+        { account: word, generation: word, agent: word, createdBy: word },
+        { requiredKeys: [] },
+      ),
     )
     .map(([value, expires, revoked, seen, session]) => ({
       ...value,

@@ -252,6 +252,8 @@ export function cacheHeaders(caller: Caller | undefined): Record<string, string>
 export interface Caller {
   readonly name: string
   readonly scope: Scope
+  /** Who created the caller's token, if that is known. */
+  readonly createdBy?: string
 }
 
 function challenge(detail: string): WebError {

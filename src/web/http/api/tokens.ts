@@ -21,7 +21,7 @@ const scope: z.ZodType<Scope> = z
   .enum(['read', 'write', 'admin'])
   .describe('`write` includes `read`, and `admin` both.')
 
-const newTokenSchema: z.ZodType<Omit<TokenInput, 'secret'>> = defineRequest(
+const newTokenSchema: z.ZodType<Omit<TokenInput, 'secret' | 'createdBy'>> = defineRequest(
   'NewToken',
   'The fields of a new token.',
   {
@@ -51,6 +51,12 @@ const view = {
     .nullable()
     .describe('The time of last use, accurate to an hour, or null if no use is recorded.'),
   app: z.string().describe('The app that the account `name` authorised.').exactOptional(),
+  createdBy: z
+    .string()
+    .describe(
+      'The creator’s username, or `operator` for the command line. A token created through the API inherits it from the caller’s token. Absent if unknown.',
+    )
+    .exactOptional(),
 }
 
 const createdTokenSchema = defineResponse('MadeToken', 'A new token.', {
@@ -103,6 +109,7 @@ export const tokenEndpoints: readonly Endpoint[] = [
         {
           ...(await body(limits.formBytesMax)),
           ...secret,
+          createdBy: caller.createdBy,
         },
         writeTuning(query),
       )

@@ -4,6 +4,7 @@ import { createHmac } from 'node:crypto'
 import type { Child } from 'hono/jsx'
 
 import { InvalidInputError, OperationError } from '../../../../common/errors.ts'
+import { systemActors } from '../../../../common/reserved-names.ts'
 import type { Scope, TokenView } from '../../../../store/blog/blog.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
@@ -67,6 +68,30 @@ export function TokenToCopy({ name, token }: { name: string; token: string }): C
   )
 }
 
+export function TokenSummary(token: TokenView): Child {
+  const { name, scope, app, createdAt, createdBy, usedAt, expiresAt } = token
+  const messages = useAdminMessages().tokens.details
+  const { comma, dates } = useLocale()
+  const creator =
+    createdBy === undefined
+      ? messages.creatorUnknown
+      : fill(
+          createdBy === systemActors.operator ? messages.createdByOperator : messages.createdBy,
+          { name: createdBy },
+        )
+  const details = [
+    fill(messages.created, { time: dates.exactDate(createdAt) }),
+    usedAt === null ? messages.unused : fill(messages.lastUsed, { time: dates.exactDate(usedAt) }),
+    ...(expiresAt === null ? [] : [fill(messages.expires, { time: dates.exactDate(expiresAt) })]),
+  ]
+  return (
+    <>
+      <strong>{app ?? name}</strong>, {app === undefined ? [scope, creator].join(comma) : name}{' '}
+      <small>{details.join(comma)}</small>
+    </>
+  )
+}
+
 /** @param action - the URL that the revoke buttons submit to. */
 export function TokenList({
   tokens,
@@ -76,24 +101,14 @@ export function TokenList({
   action: string
 }): Child {
   const messages = useAdminMessages().tokens
-  const { comma, dates } = useLocale()
-  const describeToken = ({ createdAt, usedAt, expiresAt }: TokenView): readonly string[] => {
-    const { created, unused, lastUsed, expires } = messages.details
-    return [
-      fill(created, { time: dates.exactDate(createdAt) }),
-      usedAt === null ? unused : fill(lastUsed, { time: dates.exactDate(usedAt) }),
-      ...(expiresAt === null ? [] : [fill(expires, { time: dates.exactDate(expiresAt) })]),
-    ]
-  }
+  const { dates } = useLocale()
   if (tokens.length === 0) return <p class="empty">{messages.none}</p>
   return (
     <ul class="sessions">
       {tokens.map((token) => (
         <li>
           <p>
-            <strong>{token.app ?? token.name}</strong>,{' '}
-            {token.app === undefined ? token.scope : token.name}{' '}
-            <small>{describeToken(token).join(comma)}</small>
+            <TokenSummary {...token} />
           </p>
           <ButtonForm
             action={action}
@@ -162,7 +177,7 @@ export function freshSecret({ web, signedIn }: AdminContext): string {
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
-  const { web, c, form, field, locale } = context
+  const { web, c, form, field, locale, signedIn } = context
   const messages = locale.admin.tokens
 
   if (field('do') === 'end') {
@@ -179,6 +194,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
       // The store validates the scope.
       scope: field('scope') as Scope,
       expiresAt: days === 0 ? null : computeExpiry(web.clock.nowMs(), days),
+      createdBy: signedIn.name,
       ...(/^[\w-]{43}$/.test(secret) ? { secret } : {}),
     })
     return await show(context, { created })

@@ -56,3 +56,25 @@ test('submitting the token form twice creates one token', async () => {
   expect(new Set(await Promise.all(tokens)).size).toBe(1)
   expect((await app.blog.tokens.list()).length).toBe(before + 1)
 })
+
+test('the list names the creator of each token, or says that it is unknown', async () => {
+  await app.blog.tokens.create({ name: 'older', scope: 'read' })
+  await app.blog.tokens.create({ name: 'script', scope: 'read', createdBy: 'operator' })
+  await send({ do: 'create', name: 'laptop', scope: 'read' })
+  const rows = (await loadPage()).split('<li>')
+  const findRow = (name: string) => rows.find((row) => row.includes(`<strong>${name}</strong>`))
+  expect(findRow('laptop')).toContain('created by ann')
+  expect(findRow('script')).toContain('created on the command line')
+  expect(findRow('older')).toContain('creator unknown')
+})
+
+test('a token created through the API inherits the creator of the token that requested it', async () => {
+  const createWith = async (parent: { createdBy?: string }, fields = {}): Promise<unknown> => {
+    const { token } = await app.blog.tokens.create({ name: 'ci', scope: 'admin', ...parent })
+    const body = { name: 'child', scope: 'read', ...fields }
+    return (await app.send('POST', '/api/tokens', body, { token })).json()
+  }
+  expect(await createWith({ createdBy: 'ann' })).toMatchObject({ createdBy: 'ann' })
+  expect(await createWith({})).not.toHaveProperty('createdBy')
+  expect(await createWith({}, { createdBy: 'bob' })).not.toHaveProperty('createdBy')
+})
