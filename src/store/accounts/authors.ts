@@ -159,7 +159,7 @@ export function isRevokedSince(account: AuthorValue, owner: AuthorView | undefin
 async function changeAccount(
   options: AuthorsOptions,
   name: string,
-  { password, ...input }: Parameters<Authors['changeOwn']>[1],
+  { password, removePasskeys = false, ...input }: Parameters<Authors['changeOwn']>[1],
   by: string,
   owner?: AuthorView,
   isReset = false,
@@ -184,7 +184,8 @@ async function changeAccount(
     const write = { clock: writeClock, by }
     const changed = withProfile(account, profile, write, id)
     if (hash === undefined) return changed
-    const signedOut = withGeneration(changed, { ...write, value: id })
+    const passkeys = removePasskeys && withoutPasskeys(account.passkeys)
+    const signedOut = withGeneration({ ...changed, ...passkeys }, { ...write, value: id })
     return withPassword(signedOut, { ...write, value: hash }, id)
   })
   return value && toAuthorView(value)

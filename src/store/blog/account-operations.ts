@@ -130,7 +130,11 @@ export interface Authors {
    */
   changeOwn(
     owner: AuthorView,
-    changes: Partial<AuthorProfile> & { readonly password?: string },
+    changes: Partial<AuthorProfile> & {
+      readonly password?: string
+      /** With a new password. In a separate write, a passkey could sign in after the sessions were revoked. */
+      readonly removePasskeys?: boolean
+    },
     /** @internal A reset link is also revoked by a new email address. */
     options?: { readonly isReset?: boolean },
   ): Promise<AuthorView | undefined>

@@ -68,6 +68,12 @@ export const redirectsTo =
 
 export const reportsDone = redirectsTo(/\?done=/)
 
+/** The request that a confirmation page sends if nothing on it is selected. */
+export function skipReview(request: HttpRequest): HttpRequest {
+  if (request.body instanceof URLSearchParams) request.body.delete('review')
+  return request
+}
+
 /** Presses a button of the account, which is the first in the list of users. */
 export const viaUsers =
   (button: string, set: Fields = {}) =>

@@ -10,7 +10,8 @@ import { NotOffered, type HttpRequest, type User } from '../harness/user.ts'
 import { secret } from '../harness/world.ts'
 import * as account from './account-fixture.ts'
 
-const { name, email, passwords, redirectsTo, reportsDone, viaAccount, viaUsers } = account
+const { name, email, passwords, redirectsTo, reportsDone, skipReview, viaAccount, viaUsers } =
+  account
 
 const newEmail = 'new@example.org'
 const passkeyId = authenticator.encoded(authenticator.credentialId)
@@ -27,7 +28,10 @@ async function addPasskey(user: User, browser: account.Browser): Promise<HttpReq
   return owner.fill(page, 'id="passkey"', { set: { credential } })
 }
 
-const removePasskey = viaAccount(`name="remove" value="${passkeyId}"`)
+const pressRemove = viaAccount(`name="remove" value="${passkeyId}"`)
+const removePasskey = (user: User, browser: account.Browser) =>
+  pressRemove(user, browser).then(skipReview)
+const confirmationForm = 'id="remaining-access"'
 
 async function createLink(user: User): Promise<string> {
   const { text } = await user.load(await viaUsers('link')(user))
@@ -46,7 +50,7 @@ const invite = viaUsers('invite', { name, email, role: 'editor' })
 
 const close = (effect: Operation['effect'] = {}): Operation => ({
   name: 'close the account',
-  prepare: viaUsers('close'),
+  prepare: (user) => viaUsers('close')(user).then(skipReview),
   isAcknowledged: reportsDone,
   effect: { role: 'none', password: 'none', ...effect },
   isRetraction: true,
@@ -55,7 +59,7 @@ const close = (effect: Operation['effect'] = {}): Operation => ({
 /** Even a promotion is a retraction, because it revokes sessions and links. */
 const changeRole = (role: string, effect: Operation['effect']): Operation => ({
   name: `change the role to ${role}`,
-  prepare: viaUsers('role', { role }),
+  prepare: (user) => viaUsers('role', { role })(user).then(skipReview),
   isAcknowledged: reportsDone,
   effect: { role, ...effect },
   isRetraction: true,
@@ -241,6 +245,17 @@ const signInMethods = defineSubject<account.Browser>({
       effect: { passkeys: 0 },
       isRetraction: true,
     },
+    {
+      name: 'change the password and remove all passkeys',
+      prepare: viaAccount('name="old"', {
+        old: passwords.old,
+        ...account.newPassword(passwords.changed),
+        removePasskeys: 'all',
+      }),
+      isAcknowledged: reportsDone,
+      effect: { passwordSessions: 0, passkeySessions: 0, passkeys: 0 },
+      isRetraction: true,
+    },
     { ...close(), effect: { passwordSessions: 0, passkeySessions: 0, passkeys: 0 } },
   ],
 })
@@ -249,6 +264,7 @@ const sessions = defineSubject({
   name: 'the sessions of an account',
   async setUp({ server: { blog } }) {
     await account.createAccount(blog)
+    await blog.passkeys.add(name, { id: passkeyId, publicKey: '', agent: '', counter: 0 })
     return { ...(await account.signIn(blog, 'laptop')), phone: await account.signIn(blog, 'phone') }
   },
   read: async ({ server: { blog } }, laptop) => ({
@@ -276,6 +292,62 @@ const sessions = defineSubject({
       isAcknowledged: redirectsTo(/signed=ended/),
       effect: { laptop: false, phone: false },
       isRetraction: true,
+    },
+    {
+      name: 'remove a passkey and sign out everywhere',
+      prepare: async (user, laptop) =>
+        user.withCookie(laptop.cookie).fill(await pressRemove(user, laptop), confirmationForm),
+      isAcknowledged: redirectsTo(/signed=ended/),
+      effect: { laptop: false, phone: false },
+      isRetraction: true,
+    },
+  ],
+})
+
+/** Confirms a change to the account, with only the choices of one field selected. */
+const confirmOnly =
+  (press: (user: User) => Promise<HttpRequest>, field: string) =>
+  async (user: User): Promise<HttpRequest> => {
+    const request = await user.fill(await press(user), confirmationForm)
+    assert(request.body instanceof URLSearchParams)
+    if (!request.body.has(field)) throw new NotOffered(`nothing to select in ${field}`)
+    request.body.delete(field === 'resetPreviews' ? 'revokeToken[]' : 'resetPreviews')
+    return request
+  }
+
+/** The role is not a fact here, because it is a separate write that stays if a revocation fails. */
+const remainingAccess = defineSubject<{ readonly token: string; readonly link: string }>({
+  name: 'the access that outlasts an account',
+  async setUp(user) {
+    const { blog } = user.server
+    await blog.authors.add({ name, role: 'editor', password: passwords.old }, 'first')
+    const { token } = await blog.tokens.create({ name: 'deploy', scope: 'write', createdBy: name })
+    // Recording the first use is the second write.
+    await blog.tokens.authenticate(token)
+    const { post } = await blog.posts.create({ title: 'Plans', status: 'draft' }, { by: 'first' })
+    const { text } = await user.load(`/admin/posts/${post.id}`)
+    return { token, link: /\/preview\/\w+\?key=[\w.-]+/.exec(text)?.[0] ?? '' }
+  },
+  read: async ({ server }, { token, link }) => ({
+    isTokenValid: (await server.blog.tokens.authenticate(token)) !== undefined,
+    isLinkValid: (await server.app.request(link)).ok,
+  }),
+  operations: [
+    {
+      name: 'close the account and revoke its token',
+      prepare: confirmOnly(viaUsers('close'), 'revokeToken[]'),
+      isAcknowledged: reportsDone,
+      effect: { isTokenValid: false },
+      isRetraction: true,
+    },
+    {
+      name: 'demote the user and reset preview links',
+      prepare: confirmOnly(viaUsers('role', { role: 'author' }), 'resetPreviews'),
+      isAcknowledged: reportsDone,
+      effect: { isLinkValid: false },
+      isRetraction: true,
+      mayBeRejected:
+        'docs/accounts.md#locking-somebody-out: posts can be missed while nodes are down',
     },
   ],
 })
@@ -324,6 +396,7 @@ export const accountSubjects = [
   credentials,
   signInMethods,
   sessions,
+  remainingAccess,
   invitation,
   defineInvitee('an unused username', () => Promise.resolve()),
   defineInvitee('a closed account', async ({ server: { blog } }) => {

@@ -1,14 +1,14 @@
-/** Store operations that a save can do without, so that an outage does not hold it up. */
+/** Store operations that a request can do without, so that an outage does not hold it up. */
 
 import { waitAtMost } from '../../../../common/async.ts'
 import { logFailure } from '../../request/problem.ts'
-import type { AdminContext } from './admin-page.tsx'
+import type { GuestContext } from './admin-page.tsx'
 
 const waitMsMax = 3_000
 
 /** @returns undefined after a timeout or an error. Errors are logged. */
 export async function attempt<T>(
-  { web, c }: AdminContext,
+  { web, c }: Pick<GuestContext, 'web' | 'c'>,
   work: Promise<T>,
 ): Promise<T | undefined> {
   const result = await waitAtMost(web.clock, waitMsMax, work, (error) => logFailure(web, c, error))

@@ -10,6 +10,7 @@ export const newPostPath = '/admin/posts/new'
 /** The redirect target after setup. */
 export const firstPostPath = '/admin/posts/new?first'
 export const accountPath = '/admin/account'
+export const tokensPath = '/admin/tokens'
 export const importPath = '/admin/import'
 export const exportPath = '/admin/export'
 /** The stylesheet of the blog with its theme. */

@@ -2,11 +2,16 @@
 
 import type { Child } from 'hono/jsx'
 
-import type { SessionView, Passkey } from '../../../../store/blog/blog.ts'
+import type { AuthorView, SessionView, Passkey } from '../../../../store/blog/blog.ts'
 import { useDates, useAdminMessages, formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
-import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import {
+  adminPage,
+  type AdminFormContext,
+  type AdminContext,
+  type GuestContext,
+} from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import {
   toFieldErrors,
@@ -28,15 +33,27 @@ import {
   type FieldTexts,
   type ShownHashes,
 } from '../common/changed-fields.tsx'
-import { Notice } from '../common/components.tsx'
+import { linkTo, Notice } from '../common/components.tsx'
+import {
+  confirmationPage,
+  NewPasswordChoices,
+  readOwnTokens,
+  reportUnrevoked,
+  revokeSelectedTokens,
+  SessionChoice,
+  succeeds,
+  TokenChoices,
+} from '../common/remaining-access.tsx'
 import { supportsPasskeys, creationOptions, verifyCreation } from '../passkeys/webauthn.ts'
 import { browserName } from './browser-name.ts'
 import { startSession } from './login.tsx'
-import { accountPath } from '../common/paths.ts'
+import { accountPath, tokensPath } from '../common/paths.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 
 export const passwordPath = '/admin/account/password'
 export const sessionsPath = '/admin/account/sessions'
+export const passwordChangedPath: string = `${accountPath}?done=password`
+const signedOutPath = '/admin/login?signed=ended'
 
 const profileFields = ['displayName', 'email', 'url'] as const
 type Profile = FieldTexts<(typeof profileFields)[number]>
@@ -45,6 +62,7 @@ interface RejectedForm extends FormErrors {
   readonly submitted?: Profile
   readonly hashes?: ShownHashes
   readonly skipped?: Profile
+  readonly passwordForm?: URLSearchParams
 }
 
 /** The success message selected by `?done=`. */
@@ -60,7 +78,7 @@ function successMessage({ c, locale }: AdminContext): string | undefined {
 }
 
 export async function show(context: AdminContext, rejected: RejectedForm = {}): Promise<Response> {
-  const { web, signedIn, locale } = context
+  const { web, c, signedIn, locale } = context
   const { account } = signedIn
   const {
     errors = new Map<string, string>(),
@@ -69,9 +87,10 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
     status = 200,
   } = rejected
   // The rest of the page is still useful if these reads fail.
-  const [sessions, passkeys] = await Promise.all([
+  const [sessions, passkeys, tokens] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
     web.blog.passkeys.list(account.name).catch(() => undefined),
+    readOwnTokens(context, account),
   ])
   const { account: messages, roles } = locale.admin
   const stored = profileFields.map((name) => [name, account[name]] as const)
@@ -86,6 +105,13 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
     children: (
       <>
         <Notice>{successMessage(context)}</Notice>
+        {c.req.query('failed') === 'tokens' ? (
+          <Notice isBad>
+            {fillWith(locale.admin.remainingAccess.tokens.someFailed, {
+              tokens: linkTo(tokensPath),
+            })}
+          </Notice>
+        ) : null}
         {errors.size === 0 ? null : <Notice isBad>{messages.validationFailed}</Notice>}
         <SkippedFields fields={skipped.map(([name, text]) => [messages[name], text])} />
         <p>
@@ -122,6 +148,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
           <input type="hidden" name="username" value={account.name} autocomplete="username" />
           <CurrentPassword {...fieldProps('old')} label={messages.oldPassword} />
           <NewPassword label={messages.newPassword} errors={errors} />
+          <NewPasswordChoices passkeys={passkeys} tokens={tokens} form={rejected.passwordForm} />
           <Submit label={messages.changePassword} />
         </Form>
         {passkeys === undefined ? null : (
@@ -221,20 +248,38 @@ export async function changePassword(context: AdminFormContext): Promise<Respons
   const { web, signedIn, form } = context
   const { authors } = web.blog
   const messages = context.locale.admin.account
+  const reject = (errors: FormErrors) => show(context, { ...errors, passwordForm: form })
 
   const password = form.get('password') ?? ''
   if (password !== (form.get('again') ?? ''))
-    return show(context, fieldError('again', context.locale.admin.faults.passwordsDiffer))
+    return reject(fieldError('again', context.locale.admin.faults.passwordsDiffer))
   const failure = await checkCurrentPassword(context, 'old')
-  if (failure !== undefined) return show(context, failure)
+  if (failure !== undefined) return reject(failure)
   try {
-    const account = await authors.changeOwn(signedIn.account, { password })
-    if (account === undefined) return await show(context, fieldError('old', messages.notFound))
-    // Changing the password revokes all sessions, so start a new one for this browser.
-    return await startSession(context, account, { next: `${accountPath}?done=password` })
+    const removePasskeys = form.has('removePasskeys')
+    const account = await authors.changeOwn(signedIn.account, { password, removePasskeys })
+    if (account === undefined) return await reject(fieldError('old', messages.notFound))
+    return await finishPasswordChange(context, account, form, passwordChangedPath)
   } catch (error) {
-    return show(context, { errors: toFieldErrors(error, context.locale), status: 422 })
+    return reject({ errors: toFieldErrors(error, context.locale), status: 422 })
   }
+}
+
+/**
+ * Revokes the selected tokens, and starts a session for this browser because the new password has revoked all others.
+ *
+ * @param next - the path to redirect to, unless a failure has to be reported.
+ */
+export async function finishPasswordChange(
+  context: GuestContext,
+  account: AuthorView,
+  form: URLSearchParams,
+  next: string,
+): Promise<Response> {
+  const unrevoked = await revokeSelectedTokens(context, account, form)
+  return startSession(context, account, {
+    next: unrevoked.length === 0 ? next : `${passwordChangedPath}&failed=tokens`,
+  })
 }
 
 export async function revokeSessions({
@@ -249,7 +294,7 @@ export async function revokeSessions({
     return c.redirect(`${accountPath}?done=session#sessions`, 303)
   }
   await web.blog.sessions.revokeAll(signedIn.name, signedIn.name)
-  return c.redirect('/admin/login?signed=ended', 303)
+  return c.redirect(signedOutPath, 303)
 }
 
 export const passkeysPath = '/admin/account/passkeys'
@@ -299,7 +344,7 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
       </p>
       <ButtonForm
         action={passkeysPath}
-        fields={{ remove: id }}
+        fields={{ remove: id, review: 'on' }}
         aria-label={`${messages.remove}: ${browser}, ${start}`}
         label={messages.remove}
       />
@@ -316,10 +361,8 @@ export async function changePasskeys(context: AdminFormContext): Promise<Respons
   const { passkeys } = web.blog
   const messages = locale.admin.passkeys
   const removed = form.get('remove')
-  if (removed !== null) {
-    await passkeys.remove(signedIn.name, removed)
-    return c.redirect(`${accountPath}?done=removed`, 303)
-  }
+  if (removed !== null)
+    return form.has('review') ? reviewRemoval(context, removed) : removePasskey(context, removed)
   const credential = form.get('credential')
   if (credential !== null) {
     const passkey = await verifyCreation(web, signedIn, credential)
@@ -343,6 +386,44 @@ export async function changePasskeys(context: AdminFormContext): Promise<Respons
       </>
     ),
   })
+}
+
+async function reviewRemoval(context: AdminContext, id: string): Promise<Response> {
+  const { passkeys: messages } = context.locale.admin
+  const tokens = await readOwnTokens(context, context.signedIn.account)
+  return confirmationPage(context, {
+    title: messages.removeTitle,
+    label: messages.removeTitle,
+    action: passkeysPath,
+    back: `${accountPath}#passkeys`,
+    fields: { remove: id },
+    children: (
+      <>
+        <p>{messages.removeIntro}</p>
+        <SessionChoice />
+        <TokenChoices {...tokens} />
+      </>
+    ),
+  })
+}
+
+/** This browser is signed out too: a new session without a password would let a stolen one outlast its revocation. */
+async function removePasskey(context: AdminFormContext, id: string): Promise<Response> {
+  const { web, c, signedIn, form, locale } = context
+  const { name, account } = signedIn
+  await web.blog.passkeys.remove(name, id)
+  const signsOut = form.has('signOut')
+  const unrevoked = {
+    hasSessions: signsOut && !(await succeeds(context, web.blog.sessions.revokeAll(name, name))),
+    tokenIds: await revokeSelectedTokens(context, account, form),
+  }
+  const report = reportUnrevoked(context, unrevoked, {
+    action: passkeysPath,
+    back: accountPath,
+    fields: { remove: id },
+    done: locale.admin.passkeys.removed,
+  })
+  return report ?? c.redirect(signsOut ? signedOutPath : `${accountPath}?done=removed`, 303)
 }
 
 function fieldError(field: string, message: string, status = 422): FormErrors {

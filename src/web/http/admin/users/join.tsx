@@ -6,16 +6,18 @@ import { InvalidInputError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { AuthorView } from '../../../../store/blog/blog.ts'
 import { isStoreOutage, logFailure } from '../../request/problem.ts'
-import { readForm } from '../../request/read-body.ts'
+import { readFields } from '../../request/read-body.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
 import { EmailField } from '../common/account-names.tsx'
-import { accountPath } from '../common/paths.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { toFieldErrors, Field, NewPassword, Submit, type FormErrors } from '../common/field.tsx'
 import { Notice, linkTo } from '../common/components.tsx'
-import { startSession, forgottenPath } from '../login/login.tsx'
+import { attempt } from '../common/best-effort.ts'
+import { NewPasswordChoices, readOwnTokens } from '../common/remaining-access.tsx'
+import { finishPasswordChange, passwordChangedPath } from '../login/account.tsx'
+import { forgottenPath } from '../login/login.tsx'
 import { verifyInvitation, joinPath, resetPath, type LinkPath } from './invitation.ts'
 
 export async function showJoin(context: GuestContext, path: LinkPath): Promise<Response> {
@@ -52,11 +54,18 @@ interface JoinForm extends FormErrors {
   readonly account: AuthorView
   readonly displayName?: string
   readonly email?: string
+  readonly submitted?: URLSearchParams
 }
 
-function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
+async function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
   const { path, key, account, errors = new Map<string, string>(), notice, status = 200 } = form
   const { join: messages, account: accountMessages, login, passwordReset } = context.locale.admin
+  const remaining =
+    account.hasPassword &&
+    (await Promise.all([
+      attempt(context, context.web.blog.passkeys.list(account.name)),
+      readOwnTokens(context, account),
+    ]))
   return barePage(context, {
     title:
       path === resetPath
@@ -85,6 +94,9 @@ function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
           <EmailField web={context.web} email={form.email ?? account.email} errors={errors} />
         )}
         <NewPassword label={login.password} errors={errors} />
+        {remaining && (
+          <NewPasswordChoices passkeys={remaining[0]} tokens={remaining[1]} form={form.submitted} />
+        )}
         <Submit label={login.signIn} />
       </Form>
     ),
@@ -93,7 +105,7 @@ function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
 
 export async function join(context: GuestContext, path: LinkPath): Promise<Response> {
   const { web, c, locale } = context
-  const form = await readForm(c, limits.loginFormBytesMax)
+  const form = await readFields(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const key = field('key')
   const displayName = field('displayName').trim()
@@ -102,21 +114,25 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
   // Once an account has a password, changing its email address requires that password.
   const email = account.hasPassword ? undefined : form.get('email')?.trim()
   const profile = { displayName, ...(email === undefined ? {} : { email }) }
-  const formState = { path, key, account, ...profile }
+  const formState = { path, key, account, submitted: form, ...profile }
   if (field('password') !== field('again')) {
     const { passwordsDiffer } = locale.admin.faults
     const errors = new Map([['again', passwordsDiffer]])
     return joinPage(context, { ...formState, errors, status: 422 })
   }
   try {
-    const changes = { ...(path === joinPath && profile), password: field('password') }
+    const changes = {
+      ...(path === joinPath && profile),
+      password: field('password'),
+      removePasskeys: form.has('removePasskeys'),
+    }
     const updated = await web.blog.authors.changeOwn(account, changes, {
       isReset: path === resetPath,
     })
     if (updated === undefined) return await invalidLinkPage(context, path)
     // After a reset, the account page lets the owner spot passkeys that someone else added.
-    const next = path === resetPath ? `${accountPath}?done=password` : '/admin'
-    return await startSession(context, updated, { next })
+    const next = path === resetPath ? passwordChangedPath : '/admin'
+    return await finishPasswordChange(context, updated, form, next)
   } catch (error) {
     if (error instanceof InvalidInputError) {
       return joinPage(context, { ...formState, errors: toFieldErrors(error, locale), status: 422 })

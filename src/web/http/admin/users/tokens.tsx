@@ -4,7 +4,6 @@ import { createHmac } from 'node:crypto'
 import type { Child } from 'hono/jsx'
 
 import { InvalidInputError, OperationError } from '../../../../common/errors.ts'
-import { systemActors } from '../../../../common/reserved-names.ts'
 import type { Scope, TokenView } from '../../../../store/blog/blog.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
@@ -18,10 +17,12 @@ import {
   type FormErrors,
 } from '../common/field.tsx'
 import { CopyableValue, Notice, UnreadableRecords } from '../common/components.tsx'
+import { tokensPath } from '../common/paths.ts'
+import { TokenSummary } from '../common/token-summary.tsx'
 import { dayMs } from '../../../../common/time-zone.ts'
 import { Form } from '../../pages/form.tsx'
 
-export const path = '/admin/tokens'
+export const path: string = tokensPath
 
 const scopes: readonly Scope[] = ['read', 'write', 'admin']
 
@@ -65,30 +66,6 @@ export function TokenToCopy({ name, token }: { name: string; token: string }): C
       value={token}
       label={fill(useAdminMessages().tokens.created, { name })}
     />
-  )
-}
-
-export function TokenSummary(token: TokenView): Child {
-  const { name, scope, app, createdAt, createdBy, usedAt, expiresAt } = token
-  const messages = useAdminMessages().tokens.details
-  const { comma, dates } = useLocale()
-  const creator =
-    createdBy === undefined
-      ? messages.creatorUnknown
-      : fill(
-          createdBy === systemActors.operator ? messages.createdByOperator : messages.createdBy,
-          { name: createdBy },
-        )
-  const details = [
-    fill(messages.created, { time: dates.exactDate(createdAt) }),
-    usedAt === null ? messages.unused : fill(messages.lastUsed, { time: dates.exactDate(usedAt) }),
-    ...(expiresAt === null ? [] : [fill(messages.expires, { time: dates.exactDate(expiresAt) })]),
-  ]
-  return (
-    <>
-      <strong>{app ?? name}</strong>, {app === undefined ? [scope, creator].join(comma) : name}{' '}
-      <small>{details.join(comma)}</small>
-    </>
   )
 }
 

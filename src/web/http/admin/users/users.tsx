@@ -9,7 +9,13 @@ import type { Child } from 'hono/jsx'
 import { joinVersions } from '../../../../../buckets/seen.ts'
 import { parseUrl } from '../../../../common/text.ts'
 import type { AuthorView, Role } from '../../../../store/blog/blog.ts'
-import { useDates, useAdminMessages } from '../../i18n/locale.ts'
+import {
+  getLostPreviewScope,
+  isDemotion,
+  isTokenOf,
+  previewScopes,
+} from '../../../../store/blog/remaining-access.ts'
+import { formatPlural, useDates, useAdminMessages } from '../../i18n/locale.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
@@ -19,7 +25,7 @@ import {
   newAccount,
   type AccountNames,
 } from '../common/account-names.tsx'
-import { withQuery } from '../common/paths.ts'
+import { tokensPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   Button,
@@ -34,6 +40,18 @@ import {
   formatValidationError,
 } from '../common/field.tsx'
 import { Notice, CopyableValue, linkTo, UnreadableRecords } from '../common/components.tsx'
+import {
+  confirmationPage,
+  hasPreviewChoice,
+  hasTokenChoices,
+  PreviewChoice,
+  readPreviews,
+  readTokens,
+  reportUnrevoked,
+  resetPreviews,
+  revokeSelectedTokens,
+  TokenChoices,
+} from '../common/remaining-access.tsx'
 import { readSeen } from '../common/seen.ts'
 import { createInvitationUrl, emailInvitation } from './invitation.ts'
 
@@ -92,6 +110,7 @@ function InvitationLink({ to, address, here, isEmailed }: NonNullable<FormState[
         value={address}
         label={fill(messages.link, { name, account: to.name })}
       >
+        {to.hasPassword ? <p class="hint">{fill(messages.linkHint, { name })}</p> : null}
         {here === undefined ? null : (
           <p class="hint">
             {fillWith(messages.originMismatch, {
@@ -148,7 +167,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
   const button = (action: string, label: string, isDanger = false): Child => (
     <ButtonForm
       action={path}
-      fields={{ name }}
+      fields={{ name, review: action === 'close' ? 'on' : undefined }}
       name="do"
       value={action}
       class={isDanger ? 'danger' : undefined}
@@ -163,7 +182,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
         <span class="unseen"> {displayName}</span>
       </summary>
       <Form action={path} class="acts">
-        <Hidden name={name} seen={account.roleVersion} />
+        <Hidden name={name} seen={account.roleVersion} review="on" />
         <label for={id}>{messages.role}</label>
         <select id={id} name="role">
           <Options of={roleOptions()} chosen={role} />
@@ -218,6 +237,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const done = c.req.method === 'GET' ? (c.req.query('done') ?? '') : ''
   // Only the name of an existing account is shown.
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
+  const tokenWarning = changed && done !== '' ? await describeTokens(context, changed) : undefined
   return adminPage(context, {
     title: locale.admin.menu.people.label,
     status: outcome.errors === undefined && outcome.formError === undefined ? 200 : 422,
@@ -226,6 +246,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
     children: (
       <>
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
+        <Notice isNeutral>{tokenWarning}</Notice>
         <Notice isBad>{outcome.formError}</Notice>
         <UnreadableRecords ids={unread} />
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
@@ -244,6 +265,22 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
       </>
     ),
   })
+}
+
+/** Also covers tokens that were not selected, or were created after the confirmation page was shown. */
+async function describeTokens(context: AdminContext, account: AuthorView): Promise<Child> {
+  const { locale } = context
+  const { tokens } = await readTokens(context, account)
+  const count = tokens.filter((token) => isTokenOf(account, token)).length
+  if (count === 0) return undefined
+  return (
+    <>
+      {formatPlural(locale, locale.admin.remainingAccess.tokens.remaining, count, {
+        name: account.displayName,
+      })}{' '}
+      <a href={tokensPath}>{locale.admin.remainingAccess.tokens.review}</a>
+    </>
+  )
 }
 
 /** Creates a link for setting the password, and emails it if the invitation is pending. */
@@ -276,6 +313,11 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (account.name === signedIn.name) return show(context, { formError: messages.ownAccount })
   const by = signedIn.name
   if (action === 'link') return show(context, { link: await issueLink(context, account) })
+  const newRole = action === 'close' ? 'none' : action === 'role' && isRole(role) ? role : undefined
+  if (field('review') !== '' && newRole !== undefined && isDemotion(account.role, newRole)) {
+    const page = await reviewAccess(context, account, newRole)
+    if (page !== undefined) return page
+  }
   if (action === 'role' && isRole(role)) {
     // Deactivated accounts have no role form, so the submitter of one has not seen the deactivation.
     const options = { reopen: false, seen: readSeen(context.form) }
@@ -286,11 +328,76 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     if (formError !== undefined) return show(context, { formError })
   } else if (action === 'end') await sessions.revokeAll(account.name, by)
   else if (action === 'close') await authors.close(account.name, by)
-  else
+  else if (action !== 'revoke')
     return show(context, {
       formError: action === 'role' ? messages.chooseRole : messages.pageOutdated,
     })
-  return context.c.redirect(withQuery(path, { done: action, name: account.name }), 303)
+  return revokeSelected(context, { ...account, role: newRole ?? account.role }, action)
+}
+
+/** Shows what would remain after closing or demoting an account. @returns undefined if nothing would. */
+async function reviewAccess(
+  context: AdminFormContext,
+  account: AuthorView,
+  role: AuthorView['role'],
+): Promise<Response | undefined> {
+  const { accounts, remainingAccess: messages, roles: roleNames } = context.locale.admin
+  const scope = getLostPreviewScope(account.role, role)
+  const [remaining, previews] = await Promise.all([
+    readTokens(context, account),
+    scope && readPreviews(context, account, scope),
+  ])
+  const wasAdmin = account.role === 'admin'
+  if (!wasAdmin && !hasTokenChoices(remaining) && !(previews && hasPreviewChoice(previews)))
+    return undefined
+  const created = remaining.tokens.filter(({ createdBy }) => createdBy === account.name)
+  const label = role === 'none' ? accounts.deactivate : accounts.changeRole
+  const name = <strong>{account.displayName}</strong>
+  return confirmationPage(context, {
+    title: label,
+    label,
+    action: path,
+    back: path,
+    fields: {
+      name: account.name,
+      ...(role === 'none'
+        ? { do: 'close' }
+        : { do: 'role', role, seen: context.form.get('seen') ?? undefined }),
+    },
+    children: (
+      <>
+        <p>
+          {role === 'none'
+            ? fillWith(messages.closeIntro, { name })
+            : fillWith(messages.roleIntro, { name, role: roleNames[role] })}
+        </p>
+        <TokenChoices {...remaining} selected={created.map(({ id }) => id)} />
+        {scope && previews && <PreviewChoice {...previews} scope={scope} />}
+        {wasAdmin ? <p>{messages.adminHint}</p> : null}
+      </>
+    ),
+  })
+}
+
+/** @param account - with its new role. @param done - the action that has succeeded, or `revoke` for a retry. */
+async function revokeSelected(
+  context: AdminFormContext,
+  account: AuthorView,
+  done: string,
+): Promise<Response> {
+  const { c, signedIn, form, field, locale } = context
+  const scope = previewScopes.find((each) => each === field('resetPreviews'))
+  const unrevoked = {
+    tokenIds: await revokeSelectedTokens(context, signedIn.account, form),
+    ...(scope && (await resetPreviews(context, account, scope))),
+  }
+  const report = reportUnrevoked(context, unrevoked, {
+    action: path,
+    back: path,
+    fields: { do: 'revoke', name: account.name },
+    done: done === 'revoke' ? undefined : successMessage(locale.admin, done, account),
+  })
+  return report ?? c.redirect(withQuery(path, { done, name: account.name }), 303)
 }
 
 /** Creates or reopens an account, and shows its invitation link. */
