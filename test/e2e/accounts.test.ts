@@ -87,15 +87,24 @@ describe('accounts', () => {
     await ana.post('/admin/login', { name: 'ana', password })
     expect((await ana.get('/admin/settings')).status).toBe(200)
 
+    await ana.post('/admin/tokens', { do: 'create', name: 'deploy', scope: 'read' })
     expect((await author(['sessions', 'ana'])).stdout.trim().split('\n')).toHaveLength(1)
     expect((await author(['sessions', 'ana', '--end'])).code).toBe(0)
-    expect((await author(['password', 'ana'], 'other good words\n')).code).toBe(0)
+    const changed = await author(['password', 'ana'], 'other good words\n')
+    expect([changed.code, changed.stdout]).toEqual([
+      0,
+      'Changed the password of ana and revoked all sessions.\n',
+    ])
+    expect(changed.output).toMatch(/still work.*\n\w{12}\tread\t.*\tdeploy\tcreated by ana\n/)
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(401)
     expect(
       (await ana.post('/admin/login', { name: 'ana', password: 'other good words' })).status,
     ).toBe(303)
 
-    expect((await author(['close', 'ana'])).output).toContain('No administrator is left')
+    const { output } = await author(['close', 'ana'])
+    expect(output).toContain('deploy\tcreated by ana')
+    expect(output).toContain('No administrator is left')
+    expect(output).not.toContain('A node is down')
     expect((await author(['list'])).stdout).toMatch(/^ana\tclosed\t\d{4}-\d\d-\d\d\tAna Lind\n$/)
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(401)
   }, 240_000)

@@ -1,10 +1,13 @@
 /** `ringpost author …`: manages accounts. Works while a server is running. */
 
+import { ignoreStoreError } from '../../common/errors.ts'
 import { systemActors } from '../../common/reserved-names.ts'
 import type { AuthorView, Role } from '../../store/blog/blog.ts'
+import { isDemotion } from '../../store/blog/remaining-access.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { withBlog, type StoreRequest, type BlogCommand } from './store/open-store.ts'
 import { readPassword } from '../../common/terminal/read-password.ts'
+import { reportRemainingAccess } from './report-remaining-access.ts'
 import { reportUnread } from './report-unread.ts'
 
 /** The actor recorded in the account's history for these changes. */
@@ -64,6 +67,7 @@ export async function setAuthorPassword(request: StoreRequest, name: string): Pr
         'The account is closed. To reopen it: ringpost author add NAME --role ROLE',
       )
     }
+    await reportRemainingAccess({ blog, terminal }, account)
   })
 }
 
@@ -72,16 +76,22 @@ export async function setAuthorRole(
   name: string,
   { role }: { readonly role: Role },
 ): Promise<void> {
-  if (requireAccount(name, await blog.authors.read(name)).role === 'none') {
+  const before = requireAccount(name, await blog.authors.read(name))
+  if (before.role === 'none') {
     throw new CommandError(`"${name}" is closed: reopen it with ringpost author add`)
   }
   const account = requireAccount(name, await blog.authors.setRole(name, role, operator))
   terminal.print(`Changed the role of ${account.name} to ${account.role} and revoked all sessions.`)
+  if (isDemotion(before.role, role))
+    await reportRemainingAccess({ blog, terminal }, account, before.role)
 }
 
 export async function closeAuthor({ blog, terminal }: BlogCommand, name: string): Promise<void> {
+  // An outdated replica fails this read, but must not prevent closing the account.
+  const before = await blog.authors.read(name).catch(ignoreStoreError)
   const account = requireAccount(name, await blog.authors.close(name, operator))
   terminal.print(`Closed the account ${account.name} and revoked all sessions.`)
+  await reportRemainingAccess({ blog, terminal }, account, before?.role ?? 'admin')
   const others = await blog.authors.list([])
   if (!others.some(({ role }) => role === 'admin')) {
     terminal.printStderr('No administrator is left: ringpost author add NAME --role admin')
@@ -104,6 +114,7 @@ export async function authorSessions(
   terminal.printStderr(
     `Revoked all sessions of ${account.name}. This takes effect on every server within 5 s.`,
   )
+  await reportRemainingAccess({ blog, terminal }, account)
 }
 
 /** A user agent may contain terminal control characters. */

@@ -53,7 +53,15 @@ export async function revokeToken({ blog, terminal }: BlogCommand, prefix: strin
 /** 48 bits: enough to be unique. */
 const idCharsShown = 12
 
-function formatToken({ id, scope, createdAt, usedAt, expiresAt, name, app }: TokenView): string {
+export function formatToken({
+  id,
+  scope,
+  createdAt,
+  usedAt,
+  expiresAt,
+  name,
+  app,
+}: TokenView): string {
   const formatDay = (time: string | null): string => time?.slice(0, 10) ?? 'never'
   const used = `used ${formatDay(usedAt)}`
   const ends = `ends ${formatDay(expiresAt)}`
