@@ -41,9 +41,11 @@ export async function reportRemainingAccess(
   }
   if (previews !== undefined && (previews.postIds.length > 0 || previews.isMore)) {
     const posts = pluralise(previews.postIds.length, 'unpublished post')
+    const remedy =
+      account.role === 'none' ? 'with "Review remaining access" at /admin/people' : 'in the editor'
     terminal.printStderr(
       `${account.name} may have preview links to ${previews.isMore ? 'at least ' : ''}${posts}. ` +
-        'They work for up to 8 days, unless you reset them in the editor.',
+        `They work for up to 8 days, unless you reset them ${remedy}.`,
     )
   }
   const isReliable =

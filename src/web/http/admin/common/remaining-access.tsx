@@ -13,6 +13,7 @@ import type { AuthorView, Passkey } from '../../../../store/blog/blog.ts'
 import {
   findRemainingPreviews,
   findRemainingTokens,
+  previewScopes,
   type PreviewScope,
   type RemainingPreviews,
   type RemainingTokens,
@@ -31,6 +32,10 @@ import { TokenSummary } from './token-summary.tsx'
 type Context = Pick<GuestContext, 'web' | 'c'>
 
 const tokenField = 'revokeToken[]'
+
+/** Whether a submitted form selects any API token or preview links. */
+export const hasSelection = (form: URLSearchParams): boolean =>
+  form.has(tokenField) || previewScopes.some((scope) => scope === form.get('resetPreviews'))
 
 /** A failed or slow lookup must not prevent the change to the account. */
 export async function readTokens(context: Context, user: AuthorView): Promise<RemainingTokens> {
@@ -90,8 +95,10 @@ export function TokenChoices(
 export const hasPreviewChoice = ({ postIds, isReliable, isMore }: RemainingPreviews): boolean =>
   postIds.length > 0 || isMore || !isReliable
 
-export function PreviewChoice(props: RemainingPreviews & { scope: PreviewScope }): Child {
-  const { postIds, isReliable, isMore, scope } = props
+export function PreviewChoice(
+  props: RemainingPreviews & { scope: PreviewScope; isOn?: boolean },
+): Child {
+  const { postIds, isReliable, isMore, scope, isOn = true } = props
   const messages = useAdminMessages().remainingAccess.previews
   if (!hasPreviewChoice(props)) return null
   return (
@@ -99,7 +106,7 @@ export function PreviewChoice(props: RemainingPreviews & { scope: PreviewScope }
       <legend>{messages.title}</legend>
       <p class="hint">{messages.hint}</p>
       {isMore ? <p class="error">{messages.tooMany}</p> : null}
-      <Choice name="resetPreviews" value={scope} isOn>
+      <Choice name="resetPreviews" value={scope} isOn={isOn}>
         {messages.scopes[scope]}{' '}
         <small>
           {isReliable
@@ -137,16 +144,12 @@ export function NewPasswordChoices(props: {
   form: URLSearchParams | undefined
 }): Child {
   const { passkeys, tokens, form } = props
-  const {
-    remainingAccess,
-    passkeys: { title },
-  } = useAdminMessages()
-  const messages = remainingAccess.passkeys
+  const messages = useAdminMessages().remainingAccess.passkeys
   return (
     <>
       {passkeys?.length === 0 ? null : (
         <fieldset class="revocables">
-          <legend>{title}</legend>
+          <legend>{messages.title}</legend>
           <p class="hint">{messages.hint}</p>
           <Choice name="removePasskeys" value="all" isOn={form?.has('removePasskeys') === true}>
             {messages.remove}{' '}

@@ -14,6 +14,7 @@ import {
   isDemotion,
   isTokenOf,
   previewScopes,
+  type RemainingTokens,
 } from '../../../../store/blog/remaining-access.ts'
 import { formatPlural, useDates, useAdminMessages } from '../../i18n/locale.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
@@ -43,6 +44,7 @@ import { Notice, CopyableValue, linkTo, UnreadableRecords } from '../common/comp
 import {
   confirmationPage,
   hasPreviewChoice,
+  hasSelection,
   hasTokenChoices,
   PreviewChoice,
   readPreviews,
@@ -73,6 +75,7 @@ interface FormState extends FormErrors {
     readonly isEmailed: boolean | undefined
   }
   readonly submitted?: Invitee
+  readonly notice?: string
 }
 
 const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
@@ -152,7 +155,18 @@ function Person({
       {isCurrentUser ? (
         <p>{fillWith(messages.isYou, { account: linkTo('/admin/account') })}</p>
       ) : role === 'none' ? (
-        <p class="hint">{messages.reactivateHint}</p>
+        <>
+          <p class="hint">{messages.reactivateHint}</p>
+          <ButtonForm
+            action={path}
+            fields={{ name, review: 'on' }}
+            name="do"
+            value="revoke"
+            class="compact"
+            aria-label={`${messages.reviewAccess}: ${displayName}`}
+            label={messages.reviewAccess}
+          />
+        </>
       ) : (
         <AccountActions account={account} role={role} />
       )}
@@ -238,6 +252,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   // Only the name of an existing account is shown.
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
   const tokenWarning = changed && done !== '' ? await describeTokens(context, changed) : undefined
+  const isRevoked = changed !== undefined && done !== '' && c.req.query('revoked') === 'on'
   return adminPage(context, {
     title: locale.admin.menu.people.label,
     status: outcome.errors === undefined && outcome.formError === undefined ? 200 : 422,
@@ -246,6 +261,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
     children: (
       <>
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
+        <Notice>{isRevoked ? locale.admin.accounts.notices.revoke : outcome.notice}</Notice>
         <Notice isNeutral>{tokenWarning}</Notice>
         <Notice isBad>{outcome.formError}</Notice>
         <UnreadableRecords ids={unread} />
@@ -313,6 +329,8 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (account.name === signedIn.name) return show(context, { formError: messages.ownAccount })
   const by = signedIn.name
   if (action === 'link') return show(context, { link: await issueLink(context, account) })
+  if (action === 'revoke' && field('review') !== '' && !hasSelection(context.form))
+    return reviewDeactivated(context, account)
   const newRole = action === 'close' ? 'none' : action === 'role' && isRole(role) ? role : undefined
   if (field('review') !== '' && newRole !== undefined && isDemotion(account.role, newRole)) {
     const page = await reviewAccess(context, account, newRole)
@@ -335,6 +353,43 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   return revokeSelected(context, { ...account, role: newRole ?? account.role }, action)
 }
 
+const listCreatedIds = ({ tokens }: RemainingTokens, { name }: AuthorView): readonly string[] =>
+  tokens.filter(({ createdBy }) => createdBy === name).map(({ id }) => id)
+
+/** Shows what remains after a deactivation. The former role is unknown, so all posts are offered, unselected. */
+async function reviewDeactivated(
+  context: AdminFormContext,
+  account: AuthorView,
+): Promise<Response> {
+  const { accounts, remainingAccess: messages } = context.locale.admin
+  const [remaining, previews] = await Promise.all([
+    readTokens(context, account),
+    readPreviews(context, account, 'all'),
+  ])
+  const name = account.displayName
+  if (!hasTokenChoices(remaining) && !hasPreviewChoice(previews))
+    return show(context, { notice: fill(messages.nothingRemains, { name }) })
+  const isSelectionEmpty = context.field('review') === 'submitted'
+  return confirmationPage(context, {
+    title: accounts.reviewAccess,
+    label: messages.revokeSelected,
+    action: path,
+    back: path,
+    fields: { name: account.name, do: 'revoke', review: 'submitted' },
+    children: (
+      <>
+        <Notice isBad>{isSelectionEmpty ? messages.nothingSelected : undefined}</Notice>
+        <p>{fillWith(messages.reviewIntro, { name: <strong>{name}</strong> })}</p>
+        <TokenChoices
+          {...remaining}
+          selected={isSelectionEmpty ? [] : listCreatedIds(remaining, account)}
+        />
+        <PreviewChoice {...previews} scope="all" isOn={false} />
+      </>
+    ),
+  })
+}
+
 /** Shows what would remain after closing or demoting an account. @returns undefined if nothing would. */
 async function reviewAccess(
   context: AdminFormContext,
@@ -350,7 +405,6 @@ async function reviewAccess(
   const wasAdmin = account.role === 'admin'
   if (!wasAdmin && !hasTokenChoices(remaining) && !(previews && hasPreviewChoice(previews)))
     return undefined
-  const created = remaining.tokens.filter(({ createdBy }) => createdBy === account.name)
   const label = role === 'none' ? accounts.deactivate : accounts.changeRole
   const name = <strong>{account.displayName}</strong>
   return confirmationPage(context, {
@@ -371,7 +425,7 @@ async function reviewAccess(
             ? fillWith(messages.closeIntro, { name })
             : fillWith(messages.roleIntro, { name, role: roleNames[role] })}
         </p>
-        <TokenChoices {...remaining} selected={created.map(({ id }) => id)} />
+        <TokenChoices {...remaining} selected={listCreatedIds(remaining, account)} />
         {scope && previews && <PreviewChoice {...previews} scope={scope} />}
         {wasAdmin ? <p>{messages.adminHint}</p> : null}
       </>
@@ -379,7 +433,7 @@ async function reviewAccess(
   })
 }
 
-/** @param account - with its new role. @param done - the action that has succeeded, or `revoke` for a retry. */
+/** @param account - with its new role. @param done - the action that has succeeded, or `revoke` if the account was not changed. */
 async function revokeSelected(
   context: AdminFormContext,
   account: AuthorView,
@@ -397,7 +451,8 @@ async function revokeSelected(
     fields: { do: 'revoke', name: account.name },
     done: done === 'revoke' ? undefined : successMessage(locale.admin, done, account),
   })
-  return report ?? c.redirect(withQuery(path, { done, name: account.name }), 303)
+  const revoked = done !== 'revoke' && hasSelection(form) ? 'on' : undefined
+  return report ?? c.redirect(withQuery(path, { done, name: account.name, revoked }), 303)
 }
 
 /** Creates or reopens an account, and shows its invitation link. */

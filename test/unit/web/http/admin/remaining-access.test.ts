@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
+import { reportRemainingAccess } from '../../../../../src/cli/commands/report-remaining-access.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { overrideLimits } from '../../../../support/limits.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
@@ -12,6 +13,7 @@ import { testPassword } from '../../../../support/watched-blog.ts'
 type Browser = { readonly cookie?: string }
 
 const timeout = new OperationError('BLOG_TIMEOUT', 'no response')
+const revokedNotice = 'The selected tokens and preview links have been revoked.'
 const newPassword = { password: 'a few good words', again: 'a few good words' }
 
 let app: TestApp
@@ -93,6 +95,7 @@ describe('deactivating an account', () => {
     const page = await follow(ann, await confirm(ann, html))
     expect([await readRole(), await listTokens()]).toEqual(['none', ['Bob', 'older', 'unrelated']])
     expect(page).toContain('can no longer sign in')
+    expect(page).toContain(revokedNotice)
     expect(page).toContain('1 API token created by or named after Bob still works')
   })
 
@@ -109,6 +112,7 @@ describe('deactivating an account', () => {
     expect(response.headers.get('location')).toBe('/admin/people?done=close&name=bob')
     expect([await readRole(), await listTokens()]).toEqual(['none', ['own']])
     expect(await draft.isLinkValid()).toBe(true)
+    expect(await follow(ann, response)).not.toContain(revokedNotice)
   })
 
   test.each([
@@ -164,7 +168,64 @@ describe('deactivating an account', () => {
   })
 })
 
+describe('reviewing the remaining access of a deactivated account', () => {
+  const deactivate = () => post(ann, '/admin/people', { do: 'close', name: 'bob' })
+
+  test('revokes tokens and resets preview links once they are selected', async () => {
+    await addToken('own', 'bob')
+    const draft = await addDraft('ann')
+    await deactivate()
+    const html = await (await manageBob('revoke')).text()
+    expect(await findHtmlErrors(html)).toEqual([])
+    expect([await listTokens(), await draft.isLinkValid()]).toEqual([['own'], true])
+    expect(await follow(ann, await confirm(ann, html, ['all']))).toContain(revokedNotice)
+    expect([await readRole(), await listTokens(), await draft.isLinkValid()]).toEqual([
+      'none',
+      [],
+      false,
+    ])
+  })
+
+  test('does not preselect preview links, and reports an empty selection', async () => {
+    const draft = await addDraft('ann')
+    await deactivate()
+    const response = await confirm(ann, await (await manageBob('revoke')).text())
+    expect(await response.text()).toContain('Nothing was revoked')
+    expect(await draft.isLinkValid()).toBe(true)
+  })
+
+  test('says so if nothing remains', async () => {
+    await deactivate()
+    expect(await (await manageBob('revoke')).text()).toContain('No API tokens or unpublished posts')
+  })
+
+  test('is suggested by the CLI', async () => {
+    await addDraft('bob')
+    const account = await app.blog.authors.close('bob', 'ann')
+    const lines: string[] = []
+    const print = (line: string): void => void lines.push(line)
+    const terminal = { print, printStderr: print, prompt: print, isInteractive: false }
+    if (account) await reportRemainingAccess({ blog: app.blog, terminal }, account, 'admin')
+    expect(lines.join('\n')).toContain('"Review remaining access" at /admin/people')
+    expect(await load(ann, '/admin/people')).toContain('Review remaining access')
+  })
+})
+
+test('the account page does not repeat the Passkeys heading beside the new password', async () => {
+  await addPasskey('one')
+  const html = await load(bob, '/admin/account')
+  expect(html).toContain('<legend>Remove passkeys</legend>')
+  expect(html.match(/>Passkeys</g)).toHaveLength(1)
+})
+
 describe('changing a role', () => {
+  test('says what an administrator may have added, and that the selection was revoked', async () => {
+    await addDraft('ann')
+    const html = await (await manageBob('role', { role: 'author' })).text()
+    expect(html).toContain('they may have added users')
+    expect(await follow(ann, await confirm(ann, html))).toContain(revokedNotice)
+  })
+
   test('offers to revoke tokens and the preview links that a demoted user loses', async () => {
     await addToken('own', 'bob')
     const [own, other] = [await addDraft('bob'), await addDraft('ann')]
