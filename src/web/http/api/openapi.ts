@@ -118,6 +118,7 @@ const responseHeaderSchemas: Readonly<Record<ResponseHeader, JsonSchema>> = {
     description:
       'Present if the request repeats an earlier one, and was not applied again. The response shows the current post.',
     schema: { type: 'string', enum: ['true'] },
+    required: false,
   },
 }
 
@@ -234,7 +235,7 @@ function describeResponses(endpoint: Endpoint): Readonly<Record<string, Response
       ? undefined
       : jsonContent(response, responseSchemas)
     const headers = Object.fromEntries(
-      responseHeaders.map((name) => [name, { ...responseHeaderSchemas[name], required: true }]),
+      responseHeaders.map((name) => [name, { required: true, ...responseHeaderSchemas[name] }]),
     )
     responses[status] = {
       description,
