@@ -76,6 +76,17 @@ export function reversesRetraction(base: Visibility, saved: Visibility): boolean
   )
 }
 
+/** The fields in which `saved` has a retraction that `base` lacks. */
+export function pickNewRetractions(base: Visibility, saved: Visibility): Partial<PostFields> {
+  const isNew = ([name]: [string, unknown]): boolean => {
+    const retraction = retractedFields.get(name)
+    return (
+      retraction !== undefined && isRetracted(saved, retraction) && !isRetracted(base, retraction)
+    )
+  }
+  return Object.fromEntries(Object.entries(saved).filter(isNew))
+}
+
 export function isRetractedSince(
   base: Visibility,
   side: Visibility,

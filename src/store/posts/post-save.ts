@@ -18,7 +18,11 @@ import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import { identifyKeyUse, recordKeyUse } from '../../../buckets/posts/key-uses.ts'
-import { reversesRetraction, statedRetractions } from '../../../buckets/posts/retractions.ts'
+import {
+  pickNewRetractions,
+  reversesRetraction,
+  statedRetractions,
+} from '../../../buckets/posts/retractions.ts'
 import { hashRequest } from '../../../buckets/posts/retries.ts'
 import {
   isEmptyDraft,
@@ -80,13 +84,13 @@ export async function planSave(
   const resent = findResentBase(view, options)
   const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
   const { nonce, ...identity } = identifyRequest(context, parents, input, options)
-  const edit = { ...toEdit(parents, completed, options, context, resent), nonce }
+  const requested = { ...toEdit(parents, completed, options, context, resent), nonce }
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const described = describeSave(options, identity, context.nowMs, [
     view?.clock ?? 0,
     current.view.clock,
   ])
-  const request = chooseRequest(current.value, view, edit, described)
+  const { request, edit } = chooseRequest(current.value, view, requested, described)
   const details = { ...described, request }
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     const planned = await planMerge(context, current, saved)
@@ -140,19 +144,23 @@ interface RequestIdentity extends Pick<Revision, 'key'> {
 
 /**
  * With `If-Match: *`, repeated input is a new request if its user has since used the key for other input. It may also
- * be a delayed retry, so it must not reverse a retraction.
+ * be a delayed retry, so it must not reverse a retraction. If it would, only its own retractions are new.
  */
 function chooseRequest(
   value: PostValue,
   base: View | undefined,
   edit: Edit,
   details: SaveDetails & RequestIdentity,
-): string {
+): { readonly request: string; readonly edit: Edit } {
   const { key, request } = details
-  if (key === undefined) return request
+  if (key === undefined) return { request, edit }
   const { last, next } = identifyKeyUse(value, { key, request })
-  if (next === undefined || base === undefined) return last
-  return reversesRetraction(base.fields, applyEdit(base, edit, details).fields) ? last : next
+  if (next === undefined || base === undefined) return { request: last, edit }
+  const { fields } = applyEdit(base, edit, details)
+  if (!reversesRetraction(base.fields, fields)) return { request: next, edit }
+  const input = pickNewRetractions(base.fields, fields)
+  if (Object.keys(input).length === 0) return { request: last, edit }
+  return { request: next, edit: { ...edit, input, mode: 'change', resolves: [], retracts: [] } }
 }
 
 function planWithoutRevision(

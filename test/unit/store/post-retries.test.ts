@@ -166,6 +166,16 @@ describe('one idempotency key for several saves without a base', () => {
     expect(await send(first)).toMatchObject({ isReplay: true, post: retraction })
   })
 
+  test('applies only the retractions of repeated input that would also reverse one', async () => {
+    const { send } = await setUp()
+    const first = { status: 'draft', unlisted: false, title: 'One' } as const
+    await send(first)
+    await send({ status: 'published', unlisted: true, title: 'Two' })
+    const { post } = await send(first)
+    expect(post).toMatchObject({ status: 'draft', unlisted: true, title: 'Two' })
+    expect(await send(first)).toMatchObject({ isReplay: true, post })
+  })
+
   test('unpublishes again after other input that changed nothing', async () => {
     const { blog, send } = await setUp()
     const { post } = await send({ status: 'draft' })
