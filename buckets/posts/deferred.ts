@@ -16,6 +16,8 @@
 import { systemActors } from '../../src/common/reserved-names.ts'
 import { defaultFields, type PostFields } from './fields/post-fields.ts'
 import { applyEdit, type Content } from './edit.ts'
+import { toSide } from './merge-fields.ts'
+import { mergeWithoutBase } from './merge-without-base.ts'
 import { restrict } from './retractions.ts'
 import { makeRevision, type Edit, type Revision } from './schema.ts'
 
@@ -74,7 +76,11 @@ export interface ReplayBase extends Content {
 }
 
 /** @returns the revisions X and M in the diagram above, which are identical on every server. */
-export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readonly Revision[] {
+export function replaySave(
+  save: Revision,
+  edit: Edit,
+  base: ReplayBase,
+): readonly [Revision, Revision] {
   const input =
     edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
   const { fields, conflicts, request } = applyEdit(base, { ...edit, input }, save)
@@ -127,4 +133,16 @@ export function replayAsDraft(save: Revision, edit: Edit): readonly Revision[] {
     nonce: save.id,
   }
   return replaySave(save, unpublishing, blankBase(save, { ...save.fields, publishedAt: null }))
+}
+
+/**
+ * Replays a save whose base never appeared, after the post has moved on without it. Later authors were not shown the
+ * save, so the post keeps its content and each change becomes a conflict. Its retractions still apply.
+ *
+ * @param post - the latest head.
+ */
+export function replayAsConflicts(save: Revision, edit: Edit, post: Revision): readonly Revision[] {
+  const [replayed, merge] = replaySave(save, edit, { ...post, heads: [post.id] })
+  const { fields, conflicts } = mergeWithoutBase(toSide(post), toSide(replayed))
+  return [replayed, makeRevision({ ...merge, fields, conflicts })]
 }

@@ -18,7 +18,7 @@ import { toConflictField } from './changed-fields.ts'
 import { getFieldName, joinFields, splitFields } from './field-parts.ts'
 import { chooseVisibility, type Choice } from './merge-visibility.ts'
 import { mergeTags } from './retractions.ts'
-import { makeConflict, type OpenConflict, type RevisionFields } from './schema.ts'
+import { makeConflict, type OpenConflict, type Revision, type RevisionFields } from './schema.ts'
 
 /** A save, or several that were merged into one. */
 export interface Side {
@@ -30,6 +30,11 @@ export interface Side {
   readonly origins: ReadonlyMap<string, string>
   /** In a base: the publication dates that servers set for attempts of one request, ascending (`retries.ts`). */
   readonly attemptDates?: readonly string[]
+}
+
+export function toSide({ id, fields, conflicts }: Revision): Side {
+  const origins = new Map(Object.keys(fields).map((name) => [name, id]))
+  return { fields, conflicts, revisions: [{ id, fields }], origins }
 }
 
 /** @param base - the common ancestor. It has no revisions if the sides are unrelated. */

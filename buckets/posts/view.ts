@@ -43,7 +43,7 @@ import {
   type RevisionFields,
   type PostValue,
 } from './schema.ts'
-import { mergeSides, type Side } from './merge-fields.ts'
+import { mergeSides, toSide, type Side } from './merge-fields.ts'
 import { mergeWithoutBase } from './merge-without-base.ts'
 
 export interface View {
@@ -418,11 +418,7 @@ class HeadMerger {
         )
     }
     const read = this.#planRead(id)
-    return () => {
-      const { fields, conflicts } = read()
-      const origins = new Map(Object.keys(fields).map((name) => [name, id]))
-      return { fields, conflicts, revisions: [{ id, fields }], origins }
-    }
+    return () => toSide(read())
   }
 
   #planRead(id: string): () => Revision {

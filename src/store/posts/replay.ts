@@ -7,6 +7,7 @@ import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
 import {
   blankBase,
   findDeferredSave,
+  replayAsConflicts,
   replayAsDraft,
   replaySave,
   type ReplayBase,
@@ -99,31 +100,41 @@ async function replay(
 ): Promise<PostValue | 'no base'> {
   const save = (await history.find(value, id)) ?? (await substituteSave(history, value, id))
   const edit = save?.fields.deferred
-  const base = save && edit && (await readBase(history, value, save, edit))
-  if (save === undefined || edit === undefined || base === undefined) return 'no base'
-  const replayed =
-    base === 'no post'
-      ? replayAsDraft(save, edit)
-      : replaySave(save, await adjustEdit(history, value, save, edit, base), base)
+  const replayed = save && edit && (await planReplay(history, value, save, edit))
+  if (replayed === undefined) return 'no base'
   const revisions = connectToHeads(value, replayed)
   const next = revisions.reduce(addRevision, value)
   await history.acknowledgeAll(value.id, [...droppedHeads([value], next), ...revisions])
   return next
 }
 
-/** Removes what must no longer take effect from the request of a deferred save. */
-async function adjustEdit(
+/** @returns undefined if the replay has to wait. */
+async function planReplay(
   history: History,
   value: PostValue,
   save: Revision,
-  edit: Edit,
-  base: ReplayBase,
-): Promise<Edit> {
+  request: Edit,
+): Promise<readonly Revision[] | undefined> {
+  const base = await readBase(history, value, request)
+  if (base === undefined) return undefined
   const heads = await readHeads(history, value)
-  // A post cannot be published without a title.
-  const { status, ...input } = edit.input
-  const staysDraft = status === 'published' && ![base, save, ...heads].some(hasTitle)
-  return withoutReversed(staysDraft ? { ...edit, input } : edit, save, value, heads)
+  const adjust = (content: Pick<Revision, 'fields'>): Edit => {
+    // A post cannot be published without a title.
+    const { status, ...input } = request.input
+    const staysDraft = status === 'published' && ![content, save, ...heads].some(hasTitle)
+    return withoutReversed(staysDraft ? { ...request, input } : request, save, value, heads)
+  }
+  if (base !== 'none') return replaySave(save, adjust(base), base)
+
+  const post = heads.findLast((head) => !findDeferredSave(head))
+  if (post === undefined)
+    return (await history.canTrustAbsence()) ? replayAsDraft(save, request) : undefined
+  // A deletion needs the ordinary merge, which keeps a concurrent edit as a draft.
+  const hasDeletion = [save, post].some(({ fields }) => fields.status === 'deleted')
+  if (request.base.length > 0 && post.clock > save.clock && !hasDeletion)
+    return replayAsConflicts(save, adjust(post), post)
+  const blank = blankBase(save, post.fields)
+  return replaySave(save, adjust(blank), blank)
 }
 
 /**
@@ -166,13 +177,12 @@ async function substituteSave(
   return { ...save, fields: { ...input, deferred } }
 }
 
-/** @returns undefined while the base is unreadable, but may still exist; `no post` if the post has only deferred saves. */
+/** @returns undefined while the base is unreadable, but may still exist; `none` if it is unspecified, wrong or lost. */
 async function readBase(
   history: History,
   value: PostValue,
-  save: Revision,
   edit: Edit,
-): Promise<ReplayBase | 'no post' | undefined> {
+): Promise<ReplayBase | 'none' | undefined> {
   if (edit.base.length > 0) {
     const read = await Promise.all(edit.base.map((id) => history.find(value, id)))
     const heads = read.filter((head) => head !== undefined)
@@ -186,9 +196,7 @@ async function readBase(
       if (base !== undefined || !heads.some(findDeferredSave)) return base
     }
   }
-  const post = (await readHeads(history, value)).findLast((head) => !findDeferredSave(head))
-  if (post !== undefined) return blankBase(save, post.fields)
-  return (await history.canTrustAbsence()) ? 'no post' : undefined
+  return 'none'
 }
 
 /** A head that contains the changes of a lost base, and so can supply the fields that were not sent. */

@@ -38,9 +38,10 @@ test('with one of five nodes down, a wrong base hides no correction and a wrong 
   await cluster.restart('n4')
   await cluster.advance(8 * minuteMs)
   for (const page of await readPages(['/api/posts', '/api/search?q=corrected'])) {
-    expect(page).toContain('Deferred.')
-    expect(page).not.toContain('Mistyped')
+    expect(page).toContain('Corrected')
+    expect(page).not.toMatch(/Deferred|Mistyped/)
   }
+  expect(await posts.conflicts(post.id)).toMatchObject([{ hidden: { text: 'Deferred.' } }])
   expect(await posts.read(mistypedId)).toMatchObject({ title: 'Mistyped', status: 'draft' })
   expect(cluster.emails).toEqual([])
 })

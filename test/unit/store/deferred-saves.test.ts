@@ -15,6 +15,12 @@ const read = async (blog: Blog, id: string) => (await blog.posts.read(id, { seen
 const listTitles = async (blog: Blog) =>
   (await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries.map(({ title }) => title)
 
+/** The hidden text of each conflict, by field. */
+const readHidden = async (blog: Blog, id: string) =>
+  Object.fromEntries(
+    (await blog.posts.conflicts(id))!.map(({ field, hidden }) => [field, hidden.text]),
+  )
+
 async function withNodeDown(input: PostInput = {}) {
   const riak = memoryRiak()
   const blog = await blogOn(riak, { isSingleNode: false })
@@ -51,8 +57,9 @@ describe('beside a save with an unknown base', () => {
       expect(await blog.posts.bySlug('post')).toMatchObject({ post: corrected })
       expect(await listTitles(blog)).toEqual(['Corrected'])
 
-      const merged = await read(await recover(), post.id)
-      expect(merged).toMatchObject({ ...corrected, summary: 'Deferred' })
+      const recovered = await recover()
+      expect(await read(recovered, post.id)).toMatchObject(corrected)
+      expect(await readHidden(recovered, post.id)).toEqual({ summary: 'Deferred' })
     },
   )
 
@@ -79,7 +86,7 @@ describe('beside a save with an unknown base', () => {
     await createPost(blog, { title: 'Taken' })
     await savePost(blog, wrongBase, { summary: 'Deferred' })
     expect((await savePost(blog, post, { slug: 'taken' })).slug).toBe('taken-2')
-    expect((await read(await recover(), post.id)).summary).toBe('Deferred')
+    expect(await readHidden(await recover(), post.id)).toEqual({ summary: 'Deferred' })
   })
 
   test('its author can continue to edit it, and those edits are replayed', async () => {
@@ -92,6 +99,26 @@ describe('beside a save with an unknown base', () => {
     expect(await blog.posts.read(post.id)).toMatchObject({ title: 'Corrected', summary: '' })
     const merged = await read(await recover(), post.id)
     expect(merged).toMatchObject({ title: 'Corrected', summary: 'Continued' })
+  })
+
+  test('its text becomes a conflict, and does not reach a post that was published without it', async () => {
+    const { blog, post, wrongBase, recover } = await withNodeDown({ status: 'draft' })
+    await savePost(blog, wrongBase, { body: 'Private', summary: 'Private', tags: ['private'] })
+    await savePost(blog, await read(blog, post.id), { status: 'published' })
+    const recovered = await recover()
+    const unchanged = { status: 'published', body, summary: '', tags: [] }
+    expect(await read(recovered, post.id)).toMatchObject(unchanged)
+    const hidden = { body: 'Private', summary: 'Private', tags: 'private' }
+    expect(await readHidden(recovered, post.id)).toEqual(hidden)
+  })
+
+  test('its publication becomes a conflict, and does not expose later edits of the draft', async () => {
+    const { blog, post, wrongBase, recover } = await withNodeDown({ status: 'draft' })
+    await savePost(blog, wrongBase, { status: 'published' })
+    await savePost(blog, await read(blog, post.id), { body: 'Private' })
+    const recovered = await recover()
+    expect(await read(recovered, post.id)).toMatchObject({ status: 'draft', body: 'Private' })
+    expect(await readHidden(recovered, post.id)).toMatchObject({ status: 'published' })
   })
 
   test('a post that was already unpublished can be published', async () => {
@@ -144,8 +171,9 @@ test('private text in a deferred unpublish is not published by somebody who has 
   await savePost(blog, wrongBase, { status: 'draft', summary: 'Private' })
   await savePost(blog, await read(blog, post.id), { status: 'published' })
   expect(await blog.posts.read(post.id)).toMatchObject({ status: 'published', summary: '' })
-  const merged = await read(await recover(), post.id)
-  expect(merged).toMatchObject({ status: 'draft', summary: 'Private' })
+  const recovered = await recover()
+  expect(await read(recovered, post.id)).toMatchObject({ status: 'draft', summary: '' })
+  expect(await readHidden(recovered, post.id)).toEqual({ summary: 'Private', status: 'published' })
 })
 
 describe('saves to an id that turns out not to exist', () => {
