@@ -52,6 +52,8 @@ class SharedPost {
   readonly discardedEpochs = new Set<string>()
   /** Each write replaces the tags with its marker word. */
   readonly tagWrites = new Map<string, Write>()
+  /** Restores of snapshots that have tags, which replace the current ones. */
+  readonly tagRestores: Write[] = []
   readonly #fixture: Fixture
   #opened = 0
 
@@ -95,8 +97,11 @@ class SharedPost {
     const writes = [...this.tagWrites.values()]
     for (const [word, write] of this.tagWrites) {
       const mayBeReplaced = writes.some((other) => other !== write && other.mayHaveSeen(write))
+      // A restore takes a snapshot only of unsaved changes. A saved tag stays in its revision.
+      const mayBeInRevision =
+        this.submitted.has(word) && this.tagRestores.some((each) => each.mayHaveSeen(write))
       observer.report.require(
-        !write.isAcknowledged || mayBeReplaced || recoverable.includes(word),
+        !write.isAcknowledged || mayBeReplaced || mayBeInRevision || recoverable.includes(word),
         'durability',
         'a tag that nobody replaced is in the working copy or a snapshot',
         `${word} in ${slug}: ${JSON.stringify(tags)}`,
@@ -217,7 +222,8 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         const tab = actor.choose.one(post.tabs)
         const shown = tab.client.capture()
         if (!(await tab.sync(asEdit(actor)))) return
-        for (const word of findMarkers(shown.body)) post.submitted.add(word)
+        for (const word of findMarkers(`${shown.body} ${shown['tags'] ?? ''}`))
+          post.submitted.add(word)
         const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
         const guarantee = {
           what: 'an edit',
@@ -276,9 +282,11 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         const found = await actor.store((blog) => post.read(blog).catch(ignoreStoreError))
         const snapshots = found?.snapshots.filter(({ body }) => body !== '') ?? []
         if (snapshots.length === 0) return
-        const { id, body } = actor.choose.one(snapshots)
+        const { id, body, tags } = actor.choose.one(snapshots)
         for (const word of findMarkers(body)) post.restored.add(word)
-        await actor.send(new Write(actor.label), post.request({ restore: id }))
+        const write = new Write(actor.label)
+        if (tags !== '') post.tagRestores.push(write)
+        await actor.send(write, post.request({ restore: id }))
       },
     },
     async reconnect() {
