@@ -38,6 +38,8 @@ export interface SnapshotEntry {
   readonly dismissedBy: readonly string[]
   /** The version of the working copy, if this snapshot was taken because its epoch ended. */
   readonly ends?: string | undefined
+  /** @internal An overlap reports the same edits, so only earlier releases show this offer. */
+  readonly isOverlap?: true | undefined
 }
 
 export interface StoredDocument {
@@ -109,6 +111,7 @@ const copySchema: z.ZodType<CopyValue> = z.looseObject({
       offeredTo: strings,
       dismissedBy: strings,
       ends: z.string().optional(),
+      isOverlap: z.literal(true).optional(),
     }),
   ),
   atMs: timeMsSchema,

@@ -19,12 +19,11 @@ import {
   type SideName,
   type Three,
 } from './regions.ts'
-import { countShared, findOverlaps } from './similarity.ts'
-import { findWords, isBlank, parseSentences, splitTokens } from './tokens.ts'
+import { isBlank, parseSentences, splitTokens } from './tokens.ts'
 
 export interface CombinedText {
   readonly text: string
-  /** The edits conflict, so the result needs review. Two unrelated insertions at one position do not count. */
+  /** The edits conflict, so the result needs review. Two insertions at one position do not count. */
   readonly hasOverlap: boolean
 }
 
@@ -56,9 +55,7 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
     )
       .map((part) => {
         const text = mergePart(part) ?? applyBesideInsertion(part)
-        hasOverlap ||=
-          text === undefined &&
-          (!isBlank(part.base) || areVariants(mapBoth((side) => [part[side].trim()])))
+        hasOverlap ||= text === undefined && !isBlank(part.base)
         return text ?? concatenate(part)
       })
       .join('')
@@ -81,7 +78,6 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
         const { region, links } = outcome
         // For a unit that stayed in place, `combine` decides.
         hasOverlap ||= links.length > 0 || region.hunks.some((hunk) => rangeSize(hunk.base) > 0)
-        hasOverlap ||= areVariants(listAdded(alignment, region))
         return keepBoth(alignment, region, combine)
       })
       return joinPieces(alignment.texts, pieces, separator)
@@ -112,22 +108,6 @@ const findRedundant = (added: Insertions): SideName | undefined =>
   sideNames.find((side) =>
     findSurroundings(added[otherSide(side)].join('\n'), added[side].join('\n')),
   )
-
-/**
- * Whether the insertions, or a unit of each, share most of their words. They may then be two edits of text that the
- * base lacks, such as an autosave that a form displayed, and keeping both repeats it.
- */
-function areVariants(added: Insertions): boolean {
-  if (findRedundant(added) !== undefined) return false
-  const units = mapBoth((side) => added[side].map(findWords))
-  const { earlier, later } = mapBoth((side) => units[side].flat())
-  return (
-    2 * countShared(earlier, later) > Math.min(earlier.length, later.length) ||
-    findOverlaps(units.earlier, units.later).some(
-      ({ count, containment }) => count > 1 && containment > 0.5,
-    )
-  )
-}
 
 /** Keeps every unit that either side wrote or edited, once. */
 function keepBoth(alignment: Alignment, region: Region, combine: Combine): readonly Piece[] {

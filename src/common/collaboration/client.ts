@@ -15,15 +15,21 @@ import {
   formatVersion,
   isTextName,
   readFields,
+  textNames,
+  tick,
   writeFieldEntries,
 } from './document.ts'
-import type {
-  DocumentUpdate,
-  FieldValues,
-  SyncRequest,
-  SyncResponse,
-  SyncState,
+import {
+  joinedMax,
+  type DocumentUpdate,
+  type FieldValues,
+  type SyncRequest,
+  type SyncResponse,
+  type SyncState,
 } from './protocol.ts'
+
+/** Enough for the longest post, while a request and a backup stay within their size limits. */
+const joinedCharsMax = 1_500_000
 
 export interface SyncClientOptions<Response extends SyncResponse> {
   readonly state: SyncState
@@ -49,6 +55,11 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
   /** Field values that no request or captured form contains. */
   readonly #unsent = new Map<string, string>()
   #orphans: readonly DocumentUpdate[] = []
+  /** Unacknowledged states as they were before this editor joined them. Only a server checks a join for overlaps. */
+  #joined: readonly DocumentUpdate[] = []
+  #wasOffline = false
+  /** Whether the last edit may have left the state vector as it was. */
+  #needsTick = false
   #queue: Promise<unknown> = Promise.resolve()
 
   constructor(options: SyncClientOptions<Response>) {
@@ -93,6 +104,11 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
   /** The form fields that save exactly the current content. Submit them after the next successful `sync`. */
   capture(): FieldValues & Readonly<Record<'body' | 'was' | 'copy', string>> {
     this.#unsent.clear()
+    if (this.#needsTick && this.#pending.size > 0) {
+      this.#doc.transact(() => tick(this.#doc), this)
+      this.#pending.set(this.#doc.clientID, ++this.#edits)
+    }
+    this.#needsTick = false
     const { epoch, was } = this.#state
     const copy = formatVersion(epoch, this.#doc)
     return { ...this.fields(), body: this.body.toJSON(), was, copy, synced: 'yes' }
@@ -100,17 +116,16 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
 
   /** The unacknowledged edits, for `recover` after a crash. Encodes the whole document. */
   backup(): readonly DocumentUpdate[] {
-    if (this.#pending.size === 0) return this.#orphans
-    const update = encodeUpdate(this.#doc)
-    const editedBy = [...this.#pending.keys()]
-    return [...this.#orphans, { epoch: this.#state.epoch, update, editedBy }]
+    return [...this.#orphans, ...this.#joined, ...this.#encodePending()]
   }
 
   /** Adds the backup of a closed tab. Idempotent. */
   recover(backup: readonly DocumentUpdate[]): void {
     for (const document of backup) {
       if (document.epoch === this.#state.epoch) {
-        applyUpdate(this.#doc, document.update, this)
+        const own = this.#pending.has(this.#doc.clientID) ? this.#encodePending() : []
+        this.#join(document.update, [...own, document])
+        this.#needsTick = true
         for (const client of document.editedBy) this.#pending.set(client, ++this.#edits)
       } else this.#orphans = [...this.#orphans, document]
     }
@@ -126,13 +141,34 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
       const response = await this.#exchange(this.#state.vector, mayDefer)
       return response.state === undefined ? this.#exchange('', false) : response
     })
-    this.#queue = result.catch(() => undefined)
+    this.#queue = result.then(
+      () => (this.#wasOffline = false),
+      () => (this.#wasOffline = true),
+    )
     return result
   }
 
   /** The last request of a tab that is closing. */
   closingRequest(): SyncRequest {
     return { ...this.#buildRequest(this.#state.vector), isClosed: true }
+  }
+
+  #encodePending(): readonly DocumentUpdate[] {
+    if (this.#pending.size === 0) return []
+    const editedBy = [...this.#pending.keys()]
+    return [{ epoch: this.#state.epoch, update: encodeUpdate(this.#doc), editedBy }]
+  }
+
+  /** @param sides - the states for a server to check, if the update changes any text. */
+  #join(update: string, sides: readonly DocumentUpdate[]): void {
+    const read = (): string[] => textNames.map((name) => this.#doc.getText(name).toJSON())
+    const before = read()
+    applyUpdate(this.#doc, update, this)
+    if (read().every((text, at) => text === before[at])) return
+    let chars = 0
+    this.#joined = [...this.#joined, ...sides]
+      .filter((side) => (chars += side.update.length) <= joinedCharsMax)
+      .slice(0, joinedMax)
   }
 
   #buildRequest(since: string): SyncRequest {
@@ -149,15 +185,19 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
       vector,
       caret: this.caret,
       isClosed: false,
+      ...(this.#joined.length > 0 && { joined: this.#joined }),
+      ...(this.#wasOffline && { wasOffline: true }),
     }
   }
 
   async #exchange(since: string, mayDefer: boolean): Promise<Response> {
     const sentEdits = this.#edits
-    const [orphan] = this.#orphans
+    const [[orphan], joined] = [this.#orphans, this.#joined]
     const response = await this.#options.send({ ...this.#buildRequest(since), orphan, mayDefer })
     const { state } = response
     if (state === undefined) return response
+    // The response includes any overlaps, which this editor resends until they are stored.
+    this.#joined = this.#joined.filter((each) => !joined.includes(each))
     if (state.isDeferred !== true) {
       this.#orphans = this.#orphans.filter((each) => each !== orphan)
       for (const [client, edit] of this.#pending)
@@ -166,9 +206,12 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     if (state.epoch === this.#state.epoch) {
       // Updates depend only on stored changes, so that any server can apply them.
       this.#state = state.isDeferred === true ? { ...state, vector: this.#state.vector } : state
-      applyUpdate(this.#doc, state.update, this)
+      if (this.#edits === sentEdits || state.isLive === true)
+        applyUpdate(this.#doc, state.update, this)
+      else this.#join(state.update, this.#encodePending())
     } else {
       this.#orphans = this.backup()
+      this.#joined = []
       this.#pending.clear()
       this.#doc.destroy()
       this.#state = state
@@ -182,8 +225,9 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     const doc = new Y.Doc()
     doc.clientID = Number.parseInt(this.#options.window.slice(-8), 16)
     applyUpdate(doc, this.#state.update)
-    doc.on('update', (_update, origin) => {
+    doc.on('update', (_update, origin, _doc, { deleteSet }) => {
       if (origin === this) return
+      this.#needsTick = deleteSet.clients.size > 0
       this.#pending.set(doc.clientID, ++this.#edits)
       this.#options.onEdit?.()
     })

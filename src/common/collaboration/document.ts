@@ -119,6 +119,11 @@ export function readFields(doc: Y.Doc, saved: FieldValues): FieldValues {
   return { ...saved, ...readChangedFields(doc), title: doc.getText('title').toJSON() }
 }
 
+/** Advances the state vector, which a deletion alone does not. */
+export function tick(doc: Y.Doc): void {
+  doc.getMap('ticks').set('', true)
+}
+
 export const encodeVector = (doc: Y.Doc): string => toBase64(Y.encodeStateVector(doc))
 
 /** @param since - a state vector, or empty for the whole document. */

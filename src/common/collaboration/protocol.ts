@@ -11,6 +11,9 @@ export interface DocumentUpdate {
   readonly editedBy: readonly number[]
 }
 
+/** The most documents in `SyncRequest.joined`. */
+export const joinedMax = 20
+
 export interface SyncRequest extends DocumentUpdate {
   /** 16 random hex digits that identify the browser tab. */
   readonly window: string
@@ -27,6 +30,10 @@ export interface SyncRequest extends DocumentUpdate {
   readonly mayDefer?: boolean | undefined
   /** A whole document of another epoch, with edits that no server has acknowledged. */
   readonly orphan?: DocumentUpdate | undefined
+  /** @internal Whole documents that the editor has joined into its own. The server repeats those joins to check them. */
+  readonly joined?: readonly DocumentUpdate[] | undefined
+  /** @internal The previous request failed, so the edits are not live typing. */
+  readonly wasOffline?: boolean | undefined
 }
 
 export interface SyncState {
@@ -41,6 +48,8 @@ export interface SyncState {
   readonly saved: FieldValues
   /** The server has not stored this state yet, so the editor must send its edits again. */
   readonly isDeferred?: true
+  /** @internal `update` has only live typing, so joining it needs no check. */
+  readonly isLive?: true
 }
 
 export interface Peer {
@@ -50,7 +59,7 @@ export interface Peer {
 }
 
 export interface SyncResponse {
-  /** Acknowledges the request, unless it is deferred. Absent if the server lacks `since` and needs the whole document. */
+  /** Acknowledges the request, unless it is deferred. Absent if the server needs the whole document. */
   readonly state?: SyncState | undefined
   readonly others: readonly Peer[]
 }

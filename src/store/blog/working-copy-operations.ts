@@ -13,6 +13,36 @@ import type { PostView } from './post-view.ts'
 
 export type { SnapshotEntry }
 
+/** @internal One side of an overlap. */
+export interface OverlapVersion {
+  /** Includes later typing and the other side's edits, where they merge cleanly. */
+  readonly text: string
+  /** Who typed it. If empty, it comes from the saved `revisions`. */
+  readonly writers: readonly string[]
+  readonly revisions: readonly string[]
+}
+
+/** @internal A passage that people have changed differently without seeing each other's edits. */
+export interface Overlap {
+  readonly id: string
+  readonly field: 'title' | 'body'
+  /** UTF-16 offsets in the field. */
+  readonly range: readonly [from: number, to: number]
+  /** What the working copy has in that range, which nobody may have written. */
+  readonly text: string
+  /** Empty if they exceeded the size limit and are in snapshots instead, or if they were erased. */
+  readonly versions: readonly OverlapVersion[]
+  /** The result of keeping all versions. */
+  readonly combined: string
+}
+
+/** @internal */
+export interface OverlapEdit {
+  /** `Overlap.text` as the user saw it. */
+  readonly from: string
+  readonly to: string
+}
+
 export interface WorkingCopyView {
   readonly postId: string
   /** Identifies this state. */
@@ -22,10 +52,12 @@ export interface WorkingCopyView {
   /** Who started a post that has never been saved. Otherwise empty. */
   readonly owner: string
   readonly values: PostFormValues
-  /** Whether it differs from `basedOn`. */
+  /** Whether it differs from `basedOn`, or has an open overlap. */
   readonly isChanged: boolean
   /** The accounts that made those changes. */
   readonly writers: readonly string[]
+  /** @internal The open overlaps, in the order of the text. */
+  readonly overlaps: readonly Overlap[]
   readonly changedAtMs: number
   /** Newest first. */
   readonly snapshots: readonly SnapshotEntry[]
@@ -44,7 +76,7 @@ export interface PreparedSave {
   /** The version that equals the submitted content, if there is one. Store it in `SaveOptions.together`. */
   readonly version: string | undefined
   readonly writers: readonly string[]
-  /** Open conflicts between earlier saves, both sides of which are in this version. */
+  /** Open conflicts between earlier saves, both sides of which are in this version. Empty while an overlap is open. */
   readonly resolves: readonly string[]
 }
 
@@ -127,6 +159,13 @@ export interface WorkingCopies {
   finishSave(postId: string, version: string, revision: string): Promise<void>
   /** @internal Whether `version` descends from `earlier`, with no discard in between. */
   includes(version: string, earlier: string): Promise<boolean>
+  /**
+   * @internal Closes an overlap, after taking a snapshot of its versions. Without an edit, the text stays as it is.
+   * @returns false if it is not open, or if the edit conflicts with later typing.
+   */
+  resolveOverlap(postId: string, account: string, id: string, edit?: OverlapEdit): Promise<boolean>
+  /** @internal Ids of the post's conflicts whose two sides are both in the working copy. */
+  listJoinedConflicts(postId: string): Promise<readonly string[]>
   readSnapshot(postId: string, id: string): Promise<WorkingCopyEdit | undefined>
   /** Stops offering a snapshot to the account. */
   dismiss(postId: string, account: string, id: string): Promise<void>

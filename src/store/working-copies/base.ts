@@ -88,13 +88,21 @@ export function listWinningSteps(doc: Y.Doc): readonly string[] {
 
 const findLastStep = (doc: Y.Doc): string => listWinningSteps(doc).at(-1) ?? ''
 
-export function readBase(doc: Y.Doc): Base {
+export function readBase(doc: Y.Doc, step: string = findLastStep(doc)): Base {
   try {
-    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(findLastStep(doc)))))
+    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(step))))
   } catch {
     // A faulty client has damaged the record. The saved post is then merged in from scratch.
     return toBase(emptyContent)
   }
+}
+
+/** The base that a join has added to the state `vector`, or else the current one. Call before reverting losing steps. */
+export function readAddedBase(doc: Y.Doc, vector: Vector): Base {
+  return readBase(
+    doc,
+    [...doc.getMap('bases').keys()].find((step) => !vector.has(Number(step))),
+  )
 }
 
 /** Call inside the step's transaction. */

@@ -11,34 +11,29 @@ import * as Y from 'yjs'
 import { hashId } from '../../../buckets/canonical-json.ts'
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
-import { mergeKeepingBoth, type CombinedText } from '../../../buckets/text/merge-both.ts'
-import { mergeText } from '../../../buckets/text/merge-text.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
-import { groupBy } from '../../common/group-by.ts'
 import type { Random } from '../../common/ports.ts'
-import { oneLine } from '../../common/text.ts'
 import { zoneName } from '../../common/time-zone.ts'
 import {
   applyUpdate,
   encodeUpdate,
   encodeVector,
-  formatVersion,
   getFieldArray,
   isTextName,
-  readChangedFields,
   readFieldEntries,
   removeFieldEntries,
   textNames,
+  tick,
   writeFieldEntries,
   type TextName,
 } from '../../common/collaboration/document.ts'
 import type { DocumentUpdate, FieldValues, SyncState } from '../../common/collaboration/protocol.ts'
+import type { Overlap, OverlapEdit } from '../blog/blog.ts'
 import type { PostFormValues } from '../blog/form-values.ts'
 import {
   formatBase,
-  hashBody,
   isOnLosingBranch,
-  readBase,
+  readAddedBase,
   recordStep,
   revertLosingSteps,
   toBase,
@@ -46,6 +41,13 @@ import {
   type SavedContent,
 } from './base.ts'
 import { Checkpoint } from './checkpoint.ts'
+import {
+  listWriters,
+  readContent,
+  type Content,
+  type InitialContent,
+  type ReplacedContent,
+} from './content.ts'
 import {
   dropRecords,
   listDeletedText,
@@ -57,32 +59,30 @@ import {
 import { repeatsRetainedText } from './divergence.ts'
 import { findMergeBase, type AttributedText } from './merge-base.ts'
 import { mergeEntries, type FieldMerge } from './merge-entries.ts'
-import { includesVector, parseVersion, type Generation, type Vector } from './versions.ts'
+import { checkJoin, decodeSide, readSide, withSide } from './overlaps/check-join.ts'
+import { mergeTexts } from './overlaps/merge-texts.ts'
+import { planResolution } from './overlaps/open-overlaps.ts'
+import { addRecords, closeRecords, eraseRecords } from './overlaps/records.ts'
+import { listOverlappingFields, writeMergedFields } from './resolve-fields.ts'
+import {
+  includesVector,
+  parseVersion,
+  readVector,
+  type Generation,
+  type Vector,
+} from './versions.ts'
 import {
   applyPatches,
   countServerWrites,
   deleteByClient,
+  deriveClient,
   firstRecordClient,
   firstServerClient,
+  hasDeletedText,
   includesEntry,
   listSources,
   writeAs,
 } from './yjs-items.ts'
-
-/** Part of each derived client id. Increase it when the same inputs write other Yjs items than in an earlier release. */
-const writeVersion = 2
-
-type Texts = Readonly<Record<TextName, string>>
-
-/** An immutable summary of the document. */
-export interface Content {
-  readonly version: string
-  readonly base: Base
-  /** The title, the body, and the other form fields that were changed. */
-  readonly changes: FieldValues & Texts
-  readonly isChanged: boolean
-  readonly writers: readonly string[]
-}
 
 export class CopyDocument {
   readonly epoch: string
@@ -111,9 +111,10 @@ export class CopyDocument {
   static seed(
     random: Random,
     { discards, compactions }: Generation,
-    { base, changes, writers }: Pick<Content, 'base' | 'changes' | 'writers'>,
+    { base, changes, writers, overlaps }: InitialContent,
   ): CopyDocument {
-    const hash = hashId([base, Object.entries(changes), writers]).slice(0, 16)
+    const records = overlaps.map((overlap) => JSON.stringify(overlap))
+    const hash = hashId([base, Object.entries(changes), writers, ...records]).slice(0, 16)
     const document = new CopyDocument(`${discards}-${compactions}-${base.clock}-${hash}`, random)
     const doc = document.#doc
     writeAs(doc, firstServerClient, () => {
@@ -123,33 +124,19 @@ export class CopyDocument {
         else getFieldArray(doc).push([[name, value]])
       }
       for (const [at, account] of writers.entries()) document.#writers.set(`seed ${at}`, account)
+      addRecords(doc, overlaps, writers)
     })
     return document
   }
 
   static fromSaved(random: Random, saved: SavedContent, discards = 0): CopyDocument {
     const { title, body } = saved.fields
-    const content = { base: toBase(saved), changes: { title, body }, writers: [] }
+    const content = { base: toBase(saved), changes: { title, body }, writers: [], overlaps: [] }
     return CopyDocument.seed(random, { discards, compactions: 0 }, content)
   }
 
   get content(): Content {
-    if (this.#content !== undefined) return this.#content
-    const doc = this.#doc
-    const base = readBase(doc)
-    const [title, body] = [doc.getText('title').toJSON(), doc.getText('body').toJSON()]
-    const fields = readChangedFields(doc)
-    const isChanged =
-      Object.keys(fields).some((name) => name !== 'zone') ||
-      oneLine(title) !== base.fields.title ||
-      hashBody(body) !== base.bodyHash
-    return (this.#content = {
-      version: formatVersion(this.epoch, doc),
-      base,
-      changes: { ...fields, title, body },
-      isChanged,
-      writers: isChanged ? this.writersAfter([]) : [],
-    })
+    return (this.#content ??= readContent(this.epoch, this.#doc))
   }
 
   /** A running count of deleted characters and entries. */
@@ -163,7 +150,7 @@ export class CopyDocument {
 
   toStored(): StoredDocument {
     if (this.#stored !== undefined) return this.#stored
-    const writers = this.writersAfter([])
+    const writers = sortedUnique([...listWriters(this.#doc), ...this.content.writers])
     const stored =
       this.#checkpoint?.extend(writers) ??
       (this.#checkpoint = new Checkpoint(this.#doc, writers)).stored
@@ -183,7 +170,7 @@ export class CopyDocument {
   }
 
   get vector(): Vector {
-    return Y.decodeStateVector(Y.encodeStateVector(this.#doc))
+    return readVector(this.#doc)
   }
 
   get hasBrowserEdits(): boolean {
@@ -194,12 +181,8 @@ export class CopyDocument {
     return includesVector(this.vector, vector)
   }
 
-  /** The accounts with unsaved changes that none of these states includes. */
   writersAfter(vectors: readonly Vector[]): readonly string[] {
-    const unseen = [...this.#writers].filter(
-      ([client]) => !vectors.some((vector) => includesEntry(vector, this.#writers, client)),
-    )
-    return sortedUnique(unseen.map(([, account]) => account).filter((a) => typeof a === 'string'))
+    return listWriters(this.#doc, vectors)
   }
 
   values(zone: string): PostFormValues {
@@ -229,6 +212,58 @@ export class CopyDocument {
     const isRelayed = countServerWrites(this.#doc) > serverWrites
     const clients = editedBy.length > 0 || isRelayed ? editedBy : [this.#getClient(`@${account}`)]
     for (const client of clients) this.#credit(client, account)
+  }
+
+  /** Whether checking this update needs its sender's whole document, because Yjs does not keep deleted text. */
+  needsWholeDocument(update: string, vector: Vector): boolean {
+    return hasDeletedText(this.#doc, update, vector)
+  }
+
+  /**
+   * Joins a concurrent state by calling `apply`, and records the overlaps.
+   *
+   * @param other - the state's whole document as updates, or only its vector if `needsWholeDocument` is false.
+   * @returns the content of both sides, if some overlaps did not fit.
+   */
+  join(other: readonly string[] | Vector, apply: () => void): readonly ReplacedContent[] {
+    const [doc, ours] = [this.#doc, readSide(this.#doc)]
+    const { base, writers } = this.content
+    apply()
+    const theirs = 'get' in other ? readSide(doc, other) : decodeSide(other)
+    const added = this.writersAfter([ours.vector])
+    const unseen = this.writersAfter([theirs.vector]).filter((each) => !added.includes(each))
+    const authors = [
+      { writers: unseen.length > 0 ? unseen : writers, revisions: base.heads },
+      { writers: added, revisions: readAddedBase(doc, ours.vector).heads },
+    ] as const
+    this.resolveSteps()
+    const before = this.#updates
+    const overlaps = checkJoin(doc, [ours, theirs], authors)
+    this.#tick(before)
+    if (this.recordOverlaps(overlaps)) return []
+    return [ours, theirs].map((side) => withSide(this.content, side))
+  }
+
+  /** @returns false if some did not fit. */
+  recordOverlaps(overlaps: readonly Overlap[]): boolean {
+    const writers = overlaps.flatMap(({ versions }) => versions.flatMap((each) => each.writers))
+    const accounts = sortedUnique([...listWriters(this.#doc), ...writers])
+    return this.#tidy(() => addRecords(this.#doc, overlaps, accounts))
+  }
+
+  /** @returns false if the overlap is not open, or the edit conflicts with later typing. */
+  resolveOverlap(account: string, id: string, edit: OverlapEdit | undefined): boolean {
+    const overlap = this.content.overlaps.find((each) => each.id === id)
+    if (overlap === undefined) return false
+    if (edit !== undefined) {
+      const patch = planResolution(overlap, edit)
+      if (patch === undefined) return false
+      const client = this.#deriveClient(JSON.stringify([account, id, patch]))
+      writeAs(this.#doc, client, () => applyPatches(this.#doc.getText(overlap.field), [patch]))
+      this.#credit(client, account)
+    }
+    this.#tidy(() => closeRecords(this.#doc, overlap.recordIds))
+    return true
   }
 
   /** Sets form fields on behalf of an account. Servers that make the same edit to the same state insert its text once. */
@@ -263,27 +298,20 @@ export class CopyDocument {
     this.edit(account, changes)
   }
 
-  /** The title and body with the differences between `from` and `to` merged in. */
-  mergeTexts(from: Texts, to: Texts): { readonly texts: Texts; readonly hasOverlap: boolean } {
-    const { changes } = this.content
-    const title = mergeTitle(from.title, changes.title, to.title)
-    const body = mergeKeepingBoth(from.body, changes.body, to.body)
-    return {
-      texts: { title: title.text, body: body.text },
-      hasOverlap: title.hasOverlap || body.hasOverlap,
-    }
-  }
-
   /** Merges an outside edit. @returns the unsaved content that it overlapped, or undefined if it cannot be merged. */
   importEdit(
     from: SavedContent,
     to: SavedContent,
     hiddenLines: readonly string[],
-  ): readonly Content[] | undefined {
+  ): readonly ReplacedContent[] | undefined {
     const before = this.content
     const base = toBase(to, before.base.savedVersion)
     const body = findMergeBase(from.fields.body, this.#attributeBody(), to.fields.body, hiddenLines)
-    const { texts, hasOverlap } = this.mergeTexts({ ...from.fields, body }, to.fields)
+    const { texts, overlaps, needsReview } = mergeTexts({ ...from.fields, body }, before, {
+      changes: to.fields,
+      writers: [],
+      base,
+    })
     const edit = { from: from.fields.body, to: to.fields.body }
     const merge = { from: before.changes.body, to: texts.body }
     if (hiddenLines.length > 0 && repeatsRetainedText(this.savedBody, edit, merge)) return undefined
@@ -295,9 +323,12 @@ export class CopyDocument {
     const deleted = listDeletedText(this.#doc, patches.body)
     this.#step(base, patches)
     this.#tidy(() => recordDeletedText(this.#doc, deleted))
-    const overlaps = this.#applyMerges(before, merges)
+    const isOverlap = overlaps.length > 0 && this.recordOverlaps(overlaps)
+    const replaced = this.#applyMerges(before, merges)
+    if (replaced.length > 0) return replaced
+    if (isOverlap) return [{ ...before, isOverlap }]
     // Retained text is matched by similarity, so its authors check the result.
-    return overlaps.length === 0 && (hasOverlap || body !== from.fields.body) ? [before] : overlaps
+    return needsReview || body !== from.fields.body ? [before] : []
   }
 
   /** Advances the base to include a revision that was saved from `version` of this document. */
@@ -341,6 +372,7 @@ export class CopyDocument {
 
   resolveSteps(): void {
     this.#tidy(() => revertLosingSteps(this.#doc))
+    this.#tidy(() => closeRecords(this.#doc))
   }
 
   /** Merges field changes that are concurrent with each other or with a save. @returns the content that overlapped. */
@@ -367,6 +399,7 @@ export class CopyDocument {
       }
       for (const client of clients) this.#writers.delete(client)
       if (clients.length > 0) dropRecords(doc, 0)
+      eraseRecords(doc, isErased)
     })
   }
 
@@ -391,32 +424,11 @@ export class CopyDocument {
 
   /** @returns as many variants of `before` as it takes to hold every overlapping value. */
   #applyMerges(before: Content, merges: readonly FieldMerge[]): readonly Content[] {
-    const [doc, { base }] = [this.#doc, this.content]
-    const winners = new Map(merges.map((merge) => [merge.name, merge]))
-    this.#tidy(() => {
-      // A winning entry stays, so that its author's next keystroke replaces it instead of conflicting with a copy.
-      removeFieldEntries(
-        doc,
-        ([name, value]) =>
-          value !== (winners.get(name)?.value ?? value) && winners.get(name)?.needsEntry === false,
-      )
-      for (const [zone, group] of groupBy(
-        merges.filter(({ needsEntry }) => needsEntry),
-        (merge) => merge.zone,
-      ))
-        writeFieldEntries(
-          doc,
-          formatBase(base, zone),
-          Object.fromEntries(group.map(({ name, value }) => [name, value])),
-        )
-    })
-    const length = merges.reduce((max, { overlaps }) => Math.max(max, overlaps.length), 0)
-    return Array.from({ length }, (_, at) => {
-      const values = merges.flatMap(({ name, overlaps }) =>
-        overlaps.slice(at, at + 1).map((value) => [name, value] as const),
-      )
-      return { ...before, changes: { ...before.changes, ...Object.fromEntries(values) } }
-    })
+    this.#tidy(() => writeMergedFields(this.#doc, this.content.base, merges))
+    return listOverlappingFields(merges).map((fields) => ({
+      ...before,
+      changes: { ...before.changes, ...fields },
+    }))
   }
 
   /** The client id is a hash of the inputs, so servers that are in the same state take the very same step. */
@@ -441,11 +453,16 @@ export class CopyDocument {
   }
 
   /** Runs a change that may consist only of deletions. */
-  #tidy(change: () => void): void {
-    const [client, before] = [this.#getClient('ticks'), this.#updates]
-    writeAs(this.#doc, client, change)
-    if (this.#updates !== before)
-      writeAs(this.#doc, client, () => this.#doc.getMap('ticks').set('', true))
+  #tidy<T>(change: () => T): T {
+    const before = this.#updates
+    const result = writeAs(this.#doc, this.#getClient('ticks'), change)
+    this.#tick(before)
+    return result
+  }
+
+  #tick(updatesBefore: number): void {
+    if (this.#updates !== updatesBefore)
+      writeAs(this.#doc, this.#getClient('ticks'), () => tick(this.#doc))
   }
 
   #credit(client: number, account: string): void {
@@ -461,19 +478,10 @@ export class CopyDocument {
 
   /** @param inputs - everything besides the document that determines what the client writes. */
   #deriveClient(...inputs: readonly unknown[]): number {
-    const hash = hashId([writeVersion, this.encode(), ...inputs])
-    return firstServerClient + Number.parseInt(hash.slice(0, 12), 16)
+    return deriveClient([this.encode(), ...inputs])
   }
 
   #createClient(): number {
     return firstRecordClient + this.#random.uint32() * 2 ** 16 + (this.#random.uint32() >>> 16)
   }
-}
-
-/** Two versions of a title are never joined. If they conflict and neither contains the other, theirs wins. */
-function mergeTitle(base: string, ours: string, theirs: string): CombinedText {
-  const { text, hasOverlap } = mergeKeepingBoth(base, ours, theirs)
-  const isJoined =
-    text !== ours && text !== theirs && mergeText(base, ours, theirs).conflicts.length > 0
-  return hasOverlap || isJoined ? { text: theirs, hasOverlap: true } : { text, hasOverlap }
 }

@@ -13,7 +13,7 @@ import type {
   FieldValues,
   SyncRequest,
 } from '../../common/collaboration/protocol.ts'
-import type { PreparedSave, WorkingCopyEdit } from '../blog/blog.ts'
+import type { OverlapEdit, PreparedSave, WorkingCopyEdit } from '../blog/blog.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -21,11 +21,23 @@ import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { emptyContent } from './base.ts'
 import { readCheckpoint } from './checkpoint.ts'
-import { CopyDocument, type Content } from './copy-document.ts'
+import type { Content, InitialContent, ReplacedContent } from './content.ts'
+import { CopyDocument } from './copy-document.ts'
 import { requireFieldsFit } from './field-limits.ts'
 import { findResolvedConflicts, followRevisions, readSavedContent } from './follow-revisions.ts'
+import { LiveTyping } from './overlaps/live-typing.ts'
+import { mergeTexts } from './overlaps/merge-texts.ts'
 import { SnapshotLog } from './snapshot-log.ts'
-import { compareEpochs, parseEpoch, parseVector, parseVersion, type Version } from './versions.ts'
+import {
+  advanceVector,
+  compareEpochs,
+  includesVector,
+  parseEpoch,
+  parseVector,
+  parseVersion,
+  type Vector,
+  type Version,
+} from './versions.ts'
 import { isPlainUpdate, listNewValues } from './yjs-items.ts'
 
 /** Larger than a post may be, so that an author can still shorten a text that is too long to save. */
@@ -39,6 +51,16 @@ const smallDeletionChars = 10
 const epochLeadMax = 100_000
 
 export type Dependencies = StoreCore & { readonly history: History }
+
+/** Another state of the working copy, from the store or from an editor of `account`. */
+interface Incoming {
+  readonly epoch: string
+  /** The state that the updates depend on. Absent if they are a whole document. */
+  readonly since?: Vector | undefined
+  readonly updates: readonly string[]
+  readonly editedBy?: readonly number[]
+  readonly account?: string
+}
 
 const measure = (changes: FieldValues): number =>
   Object.entries(changes)
@@ -68,6 +90,7 @@ export class CopyState {
   /** Whether the last read confirmed the stored working copy, or its absence. */
   isConfirmed = false
   readonly #core: Dependencies
+  readonly #typing: LiveTyping
   /** When the current unsaved changes began, if this server saw that. */
   #changedSinceMs = 0
   /** The state before the edits since the last `reconcile`, and an upper bound on the content's size after them. */
@@ -82,6 +105,7 @@ export class CopyState {
 
   constructor(core: Dependencies, postId: string) {
     this.#core = core
+    this.#typing = new LiveTyping(core.clock)
     this.snapshots = new SnapshotLog(core, postId)
   }
 
@@ -93,38 +117,49 @@ export class CopyState {
       const { epoch, since, update } = each
       if (epoch === own?.epoch && since === own.since && update === own.update) continue
       const vector = parseVector(since)
-      const hasCheckpoint =
-        vector && this.document?.epoch === epoch && this.document.includes(vector)
-      const updates = hasCheckpoint ? [update] : [readCheckpoint(each), update]
-      if (updates.every(isPlainUpdate))
-        this.#add(epoch, (document) => updates.forEach((part) => document.apply({ update: part })))
+      const isAdded =
+        vector !== undefined &&
+        this.#has(epoch, vector) &&
+        isPlainUpdate(update) &&
+        this.#add({ epoch, since: vector, updates: [update] })
+      if (isAdded) continue
+      const updates = [readCheckpoint(each), update]
+      if (updates.every(isPlainUpdate)) this.#add({ epoch, updates })
       else corrupt.push(each)
     }
     return corrupt
   }
 
-  /** @returns false if the request depends on updates that this server lacks. @throws InvalidInputError */
+  /** @returns false if this server needs the editor's whole document. @throws InvalidInputError */
   receive(request: SyncRequest, account: string): boolean {
     const since = parseVector(request.since)
-    const updates = [request, ...(request.orphan ? [request.orphan] : [])]
-    const isValid = updates.every(
+    const { orphan, joined = [] } = request
+    const isValid = [request, ...joined, ...(orphan ? [orphan] : [])].every(
       ({ epoch, update }) => this.#isPlausible(epoch) && (update === '' || isPlainUpdate(update)),
     )
     if (since === undefined || parseVector(request.vector) === undefined || !isValid)
       throw new InvalidInputError([{ field: 'update', message: 'must be a valid Yjs text update' }])
-    const { document } = this
     const isComplete = since.size === 0 && request.update !== ''
-    if (!isComplete && !(document?.epoch === request.epoch && document.includes(since)))
-      return false
-    for (const update of updates.filter((each) => each.update !== '')) {
-      this.#beginEdit()
-      this.#requireFieldsFit(update)
-      this.#requireRoom(update)
-      if (this.document === undefined) this.#changedSinceMs = this.#core.clock.nowMs()
-      this.#claim(account)
-      this.#add(update.epoch, (target) => target.apply(update, account))
+    if (!isComplete && !this.#has(request.epoch, since)) return false
+    if (request.wasOffline === true) this.#typing.reset()
+    for (const update of joined) {
+      try {
+        this.#receiveUpdate(update, account)
+      } catch (error) {
+        // Its author may have shortened it since. The request's own update includes it.
+        if (!(error instanceof InvalidInputError)) throw error
+      }
     }
-    return true
+    return (
+      this.#receiveUpdate(request, account, isComplete ? undefined : since) &&
+      (orphan === undefined || this.#receiveUpdate(orphan, account))
+    )
+  }
+
+  /** Whether all that the request's editor lacks is live typing. */
+  isLiveFor({ vector }: SyncRequest): boolean {
+    const [ours, theirs] = [this.document?.vector, parseVector(vector)]
+    return ours !== undefined && theirs !== undefined && this.#typing.isLive(ours, theirs)
   }
 
   async merge(account: string, { changes, basedOn }: WorkingCopyEdit): Promise<void> {
@@ -139,12 +174,37 @@ export class CopyState {
       ([name, value]) => name === 'zone' || value !== before[name],
     )
     const document = this.#ensureDocument(account)
-    const { texts, hasOverlap } = document.mergeTexts({ title, body }, { title, body, ...changes })
+    const { content } = document
+    const { texts, overlaps, needsReview } = mergeTexts({ title, body }, content, {
+      changes: { title, body, ...changes },
+      writers: [account],
+      base: { heads },
+    })
     requireFieldsFit(changed, Object.keys(document.content.changes))
     requireFits(measure({ ...changes, ...texts }))
-    if (hasOverlap) this.#reportOverlap(document.content)
-    else this.snapshots.take('restore', document.content)
     document.edit(account, { ...Object.fromEntries(changed), ...texts })
+    const isOverlap = overlaps.length > 0 && document.recordOverlaps(overlaps)
+    if (needsReview) this.#offer({ ...content, ...(isOverlap && { isOverlap }) })
+    else this.snapshots.take('restore', content)
+  }
+
+  resolveOverlap(account: string, id: string, edit: OverlapEdit | undefined): boolean {
+    const { document } = this
+    if (document === undefined) return false
+    const { content } = document
+    if (edit !== undefined)
+      requireFits(
+        measure(content.changes) + Buffer.byteLength(edit.to) - Buffer.byteLength(edit.from),
+      )
+    if (!document.resolveOverlap(account, id, edit)) return false
+    this.snapshots.take('conflict', content)
+    if (document.content.overlaps.length === 0) this.snapshots.dismissOverlaps()
+    return true
+  }
+
+  async listJoinedConflicts(): Promise<readonly string[]> {
+    const { document, post } = this
+    return document && post ? findResolvedConflicts(this.#core.history, post, document) : []
   }
 
   setTags(account: string, update: (unsaved: string | undefined) => string): void {
@@ -188,8 +248,11 @@ export class CopyState {
     const isDiscarded = shown !== undefined && this.#isDiscarded(shown.epoch)
     const outside = { isDiscarded, version: undefined, writers: [], resolves: [] }
     if (shown === undefined || isDiscarded) return outside
-    const { writers = [] } = document?.content ?? {}
-    const resolves = post ? await findResolvedConflicts(this.#core.history, post, shown) : []
+    const { writers = [], overlaps = [] } = document?.content ?? {}
+    // A server that lacks the version may also lack its overlaps.
+    const mayResolve = overlaps.length === 0 && this.#has(shown.epoch, shown.vector)
+    const resolves =
+      post && mayResolve ? await findResolvedConflicts(this.#core.history, post, shown) : []
     if (unsynced === undefined) return { isDiscarded, version, writers, resolves }
     if (document === undefined) return outside
     if (document.content.version !== version) {
@@ -217,9 +280,8 @@ export class CopyState {
     this.snapshots.evict(({ writers }) => writers.some(isErased))
     if (!isErased(this.owner) || this.document === undefined) return
     // The base of a new post has its owner's name as the byline.
-    const { changes, writers } = this.document.content
     const { base } = this.#seed(0).content
-    this.#compact(this.document, { base, changes, writers })
+    this.#compact(this.document, { ...this.document.content, base })
     this.owner = ''
   }
 
@@ -229,7 +291,7 @@ export class CopyState {
     if (document === undefined) return
     this.#snapshotBeforeEdits()
     document.resolveSteps()
-    const report = (before: Content): void => this.#reportOverlap(before)
+    const report = (before: ReplacedContent): void => this.#offer(before)
     // A missing post or a failed read only delays the merge.
     const canFollow =
       post === undefined ||
@@ -257,23 +319,60 @@ export class CopyState {
     return wasUnedited || (epoch === document.epoch && document.writersAfter([vector]).length === 0)
   }
 
-  #compact({ epoch }: CopyDocument, content: Pick<Content, 'base' | 'changes' | 'writers'>): void {
+  #compact({ epoch }: CopyDocument, content: InitialContent): void {
     const { discards, compactions } = parseEpoch(epoch)
     const generation = { discards, compactions: compactions + 1 }
     const base = { ...content.base, savedVersion: '' }
     this.document = CopyDocument.seed(this.#core.random, generation, { ...content, base })
   }
 
-  /** Applies updates to the document of their epoch, and retires whichever epoch has ended. */
-  #add(epoch: string, apply: (document: CopyDocument) => void): void {
+  #has(epoch: string, vector: Vector): boolean {
+    return this.document?.epoch === epoch && this.document.includes(vector)
+  }
+
+  #receiveUpdate(input: DocumentUpdate, account: string, since?: Vector): boolean {
+    const { epoch, update, editedBy } = input
+    if (update === '') return true
+    this.#beginEdit()
+    this.#requireFieldsFit(input)
+    this.#requireRoom(input)
+    if (this.document === undefined) this.#changedSinceMs = this.#core.clock.nowMs()
+    else this.#typing.record(this.document.vector)
+    this.#claim(account)
+    return this.#add({ epoch, since, updates: [update], editedBy, account })
+  }
+
+  /**
+   * Applies updates to the document of their epoch, and retires whichever epoch has ended. Every join happens here.
+   *
+   * @returns false, and changes nothing, if checking the join needs the whole document.
+   */
+  #add({ epoch, since, updates, editedBy = [], account }: Incoming): boolean {
     const current = this.document
-    if (current?.epoch === epoch) return apply(current)
-    const other = new CopyDocument(epoch, this.#core.random)
-    apply(other)
-    if (current !== undefined && compareEpochs(current.epoch, other.epoch) > 0)
-      return this.snapshots.retire(other)
-    if (current !== undefined) this.snapshots.retire(current)
-    this.document = other
+    const document = current?.epoch === epoch ? current : new CopyDocument(epoch, this.#core.random)
+    const apply = (): void =>
+      updates.forEach((update) => document.apply({ update, editedBy }, account))
+    const [ours, theirs] = [document.vector, updates.reduce(advanceVector, since ?? new Map())]
+    // Unlike a stored document, an editor can have deletions that its state vector does not show.
+    const isKnown = account === undefined && includesVector(ours, theirs)
+    const mayBeLive = account === undefined || since !== undefined
+    if (
+      isKnown ||
+      includesVector(theirs, ours) ||
+      (mayBeLive && this.#typing.isLive(ours, theirs, editedBy))
+    )
+      apply()
+    else if (since && updates.some((each) => document.needsWholeDocument(each, theirs)))
+      return false
+    else document.join(since ? theirs : updates, apply).forEach((side) => this.#offer(side))
+
+    if (current !== undefined && compareEpochs(current.epoch, epoch) > 0)
+      this.snapshots.retire(document)
+    else if (document !== current) {
+      if (current !== undefined) this.snapshots.retire(current)
+      this.document = document
+    }
+    return true
   }
 
   #beginEdit(): void {
@@ -319,9 +418,9 @@ export class CopyState {
     requireFits(measure(trial.content.changes))
   }
 
-  #reportOverlap(before: Content): void {
-    if (before.writers.length > 0)
-      this.snapshots.take('conflict', before, { offeredTo: before.writers })
+  #offer({ isOverlap, ...before }: ReplacedContent): void {
+    const details = { offeredTo: before.writers, ...(isOverlap && { isOverlap }) }
+    if (before.writers.length > 0) this.snapshots.take('conflict', before, details)
   }
 
   #isPlausible(epoch: string): boolean {

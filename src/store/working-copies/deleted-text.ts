@@ -88,6 +88,14 @@ function indexById(all: readonly DeletedText[]): ReadonlyMap<number, ReadonlyMap
   return new Map(groups.map(([client, runs]) => [client, new Map(runs.flatMap(toEntries))]))
 }
 
+/** The characters that these steps have deleted, as far as their records are kept. */
+export function indexDeletedText(
+  doc: Y.Doc,
+  steps: readonly string[] = [...getRecords(doc).keys()],
+): ReturnType<typeof indexById> {
+  return indexById(steps.flatMap((step) => readRecord(doc, step) ?? []))
+}
+
 /**
  * @param saved - the body of the winning base.
  * @param getSavedEnd - returns the clock at which a client's unsaved insertions begin.
@@ -107,7 +115,7 @@ export function planRevert(
     .filter(([client, , , isImported]) => !isImported || steps.has(String(client)))
   const winners = [...getRecords(doc).keys()].filter((step) => steps.has(step))
   const byLosers = indexById(deleted)
-  const byWinners = indexById(winners.flatMap((step) => readRecord(doc, step) ?? []))
+  const byWinners = indexDeletedText(doc, winners)
 
   const body = doc.getText('body').toJSON()
   /** `offset` is a position in `reverted`, which omits unsaved text. */

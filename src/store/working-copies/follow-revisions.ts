@@ -24,7 +24,8 @@ import { systemActors } from '../../common/reserved-names.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { emptyContent, hashBody, type SavedContent } from './base.ts'
-import type { Content, CopyDocument } from './copy-document.ts'
+import type { ReplacedContent } from './content.ts'
+import type { CopyDocument } from './copy-document.ts'
 import { hasMisplacedText, lacksSavedText } from './divergence.ts'
 import { includesVector, parseVersion, type Version } from './versions.ts'
 
@@ -148,7 +149,7 @@ export async function followRevisions(
   { history, clock }: Dependencies,
   document: CopyDocument,
   post: MergedPost,
-  onOverlap: (before: Content) => void,
+  onOverlap: (before: ReplacedContent) => void,
 ): Promise<boolean> {
   const { view } = post
   const { base } = document.content

@@ -93,7 +93,7 @@ export class Replica {
   }
 
   toView(document: CopyDocument, zone: string): WorkingCopyView {
-    const { version, base, isChanged, writers } = document.content
+    const { version, base, isChanged, writers, overlaps } = document.content
     return {
       postId: this.#postId,
       version,
@@ -102,6 +102,7 @@ export class Replica {
       values: document.values(zone),
       isChanged,
       writers,
+      overlaps,
       changedAtMs: this.#changedAtMs,
       snapshots: this.#state.snapshots.newestFirst(),
     }

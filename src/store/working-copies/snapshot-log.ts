@@ -14,7 +14,9 @@ import { ignoreStoreError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
-import type { Content, CopyDocument } from './copy-document.ts'
+import type { Content } from './content.ts'
+import type { CopyDocument } from './copy-document.ts'
+import { expandOverlaps } from './overlaps/open-overlaps.ts'
 import { parseVersion } from './versions.ts'
 import { firstRecordClient } from './yjs-items.ts'
 
@@ -58,10 +60,11 @@ export class SnapshotLog {
   /** Does nothing if the content is already saved as a revision. */
   take(
     reason: SnapshotEntry['reason'],
-    { changes, base, writers, isChanged }: Content,
-    details: Partial<Pick<SnapshotEntry, 'offeredTo' | 'ends'>> = {},
+    { changes: joined, base, writers, isChanged, overlaps }: Content,
+    details: Partial<Pick<SnapshotEntry, 'offeredTo' | 'ends' | 'isOverlap'>> = {},
   ): void {
     if (!isChanged) return
+    const changes = { ...joined, ...expandOverlaps(joined, overlaps) }
     const value = { schema: 1, changes, basedOn: base.heads, writers } as const
     // Servers that take the same snapshot choose the same id.
     const id = hashId([reason, value, details.offeredTo ?? [], details.ends ?? '']).slice(0, 24)
@@ -103,6 +106,14 @@ export class SnapshotLog {
       .filter((entry) => entry.id === id && entry.offeredTo.includes(account))
       .map((entry) => ({ ...entry, dismissedBy: [account] }))
     this.#entries = mergeSnapshotEntries(this.#entries, dismissed)
+  }
+
+  /** Call when no overlap is open. */
+  dismissOverlaps(): void {
+    for (const { id, offeredTo } of this.#entries.filter(
+      (each) => each.isOverlap && isOpenOffer(each),
+    ))
+      for (const account of offeredTo) this.dismiss(id, account)
   }
 
   evict(matches: (entry: SnapshotEntry) => boolean): void {

@@ -37,6 +37,12 @@ export function compareEpochs(a: string, b: string): number {
   )
 }
 
+export const readVector = (doc: Y.Doc): Vector => Y.decodeStateVector(Y.encodeStateVector(doc))
+
+/** The state that a valid update leads to from the state `since`. */
+export const advanceVector = (since: Vector, update: string): Vector =>
+  new Map([...since, ...Y.parseUpdateMeta(fromBase64(update)).to])
+
 /** @returns undefined if the text is invalid. */
 export function parseVector(text: string): Vector | undefined {
   try {

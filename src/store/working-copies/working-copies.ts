@@ -181,11 +181,16 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
           if (room !== undefined) rooms.recordPresence(room, { ...request, account, text: '' })
           return state.receive(request, account)
         },
-        respond(isReceived, { document }, isDeferred) {
+        respond(isReceived, current, isDeferred) {
+          const { document } = current
           const since = document?.epoch === request.epoch ? request.vector : ''
           const state = isReceived ? document?.toState(since, zone) : undefined
           return {
-            state: state && isDeferred ? { ...state, isDeferred } : state,
+            state: state && {
+              ...state,
+              ...(isDeferred && { isDeferred }),
+              ...(current.isLiveFor(request) && { isLive: true as const }),
+            },
             others: listOthers(),
             post: post && withPreviewVersion(post.forAuthors, post.value),
             copy: document && replica.toView(document, zone),
@@ -205,6 +210,9 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       update(postId, (state) => state.prepareSave(account, version, unsynced)),
     finishSave: (postId, version, revision) =>
       update(postId, (state) => state.finishSave(version, revision)),
+    resolveOverlap: (postId, account, id, edit) =>
+      update(postId, (state) => state.resolveOverlap(account, id, edit)),
+    listJoinedConflicts: (postId) => update(postId, (state) => state.listJoinedConflicts()),
     dismiss: (postId, account, id) =>
       update(postId, (state) => state.snapshots.dismiss(id, account)),
     includes: async (version, earlier) =>

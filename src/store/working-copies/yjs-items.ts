@@ -3,7 +3,9 @@
 import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 
+import { hashId } from '../../../buckets/canonical-json.ts'
 import type { Patch } from '../../../buckets/text/patches.ts'
+import { textNames } from '../../common/collaboration/document.ts'
 import type { Vector } from './versions.ts'
 
 /** Client ids from here on belong to servers. Browsers use smaller ones. */
@@ -11,17 +13,25 @@ export const firstServerClient: number = 2 ** 40
 /** Server clients from here on keep records, such as `writers`, and never write an author's input. */
 export const firstRecordClient: number = 2 ** 49
 
+/** Part of each derived client id. Increase it when the same inputs write other Yjs items than in an earlier release. */
+const writeVersion = 2
+
+/** @param inputs - everything that determines what the client writes. */
+export function deriveClient(inputs: readonly unknown[]): number {
+  return firstServerClient + Number.parseInt(hashId([writeVersion, ...inputs]).slice(0, 12), 16)
+}
+
 export function countServerWrites({ store }: Y.Doc): number {
   const servers = [...store.clients.keys()].filter((client) => client >= firstServerClient)
   return servers.reduce((sum, client) => sum + Y.getState(store, client), 0)
 }
 
 /** Runs a transaction whose insertions belong to `client`. */
-export function writeAs(doc: Y.Doc, client: number, write: () => void): void {
+export function writeAs<T>(doc: Y.Doc, client: number, write: () => T): T {
   const own = doc.clientID
   doc.clientID = client
   try {
-    doc.transact(write)
+    return doc.transact(write)
   } finally {
     doc.clientID = own
   }
@@ -112,6 +122,25 @@ export function listNewValues(update: string, known: Vector): readonly unknown[]
       ? struct.content.arr.slice(Math.max(0, (known.get(struct.id.client) ?? 0) - struct.id.clock))
       : [],
   )
+}
+
+/** Whether the sender of an update, whose state is `vector`, still has text that the document has deleted. */
+export function hasDeletedText(doc: Y.Doc, update: string, vector: Vector): boolean {
+  // Every update lists all of its sender's deletions.
+  const { ds } = Y.decodeUpdate(fromBase64(update))
+  const ours = Y.createDeleteSet()
+  for (const { id, length, deleted } of textNames.flatMap((name) =>
+    Y.getTypeChildren(doc.getText(name)),
+  )) {
+    const len = Math.min(length, (vector.get(id.client) ?? 0) - id.clock)
+    if (!deleted || len <= 0) continue
+    const ranges = ours.clients.get(id.client) ?? []
+    ranges.push({ clock: id.clock, len })
+    ours.clients.set(id.client, ranges)
+  }
+  const count = ({ clients }: typeof ds): number =>
+    [...clients.values()].flat().reduce((sum, { len }) => sum + len, 0)
+  return count(ds) < count(Y.mergeDeleteSets([ds, ours]))
 }
 
 /** Whether an update can be decoded and holds no formatting, embeds or nested types. */

@@ -240,12 +240,16 @@ describe('across a partition', () => {
     expect(await heal()).toBe(`Once ${body}`)
   })
 
-  test('the next save resolves a conflict between two saves of the working copy', async () => {
+  test('a save closes a conflict between two saves of the working copy only once their overlap is resolved', async () => {
     ann.body.insert(0, 'Ann ')
     ben.body.insert(0, 'Ben ')
     await Promise.all([save(ann, left), save(ben, right)])
     await heal()
     expect((await left.blog.posts.read(id))?.conflicts).toHaveLength(1)
+    const { workingCopies } = left.blog
+    expect((await workingCopies.prepareSave(id, 'ann', ann.capture().copy)).resolves).toEqual([])
+    const [overlap] = (await workingCopies.read(id, 'UTC'))!.overlaps
+    await workingCopies.resolveOverlap(id, 'ann', overlap!.id)
     expect(await save(ann, left)).toMatchObject({ body: `Ann Ben ${body}`, conflicts: [] })
   })
 

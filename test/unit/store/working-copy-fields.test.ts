@@ -163,7 +163,7 @@ describe('field limits', () => {
 
   test('do not apply to fields that an earlier release has stored', () => {
     const changes = { ...Object.fromEntries(createFields(2_000)), title: '', body: '' }
-    const content = { base: toBase(emptyContent), changes, writers: [] }
+    const content = { base: toBase(emptyContent), changes, writers: [], overlaps: [] }
     const document = CopyDocument.seed(seededRandom(1), { discards: 0, compactions: 0 }, content)
     expect(document.resolveFields()).toEqual([])
     expect(document.content.changes).toEqual(changes)

@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { epochPattern } from '../../../../../buckets/collaboration/copies.ts'
 import { windowPattern } from '../../../../../buckets/collaboration/presence.ts'
-import type { SyncRequest } from '../../../../common/collaboration/protocol.ts'
+import { joinedMax, type SyncRequest } from '../../../../common/collaboration/protocol.ts'
 import { WebError } from '../../request/problem.ts'
 
 const updateSchema = z.object({
@@ -22,6 +22,8 @@ const requestSchema: z.ZodType<SyncRequest> = updateSchema.extend({
   isClosed: z.boolean(),
   mayDefer: z.boolean().optional(),
   orphan: updateSchema.optional(),
+  joined: z.array(updateSchema).max(joinedMax).optional(),
+  wasOffline: z.boolean().optional(),
 })
 
 /** @throws WebError BLOG_BAD_PARAMETER */

@@ -1,9 +1,20 @@
-/** A form that displayed an autosave has text in common with the working copy that their merge base lacks. */
+/** A snapshot or private draft can have text in common with the working copy that their merge base lacks. */
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
+import { mergeTexts } from '../../../src/store/working-copies/overlaps/merge-texts.ts'
+
+function merge(base: string, ours: string, theirs: string) {
+  const side = (body: string) => ({
+    changes: { title: '', body },
+    writers: [],
+    base: { heads: [] },
+    version: '',
+  })
+  const { texts, overlaps } = mergeTexts(side(base).changes, side(ours), side(theirs))
+  return { text: texts.body, hasOverlap: overlaps.length > 0 }
+}
 
 test.each([
   ['', 'Figs are red.\n\nCorn is sweet. Dill too.', 'Figs are green.\n\nCorn is sweet.'],
@@ -11,15 +22,15 @@ test.each([
   ['It ends.', 'It ends. Figs are red. Dill too.', 'It ends. Figs are green.'],
   ['We all saw', 'We all saw three red figs today', 'We all saw three green figs'],
 ])('%j with two versions of one insertion, %j and %j, is an overlap', (base, one, other) => {
-  expect(mergeKeepingBoth(base, one, other).hasOverlap).toBe(true)
-  expect(mergeKeepingBoth(base, other, one).hasOverlap).toBe(true)
+  expect(merge(base, one, other).hasOverlap).toBe(true)
+  expect(merge(base, other, one).hasOverlap).toBe(true)
 })
 
-test('unrelated insertions with a few common words merge cleanly', () => {
+test('two insertions at one position are both kept and reported, as between saves', () => {
   const [ours, theirs] = ['The tide is low at noon.', 'The ferry is late again today.']
-  expect(mergeKeepingBoth('Boats\n', `Boats\n${ours}\n`, `Boats\n${theirs}\n`)).toEqual({
+  expect(merge('Boats\n', `Boats\n${ours}\n`, `Boats\n${theirs}\n`)).toEqual({
     text: `Boats\n${ours}\n${theirs}\n`,
-    hasOverlap: false,
+    hasOverlap: true,
   })
 })
 
@@ -40,7 +51,7 @@ test('a merge that repeats a shared insertion of three or more words reports an 
       )
       const words = shared.match(/\w+/g)!
       const edited = shared.replace(words[position % words.length]!, 'Edited')
-      const { text, hasOverlap } = mergeKeepingBoth(base, base + shared + later, base + edited)
+      const { text, hasOverlap } = merge(base, base + shared + later, base + edited)
       const merged = text.match(/\w+/g)!
       expect(hasOverlap || new Set(merged).size === merged.length, text).toBe(true)
     }),

@@ -1,0 +1,64 @@
+/** Summarises a working copy's Yjs document. */
+
+import type * as Y from 'yjs'
+
+import { sortedUnique } from '../../../buckets/lattice.ts'
+import { formatVersion, readChangedFields } from '../../common/collaboration/document.ts'
+import type { FieldValues } from '../../common/collaboration/protocol.ts'
+import { oneLine } from '../../common/text.ts'
+import { hashBody, readBase, type Base } from './base.ts'
+import type { Texts } from './overlaps/merge-texts.ts'
+import { listOpenOverlaps, type OpenOverlap } from './overlaps/open-overlaps.ts'
+import { readRecords } from './overlaps/records.ts'
+import type { Vector } from './versions.ts'
+import { includesEntry } from './yjs-items.ts'
+
+/** What a new epoch starts with. */
+export interface InitialContent {
+  readonly base: Base
+  /** The title, the body, and the other form fields that were changed. */
+  readonly changes: FieldValues & Texts
+  /** Includes the accounts whose text is only in an overlap's versions. */
+  readonly writers: readonly string[]
+  readonly overlaps: readonly OpenOverlap[]
+}
+
+export interface Content extends InitialContent {
+  readonly version: string
+  readonly isChanged: boolean
+}
+
+/** Unsaved content that a merge has changed, and that its authors are offered as a snapshot. */
+export interface ReplacedContent extends Content {
+  /** An overlap shows both versions already. */
+  readonly isOverlap?: true
+}
+
+/** The accounts with unsaved changes that none of these states includes. */
+export function listWriters(doc: Y.Doc, vectors: readonly Vector[] = []): readonly string[] {
+  const writers = doc.getMap('writers')
+  const unseen = [...writers].filter(
+    ([client]) => !vectors.some((vector) => includesEntry(vector, writers, client)),
+  )
+  return sortedUnique(unseen.map(([, account]) => account).filter((a) => typeof a === 'string'))
+}
+
+export function readContent(epoch: string, doc: Y.Doc): Content {
+  const base = readBase(doc)
+  const [title, body] = [doc.getText('title').toJSON(), doc.getText('body').toJSON()]
+  const [fields, records] = [readChangedFields(doc), readRecords(doc)]
+  const isChanged =
+    records.length > 0 ||
+    Object.keys(fields).some((name) => name !== 'zone') ||
+    oneLine(title) !== base.fields.title ||
+    hashBody(body) !== base.bodyHash
+  const writers = [...listWriters(doc), ...records.flatMap(({ accounts }) => accounts)]
+  return {
+    version: formatVersion(epoch, doc),
+    base,
+    changes: { ...fields, title, body },
+    isChanged,
+    writers: isChanged ? sortedUnique(writers) : [],
+    overlaps: listOpenOverlaps(records, { title, body }),
+  }
+}

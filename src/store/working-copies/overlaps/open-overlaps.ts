@@ -1,0 +1,145 @@
+/** Brings recorded overlaps up to date with the text that has been typed since, and applies a choice. Pure. */
+
+import { sortedUnique } from '../../../../buckets/lattice.ts'
+import type { Patch } from '../../../../buckets/text/patches.ts'
+import { splitTokens } from '../../../../buckets/text/tokens.ts'
+import { textNames, type TextName } from '../../../common/collaboration/document.ts'
+import { groupBy } from '../../../common/group-by.ts'
+import { oneLine } from '../../../common/text.ts'
+import type { Overlap, OverlapEdit } from '../../blog/blog.ts'
+import type { Texts } from './merge-texts.ts'
+import {
+  combineVersions,
+  isSameText,
+  mergeCleanly,
+  revertConflicts,
+  trimCommon,
+} from './passages.ts'
+import { createId, type OverlapRecord } from './records.ts'
+
+export interface OpenOverlap extends Overlap {
+  readonly recordIds: readonly string[]
+  /** Whether `text` has later edits that the versions lack. */
+  readonly isEdited: boolean
+}
+
+interface Group {
+  readonly range: [from: number, to: number]
+  readonly records: OverlapRecord[]
+}
+
+/** Three sides, or two servers, can leave several records for one passage. */
+function groupRecords(records: readonly OverlapRecord[]): readonly Group[] {
+  const groups: Group[] = []
+  for (const record of records.toSorted((a, b) => a.range[0] - b.range[0])) {
+    const [last, [from, to]] = [groups.at(-1), record.range]
+    if (last && from <= last.range[1]) {
+      last.range[1] = Math.max(last.range[1], to)
+      last.records.push(record)
+    } else groups.push({ range: [from, to], records: [record] })
+  }
+  return groups
+}
+
+const removeWhitespace = (text: string): string => text.replace(/\s+/g, '')
+
+/** Adds the later edits that conflict with no version to all of them, and extends them to the group's range. */
+function updateRecord(record: OverlapRecord, { range, records }: Group, whole: string) {
+  const { text: joined, versions, combined } = record
+  const current = whole.slice(...record.range)
+  const later = versions.reduce((text, each) => revertConflicts(joined, text, each.text), current)
+  const merge = (text: string) => mergeCleanly(joined, [later, text])
+  const update = (text: string): string =>
+    whole.slice(range[0], record.range[0]) +
+    (merge(text) ?? text) +
+    whole.slice(record.range[1], range[1])
+  // When a third side arrives, one of the two versions is the joined text of the first two.
+  const isJoinedText = (text: string): boolean =>
+    records.some(
+      (other) =>
+        other.text !== joined &&
+        removeWhitespace(other.text) === removeWhitespace(text) &&
+        other.versions.every((each) => each.text !== text),
+    )
+  return {
+    versions: versions
+      .filter(({ text }) => !isJoinedText(text))
+      .map((version) => ({ ...version, text: update(version.text) })),
+    combined: merge(combined) === undefined ? undefined : update(combined),
+    isEdited:
+      !isSameText(later, current) || versions.every(({ text }) => merge(text) === undefined),
+  }
+}
+
+function describeGroup(field: TextName, group: Group, whole: string): OpenOverlap {
+  const { range, records } = group
+  const updated = records.map((record) => updateRecord(record, group, whole))
+  const byText = groupBy(
+    updated.flatMap((each) => each.versions),
+    ({ text }) => text,
+  )
+  const versions = [...byText].map(([text, same]) => ({
+    text,
+    writers: sortedUnique(same.flatMap(({ writers }) => writers)),
+    revisions: sortedUnique(same.flatMap(({ revisions }) => revisions)),
+  }))
+  const [text, recordIds] = [whole.slice(...range), records.map(({ id }) => id).sort()]
+  const recorded = records.length === 1 ? updated[0]?.combined : undefined
+  const combined = versions.length === 0 ? text : (recorded ?? combineVersions([...byText.keys()]))
+  return {
+    id: createId(recordIds),
+    field,
+    range,
+    text,
+    versions,
+    combined: field === 'title' ? oneLine(combined) : combined,
+    recordIds,
+    isEdited: updated.every(({ isEdited }) => isEdited),
+  }
+}
+
+/** In the order of the text. */
+export function listOpenOverlaps(records: readonly OverlapRecord[], texts: Texts): OpenOverlap[] {
+  return textNames.flatMap((field) => {
+    // A record without versions may stand for other passages too, so it is resolved separately.
+    const byKind = groupBy(
+      records.filter((record) => record.field === field),
+      ({ versions }) => versions.length > 0,
+    )
+    return [...byKind.values()]
+      .flatMap(groupRecords)
+      .sort((a, b) => a.range[0] - b.range[0])
+      .map((group) => describeGroup(field, group, texts[field]))
+  })
+}
+
+/**
+ * Retypes every word in which the versions differ. Deleting only the rejected version would not do: if two people
+ * chose differently at the same time, both versions would be gone.
+ *
+ * @returns undefined if the edit conflicts with later typing.
+ */
+export function planResolution(
+  { range, text, versions }: Overlap,
+  { from, to }: OverlapEdit,
+): Patch | undefined {
+  const result = mergeCleanly(from, [text, to])
+  if (result === undefined) return undefined
+  const all = [result, text, ...versions.map((version) => version.text)]
+  const { head, middles, tail } = trimCommon(all, splitTokens)
+  return [range[0] + head.length, range[1] - tail.length, middles[0] ?? '']
+}
+
+/** Replaces joined text with all of its versions, for content that is stored without the records. */
+export function expandOverlaps(texts: Texts, overlaps: readonly OpenOverlap[]): Texts {
+  const expanded = { title: texts.title, body: texts.body }
+  for (const { field, range, text, versions, combined, isEdited } of overlaps.toReversed()) {
+    if (versions.length === 0) continue
+    const all = isEdited ? combineVersions([combined, text]) : combined
+    expanded[field] =
+      expanded[field].slice(0, range[0]) +
+      (field === 'title' ? oneLine(all) : all) +
+      expanded[field].slice(range[1])
+  }
+  return expanded
+}

@@ -1,0 +1,104 @@
+/** Compares a passage that two sides have changed with its three-way merge, and builds the versions to choose from. Pure. */
+
+import { splitLines, trimCommonEnds, type Range } from '../../../../buckets/text/hunks.ts'
+import { mergeText } from '../../../../buckets/text/merge-text.ts'
+import { listSentenceEnds } from '../../../../buckets/text/tokens.ts'
+
+export type Pair<T> = readonly [ours: T, theirs: T]
+
+export const mapSides = <T>(map: (side: 0 | 1) => T): Pair<T> => [map(0), map(1)]
+
+/** Whole paragraphs. */
+export interface Passage {
+  readonly base: string
+  readonly sides: Pair<string>
+  /** What the working copy has after the join, from the offset `start` on. */
+  readonly joined: string
+  readonly start: number
+}
+
+export interface Choices {
+  readonly range: Range
+  readonly text: string
+  readonly sides: Pair<string>
+  readonly combined: string
+}
+
+const collapseWhitespace = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) => line.trimEnd().replace(/(?<=\S) +/g, ' '))
+    .join('\n')
+    .replace(/\n{3,}/g, '\n\n')
+    .trim()
+
+/** Ignores repeated spaces and blank lines. */
+export const isSameText = (a: string, b: string): boolean =>
+  a === b || collapseWhitespace(a) === collapseWhitespace(b)
+
+/** @returns undefined if the sides conflict. */
+export function mergeCleanly(base: string, sides: Pair<string>): string | undefined {
+  const { text, conflicts } = mergeText(base, ...sides)
+  return conflicts.length === 0 ? text : undefined
+}
+
+/** Reverts the lines of `side` that conflict with `other`. */
+export function revertConflicts(base: string, side: string, other: string): string {
+  const [old, lines] = [splitLines(`${base}\n`), [...splitLines(`${side}\n`)]]
+  const { conflicts } = mergeText(`${base}\n`, `${side}\n`, `${other}\n`)
+  for (const { base: range, earlier } of conflicts.toReversed())
+    lines.splice(earlier[0], earlier[1] - earlier[0], old.slice(...range).join(''))
+  return lines.join('').slice(0, -1)
+}
+
+/** Removes the tokens that all texts start or end with. */
+export function trimCommon(
+  texts: readonly string[],
+  split: (text: string) => readonly string[],
+): { readonly head: string; readonly middles: readonly string[]; readonly tail: string } {
+  const tokens = texts.map(split)
+  const [from, to] = trimCommonEnds(Object.fromEntries(tokens.entries()))['0'] ?? [0, 0]
+  const [first = []] = tokens
+  const [head, tail] = [first.slice(0, from).join(''), first.slice(to).join('')]
+  const middles = texts.map((text) => text.slice(head.length, text.length - tail.length))
+  return { head, middles, tail }
+}
+
+const splitParagraphs = (text: string): readonly string[] => text.split(/(\n{2,}|\n$)/)
+
+function splitSentences(text: string): readonly string[] {
+  return text.split(/(\n+)/).flatMap((line) => {
+    const cuts = [0, ...listSentenceEnds(line)]
+    return cuts.map((cut, at) => line.slice(cut, cuts[at + 1])).filter((part) => part !== '')
+  })
+}
+
+/** Keeps the sentences in which the versions differ one after another, and the text around them once. */
+export function combineVersions(versions: readonly string[]): string {
+  const { head, middles, tail } = trimCommon(versions, splitSentences)
+  const isLines = /(^|\n)$/.test(head) && /^(\n|$)/.test(tail)
+  const isParagraphs = /(^|\n\n)$/.test(head) && /^(\n\n|\n?$)/.test(tail)
+  const separator = isParagraphs ? '\n\n' : isLines ? '\n' : ' '
+  const hasGap = (left: string, right: string): boolean =>
+    left === '' || right === '' || (isLines ? /\n/ : /\s/).test(left.slice(-1) + right.charAt(0))
+  const middle = [...new Set(middles)].reduce(
+    (left, right) => left + (hasGap(left, right) ? '' : separator) + right,
+    '',
+  )
+  return head + middle + tail
+}
+
+/** In a conflict, each version includes the other side's edits of unrelated lines, so that no choice loses those. */
+export function listChoices({ base, sides, joined, start }: Passage): Choices {
+  const merged = mergeCleanly(base, sides)
+  const prefer = (side: string, other: string): string =>
+    mergeCleanly(base, [side, revertConflicts(base, other, side)]) ?? side
+  const versions = merged === undefined ? [prefer(...sides), prefer(sides[1], sides[0])] : sides
+  const { head, middles } = trimCommon(
+    [joined, ...versions, merged ?? combineVersions(versions.toSorted())],
+    splitParagraphs,
+  )
+  const [text = '', ours = '', theirs = '', combined = ''] = middles
+  const from = start + head.length
+  return { range: [from, from + text.length], text, sides: [ours, theirs], combined }
+}

@@ -1,0 +1,136 @@
+/**
+ * Stores overlaps in the working copy's Yjs document, so that they always travel together with the joined text.
+ *
+ *     overlaps   Y.Map: id → the record as JSON, until it is resolved. Earlier releases preserve and ignore both maps.
+ *     resolved   Y.Map: id → true, because another server may record the same overlap later.
+ */
+
+import { fromBase64, toBase64 } from 'lib0/buffer'
+import * as Y from 'yjs'
+import { z } from 'zod'
+
+import { textNames, type TextName } from '../../../common/collaboration/document.ts'
+import { sha256 } from '../../../common/ids.ts'
+import { compareText } from '../../../common/text.ts'
+import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
+import { isSameText, mapSides, type Choices, type Pair } from './passages.ts'
+
+/** Far below the limit on a document's history, of which the records are a part. */
+export const overlapBytesMax = 400_000
+export const overlapsMax = 100
+
+export type Authors = Omit<OverlapVersion, 'text'>
+
+/** `text` is what the passage had when the overlap was found. */
+export interface OverlapRecord extends Overlap {
+  /** Everybody whose unsaved text it may contain. */
+  readonly accounts: readonly string[]
+}
+
+const strings = z.array(z.string())
+const recordSchema = z.object({
+  field: z.enum(textNames),
+  /** The passage's start and end, as Yjs relative positions. */
+  anchors: z.tuple([z.string(), z.string()]),
+  text: z.string(),
+  versions: z.array(z.object({ text: z.string(), writers: strings, revisions: strings })),
+  combined: z.string(),
+  accounts: strings,
+})
+
+const getRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('overlaps')
+const getResolved = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('resolved')
+
+/** Unlike canonical JSON, this accepts lone surrogates. */
+export const createId = (...inputs: readonly unknown[]): string =>
+  sha256(JSON.stringify(inputs)).slice(0, 24)
+
+/** @param cause - identifies the edits. Their text does not, because two different resolutions recreate it. */
+export function createOverlap(
+  field: TextName,
+  { sides, ...choices }: Choices,
+  authors: Pair<Authors>,
+  cause: unknown,
+): Overlap {
+  const versions = mapSides((side) => ({ ...authors[side], text: sides[side] })).toSorted((a, b) =>
+    compareText(a.text, b.text),
+  )
+  return { ...choices, id: createId(field, cause, sides.toSorted()), field, versions }
+}
+
+function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
+  try {
+    const { anchors, ...record } = recordSchema.parse(JSON.parse(String(getRecords(doc).get(id))))
+    const [from = 0, to = 0] = anchors.map((anchor) => {
+      const position = Y.decodeRelativePosition(fromBase64(anchor))
+      return Y.createAbsolutePositionFromRelativePosition(position, doc)?.index
+    })
+    return { ...record, id, range: [from, Math.max(from, to)] }
+  } catch {
+    // A faulty client has damaged the record.
+    return undefined
+  }
+}
+
+/** The open records, with the ranges that their passages have now. */
+export function readRecords(doc: Y.Doc): readonly OverlapRecord[] {
+  const ids = [...getRecords(doc).keys()].filter((id) => !getResolved(doc).has(id))
+  return ids.sort().flatMap((id) => readRecord(doc, id) ?? [])
+}
+
+function encodeRecord(doc: Y.Doc, record: OverlapRecord): string {
+  const { field, range, text, versions, combined, accounts } = record
+  // Each anchor is attached to the character outside the passage, so typing at either end extends it.
+  const anchors = range.map((index, at) => {
+    const position = Y.createRelativePositionFromTypeIndex(doc.getText(field), index, at - 1)
+    return toBase64(Y.encodeRelativePosition(position))
+  })
+  return JSON.stringify({ field, anchors, text, versions, combined, accounts })
+}
+
+/** The record still stops publishing, but holds no text and no names. */
+function storeWithoutVersions(doc: Y.Doc, overlap: Overlap): void {
+  const record = { ...overlap, text: '', versions: [], combined: '', accounts: [] }
+  getRecords(doc).set(overlap.id, encodeRecord(doc, record))
+}
+
+/** @returns false if some did not fit. A single record without versions then stands for all of those. */
+export function addRecords(
+  doc: Y.Doc,
+  overlaps: readonly Overlap[],
+  accounts: readonly string[],
+): boolean {
+  const records = getRecords(doc)
+  let bytes = Buffer.byteLength([...records.values()].join(''))
+  for (const overlap of overlaps) {
+    if (records.has(overlap.id) || getResolved(doc).has(overlap.id)) continue
+    const json = encodeRecord(doc, { ...overlap, accounts })
+    bytes += Buffer.byteLength(json)
+    if (records.size >= overlapsMax || bytes > overlapBytesMax) {
+      for (const { id, versions } of readRecords(doc)) if (versions.length === 0) records.delete(id)
+      storeWithoutVersions(doc, overlap)
+      return false
+    }
+    records.set(overlap.id, json)
+  }
+  return true
+}
+
+/** Also deletes the records that another server has added again since they were resolved. */
+export function closeRecords(doc: Y.Doc, ids: readonly string[] = []): void {
+  for (const id of ids) getResolved(doc).set(id, true)
+  for (const id of getRecords(doc).keys()) if (getResolved(doc).has(id)) getRecords(doc).delete(id)
+}
+
+/** Call after deleting the erased accounts' text. An overlap stays open unless that has left one of its versions. */
+export function eraseRecords(doc: Y.Doc, isErased: (account: string) => boolean): void {
+  for (const record of readRecords(doc).filter(({ accounts }) => accounts.some(isErased))) {
+    const text = doc
+      .getText(record.field)
+      .toJSON()
+      .slice(...record.range)
+    const others = record.versions.filter(({ writers }) => !writers.some(isErased))
+    if (others.every((version) => isSameText(version.text, text))) closeRecords(doc, [record.id])
+    else storeWithoutVersions(doc, record)
+  }
+}

@@ -1,0 +1,324 @@
+import { afterEach, describe, expect, test } from 'vitest'
+
+import type { CopyValue } from '../../../buckets/collaboration/copies.ts'
+import { SyncClient } from '../../../src/common/collaboration/client.ts'
+import type { Overlap } from '../../../src/store/blog/blog.ts'
+import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
+import { historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
+import { overlapBytesMax, overlapsMax } from '../../../src/store/working-copies/overlaps/records.ts'
+import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
+import { EditorServers, postId } from '../../support/editor-servers.ts'
+import { rounds } from '../../support/rounds.ts'
+
+const servers = new EditorServers()
+afterEach(() => servers.stop())
+
+const wrap = (text: string): string => `Start here.\n\n${text}\n\nEnd there.`
+const price = (euros: number | string): string => `A loaf costs ${euros} euros.`
+
+const readCopy = async (server = 0) =>
+  (await servers.blog(server).workingCopies.read(postId, 'UTC'))!
+const readOverlap = async (server = 0): Promise<Overlap> => (await readCopy(server)).overlaps[0]!
+const readVersions = async (server = 0): Promise<string[][]> =>
+  (await readCopy(server)).overlaps.map(({ versions }) => versions.map(({ text }) => text).sort())
+
+function choose({ id, text }: Overlap, to: string, server = 0): Promise<boolean> {
+  return servers.blog(server).workingCopies.resolveOverlap(postId, 'ann', id, { from: text, to })
+}
+
+async function type(tab: SyncClient, text: string, field = 'body'): Promise<void> {
+  tab.set(field, text)
+  await tab.sync()
+}
+
+const ways = ['offline', 'backup', 'in flight', 'partition', 'API', 'API, imported first'] as const
+
+/** Ann and Ben edit without seeing each other, and the first server receives both edits. @returns Ann's tab. */
+async function editApart(
+  way: (typeof ways)[number],
+  [base = '', hers = '', his = '']: readonly string[],
+  field = 'body',
+): Promise<SyncClient> {
+  const other = way === 'partition' ? 1 : 0
+  const post = await servers.start(other + 1, { title: 'Bread', body: '', [field]: base })
+  let ann = await servers.openTab('ann')
+  const ben = await servers.openTab('ben', other)
+  if (way.startsWith('API')) await servers.editByApi(post, { [field]: his })
+  else ben.set(field, his)
+  if (way !== 'API') await ben.sync()
+  const inFlight = way === 'in flight' ? ann.sync() : undefined
+  // The request is built in a microtask.
+  await Promise.resolve()
+  ann.set(field, hers)
+  await inFlight
+  if (way === 'backup') {
+    const backup = ann.backup()
+    ann = await servers.openTab('ann')
+    ann.recover(backup)
+  }
+  await ann.sync()
+  await servers.replicate(other, 0)
+  await ann.sync()
+  return ann
+}
+
+const prices = [5, 6, 7].map(price).map(wrap)
+
+describe.each(ways)('edits made apart (%s)', (way) => {
+  test.each([
+    [price(5), price(6), price(7)],
+    [price(100), price(150), price(200)],
+    ['面包五元。', '面包七元。', '面包六元。'],
+    ['It is cold. Call Jo today.', 'It is cold.', 'It is cold. Call Joe today.'],
+  ])('of %j to %j and %j are an overlap with both versions', async (...texts) => {
+    await editApart(way, texts.map(wrap))
+    expect(await readVersions()).toEqual([texts.slice(1)])
+    const overlap = await readOverlap()
+    expect(overlap.versions.map(({ writers }) => writers)).toEqual([
+      ['ann'],
+      way.startsWith('API') ? [] : ['ben'],
+    ])
+    expect(await choose(overlap, texts[1])).toBe(true)
+    expect(await readCopy()).toMatchObject({ values: { body: wrap(texts[1]) }, overlaps: [] })
+    expect(await servers.readOffers('ann')).toEqual([])
+  })
+
+  test('of the title are an overlap', async () => {
+    await editApart(way, ['Wheat', 'Rye', 'Barley'], 'title')
+    expect(await readVersions()).toEqual([['Barley', 'Rye']])
+  })
+
+  test.each([
+    ['Beat 2 eggs.', 'Beat 3 eggs.', 'Beat 3 eggs.', 'Beat 3 eggs.'],
+    ['Beat teh eggs.', 'Beat the eggs.', 'Beat the eggs.', 'Beat the eggs.'],
+    [
+      'Beat 2 eggs. Add milk.',
+      'Beat 3 eggs. Add milk.',
+      'Beat 2 eggs. Add salt.',
+      'Beat 3 eggs. Add salt.',
+    ],
+  ])('of %j to %j and %j merge into %j', async (...texts) => {
+    await editApart(way, texts.map(wrap))
+    expect(await readCopy()).toMatchObject({ values: { body: wrap(texts[3]) }, overlaps: [] })
+  })
+})
+
+test('two whole words are not run together', async () => {
+  const ann = await editApart('offline', prices)
+  expect(ann.body.toJSON()).toBe(wrap(price('6 7')))
+})
+
+test('a recovered backup is visible before any server responds', async () => {
+  await servers.start(1, { title: 'Bread', body: price(5) })
+  const [closed, opened] = [await servers.openTab('ann'), await servers.openTab('ann')]
+  closed.set('body', price(6))
+  opened.recover(closed.backup())
+  expect(opened.body.toJSON()).toBe(price(6))
+})
+
+test('a backup that exceeds a limit syncs once it is shortened', async () => {
+  await servers.start(1, { title: 'Bread', body: price(5) })
+  const [closed, opened] = [await servers.openTab('ann'), await servers.openTab('ann')]
+  closed.set('body', price(6))
+  closed.set('slug', 'x'.repeat(100_000))
+  opened.recover(closed.backup())
+  await type(opened, 'short', 'slug')
+  expect((await readCopy()).values).toMatchObject({ body: price(6), slug: 'short' })
+})
+
+test('a captured deletion has a version of its own', async () => {
+  await servers.start(1, { title: 'Bread', body: price(5) })
+  const ann = await servers.openTab('ann')
+  const { copy } = ann.capture()
+  ann.body.delete(0, 2)
+  expect(ann.capture().copy).not.toBe(copy)
+  expect(ann.capture()).toEqual(ann.capture())
+})
+
+test.each([
+  ['are not checked', false, 0],
+  ['are checked after a failed request', true, 1],
+])('crossing keystrokes of live typists %s', async (_, fails, count) => {
+  const post = await servers.start(1, { title: 'Bread', body: price(5) })
+  // Using one reference keeps the clock still.
+  const { workingCopies } = servers.blog()
+  const { state } = await workingCopies.open(postId, post, 'UTC')
+  let isOffline = false
+  const tabs = ['a', 'b'].map(
+    (account) =>
+      new SyncClient({
+        state,
+        window: account.repeat(16),
+        send: (request) =>
+          isOffline
+            ? Promise.reject(new Error('offline'))
+            : workingCopies.sync(postId, request, {
+                account,
+                zone: 'UTC',
+                authorize: () => undefined,
+              }),
+      }),
+  )
+  for (const tab of tabs) {
+    await tab.sync()
+    await type(tab, `${tab.body.toJSON()} So`)
+  }
+  await tabs[0]!.sync()
+  for (const [at, tab] of tabs.entries()) tab.body.insert(tab.body.length, String(at))
+  await tabs[0]!.sync()
+  isOffline = fails
+  await tabs[1]!.sync().catch(() => (isOffline = false))
+  await tabs[1]!.sync()
+  expect(await readVersions()).toHaveLength(count)
+})
+
+describe('an open overlap', () => {
+  test.each([
+    [price(5), price(6), price(7), `${price(6)}\n\n${price(7)}`],
+    ['- tea\n- 1 egg', '- tea\n- 2 egg', '- tea\n- 3 egg', '- tea\n- 2 egg\n- 3 egg'],
+    ['It ends.', 'It ends. Owls hunt.', 'It ends. Rain falls.', 'It ends. Owls hunt. Rain falls.'],
+  ])('of %j, edited to %j and %j, keeps both as %j', async (...texts) => {
+    await editApart('offline', texts.map(wrap))
+    expect((await readOverlap()).combined).toBe(texts[3])
+  })
+
+  test('keeps an unrelated edit of the same list in both versions', async () => {
+    const list = (eggs: number, last: string) =>
+      `- ${eggs} large eggs\n- some tea\n- a cup of ${last}`
+    await editApart('API', [list(1, 'milk'), list(2, 'milk'), list(3, 'cream')])
+    expect(await readVersions()).toEqual([[list(2, 'cream'), list(3, 'cream')]])
+  })
+
+  test('keeps what is typed after it was shown', async () => {
+    const ann = await editApart('offline', [5, 6, 7].map(price))
+    const shown = await readOverlap()
+    ann.body.insert(0, 'Menu\n\n')
+    await type(ann, `${ann.body.toJSON()} It is fresh.`)
+    const expected = [6, 7].map((euros) => `Menu\n\n${price(euros)} It is fresh.`)
+    expect(await choose(shown, price(7))).toBe(true)
+    expect((await readCopy()).values.body).toBe(expected[1])
+  })
+
+  test('rejects a choice that would overwrite a correction, which can be kept instead', async () => {
+    const ann = await editApart('offline', prices)
+    const shown = await readOverlap()
+    await type(ann, wrap(price(9)))
+    expect(await choose(shown, price(7))).toBe(false)
+    await servers.blog().workingCopies.resolveOverlap(postId, 'ann', shown.id)
+    expect(await readCopy()).toMatchObject({ values: { body: wrap(price(9)) }, overlaps: [] })
+  })
+
+  test('stays resolved when another server finds it later', async () => {
+    await servers.start(2, { title: 'Bread', body: price(5) })
+    await type(await servers.openTab('ann'), price(6))
+    await type(await servers.openTab('ben', 1), price(7))
+    await servers.replicate(0, 1)
+    await servers.replicate(1, 0)
+    await choose(await readOverlap(), price(6))
+    expect(await readVersions(1)).toHaveLength(1)
+    await servers.replicate(1, 0)
+    expect(await readCopy()).toMatchObject({ values: { body: price(6) }, overlaps: [] })
+  })
+
+  test.each([
+    [6, price(6), []],
+    [7, expect.stringMatching(/6 7|7 6/), [[price(6), price(7)]]],
+  ])(
+    'that one side resolves as 6 and the other as %i loses neither choice',
+    async (euros, body, versions) => {
+      await editApart('partition', [5, 6, 7].map(price))
+      await servers.replicate(0, 1)
+      await choose(await readOverlap(), price(6))
+      await choose(await readOverlap(1), price(euros), 1)
+      await servers.replicate(1, 0)
+      expect([(await readCopy()).values.body, await readVersions()]).toEqual([body, versions])
+    },
+  )
+
+  test('survives compaction', async () => {
+    const ann = await editApart('offline', prices)
+    ann.doc.getMap('padding').set('x'.repeat(historyBytesMax), true)
+    expect((await ann.sync()).state?.epoch).toMatch(/^0-1-/)
+    expect(await readVersions()).toEqual([[price(6), price(7)]])
+    await choose(await readOverlap(), price(7))
+    expect((await readCopy()).values.body).toBe(prices[2])
+  })
+
+  test('is discarded into a snapshot with its versions instead of the joined word', async () => {
+    const ann = await editApart('offline', [100, 150, 200].map(price))
+    const { workingCopies } = servers.blog()
+    await workingCopies.discard(postId, ann.capture().copy)
+    const { snapshots, overlaps } = await readCopy()
+    const snapshot = await workingCopies.readSnapshot(postId, snapshots[0]!.id)
+    expect([overlaps, snapshot?.changes['body']]).toEqual([[], `${price(150)}\n\n${price(200)}`])
+  })
+
+  test.each([
+    ['number', overlapsMax + 5, ''],
+    ['size', 1, ` ${'x'.repeat(overlapBytesMax / 3)}`],
+  ])('beyond the limit on their %s has its versions in snapshots', async (_, length, padding) => {
+    const write = (euros: number): string =>
+      Array.from({ length }, (_, at) => `Item ${at}: ${price(euros)}${padding}`).join('\n\n')
+    await servers.start(1, { title: 'Bread', body: write(5) })
+    const tabs = [await servers.openTab('ann'), await servers.openTab('ben')]
+    for (const [at, tab] of tabs.entries()) {
+      for (const { index } of write(5).matchAll(/5 euros/g)) {
+        tab.body.delete(index, 1)
+        tab.body.insert(index, String(6 + at))
+      }
+      await tab.sync()
+    }
+    const versions = await readVersions()
+    expect([versions.length, versions.at(-1)]).toEqual([Math.min(length, overlapsMax + 1), []])
+    expect(await servers.readOffers('ann')).toMatchObject([{ body: write(7) }, { body: write(6) }])
+  })
+
+  test('is erased with the author of a version', async () => {
+    await servers.start(1, { title: 'Bread', body: price(5) })
+    const blog = servers.blog()
+    await blog.authors.add(
+      { name: 'zelda', role: 'editor', password: 'ferns under a granite bridge' },
+      'ann',
+    )
+    const [ann, zelda] = [await servers.openTab('ann'), await servers.openTab('zelda')]
+    await type(ann, price(6))
+    await type(zelda, price('private'))
+    expect(await readVersions()).toHaveLength(1)
+    await blog.erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
+    expect(await readVersions()).toEqual([])
+    let stored = ''
+    for await (const step of blog.backups.walk({ addresses: true })) {
+      if (step.kind !== 'copy' || !step.copy.key.startsWith('together/')) continue
+      const { documents = [] } = JSON.parse(step.copy.json) as Partial<CopyValue>
+      stored +=
+        step.copy.json +
+        documents.map((each) => atob(readCheckpoint(each)) + atob(each.update)).join()
+    }
+    expect(stored).toContain('loaf')
+    expect(stored).not.toMatch(/zelda|private/)
+  })
+})
+
+test.each(Array.from({ length: rounds(4, 200) }, (_, seed) => seed))(
+  'three servers that join in any order agree, and offer exactly the prices that were typed (seed %i)',
+  async (seed) => {
+    const random = seededRandom(seed)
+    const all = [0, 1, 2]
+    const typed = all.map(() => price([150, 200, 105, 7][random.uint32() % 4]!))
+    await servers.start(3, { title: 'Bread', body: wrap(price(100)) })
+    for (const server of all)
+      await type(await servers.openTab(`user${server}`, server), wrap(typed[server]!))
+    const gossip = Array.from({ length: 4 }, () => [random.uint32() % 3, random.uint32() % 3])
+    for (const [from = 0, to = 0] of [...gossip, [1, 0], [2, 0], [0, 1], [0, 2]]) {
+      await servers.replicate(from, to)
+      await readCopy(to)
+    }
+    const distinct = [...new Set(typed)].sort()
+    const { body } = (await readCopy()).values
+    if (distinct.length === 1) expect(body).toBe(wrap(distinct[0]!))
+    for (const server of all) {
+      expect((await readCopy(server)).values.body).toBe(body)
+      expect(await readVersions(server)).toEqual(distinct.length === 1 ? [] : [distinct])
+    }
+  },
+)
