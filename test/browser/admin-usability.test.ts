@@ -95,7 +95,7 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
     const context = await fixture.signedInContext(browser, 'ann')
     const page = await context.newPage()
     await page.goto(`${fixture.url}/admin/posts/${post.id}/conflicts`)
-    await page.check('input[value=own]')
+    await page.getByText('Write a new version').click()
     await page.locator('.own textarea').pressSequentially('Four.')
     const prompt = page.waitForEvent('dialog', { timeout: 10_000 })
     await page.close({ runBeforeUnload: true })

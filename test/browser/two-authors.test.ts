@@ -110,12 +110,10 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
       benPage.locator('#said a', { hasText: /Review the conflict/ }).click(),
     ])
     await auditPage(benPage, 'two-authors-conflict')
-    expect(await benPage.locator('.side ins').allTextContents()).toEqual(
+    expect(await benPage.locator('.side mark').allTextContents()).toEqual(
       expect.arrayContaining([expect.stringContaining('mostly yellow')]),
     )
-    // Select the option that keeps both versions and submit it by keyboard.
-    await benPage.locator('.answers input').first().focus()
-    for (let steps = 0; steps < 3; steps++) await benPage.keyboard.press('ArrowDown')
+    await benPage.getByRole('button', { name: 'Keep both' }).focus()
     await Promise.all([benPage.waitForURL(/settled=1/), benPage.keyboard.press('Enter')])
     await auditPage(benPage, 'two-authors-settled')
     const { body: settled, conflicts } = await readPost(ana, id)

@@ -86,6 +86,63 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await expectBody(ann, `${text} From the train.`)
   })
 
+  test('shows an edit conflict far down a long post, and resolves it without moving the caret', async () => {
+    const start = Array.from({ length: 40 }, (_, at) => `Paragraph ${at}.\n\n`).join('')
+    const post = await fixture.post({
+      title: 'Rye',
+      body: `${start}It costs 5\n\nEnd`,
+      status: 'published',
+    })
+    const page = await edit('ann', post.id)
+    await page.context().setOffline(true)
+    await placeCaretAfter(page, 'It costs 5')
+    await page.keyboard.press('Backspace')
+    await page.keyboard.insertText('6')
+    await page.keyboard.press('Control+End')
+    await fixture.change(post, { body: `${start}It costs 7\n\nEnd` }, 'ben')
+    const readCaretTop = async () => (await page.locator('.cm-line').last().boundingBox())!.y
+    await waitForSaveStatus(page, 'Backed up in this browser')
+    const top = await readCaretTop()
+    await page.context().setOffline(false)
+    await waitForSaveStatus(page, 'Saved with an edit conflict')
+    expect((await page.locator('#edit-conflicts').boundingBox())!.y).toBeGreaterThan(0)
+    expect(await readCaretTop()).toBeCloseTo(top, -1)
+
+    await page.keyboard.press('Control+Enter')
+    await page.locator('#edit-conflicts > summary:focus').waitFor()
+    await page.getByRole('button', { name: 'Use Ann’s version' }).click()
+    await page.locator('#kept', { hasText: 'Click “Update”' }).waitFor()
+    expect(await readCaretTop()).toBeCloseTo(top, -1)
+    await page.keyboard.insertText('.')
+    await save(page)
+    const saved = await fixture.readPost(post.id)
+    expect(saved.body).toBe(`${start}It costs 6\n\nEnd.`)
+
+    await fixture.change(post, { body: `${start}It costs 8\n\nEnd` }, 'ben')
+    await waitForSaveStatus(page, 'Saved with an edit conflict')
+    await page.evaluate('scrollTo(0, 0)')
+    await auditPage(page, 'edit-conflict')
+  })
+
+  test('sends every Update that is pressed before the first response', async () => {
+    const { id } = await createPublished()
+    const page = await edit('ann', id)
+    await append(page, ' Regretted.')
+    const sent: (string | null)[] = []
+    let release = (): void => undefined
+    const released = new Promise<void>((resolve) => (release = resolve))
+    await page.route(`**/posts/${id}`, async (route) => {
+      sent.push(new URLSearchParams(route.request().postData()!).get('body'))
+      await released
+      await route.continue()
+    })
+    for (const key of ['Enter', 'z', 'Enter']) await page.keyboard.press(`Control+${key}`)
+    release()
+    await waitForSaveStatus(page, 'Your changes are live')
+    expect(sent).toEqual([`${text} Regretted.`, text])
+    expect((await fixture.readPost(id)).body).toBe(text)
+  })
+
   test('is published when its draft is bulk-published', async () => {
     const { id } = await fixture.post({ title: 'Outline', body: 'Three points.' })
     const page = await edit('ann', id)

@@ -284,7 +284,7 @@ async function readMerging(fixture: Fixture, { clash, published }: Posts): Promi
     await visit(`${path}/compare?a=${revisions.at(-1)}&b=${revisions.at(1)}&view=${view}`)
   }
   const page = await visit(`${path}/conflicts`)
-  const ids = [...new Set([...page.matchAll(/name="answer-([0-9a-f]{64})"/g)].map(([, id]) => id))]
+  const ids = [...new Set([...page.matchAll(/id="resolve-([0-9a-f]{64})-/g)].map(([, id]) => id))]
   const decide = async (name: string, fields: Record<string, string>): Promise<void> => {
     const response = await app.form(`${path}/conflicts`, fields, headers)
     await recordPage(fixture, `conflicts: ${name}`, response, headers)

@@ -14,6 +14,7 @@ import { isComposing, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { sleep } from '../shared/sleep.ts'
 import { form, navigateWithFields, readField, showFieldErrors, showParts } from './form.ts'
+import { focusConflicts } from './notices.ts'
 import { revealField } from './panels.ts'
 import type { Outcome, Session } from './session.ts'
 import { showHint, showStatus } from './status.ts'
@@ -26,6 +27,10 @@ interface SaveResponse {
   readonly next?: string
   /** A co-author saved the draft at the same time. Saving the working copy again resolves the conflict. */
   readonly repeat?: boolean
+  /** Nothing was published, because the working copy has an edit conflict. */
+  readonly isBlocked?: boolean
+  /** The result of resolving an edit conflict. */
+  readonly outcome?: Partial<Outcome>
 }
 
 const text = messages.editorScript
@@ -35,8 +40,8 @@ const publishDelayMsMax = 15_000
 /** Hidden, and present only for a draft. "Unpublish" has the same id, but is in the "More" menu. */
 const saveDraftButton = '#acts > #do-draft'
 
-/** The serialised submissions that have no response yet. */
-const pending = new Set<string>()
+/** The submissions that have no response yet, oldest first. */
+const pending = new Set<Fields>()
 /** The editor itself is opening another page, such as the publish step. */
 let isNavigating = false
 
@@ -49,13 +54,26 @@ async function captureDraft(session: Session): Promise<Fields> {
 async function submit(session: Session, content: Fields, repeatsLeft = 2): Promise<Outcome> {
   const fields = { ...content, writer: session.writer }
   try {
-    const { parts, confirm, next, repeat } = await postForm<SaveResponse>(form.action, fields, true)
+    const { parts, confirm, next, repeat, isBlocked, outcome } = await postForm<SaveResponse>(
+      form.action,
+      fields,
+      true,
+    )
     if (repeat && repeatsLeft > 0) {
       await session.sync()
       return await submit(session, await captureDraft(session), repeatsLeft - 1)
     }
     // The next sync removes the notice. A reload would lose the scroll position and the undo history.
     if (content['dismiss'] !== undefined) return { status: text.saved }
+    if (outcome) {
+      showParts({ said: '' })
+      history.replaceState(null, '', form.action)
+      return { status: text.saved, ...outcome }
+    }
+    if (isBlocked) {
+      await session.sync()
+      if (focusConflicts()) return { status: text.saved, error: text.blocked }
+    }
     if (confirm || next) {
       pending.clear()
       isNavigating = true
@@ -105,18 +123,17 @@ async function pressButton(session: Session, { name, value }: HTMLButtonElement)
   await waitForUploads()
   const audience = readField('audience')
   const content = { ...session.client.capture(), ...(audience && { audience }), [name]: value }
-  const key = JSON.stringify(content)
   // Ignore the second half of a double click.
-  if (pending.has(key)) return
-  pending.add(key)
+  if (JSON.stringify([...pending].at(-1)) === JSON.stringify(content)) return
+  pending.add(content)
   const abandon = (): Outcome => {
-    pending.delete(key)
+    pending.delete(content)
     return { status: text.saved, error: text.publishFailed }
   }
   const send = async (): Promise<Outcome> => {
     if (isPublishing && performance.now() - pressedAtMs > publishDelayMsMax) return abandon()
     const outcome = await submit(session, content)
-    pending.delete(key)
+    pending.delete(content)
     return outcome
   }
   session.enqueue(send, isPublishing ? abandon : undefined)
@@ -170,8 +187,12 @@ export function bindActions(view: EditorView, session: Session): void {
       document.getElementById('do-last')?.click()
     }
   })
-  addEventListener('click', ({ target }) => {
-    if (target instanceof Element && !target.closest('.more')) closeMoreMenu()
+  addEventListener('click', (event) => {
+    const { target } = event
+    if (!(target instanceof Element)) return
+    if (!target.closest('.more')) closeMoreMenu()
+    // The second half of a double click could land on the next conflict.
+    if (event.detail > 1 && target.closest('[name=resolve]')) event.preventDefault()
   })
   addEventListener('beforeunload', (event) => {
     const hasUnsentWork = pending.size > 0 || isScheduledWithChanges(session)

@@ -71,8 +71,12 @@ export function reflectFields(): void {
 
 const shownParts = new Map<string, string>()
 
-/** Fills elements with server-rendered HTML. The focus stays on its button, or moves to the one that replaced it. */
-export function showParts(parts: Fields = {}): void {
+/**
+ * Fills elements with server-rendered HTML. The focus stays on its button, or moves to the one that replaced it.
+ *
+ * @param restoreFocus - moves the focus instead, if its element has been removed.
+ */
+export function showParts(parts: Fields = {}, restoreFocus?: () => void): void {
   const focused = document.activeElement
   for (const [id, html] of Object.entries(parts)) {
     const element = document.getElementById(id)
@@ -90,7 +94,8 @@ export function showParts(parts: Fields = {}): void {
     if (!hadFocus) continue
     const candidates = [document.getElementById(focused.id), ...element.querySelectorAll('button')]
     const next = candidates.find((each) => each?.offsetParent) ?? titleField
-    next.focus()
+    if (restoreFocus && next !== candidates[0]) restoreFocus()
+    else next.focus({ preventScroll: restoreFocus !== undefined })
   }
   reflectFields()
 }

@@ -1,4 +1,4 @@
-/** Keeps a notice about overlapping or replaced edits in the top bar, where it stays in view. */
+/** Keeps edit conflicts and notices about replaced edits in the top bar, where they stay in view. */
 
 import type { EditorView } from '@codemirror/view'
 
@@ -8,22 +8,47 @@ import { showParts } from './form.ts'
 
 const bar = requireElement('.writing-bar', HTMLElement)
 
-/** @returns whether the notices have moved into the bar. */
-export function placeNotices(): boolean {
+const findConflicts = () => document.querySelector<HTMLDetailsElement>('#edit-conflicts')
+
+export const hasConflicts = (): boolean => findConflicts() !== null
+
+/** Expands the edit conflicts and moves the focus to them. @returns false if there are none. */
+export function focusConflicts(): boolean {
+  const conflicts = findConflicts()
+  if (conflicts === null) return false
+  conflicts.open = true
+  conflicts.querySelector('summary')?.focus({ preventScroll: true })
+  return true
+}
+
+export function placeNotices(): void {
   const notices = requireElement('#unsaved', Element)
-  const isUrgent = notices.querySelector('[name=dismiss]') !== null
-  if (isUrgent === bar.contains(notices)) return false
+  const isUrgent = hasConflicts() || notices.querySelector('[name=dismiss]') !== null
+  if (isUrgent === bar.contains(notices)) return
   if (isUrgent) bar.append(notices)
   else requireElement('#said', Element).after(notices)
-  return isUrgent
+}
+
+function replaceParts(view: EditorView, parts: Fields): void {
+  const previous = findConflicts()
+  const restoreFocus = (): void => {
+    if (!focusConflicts()) view.focus()
+  }
+  showParts(parts, previous?.contains(document.activeElement) ? restoreFocus : undefined)
+  // On a phone, the keyboard and the expanded conflicts would leave no room for the text.
+  const isCrowded = view.hasFocus && matchMedia('(width < 40rem), (height < 30rem)').matches
+  findConflicts()?.toggleAttribute('open', previous?.open ?? !isCrowded)
+  placeNotices()
 }
 
 /** The line with the caret keeps its position on the screen, unless a new notice would cover it. */
 export function showPartsAndNotices(view: EditorView, parts: Fields | undefined): void {
+  if (parts === undefined) return
   const readCaretTop = () => view.coordsAtPos(view.state.selection.main.head)?.top
-  const before = parts && view.hasFocus ? readCaretTop() : undefined
-  showParts(parts)
-  if (!placeNotices() || before === undefined || before < 0 || before > innerHeight) return
+  const [before, barHeight] = [readCaretTop(), bar.offsetHeight]
+  replaceParts(view, parts)
+  if (!view.hasFocus || bar.offsetHeight === barHeight) return
+  if (before === undefined || before < 0 || before > innerHeight) return
   const covered = bar.offsetHeight + requireElement('.formatting', HTMLElement).offsetHeight
   scrollBy(0, (readCaretTop() ?? before) - Math.max(before, covered))
 }

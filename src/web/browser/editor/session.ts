@@ -24,7 +24,7 @@ import {
 } from '../working-copy/backups.ts'
 import { BodyBinding } from '../working-copy/binding.ts'
 import { form, showFieldErrors, writeFields } from './form.ts'
-import { placeNotices, showPartsAndNotices } from './notices.ts'
+import { hasConflicts, placeNotices, showPartsAndNotices } from './notices.ts'
 import { revealField } from './panels.ts'
 import { showError, showPresence, showStatus } from './status.ts'
 import { isUploading } from './uploads.ts'
@@ -75,6 +75,8 @@ export class Session {
   #failures = 0
   /** Whether the field errors on the page are those of a rejected sync. */
   #hasRejectedField = false
+  /** Whether there were edit conflicts when the status was last shown. */
+  #hasConflicts = false
   #isRunning = false
   #dueMs = Infinity
   #timer: number | undefined
@@ -185,11 +187,13 @@ export class Session {
       await this.sync({ mayDefer: task === undefined && !isWaiting })
       if (task) await this.#runTask(task.run)
       this.#failures = 0
+      // A co-author may have resolved the conflict.
+      if (this.#outcome.error === text.blocked && !hasConflicts())
+        this.#outcome = { status: text.saved }
       showError(this.#outcome.error ?? '')
       // A save becomes a task only after the uploads that it must include.
       const isIdle = this.#tasks.length === 0 && !this.client.isPending && !isUploading()
-      if (isIdle && (task || !this.#isTyping()))
-        showStatus(this.#outcome.status, task !== undefined)
+      if (isIdle && (task || !this.#isTyping())) this.#showOutcome(task !== undefined)
     } catch (error) {
       this.#failures++
       const hasAbandoned = this.#abandonTasks()
@@ -198,6 +202,16 @@ export class Session {
     }
     this.#isRunning = false
     this.#schedule(this.#nextDelayMs())
+  }
+
+  #showOutcome(isAnnounced: boolean): void {
+    const hadConflicts = this.#hasConflicts
+    this.#hasConflicts = hasConflicts()
+    const isSavedWithConflict = this.#hasConflicts && this.#outcome.status !== text.notSaved
+    // The resolution may reject this user's words, so "Your changes are live" must not return afterwards.
+    if (isSavedWithConflict) this.#outcome = { ...this.#outcome, status: text.saved }
+    const status = isSavedWithConflict ? text.savedWithConflict : this.#outcome.status
+    showStatus(status, isAnnounced || hadConflicts !== this.#hasConflicts)
   }
 
   async #runTask(task: Task): Promise<void> {

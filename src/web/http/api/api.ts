@@ -28,6 +28,7 @@ import { tagEndpoints } from './tags.ts'
 import { tokenEndpoints } from './tokens.ts'
 import { webhookEndpoints } from './webhooks.ts'
 import { viewsEndpoint } from './views.ts'
+import { workingCopyEndpoint } from './working-copy.ts'
 
 export function routeApi(
   app: Hono<Env>,
@@ -35,7 +36,7 @@ export function routeApi(
   { comments }: Pick<ReturnType<typeof createCommentRateLimits>, 'comments'>,
 ): void {
   const groups = {
-    Posts: postEndpoints,
+    Posts: [...postEndpoints, workingCopyEndpoint],
     'Revisions and conflicts': revisionEndpoints,
     Autosaves: draftEndpoints,
     Comments: commentEndpoints(comments),

@@ -221,6 +221,8 @@ function Entry(props: EntryProps): Child {
   const status = getDisplayStatus(post, props.context.web.clock.nowMs())
   const isPublished = status === 'published'
   const copy = post.status === 'published' ? props.copies.get(post.id) : undefined
+  // Not the sum, because an overlap can represent a saved conflict.
+  const conflicts = Math.max(post.conflicts, props.copies.get(post.id)?.overlaps.length ?? 0)
   const locale = useLocale()
   const { posts: messages, editorBar, diff } = useAdminMessages()
   return (
@@ -253,9 +255,9 @@ function Entry(props: EntryProps): Child {
             ) : null,
           ),
         )}
-        {post.conflicts === 0 ? null : (
+        {conflicts === 0 ? null : (
           <a class="shelf conflicted" href={`${editorPath(post.id)}/conflicts`}>
-            {formatPlural(locale, messages.conflicts, post.conflicts)}
+            {formatPlural(locale, messages.conflicts, conflicts)}
           </a>
         )}
       </h3>

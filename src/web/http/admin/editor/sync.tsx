@@ -54,6 +54,9 @@ export async function syncWorkingCopy(context: AdminFormContext): Promise<Respon
   const shown = hashId([
     [post?.revision ?? '', post?.previewVersion ?? '', getDisplayStatus(post, web.clock.nowMs())],
     [copy.isChanged, copy.writers, listOffers(copy, signedIn.name)],
+    [copy.basedOn, post?.conflicts.map((conflict) => conflict.id) ?? []],
+    // Typing elsewhere moves an overlap without changing what is shown.
+    copy.overlaps.map(({ range: _range, ...overlap }) => overlap),
     accounts,
   ])
   if (shown === previous) return c.json(response)

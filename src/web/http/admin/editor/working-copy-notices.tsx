@@ -1,4 +1,4 @@
-/** The editor's notices about the working copy: unpublished changes, and text that only the signed-in user can recover. */
+/** The editor's notices about the working copy: unpublished changes, edit conflicts, and text that the user can recover. */
 
 import type { Child } from 'hono/jsx'
 
@@ -10,6 +10,7 @@ import { SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { Button } from '../common/field.tsx'
 import { changesPath } from '../common/paths.ts'
+import { readConflictNotices } from '../merging/conflict-notices.tsx'
 import { AutosaveNotice, readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 
 /** Newest first. */
@@ -18,7 +19,8 @@ export function listOffers(
   account: string,
 ): readonly SnapshotEntry[] {
   return snapshots.filter(
-    ({ offeredTo, dismissedBy }) => offeredTo.includes(account) && !dismissedBy.includes(account),
+    ({ offeredTo, dismissedBy, isOverlap }) =>
+      isOverlap !== true && offeredTo.includes(account) && !dismissedBy.includes(account),
   )
 }
 
@@ -74,7 +76,7 @@ export async function readCopyNotices(
   const { postId } = copy
   const versions = await readAutosaves(context, post)
   const [offer] = listOffers(copy, context.signedIn.name)
-  const notices: Child[] = []
+  const notices = await readConflictNotices(context, post, copy)
   if (offer !== undefined) notices.push(<Offer postId={postId} offer={offer} />)
   if (versions.length > 0) {
     const hasOlder = (await readArchivedAutosaves(context)).length > 0

@@ -7,6 +7,8 @@
  * after the page was rendered are not overwritten, and their conflict stays open.
  */
 
+import { z } from 'zod'
+
 import { isTextField, normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
 import {
   getFieldName,
@@ -16,6 +18,7 @@ import {
 } from '../../../../../buckets/posts/field-parts.ts'
 import { isSameLines, sliceLines } from '../../../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../../../buckets/text/hunks.ts'
+import { tryParseJson } from '../../../../common/json.ts'
 import type { ConflictView, PostInput, PostView } from '../../../../store/blog/blog.ts'
 
 const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
@@ -27,6 +30,36 @@ export interface Choice {
   readonly customText: string
 }
 
+const resolveActionSchema = z.union([
+  z.strictObject({
+    id: z.string(),
+    resolution: z.enum(['shown', 'hidden', 'both']),
+    was: z.string().regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/),
+    isLive: z.boolean(),
+  }),
+  z.strictObject({
+    id: z.string(),
+    edit: z.object({ from: z.string(), to: z.string() }).exactOptional(),
+  }),
+])
+
+/**
+ * The value of a `resolve` button, for a saved conflict or an overlap. It includes what the user saw, because the
+ * editor's script submits no hidden fields with it.
+ */
+export type ResolveAction =
+  | {
+      readonly id: string
+      readonly resolution: Resolution
+      readonly was: string
+      readonly isLive: boolean
+    }
+  | { readonly id: string; readonly edit?: { readonly from: string; readonly to: string } }
+
+export function parseResolveAction(value: string): ResolveAction | undefined {
+  return resolveActionSchema.safeParse(tryParseJson(value)).data
+}
+
 export const resolutionFieldName = (conflictId: string): string => `answer-${conflictId}`
 export const customTextFieldName = (conflictId: string): string => `own-${conflictId}`
 
@@ -34,6 +67,10 @@ export const customTextFieldName = (conflictId: string): string => `own-${confli
 export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
   const isText = field === 'body' || isTextField(field)
   return isText && hidden.text.trim() !== '' && shown.text.trim() !== ''
+}
+
+export function combineSides({ hidden, shown }: Pick<ConflictView, 'hidden' | 'shown'>): string {
+  return `${hidden.text.trim()}\n\n${shown.text.trim()}`
 }
 
 /** Whether the field accepts custom replacement text. */
@@ -118,7 +155,7 @@ function chosenText(
   if (hidden.isUnreadable) return undefined
   if (resolution === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
-  return withSurroundingWhitespace(`${hidden.text.trim()}\n\n${shown.text.trim()}`, shown.text)
+  return withSurroundingWhitespace(combineSides({ hidden, shown }), shown.text)
 }
 
 /** Adds the blank lines around the old text, which separate paragraphs and are not in the form. */

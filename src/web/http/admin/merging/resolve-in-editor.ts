@@ -1,15 +1,29 @@
-/** Handles the `resolve` buttons in the editor's form. */
+/** Handles the `resolve` buttons in the editor's form, after its input has been stored in the working copy. */
 
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
-import { conflictsPath } from '../common/paths.ts'
-import { getPostId } from '../common/post-access.ts'
+import { formatEditorPath } from '../editor/save-post.ts'
+import { describeResolution, renderResolutionNotice } from './conflict-notices.tsx'
+import { resolveConflicts } from './resolve.ts'
 
-export function resolveInEditor(
+export async function resolveInEditor(
   context: AdminFormContext,
-  _post: PostView | undefined,
+  post: PostView | undefined,
 ): Promise<Response> {
-  const { c } = context
-  const next = conflictsPath(getPostId(context))
-  return Promise.resolve(wantsJson(c) ? c.json({ next }) : c.redirect(next, 303))
+  const { c, locale } = context
+  if (context.field('step') === 'back') return c.redirect(formatEditorPath(context, post), 303)
+  // The publish step resubmits the form, which must not carry the working copy's fields.
+  const form = context.form.has('body')
+    ? new URLSearchParams({ resolve: context.field('resolve') })
+    : context.form
+  const field = (name: string): string => form.get(name) ?? ''
+  const outcome = await resolveConflicts({ ...context, form, field }, post)
+  if (outcome instanceof Response) return outcome
+  const { status } = outcome
+  if (!wantsJson(c)) return c.redirect(formatEditorPath(context, post, `resolved=${status}`), 303)
+  return c.json({
+    outcome: { [status === 'failed' ? 'error' : 'status']: describeResolution(locale, status) },
+    // Tabs of earlier releases ignore `outcome`.
+    parts: { said: renderResolutionNotice(locale, status) },
+  })
 }

@@ -123,6 +123,7 @@ describe('successful responses match the OpenAPI document', () => {
     const merged = await callValid('replacePost', { params, headers: etag, body: late })
     expect(merged.conflicts).toHaveLength(1)
     await call('listChanges')
+    await call('readWorkingCopy', { params, token: 'read' })
     await call('readDelivery', { params, token: 'read' })
     const { json } = await call('listConflicts', { params, token: 'read' })
     expect(json.conflicts[0]).toMatchObject({ hidden: { text: 'Two, I say.\n' }, at: [1, 2] })

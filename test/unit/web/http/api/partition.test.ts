@@ -35,7 +35,8 @@ async function startServer(pbPort: number) {
     expect(response.status).toBe(200)
     return (await response.json()) as CreatedPost
   }
-  return { blog, request }
+  const get = (path: string) => app.request(path, { headers: { authorization: `Bearer ${token}` } })
+  return { blog, request, get }
 }
 
 test('merges edits from both sides of a partition after it heals', async () => {
@@ -60,6 +61,8 @@ test('merges edits from both sides of a partition after it heals', async () => {
     // The response would include the other edit if the sides could reach each other.
     expect(await server.request('PATCH', post, body)).toMatchObject({ body })
   }
+  // The other side may have a working copy.
+  expect((await minority.get(`/api/posts/${post.id}/working-copy`)).status).toBe(503)
 
   await riak.heal()
   for (const server of [minority, majority]) {

@@ -233,13 +233,14 @@ test('bulk Publish says that untitled drafts need a title, on the step and after
   expect(html).not.toContain('Try again')
 })
 
-test('the choices on the conflict page are named like its cards', async () => {
+test('the conflict page distinguishes two versions by the same author', async () => {
   const { post } = await app.blog.posts.create({ title: 'One' }, { id, by: 'cho' })
   const options = { ifMatch: [post.revision], mode: 'change', by: 'cho' } as const
   for (const title of ['Two', 'Three']) await app.blog.posts.save(id, { title }, options)
   const html = await show(`/admin/posts/${id}/conflicts`)
-  expect(html).toMatch(/<h3>Other version<[^]*<h3>Current version</)
-  expect(html).toMatch(/answer-shown-[^>]*>Current version<[^]*answer-hidden-[^>]*>Other version</)
+  expect(html).toMatch(
+    />Other version<[^]*>Two<[^]*>Use this version<[^]*>Current version<[^]*>Three<[^]*>Keep the current text</,
+  )
 })
 
 test.each([

@@ -7,7 +7,7 @@ import type {
   EditorSyncResponse,
   SyncState,
 } from '../../../../../../src/common/collaboration/protocol.ts'
-import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import { buttonField, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
 
@@ -75,6 +75,143 @@ async function append(as: Session, text: string) {
   await tab.sync()
   return tab
 }
+
+describe('an edit conflict', () => {
+  const edited = (word: string) => body.replace('typo', word)
+  const readBody = async () => (await app.blog.workingCopies.read(id, 'UTC'))?.values.body
+
+  async function typeOverlap() {
+    const [anns, bens] = [await openTab(ann), await openTab(ben)]
+    anns.set('body', edited('flaw'))
+    bens.set('body', edited('slip'))
+    await bens.sync()
+    app.clock.advance(60_000)
+    const html = (await anns.sync()).parts!['unsaved']!
+    const choose = async (label: string): Promise<unknown> =>
+      (
+        await app.form(
+          path,
+          { ...anns.capture(), ...buttonField(html, label) },
+          { ...ann, ...json },
+        )
+      ).json()
+    return { anns, html, choose }
+  }
+
+  async function saveConcurrently(hers: PostInput, his: PostInput): Promise<void> {
+    const options = { ifMatch: [(await readPost()).revision], mode: 'change' } as const
+    await app.blog.posts.save(id, hers, { ...options, by: 'ann' })
+    await app.blog.posts.save(id, his, { ...options, by: 'ben' })
+  }
+
+  test('is reported by a sync, the editor, the Conflicts page and the post list', async () => {
+    const { html } = await typeOverlap()
+    const pages = [await show(path, ben), await show(`${path}/conflicts`)]
+    for (const each of [html, ...pages]) {
+      expect(each).toMatch(/<bdi>Ann<(?:(?!<bdi>).)*<mark>flaw</)
+      expect(each).toMatch(/<bdi>Ben<(?:(?!<bdi>).)*<mark>slip</)
+      expect(each).not.toContain('name="dismiss"')
+    }
+    for (const page of pages) expect(await findHtmlErrors(page)).toEqual([])
+    expect(await show('/admin/posts')).toContain('>1 conflict<')
+  })
+
+  test('is resolved once, keeps later typing, and publishes nothing', async () => {
+    const { anns, choose } = await typeOverlap()
+    anns.body.insert(4, 'very ')
+    await anns.sync()
+    expect(await choose('Use Ben’s version')).toHaveProperty(
+      'outcome.status',
+      expect.stringContaining('Click “Update”'),
+    )
+    expect(await choose('Use Ann’s version')).toHaveProperty('outcome.error')
+    expect((await anns.sync()).parts?.['unsaved']).toBe('')
+    expect(await readBody()).toBe(edited('slip').replace('first', 'very first'))
+    expect((await readPost()).body).toBe(body)
+  })
+
+  test('can be corrected by hand without JavaScript', async () => {
+    const { html } = await typeOverlap()
+    const form = { ...Object.fromEntries(await readForm()), body: edited('mistake') }
+    const response = await app.form(
+      path,
+      { ...form, ...buttonField(html, 'Keep the current text') },
+      ann,
+    )
+    const page = await show(response.headers.get('location')!)
+    expect(page).toContain('Conflict resolved.')
+    expect(page).not.toContain('name="resolve"')
+    expect(await readBody()).toBe(edited('mistake'))
+  })
+
+  test('is resolved on the Conflicts page only by somebody who may edit the post', async () => {
+    const choice = buttonField((await typeOverlap()).html, 'Keep both, one after the other')
+    for (const url of [path, `${path}/conflicts`])
+      expect((await app.form(url, choice, cho)).status).toBe(403)
+    const response = await app.form(`${path}/conflicts`, choice, ben)
+    expect(await show(response.headers.get('location')!)).toContain('Click “Update”')
+    expect((await readBody())?.match(/\b(?:flaw|slip)\b/g)?.sort()).toEqual(['flaw', 'slip'])
+  })
+
+  test('between saves is resolved in the editor without publishing the working copy', async () => {
+    const tab = await append(ann, ' Unfinished')
+    await saveConcurrently({ body: edited('flaw') }, { body: edited('slip') })
+    const choice = buttonField((await tab.sync()).parts!['unsaved']!, 'Use Ann’s version')
+    await app.form(path, { ...tab.capture(), ...choice }, { ...ann, ...json })
+    expect(await readPost()).toMatchObject({ body: edited('flaw'), conflicts: [] })
+    expect(await readBody()).toBe(`${edited('flaw')} Unfinished`)
+  })
+
+  test('about the status leads from the editor to a publish step for the saved text', async () => {
+    await editByApi({ status: 'draft' })
+    await saveConcurrently({ status: 'published' }, { status: 'draft', body: 'Saved.' })
+    const tab = await append(ann, ' Unfinished')
+    const choice = buttonField(await show(path), 'Use Ann’s version')
+    const step = await app.form(path, { ...tab.capture(), ...choice }, ann)
+    expect((await readPost()).status).toBe('draft')
+    await confirmIfAsked(step, (form) => app.form(path, form, ann))
+    expect(await readPost()).toMatchObject({ status: 'published', body: 'Saved.', conflicts: [] })
+    expect(await readBody()).toBe('Saved. Unfinished')
+  })
+
+  test('is listed by the API, which can publish the working copy once it is resolved', async () => {
+    app.blog.addToken('A', 'write')
+    const url = `/api/posts/${id}/working-copy`
+    const read = () => app.send('GET', url, undefined, { token: 'A' })
+    expect(await (await read()).json()).toMatchObject({
+      isChanged: false,
+      fields: { body },
+      overlaps: [],
+    })
+    const { choose } = await typeOverlap()
+    expect((await app.get(url)).status).toBe(401)
+    const response = await read()
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
+    expect(await response.json()).toMatchObject({
+      isChanged: true,
+      overlaps: [
+        {
+          field: 'body',
+          versions: expect.arrayContaining([{ text: expect.stringContaining('a flaw.') }]),
+        },
+      ],
+    })
+    await choose('Use Ann’s version')
+    const { fields, revision } = (await (await read()).json()) as {
+      fields: PostInput
+      revision: string
+    }
+    await app.send('PATCH', `/api/posts/${id}`, fields, {
+      token: 'A',
+      headers: { 'if-match': revision },
+    })
+    expect(await (await read()).json()).toMatchObject({
+      isChanged: false,
+      fields: { body: edited('flaw') },
+      overlaps: [],
+    })
+  })
+})
 
 describe('a published post', () => {
   test('names who has unpublished changes in the editor and the list, and shows them as a diff', async () => {

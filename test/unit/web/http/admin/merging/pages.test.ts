@@ -5,7 +5,7 @@ import type { Fetched } from '../../../../../../src/riak/riak-kv.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
 import { interceptRiak, lost, type Hooks } from '../../../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../../../../support/open-blog.ts'
-import { sentForm } from '../../../../../support/sent-form.ts'
+import { buttonField } from '../../../../../support/sent-form.ts'
 import {
   openEditorSession,
   plainText,
@@ -61,11 +61,11 @@ describe('open conflicts', () => {
     { body: body.replace('blue', 'grey') },
   ] as const
 
-  test('show each author’s changes against the base and can be resolved', async () => {
+  test('mark the words in which the versions differ and can be resolved', async () => {
     const post = await saveConcurrently(await createPost(), ...skies)
     const html = await page(ben, path(post, 'conflicts'))
-    expect(html).toContain('The sky is <del>blue</del><ins>red</ins>.')
-    expect(html).toContain('The sky is <del>blue</del><ins>grey</ins>.')
+    expect(html).toContain('The sky is <mark>red</mark>.')
+    expect(html).toContain('The sky is <mark>grey</mark>.')
     expect(plainText(html)).toContain('Ana Lind and ben changed the same passage')
     const [conflict] = post.conflicts
     const response = await ben.post(path(post, 'conflicts'), {
@@ -107,7 +107,7 @@ describe('open conflicts', () => {
     const html = await page(ben, path(post, 'conflicts'))
     hooks.beforeGet = undefined
     expect(await resolve(listed!.id)).toMatchObject([{ hidden: { text: 'The sky is red.\n' } }])
-    expect(html.match(/type="radio"|<textarea/g)).toHaveLength(1)
+    expect(html).not.toMatch(/name="resolve"|<textarea/)
     expect(await resolve(id)).toEqual([])
   })
 
@@ -162,8 +162,7 @@ describe('open conflicts', () => {
       { title: 'Red sky' },
       { title: 'Grey sky' },
     )
-    const form = sentForm(await page(ben, path(post, 'conflicts')), path(post, 'conflicts'))
-    form.set(`answer-${post.conflicts[0]!.id}`, 'hidden')
+    const form = buttonField(await page(ben, path(post, 'conflicts')), 'Use Ana Lind’s version')
     const options = { ifMatch: [post.revision], mode: 'change', by: 'ana' } as const
     await blog.posts.save(post.id, { title: 'Dark sky' }, options)
     await ben.post(path(post, 'conflicts'), form)

@@ -88,11 +88,12 @@ describe('a contributor', () => {
       for (const action of ['tag', 'draft', 'deleted'])
         await cleo.post('/admin/posts', { do: action, tag: 'new', every: id })
       await cleo.post(`${path}/history`, { restore: was })
-      const choice = sentForm(await readPage(cleo, `${path}/conflicts`), '/conflicts"', {
-        tick: ['hidden'],
-      })
-      for (const name of new Set(choice.keys()))
-        if (choice.getAll(name).includes('hidden')) choice.set(name, 'hidden')
+      expect(await readPage(cleo, `${path}/conflicts`)).not.toContain('name="resolve"')
+      const choice = {
+        was: post.revision,
+        live: 'yes',
+        [`answer-${post.conflicts[0]!.id}`]: 'hidden',
+      }
       expect((await cleo.post(`${path}/conflicts`, choice)).status).toBe(403)
       expect((await blog.posts.read(id))?.revision).toBe(post.revision)
     },

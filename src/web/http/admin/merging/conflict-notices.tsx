@@ -1,0 +1,61 @@
+/** The editor's notices about edit conflicts: the open ones, and the outcome of a choice. */
+
+import type { Child } from 'hono/jsx'
+
+import type { PostView, WorkingCopyView } from '../../../../store/blog/blog.ts'
+import { formatPlural, type AdminLocale } from '../../i18n/locale.ts'
+import { renderToText } from '../../pages/layout.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { Notice } from '../common/components.tsx'
+import { conflictsPath } from '../common/paths.ts'
+import { ConflictChoices, UnlistedConflicts } from './conflict-choices.tsx'
+import { readEditConflicts } from './edit-conflicts.ts'
+
+/** The rest appear once these are resolved. */
+const conflictsMax = 10
+
+/** @param status - that of a `ResolveOutcome`. */
+export function describeResolution(locale: AdminLocale, status: string): string {
+  const { resolved, notApplied, needsUpdate } = locale.admin.conflicts
+  if (status === 'failed') return notApplied
+  return status === 'unpublished' ? needsUpdate : formatPlural(locale, resolved, 1)
+}
+
+function ResolutionNotice({ locale, status }: { locale: AdminLocale; status: string }): Child {
+  return <Notice isBad={status === 'failed'}>{describeResolution(locale, status)}</Notice>
+}
+
+export const renderResolutionNotice = (locale: AdminLocale, status: string): string =>
+  renderToText(<ResolutionNotice locale={locale} status={status} />, locale)
+
+export async function readConflictNotices(
+  context: AdminContext,
+  post: PostView | undefined,
+  copy: WorkingCopyView,
+): Promise<Child[]> {
+  const { c, locale } = context
+  const { postId } = copy
+  const conflicts = await readEditConflicts(context, post, copy, conflictsMax)
+  const needsUpdate = conflicts.needsSave && post?.status === 'published'
+  const status = c.req.query('resolved') ?? (needsUpdate ? 'unpublished' : undefined)
+  const notices = status === undefined ? [] : [<ResolutionNotice locale={locale} status={status} />]
+  if (conflicts.count === 0) return notices
+  const { history, editorScript } = locale.admin
+  return [
+    ...notices,
+    <details class="notice bad" id="edit-conflicts" open>
+      <summary>{formatPlural(locale, history.conflictsToResolve, conflicts.count)}</summary>
+      {conflicts.listed.map((conflict) => (
+        <div class="conflict">
+          <ConflictChoices postId={postId} post={post} conflict={conflict} />
+        </div>
+      ))}
+      <UnlistedConflicts {...conflicts} />
+      {post && (
+        <p>
+          <a href={conflictsPath(postId)}>{editorScript.openPage}</a>
+        </p>
+      )}
+    </details>,
+  ]
+}

@@ -1,0 +1,230 @@
+/**
+ * Reads a post's edit conflicts. To an author, an overlap in the working copy and a conflict between saved revisions are
+ * the same thing, so both get one shape.
+ */
+
+import { hashId } from '../../../../../buckets/canonical-json.ts'
+import { mapConcurrent } from '../../../../common/async.ts'
+import { ignoreStoreError } from '../../../../common/errors.ts'
+import { limits } from '../../../../common/limits.ts'
+import type {
+  ConflictSide,
+  ConflictView,
+  Overlap,
+  OverlapVersion,
+  PostView,
+  WorkingCopyView,
+} from '../../../../store/blog/blog.ts'
+import { unavailableConflictPrefix } from '../../../../store/blog/revision-views.ts'
+import { fill } from '../../i18n/messages.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { loadDisplayNames } from '../common/display-names.ts'
+import { hasRole } from '../common/signed-in.ts'
+import { conflictName } from '../diff/diff-view.tsx'
+import { parsePassage, type Passage } from './passages.ts'
+import { canKeepBoth, combineSides, isInPlace, type ResolveAction } from './resolution.ts'
+
+/** A text that the user can choose. */
+export interface ConflictOption {
+  readonly title: string
+  /** ISO 8601, for a saved version. */
+  readonly savedAt?: string
+  /** Undefined if it is temporarily unavailable. */
+  readonly passage: Passage | undefined
+  readonly label: string
+  /** Undefined if it cannot be chosen. */
+  readonly action: ResolveAction | undefined
+}
+
+export interface EditConflict {
+  readonly id: string
+  readonly heading: string
+  /** What each author wrote. */
+  readonly versions: readonly ConflictOption[]
+  readonly both: ConflictOption | undefined
+  /** The working copy's text, for an overlap. */
+  readonly current?: ConflictOption
+  /** Absent for an overlap. */
+  readonly saved?: ConflictView
+}
+
+export interface EditConflicts {
+  readonly listed: readonly EditConflict[]
+  /** Includes those that are over the limit or could not be read. */
+  readonly count: number
+  /** The working copy has the resolution of a saved conflict, which the next save closes. */
+  readonly needsSave: boolean
+}
+
+/** Reads the conflicts between saved revisions, in the order of the text. */
+export async function readSavedConflicts(
+  { web }: AdminContext,
+  { id, revision }: PostView,
+): Promise<readonly ConflictView[]> {
+  const conflicts = (await web.blog.posts.conflicts(id, { seen: revision.split('.') })) ?? []
+  const position = ({ field, at }: ConflictView): number =>
+    field === 'body' ? (at?.[0] ?? Infinity) : -1
+  return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
+}
+
+/** A submitted form has this id if its page showed the hidden text, which may have become unavailable since. */
+export const getStoredId = ({ id }: ConflictView): string =>
+  id.replace(unavailableConflictPrefix, '')
+
+async function renderPassage(
+  { web, locale }: AdminContext,
+  { postId: id, values }: WorkingCopyView,
+  field: ConflictView['field'],
+  text: string,
+): Promise<Passage> {
+  const statuses: Readonly<Record<string, string>> = locale.admin.diff.status
+  if (field === 'status') return parsePassage(statuses[text] ?? text)
+  if (field === 'publishedAt') return parsePassage(text && locale.dates.exactDate(text))
+  if (field !== 'body') return parsePassage(text)
+  const body = text.replace(/^\s*\n/, '').trimEnd()
+  // Cached by content, because typing in one passage sends all of them again.
+  const input = { id, revision: hashId([body]), body, summary: '' }
+  const { html } = await web.rendered.render(values.math ? { ...input, math: true } : input)
+  return parsePassage(body, html)
+}
+
+function formatHeading({ locale }: AdminContext, names: readonly string[], field: string): string {
+  const { changedBy, changedTwice } = locale.admin.conflicts
+  const [name = locale.admin.actors.somebody, ...others] = new Set(names)
+  return fill(others.length === 0 ? changedTwice : changedBy, {
+    name,
+    other: locale.list(others),
+    field,
+  })
+}
+
+async function readAuthorNames(
+  context: AdminContext,
+  postId: string,
+  { writers, revisions }: OverlapVersion,
+): Promise<string> {
+  const saves = await mapConcurrent(
+    writers.length > 0 ? [] : revisions,
+    limits.storeConcurrency,
+    (id) => context.web.blog.posts.revisionAt(postId, id).catch(ignoreStoreError),
+  )
+  const accounts = [...new Set([...writers, ...saves.map((save) => save?.by ?? '')])]
+  const displayNameOf = await loadDisplayNames(context, [{ by: '', with: accounts }])
+  return context.locale.list(accounts.map(displayNameOf)) || displayNameOf('')
+}
+
+async function describeOverlap(
+  context: AdminContext,
+  copy: WorkingCopyView,
+  { id, field, text: from, versions, combined }: Overlap,
+): Promise<EditConflict> {
+  const { conflicts: messages, diff } = context.locale.admin
+  const names = await Promise.all(
+    versions.map((version) => readAuthorNames(context, copy.postId, version)),
+  )
+  const offer = async (title: string, label: string, to?: string): Promise<ConflictOption> => ({
+    title,
+    label,
+    passage: await renderPassage(context, copy, field, to ?? from),
+    action: to === undefined ? { id } : { id, edit: { from, to } },
+  })
+  const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
+  const canCombine = versions.filter(({ text }) => text.trim() !== '').length > 1
+  const subject = field === 'body' ? messages.samePassage : diff.fields.title
+  return {
+    id,
+    heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
+    versions: await Promise.all(
+      names.map((name, at) => offer(name, fill(useVersion, { name }), versions[at]?.text)),
+    ),
+    both: canCombine ? await offer(messages.bothVersions, messages.keepBoth, combined) : undefined,
+    current: await offer(messages.currentText, messages.keepCurrent),
+  }
+}
+
+async function describeSavedConflict(
+  context: AdminContext,
+  post: PostView,
+  copy: WorkingCopyView,
+  saved: ConflictView,
+): Promise<EditConflict> {
+  const { web, signedIn, locale } = context
+  const messages = locale.admin.conflicts
+  const { id, field, hidden, shown } = saved
+  const displayNameOf = await loadDisplayNames(context, [hidden, shown])
+  const [name, other] = [displayNameOf(hidden.by), displayNameOf(shown.by)]
+  const isLive = post.status === 'published'
+  const mayResolve = id === getStoredId(saved) && (!isLive || hasRole(signedIn.role, 'author'))
+  const mayReplace = mayResolve && isInPlace(saved) && !hidden.isUnreadable
+  const choose = (resolution: 'shown' | 'hidden' | 'both', isAllowed: boolean) =>
+    isAllowed ? { id, resolution, was: post.revision, isLive } : undefined
+  const describeSide = async ({ by, savedAt, text, isUnreadable }: ConflictSide, role: string) => ({
+    title: name === other ? role : displayNameOf(by),
+    savedAt,
+    passage: isUnreadable ? undefined : await renderPassage(context, copy, field, text),
+  })
+  const describeBoth = async () => ({
+    title: messages.bothVersions,
+    passage: await renderPassage(context, copy, field, combineSides(saved)),
+    label: messages.keepBoth,
+    action: choose('both', true),
+  })
+  const isDeletion = field === 'status' && hidden.text === 'deleted'
+  const isEdited =
+    !isInPlace(saved) ||
+    ((field === 'body' || field === 'title') && !copy.values[field].includes(shown.text.trim()))
+  const keep = isEdited || name === other ? messages.keepCurrent : messages.keepVersionBy
+  const replace = name === other ? messages.useThis : messages.useVersionBy
+  const kind = (await web.layoutCache.settings()).kinds.find((each) => each.name === post.type)
+  const subject = field === 'body' ? messages.samePassage : conflictName(saved, kind, locale.admin)
+  return {
+    id,
+    saved,
+    heading: isDeletion
+      ? fill(messages.deletedBy, { name, other })
+      : formatHeading(context, [name, other], subject),
+    versions: [
+      {
+        ...(await describeSide(hidden, messages.otherVersion)),
+        label: fill(isDeletion ? messages.deletePost : replace, { name }),
+        action: choose('hidden', mayReplace),
+      },
+      {
+        ...(await describeSide(shown, messages.currentVersion)),
+        label: fill(isDeletion ? messages.keepPost : keep, { name: other }),
+        action: choose('shown', mayResolve),
+      },
+    ],
+    both: mayReplace && canKeepBoth(saved) ? await describeBoth() : undefined,
+  }
+}
+
+/** Lists overlaps first, because they prevent publishing. A saved conflict that an overlap represents is omitted. */
+export async function readEditConflicts(
+  context: AdminContext,
+  post: PostView | undefined,
+  copy: WorkingCopyView,
+  limit: number,
+): Promise<EditConflicts> {
+  const { overlaps } = copy
+  const listed = await mapConcurrent(overlaps.slice(0, limit), limits.storeConcurrency, (overlap) =>
+    describeOverlap(context, copy, overlap),
+  )
+  if (post === undefined || post.conflicts.length === 0)
+    return { listed, count: overlaps.length, needsSave: false }
+  const [conflicts, joined = []] = await Promise.all([
+    readSavedConflicts(context, post).catch(ignoreStoreError),
+    context.web.blog.workingCopies.listJoinedConflicts(post.id).catch(ignoreStoreError),
+  ])
+  const open = conflicts?.filter((conflict) => !joined.includes(getStoredId(conflict)))
+  const saved = await mapConcurrent(
+    open?.slice(0, limit - listed.length) ?? [],
+    limits.storeConcurrency,
+    (conflict) => describeSavedConflict(context, post, copy, conflict),
+  )
+  return {
+    listed: [...listed, ...saved],
+    count: overlaps.length + (open ?? post.conflicts).length,
+    needsSave: joined.length > 0 && overlaps.length === 0,
+  }
+}

@@ -1,0 +1,114 @@
+/** Renders the versions of a passage, and marks the words in which they differ. */
+
+import { DomUtils, parseDocument } from 'htmlparser2'
+
+import { diffTexts } from '../../../../../buckets/text/diff.ts'
+import type { Range } from '../../../../../buckets/text/hunks.ts'
+import { escapeHtml } from '../../../../common/text.ts'
+
+type Node = ReturnType<typeof parseDocument>['children'][number]
+type Token = { readonly markup: string } | { readonly text: string }
+
+export interface Passage {
+  readonly source: string
+  readonly tokens: readonly Token[]
+  /** The text that a reader sees. */
+  readonly visible: string
+  /** Identifies the rest of the source, such as URLs, comments and formatting. */
+  readonly invisible: string
+}
+
+const keptElements = new Set(
+  `p blockquote pre code ul ol li dl dt dd table thead tbody tr th td figure figcaption
+   em i strong b del s sub sup kbd`.split(/\s+/),
+)
+
+/** A passage is shown inside a form, so it must not add links, controls, ids or headings to the page. */
+function tokenize(node: Node): readonly Token[] {
+  if (DomUtils.isText(node)) return [{ text: node.data }]
+  if (!DomUtils.isTag(node) || node.attribs['aria-hidden'] === 'true') return []
+  const { name, attribs } = node
+  const copy = (attribute: string) => `${attribute}="${escapeHtml(attribs[attribute] ?? '')}"`
+  if (name === 'math') return [{ markup: DomUtils.getOuterHTML(node) }]
+  if (name === 'img') return [{ markup: `<img ${copy('src')} ${copy('alt')}>` }]
+  if (name === 'br' || name === 'hr') return [{ markup: `<${name}>` }]
+  const children = node.children.flatMap(tokenize)
+  const wrap = (open: string, close: string) => [{ markup: open }, ...children, { markup: close }]
+  if (/^h\d$/.test(name)) return wrap('<p class="heading">', '</p>')
+  if (name === 'a') return wrap('<u>', '</u>')
+  if (name === 'ol' && 'start' in attribs) return wrap(`<ol ${copy('start')}>`, '</ol>')
+  return keptElements.has(name) ? wrap(`<${name}>`, `</${name}>`) : children
+}
+
+/** The characters of `source` that `visible` lacks, sorted and without whitespace. */
+function subtractCharacters(source: string, visible: string): string {
+  const counts = new Map<string, number>()
+  for (const each of source.replace(/\s/g, '')) counts.set(each, (counts.get(each) ?? 0) + 1)
+  for (const each of visible) counts.set(each, (counts.get(each) ?? 0) - 1)
+  const repeated = Array.from(counts, ([each, count]) => each.repeat(Math.max(0, count)))
+  return repeated.sort().join('')
+}
+
+/** @param html - the sanitised rendering of `source`. Omit it for plain text. */
+export function parsePassage(source: string, html?: string): Passage {
+  if (html === undefined)
+    return { source, tokens: [{ text: source }], visible: source, invisible: '' }
+  const tokens = parseDocument(html).children.flatMap(tokenize)
+  const visible = tokens.map((token) => ('text' in token ? token.text : '')).join('')
+  const urls = html.match(/ (?:href|src)="[^#"][^"]*/g) ?? []
+  return { source, tokens, visible, invisible: subtractCharacters(source, visible) + urls.join() }
+}
+
+/** The parts of `text` that `other` lacks. */
+function findDifferences(text: string, other: string): Range[] {
+  const ranges: Range[] = []
+  let at = 0
+  for (const piece of diffTexts(other, text).flatMap(({ pieces }) => pieces)) {
+    if (piece.kind === 'new') ranges.push([at, at + piece.text.length])
+    if (piece.kind !== 'gone') at += piece.text.length
+  }
+  return ranges
+}
+
+function markWords({ tokens, visible }: Passage, others: readonly string[]): string {
+  const isMarked = new Uint8Array(visible.length)
+  for (const range of others.flatMap((other) => findDifferences(visible, other)))
+    isMarked.fill(1, ...range)
+  let html = ''
+  let at = 0
+  for (const token of tokens) {
+    if ('markup' in token) {
+      html += token.markup
+      continue
+    }
+    const end = at + token.text.length
+    while (at < end) {
+      const from = at
+      while (at < end && isMarked[at] === isMarked[from]) at++
+      const run = escapeHtml(visible.slice(from, at))
+      html += isMarked[from] === 1 && run.trim() !== '' ? `<mark>${run}</mark>` : run
+    }
+  }
+  return html
+}
+
+const collapseWhitespace = (text: string): string => text.replace(/\s+/g, ' ').trim()
+
+function hasInvisibleDifference(a: Passage, b: Passage): boolean {
+  if (a.source === b.source || b.source.trim() === '') return false
+  return (
+    a.invisible !== b.invisible || collapseWhitespace(a.visible) === collapseWhitespace(b.visible)
+  )
+}
+
+/** @returns HTML. `source` is the Markdown, and is present only if the rendering hides a difference. */
+export function markDifferences(
+  passage: Passage,
+  others: readonly Passage[],
+): { readonly html: string; readonly source?: string } {
+  const [texts, sources] = [others.map((each) => each.visible), others.map((each) => each.source)]
+  const html = markWords(passage, texts)
+  const needsSource =
+    passage.visible.trim() === '' || others.some((other) => hasInvisibleDifference(passage, other))
+  return needsSource ? { html, source: markWords(parsePassage(passage.source), sources) } : { html }
+}

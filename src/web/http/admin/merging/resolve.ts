@@ -1,0 +1,75 @@
+/**
+ * Applies the choices in a submitted form.
+ *
+ * Invariant: resolving an overlap changes only the working copy, and resolving a saved conflict saves nothing from the
+ * working copy. A choice that makes the post more public leads to the publish step.
+ */
+
+import type { PostView } from '../../../../store/blog/blog.ts'
+import { requireFound } from '../../request/problem.ts'
+import type { AdminFormContext } from '../common/admin-page.tsx'
+import { getPostId, recordSeenRevision } from '../common/post-access.ts'
+import { readBaseRevisions } from '../editor/post-form.ts'
+import { saveOrPublish } from '../publishing/publish.ts'
+import { getStoredId, readSavedConflicts } from './edit-conflicts.ts'
+import { applyResolutions, parseResolveAction, readChoices, type Choice } from './resolution.ts'
+
+export interface ResolveOutcome {
+  /** The number of conflicts that were resolved. */
+  readonly count: number
+  /** `unpublished`: readers do not see the result until somebody clicks Update. */
+  readonly status: 'done' | 'unpublished' | 'failed'
+  /** The choices for saved conflicts that could not be applied. */
+  readonly unapplied?: ReadonlyMap<string, Choice>
+}
+
+/** @param seen - the post as the user's page showed it. */
+async function resolveSavedConflicts(
+  context: AdminFormContext,
+  post: PostView,
+  choices: ReadonlyMap<string, Choice>,
+  seen: { readonly was: readonly string[]; readonly isLive: boolean },
+): Promise<Response | ResolveOutcome> {
+  const conflicts = await readSavedConflicts(context, post)
+  const stored = conflicts.map((conflict) => ({ ...conflict, id: getStoredId(conflict) }))
+  const { input, resolves } = applyResolutions(post, stored, choices)
+  if (resolves.length > 0) {
+    const { was, isLive } = seen
+    const options = { ifMatch: was.length === 0 ? post.revision.split('.') : was, resolves }
+    // The page showed both versions, but the post may have been published since.
+    const isUpdate = isLive || was.join('.') === post.revision
+    const result = await saveOrPublish(context, [{ id: post.id, post, input, options, isUpdate }])
+    if (result instanceof Response) return result
+    const [saved] = result
+    if (saved !== undefined) recordSeenRevision(context, saved.post)
+  }
+  const unapplied = new Map(
+    [...choices].filter(([id, { resolution }]) => resolution !== 'later' && !resolves.includes(id)),
+  )
+  return { count: resolves.length, status: unapplied.size > 0 ? 'failed' : 'done', unapplied }
+}
+
+/** The caller checks that the user may edit the post. @returns the publish step, or else the outcome. */
+export async function resolveConflicts(
+  context: AdminFormContext,
+  post: PostView | undefined,
+): Promise<Response | ResolveOutcome> {
+  const { web, form, signedIn } = context
+  const button = form.get('resolve')
+  if (button === null) {
+    const seen = { was: readBaseRevisions(form), isLive: form.has('live') }
+    return resolveSavedConflicts(context, requireFound(post), readChoices(form), seen)
+  }
+  const action = parseResolveAction(button)
+  if (action === undefined) return { count: 0, status: 'failed' }
+  if ('resolution' in action) {
+    const { id, resolution, was, isLive } = action
+    const choices = new Map([[id, { resolution, customText: '' }]])
+    const seen = { was: was.split('.'), isLive }
+    return resolveSavedConflicts(context, requireFound(post), choices, seen)
+  }
+  const { id, edit } = action
+  if (!(await web.blog.workingCopies.resolveOverlap(getPostId(context), signedIn.name, id, edit)))
+    return { count: 0, status: 'failed' }
+  return { count: 1, status: post?.status === 'published' ? 'unpublished' : 'done' }
+}

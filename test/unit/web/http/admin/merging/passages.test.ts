@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+
+import { renderPostMarkdown } from '../../../../../../src/content/markdown/markdown.ts'
+import {
+  markDifferences,
+  parsePassage,
+} from '../../../../../../src/web/http/admin/merging/passages.ts'
+
+const render = (source: string) => parsePassage(source, renderPostMarkdown(source))
+const compare = (text: string, other: string) => markDifferences(render(text), [render(other)])
+
+test('marks differing words inside formatting, without showing Markdown', () => {
+  expect(compare('[Rye](/rye) costs **6** & up', '[Rye](/rye) costs **7** & up')).toEqual({
+    html: '<p><u>Rye</u> costs <strong><mark>6</mark></strong> &amp; up</p>\n',
+  })
+})
+
+test.each([
+  ['a URL', 'Old [mill](/12)', 'New [mill](/21)'],
+  ['alt text', 'Old ![rye](/a.png)', 'New ![spelt](/a.png)'],
+  ['a comment', 'Old <!-- rye -->', 'New <!-- spelt -->'],
+  ['formatting', '*Rye* bread', 'Rye *bread*'],
+  ['a link definition', '[mill]: /rye', ''],
+])('also shows the Markdown of passages that differ in %s', (_, text, other) => {
+  expect(compare(text, other).source).toContain('<mark>')
+})
+
+test('a passage adds no scripts, ids, links, headings or controls to the page', () => {
+  const text = '# Title\n\n- [x] [a](/a) `<input>`\n\n<script>1</script><button>b</button>'
+  const { html, source } = compare(text, 'Other')
+  expect(html + source).not.toMatch(/<(?:script|a|h\d|input|button)\b| id=/)
+})
