@@ -95,6 +95,8 @@ export interface SaveResult {
 export interface SaveOptions extends WriteTuning, RetryOptions {
   /** Ids of the base revisions, or `*` for the current heads. */
   readonly ifMatch: readonly string[] | '*'
+  /** @internal The parents, if the input also includes later saves. `ifMatch` still identifies the request. */
+  readonly parents?: readonly string[] | undefined
   /** `replace`: PUT; `change`: PATCH. */
   readonly mode: 'replace' | 'change'
   /** The user to whom the revision is attributed. */

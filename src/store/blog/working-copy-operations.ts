@@ -8,6 +8,7 @@ import type {
   SyncResponse,
   SyncState,
 } from '../../common/collaboration/protocol.ts'
+import type { Heads } from '../../common/heads.ts'
 import type { PostFormValues } from './form-values.ts'
 import type { PostView } from './post-view.ts'
 
@@ -78,6 +79,48 @@ export interface PreparedSave {
   readonly writers: readonly string[]
   /** Open conflicts between earlier saves, both sides of which are in this version. Empty while an overlap is open. */
   readonly resolves: readonly string[]
+}
+
+/** @internal A version of a working copy, and its whole document. */
+export interface FormDocument {
+  readonly version: string
+  readonly update: string
+}
+
+/** @internal A form without JavaScript. */
+export interface SubmittedForm {
+  readonly displayed: FormDocument
+  /** Identifies the rendered page. A later submission of it replaces the earlier ones. */
+  readonly page: string
+  readonly values: PostFormValues
+}
+
+/** @internal The content that an editor is about to save. */
+export interface CapturedSave {
+  readonly account: string
+  /** The version that equals `values`, or empty. */
+  readonly version: string
+  readonly basedOn: Heads
+  readonly values: PostFormValues
+  /** The status that the save sets. */
+  readonly status: PostView['status'] | undefined
+}
+
+/** @internal */
+export interface SaveComparison {
+  /** The base, advanced over the later saves that the content includes. */
+  readonly parents: Heads
+  /** The saved post already has a later state of this content. */
+  readonly isSuperseded: boolean
+  /** An earlier version was saved with the same body, so only the version tells this save from a retry. */
+  readonly repeatsText: boolean
+  /** The saved post would have text that has since been deleted from the working copy. */
+  readonly hasDeletedText: boolean
+}
+
+/** @internal */
+export interface InspectedSave extends PreparedSave, SaveComparison {
+  readonly copy: WorkingCopyView | undefined
 }
 
 /** A `zone` parameter is the time zone in which form values show dates. */
@@ -155,6 +198,27 @@ export interface WorkingCopies {
     version: string,
     unsynced?: PostFormValues,
   ): Promise<PreparedSave>
+  /** @internal Like `prepareSave`, but also compares the content with later edits and revisions. */
+  inspectSave(postId: string, save: CapturedSave): Promise<InspectedSave>
+  /**
+   * @internal Stores the edits of a form. Idempotent.
+   * @param authorize - as in `sync`.
+   * @returns the form's document with its edits. If it has another epoch, they are `merged` by text, or left `outside`
+   *   if neither document has unsaved changes.
+   */
+  receiveForm(
+    postId: string,
+    account: string,
+    form: SubmittedForm,
+    authorize: (post: PostView | undefined, owner: string) => void,
+  ): Promise<FormDocument | 'merged' | 'outside' | 'discarded'>
+  /** @internal Sets the date, as typing it would. @returns the new version if `version` was current, or else `version`. */
+  setDate(
+    postId: string,
+    account: string,
+    version: string,
+    date: Pick<PostFormValues, 'at' | 'zone'>,
+  ): Promise<string>
   /** Call after that save, so that `version` stops counting as changed even if it produced no new revision. */
   finishSave(postId: string, version: string, revision: string): Promise<void>
   /** @internal Whether `version` descends from `earlier`, with no discard in between. */

@@ -79,11 +79,12 @@ export async function planSave(
   input: CheckedPost,
   options: SaveOptions,
 ): Promise<AuthorSavePlan> {
-  const parents = listParents(current, options)
+  const stated = listParents(current, options)
+  const parents = sortedUnique(options.parents ?? stated)
   const view = await readBase(context, current, parents)
   const resent = findResentBase(view, options)
   const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
-  const { nonce, ...identity } = identifyRequest(context, parents, input, options)
+  const { nonce, ...identity } = identifyRequest(context, stated, input, options)
   const requested = { ...toEdit(parents, completed, options, context, resent), nonce }
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const described = describeSave(options, identity, context.nowMs, [

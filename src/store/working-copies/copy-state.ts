@@ -162,14 +162,19 @@ export class CopyState {
     return ours !== undefined && theirs !== undefined && this.#typing.isLive(ours, theirs)
   }
 
-  async merge(account: string, { changes, basedOn }: WorkingCopyEdit): Promise<void> {
+  /** @param displayed - the values that were changed, if they are not those of `basedOn`. */
+  async merge(
+    account: string,
+    { changes, basedOn }: WorkingCopyEdit,
+    displayed?: FieldValues,
+  ): Promise<void> {
     // The drafts API does not require a base.
     const heads = basedOn.length > 0 ? basedOn : (this.post?.view.heads ?? [])
     const from = await readSavedContent(this.#core.history, this.post, heads)
     if (from === undefined) await this.#core.cluster.assertSettled(`revision ${basedOn.join()}`)
     const { fields } = from ?? emptyContent
-    const { title, body } = fields
-    const before: FieldValues = toFormValues(fields, zoneName(changes['zone'] ?? ''))
+    const before: FieldValues = displayed ?? toFormValues(fields, zoneName(changes['zone'] ?? ''))
+    const { title = '', body = '' } = before
     const changed = Object.entries(changes).filter(
       ([name, value]) => name === 'zone' || value !== before[name],
     )
@@ -211,6 +216,16 @@ export class CopyState {
     const tags = update(this.document?.content.changes['tags'])
     requireFieldsFit([['tags', tags]], [])
     this.#ensureDocument(account).edit(account, { tags })
+  }
+
+  /** @returns the new version if `version` was current, or else `version`. */
+  setFields(account: string, version: string, fields: FieldValues): string {
+    const { document } = this
+    if (document === undefined || this.#isDiscarded(version)) return version
+    requireFieldsFit(Object.entries(fields), [])
+    const isCurrent = document.content.version === version
+    document.edit(account, fields)
+    return isCurrent ? document.content.version : version
   }
 
   restore(account: string, changes: FieldValues): void {

@@ -68,12 +68,16 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
 
   async function update<T>(
     postId: string,
-    change: (state: CopyState) => T | Promise<T>,
+    change: (state: CopyState, replica: Replica) => T | Promise<T>,
     readingPost = readPost(postId),
   ): Promise<T> {
     const [found, replica] = await Promise.all([readingPost, getReplica(postId)])
     if (isErased(found)) throw new ErasedPostError(postId)
-    return replica.run({ post: unlessBlank(found?.merged), change, respond: (result) => result })
+    return replica.run({
+      post: unlessBlank(found?.merged),
+      change: (state) => change(state, replica),
+      respond: (result) => result,
+    })
   }
 
   const read: WorkingCopies['read'] = async (postId, zone) => {
@@ -208,6 +212,19 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     discard: (postId, version) => update(postId, (state) => state.discard(version)),
     prepareSave: (postId, account, version, unsynced) =>
       update(postId, (state) => state.prepareSave(account, version, unsynced)),
+    inspectSave: (postId, save) =>
+      update(postId, async (state, replica) => ({
+        ...(await state.prepareSave(save.account, save.version, undefined)),
+        ...(await (await import('./saves.ts')).compareSave(options.history, state, save)),
+        copy: state.document && replica.toView(state.document, save.values.zone),
+      })),
+    receiveForm: (postId, account, form, authorize) =>
+      update(postId, async (state) => {
+        authorize(state.post?.post, state.document === undefined ? account : state.owner)
+        return (await import('./forms.ts')).receiveForm(state, account, form)
+      }),
+    setDate: (postId, account, version, { at, zone }) =>
+      update(postId, (state) => state.setFields(account, version, { at, zone })),
     finishSave: (postId, version, revision) =>
       update(postId, (state) => state.finishSave(version, revision)),
     resolveOverlap: (postId, account, id, edit) =>

@@ -11,10 +11,12 @@ import { isPublic } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { toVersion } from '../../../../../buckets/seen.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { getHeads, isSameHeads } from '../../../../common/heads.ts'
 import { limits } from '../../../../common/limits.ts'
 import { isId } from '../../../../common/ids.ts'
 import type { PostInput, PostView, SaveOptions } from '../../../../store/blog/blog.ts'
 import { formatPlural } from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { hasRole, requireRole } from '../common/signed-in.ts'
@@ -56,6 +58,8 @@ interface Outcome {
   readonly failed: number
   /** The ids of the posts left unchanged because of a retraction that the user had not seen. */
   readonly skipped?: readonly string[]
+  /** The ids of the posts that were not published because they have an open overlap. */
+  readonly blocked?: readonly string[]
   /** The number of drafts that were not published because they have no title. */
   readonly untitled?: number
   /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
@@ -138,7 +142,7 @@ function planUnreachable(
   const undone = verifyOutcome(context, context.field('undo'))
   const isRetraction =
     undone !== undefined && (undone.status === 'published' || status === 'deleted')
-  const ifMatch = isRetraction && hasRole(role, 'editor') ? '*' : base?.revision.split('.')
+  const ifMatch = isRetraction && hasRole(role, 'editor') ? '*' : base && getHeads(base)
   return input && ifMatch && { id, post: undefined, input, options: { ifMatch, isForm: true } }
 }
 
@@ -151,6 +155,8 @@ interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
   readonly isSkipped: boolean
   /** It is to be published, but has no title. */
   readonly isUntitled?: boolean
+  /** It is to be published, but has an open overlap. */
+  readonly isBlocked?: boolean
 }
 
 async function readTarget(
@@ -184,7 +190,8 @@ async function readForPublishing(
   const { current, copy } = await readCurrentContent(context.web, post, { isStrict: true })
   if (current.title.trim() === '') return { ...target, isUntitled: true }
   if (copy === undefined) return target
-  if (copy.basedOn.join('.') !== post.revision) return undefined
+  if (copy.overlaps.length > 0) return { ...target, isBlocked: true }
+  if (!isSameHeads(copy.basedOn, getHeads(post))) return undefined
   const content = await buildInput(context, id, copy.values, post)
   checkPostInput(content, 'change')
   const together = { mark: copy.version, writers: copy.writers }
@@ -211,7 +218,7 @@ async function changeEach(
     const target = targets[at]
     if (target === undefined) failed++
     else if (target.isSkipped) skipped.push(id)
-    if (target === undefined || target.isSkipped || target.isUntitled === true) continue
+    if (target === undefined || target.isSkipped || target.isUntitled || target.isBlocked) continue
     const { post, content, together, isSlugImplicit = true } = target
     if (post === undefined) {
       const save = planUnreachable(context, id, change)
@@ -236,7 +243,7 @@ async function changeEach(
       id,
       post,
       input: { ...content, ...input },
-      options: { ifMatch: post.revision.split('.'), isForm: true, together, isSlugImplicit },
+      options: { ifMatch: getHeads(post), isForm: true, together, isSlugImplicit },
       writers: together?.writers,
       isFromStore: true,
       wasPublished: context.form.has('undo') && toPostsVersion([post]) === seen,
@@ -244,9 +251,14 @@ async function changeEach(
     })
   }
   const untitled = targets.filter((target) => target?.isUntitled === true).length
+  const blocked = changes.flatMap(([id], at) => (targets[at]?.isBlocked === true ? id : []))
+  const warnings = [
+    describeUntitled(context, untitled) ?? [],
+    await describeBlocked(context, blocked),
+  ]
   const results = await saveOrPublish(context, saves, {
     onError: ignoreStoreError,
-    warning: describeUntitled(context, untitled),
+    warning: warnings.flat().join(' ') || undefined,
   })
   if (results instanceof Response) return results
   const undo = saves.flatMap(({ id, back }, at): Outcome['undo'] => {
@@ -262,7 +274,7 @@ async function changeEach(
   )
   const deferred = saves.filter(({ post }, at) => post === undefined && results[at] !== undefined)
   const changed = undo.length + repeated.length + deferred.length
-  return { changed, failed, skipped, untitled, scheduled, undo }
+  return { changed, failed, skipped, blocked, untitled, scheduled, undo }
 }
 
 function describeUntitled(
@@ -371,7 +383,7 @@ export function BulkActionNotice({
   if (outcome === undefined) return null
   const { changed, failed, undo, renamed, untitled = 0, scheduled = 0, isMore = false } = outcome
   const skipped = outcome.skipped?.length ?? 0
-  const notChanged = failed + skipped + untitled
+  const notChanged = failed + skipped + untitled + (outcome.blocked?.length ?? 0)
   const { locale } = context
   const { posts: messages, moderation } = locale.admin
   // Scheduled posts are not public yet, so the notice must not call them published.
@@ -413,8 +425,18 @@ export function BulkActionNotice({
   )
 }
 
+/** The titles of the skipped posts, and a message for each blocked one. */
 export async function readSkippedTitles(context: AdminContext): Promise<readonly string[]> {
-  const ids = verifyOutcome(context, context.c.req.query('done'))?.skipped ?? []
+  const { skipped = [], blocked = [] } = verifyOutcome(context, context.c.req.query('done')) ?? {}
+  return [...(await readTitles(context, skipped)), ...(await describeBlocked(context, blocked))]
+}
+
+async function describeBlocked(context: AdminContext, ids: readonly string[]): Promise<string[]> {
+  const { blockedInBulk } = context.locale.admin.workingCopy
+  return (await readTitles(context, ids)).map((title) => fill(blockedInBulk, { title }))
+}
+
+async function readTitles(context: AdminContext, ids: readonly string[]): Promise<string[]> {
   const names = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
     const post = await readChangeable(context, id)
     return typeof post === 'object' ? readPostName(context, post) : []

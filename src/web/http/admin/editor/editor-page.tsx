@@ -37,6 +37,8 @@ import {
   type FormFieldName,
   formFieldNames,
 } from './post-form.ts'
+import { formatHeads, type Heads } from '../../../../common/heads.ts'
+import { formatSource, type Source } from './save-request.ts'
 import { toolbarProps, BottomAction, EditorToolbar } from './toolbar.tsx'
 import type { SyncState } from '../../../../common/collaboration/protocol.ts'
 import { Form } from '../../pages/form.tsx'
@@ -134,10 +136,9 @@ export interface EditorState {
   readonly post: PostView | undefined
   /** The values of the form's fields. */
   readonly typed: PostFormValues
-  /** The dot-separated revision ids that `typed` is based on. Empty for a new post. */
-  readonly was: string
-  /** The version of the working copy that `typed` is based on. */
-  readonly copy?: string
+  /** The revisions that `typed` is based on. Empty for a new post. */
+  readonly basedOn: Heads
+  readonly source: Source
   /** Undefined if the form shows rejected input instead of the working copy. */
   readonly sync?: SyncState
   readonly errors?: FieldErrors
@@ -240,7 +241,7 @@ const advancedFields = ['relations', 'aliases'] as const
 type SeparateField = 'title' | 'body' | 'exact' | 'zone' | (typeof advancedFields)[number]
 
 export function EditorPage({ context, ...state }: EditorState & { context: AdminContext }): Child {
-  const { post, typed, was, errors = new Map<string, string>() } = state
+  const { post, typed, basedOn, source, errors = new Map<string, string>() } = state
   const { name: writer, role } = context.signedIn
   const { settings, tags } = context.web.layoutCache.cached()
   const postId = getPostId(context)
@@ -324,7 +325,8 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       {/* Enter in a field presses the first button. Outside a dialog, this one does nothing. It cannot be disabled,
           because Chromium then presses the next button if the field is a checkbox or a radio button. */}
       {raw('<button type="submit" formmethod="dialog" hidden></button>')}
-      <Hidden was={was} writer={writer} copy={state.copy} audience={state.audience} />
+      <Hidden was={formatHeads(basedOn)} writer={writer} audience={state.audience} />
+      <Hidden {...formatSource(source)} />
       <Hidden exact={typed.exact} zone={typed.zone} />
       <EditorToolbar
         {...bar}

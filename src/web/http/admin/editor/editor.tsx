@@ -21,7 +21,7 @@ import {
 import { isId } from '../../../../common/ids.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { requireFound, WebError, logFailure } from '../../request/problem.ts'
-import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../i18n/locale.ts'
+import { localiseReason } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import {
   adminPage,
@@ -38,12 +38,10 @@ import {
   readEditableOrNewPost,
 } from '../common/post-access.ts'
 import { requirePostAccess, hasRole } from '../common/signed-in.ts'
-import { crosspostPath, editorPath, importPath, conflictsPath } from '../common/paths.ts'
-import { readPlan } from '../publishing/plan.ts'
+import { crosspostPath, editorPath, importPath } from '../common/paths.ts'
 import { parseAudience, readLastAudience } from '../publishing/publish.ts'
 import { readForSave, recordAccess, requireCopyAccess } from './edit-access.ts'
 import { EditorPage, type EditorState } from './editor-page.tsx'
-import { readBaseRevisions, readSaveAction, readFormValues } from './post-form.ts'
 import { SyncNotice } from '../diff/diff-view.tsx'
 import {
   buildSaveResponse,
@@ -52,13 +50,13 @@ import {
   SaveNotice,
   sealSave,
 } from './save-notice.tsx'
-import { readVersions } from './store-autosave.ts'
 import { readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
 import { Notice, linkTo } from '../common/components.tsx'
 import { getTimeZone, readCurrentContent } from '../../queries/current-draft.ts'
 import { PresenceNotice, readOtherEditors } from './presence.tsx'
 import { PreviewResetNotice } from './reset-preview-link.tsx'
-import { isMergedInCopy, savePost } from './save-post.ts'
+import { isMergedInCopy, receiveSave, savePost } from './save-post.ts'
+import { parseSaveRequest, type Content } from './save-request.ts'
 import { applyCopyAction, isCopyAction } from './working-copy-actions.ts'
 import { readCopyNotices, readUnpublishedChanges } from './working-copy-notices.tsx'
 
@@ -77,23 +75,6 @@ function renderEditor(context: AdminContext, state: EditorState, status = 200): 
   })
 }
 
-function Conflicts({ post }: { post: PostView }): Child {
-  const { id, conflicts } = post
-  if (conflicts.length === 0) return null
-  const locale = useLocale()
-  const messages = useAdminMessages().editor
-  const settle = (
-    <a href={conflictsPath(id)}>
-      {formatPlural(locale, messages.resolveConflicts, conflicts.length)}
-    </a>
-  )
-  return (
-    <div class="notice bad">
-      <p>{fillWith(messages.conflicts, { settle })}</p>
-    </div>
-  )
-}
-
 /** The welcome notice for the first post of a new blog. */
 function greeting({ web, c, signedIn, locale }: AdminContext): Child {
   if (c.req.query('new') !== 'first') return null
@@ -103,7 +84,7 @@ function greeting({ web, c, signedIn, locale }: AdminContext): Child {
   return <Notice>{fillWith(message, { site, import: linkTo(importPath) })}</Notice>
 }
 
-/** Shows the outcome of the last save, or else any open conflicts. */
+/** Shows the outcome of the last save. */
 function postNotices(context: AdminContext, post: PostView): Child {
   const { web, c, locale } = context
   const { history, publishing } = locale.admin
@@ -117,7 +98,8 @@ function postNotices(context: AdminContext, post: PostView): Child {
     c.req.query('outdated') !== undefined && (
       <Notice isBad>{publishing.statusChanged[post.status]}</Notice>
     ),
-    saved ?? <Conflicts post={post} />,
+    c.req.query('edited') !== undefined && <Notice isBad>{publishing.outdated}</Notice>,
+    saved,
     <SyncNotice post={post} />,
   ]
 }
@@ -159,8 +141,13 @@ export async function show(context: AdminContext): Promise<Response> {
   const response = await renderEditor(context, {
     post,
     typed: copy.values,
-    was: state.was,
-    copy: copy.version,
+    basedOn: copy.basedOn,
+    source: {
+      kind: 'form',
+      version: copy.version,
+      update: state.update,
+      page: web.blog.posts.freshId(),
+    },
     sync: state,
     audience: parseAudience(c.req.query('audience')),
     unpublished,
@@ -173,6 +160,9 @@ export async function show(context: AdminContext): Promise<Response> {
       ),
     notices: [
       post === undefined ? greeting(context) : postNotices(context, post),
+      c.req.query('blocked') !== undefined && copy.overlaps.length > 0 && (
+        <Notice isBad>{context.locale.admin.workingCopy.blocked}</Notice>
+      ),
       !isConfirmed && <Notice isNeutral>{context.locale.admin.workingCopy.unconfirmed}</Notice>,
     ],
   })
@@ -185,11 +175,12 @@ export async function show(context: AdminContext): Promise<Response> {
  * match the post.
  */
 async function clearAutosaves(
-  { web, form, signedIn, c }: AdminFormContext,
+  { web, signedIn, c }: AdminFormContext,
   id: string,
+  autosaves: readonly string[],
 ): Promise<void> {
   try {
-    await web.blog.drafts.settle(id, signedIn.name, readVersions(form, 'held'))
+    await web.blog.drafts.settle(id, signedIn.name, autosaves)
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     logFailure(web, c, error)
@@ -199,19 +190,23 @@ async function clearAutosaves(
 export async function save(context: AdminFormContext): Promise<Response> {
   const { web, c, form } = context
   const id = getPostId(context)
+  const request = parseSaveRequest(context)
+  let { content } = request
   try {
     requireSameUser(context)
-    if (isCopyAction(form)) return await applyCopyAction(context)
-    const saved = await savePost(context)
+    if (isCopyAction(form)) return await applyCopyAction(context, request)
+    const received = await receiveSave(context, request)
+    content = received.content
+    const saved = await savePost(context, received)
     if (saved instanceof Response) return saved
     recordSeenRevision(context, saved.post)
     recordAccess(context, saved.post)
-    await clearAutosaves(context, id)
+    await clearAutosaves(context, id, request.autosaves)
     // Update also publishes, for example if it releases a scheduled post.
-    const action = readPlan(context)?.[0]?.action === 'publish' ? 'publish' : readSaveAction(form)
-    const sent = readFormValues(form)
+    const action = request.step?.planned?.action === 'publish' ? 'publish' : request.action
+    const sent = content.values
     if (wantsJson(c)) {
-      const repeat = form.has('ifDraft') && (await isMergedInCopy(context, saved.post))
+      const repeat = request.isDraftOnly && (await isMergedInCopy(context, saved.post))
       return c.json({
         ...(await buildSaveResponse(context, saved, sent, action)),
         ...(repeat && { repeat }),
@@ -221,19 +216,23 @@ export async function save(context: AdminFormContext): Promise<Response> {
     return c.redirect(`${editorPath(id)}?done=${done}`, 303)
   } catch (error) {
     if (wantsJson(c) || (isCopyAction(form) && !form.has('body'))) throw error
-    return showRejectedForm(context, error)
+    return showRejectedForm(context, content, error)
   }
 }
 
 /** Shows the form again with its input and the reason why it was not saved. */
-async function showRejectedForm(context: AdminFormContext, error: unknown): Promise<Response> {
+async function showRejectedForm(
+  context: AdminFormContext,
+  content: Content,
+  error: unknown,
+): Promise<Response> {
   const { locale } = context
   const messages = locale.admin.editor
+  const detached = { kind: 'detached', version: '', isMerged: false } as const
   if (error instanceof WebError && error.code === 'BLOG_DISCARDED') {
     // Having seen this notice, the user may deliberately save the text again.
-    context.form.set('copy', '')
     const notices = <Notice isBad>{locale.admin.workingCopy.discardedForm}</Notice>
-    return showSubmittedForm(context, { notices }, 409)
+    return showSubmittedForm(context, { ...content, source: detached }, { notices }, 409)
   }
   const isOtherUser = error instanceof WebError && error.code === 'BLOG_OTHER_WRITER'
   const isRejected = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
@@ -244,6 +243,8 @@ async function showRejectedForm(context: AdminFormContext, error: unknown): Prom
   const errors = isRejected ? toFieldErrors(error, locale) : new Map<string, string>()
   return showSubmittedForm(
     context,
+    // A damaged document would be rejected again.
+    errors.has('displayed') ? { ...content, source: detached } : content,
     { errors, notices: <Notice isBad>{why}</Notice> },
     isRejected ? 422 : 409,
   )
@@ -251,15 +252,15 @@ async function showRejectedForm(context: AdminFormContext, error: unknown): Prom
 
 async function showSubmittedForm(
   context: AdminFormContext,
+  { values, basedOn, source }: Content,
   problems: Pick<EditorState, 'errors' | 'notices'>,
   status: number,
 ): Promise<Response> {
-  const { form } = context
   const state = {
-    post: readBaseRevisions(form).length === 0 ? undefined : (await readForSave(context)).post,
-    typed: readFormValues(form),
-    was: form.get('was') ?? '',
-    copy: form.get('copy') ?? '',
+    post: basedOn.length === 0 ? undefined : (await readForSave(context)).post,
+    typed: values,
+    basedOn,
+    source,
     audience: readLastAudience(context),
     ...problems,
   }

@@ -11,6 +11,7 @@ import {
   isPublic,
   type Publication,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
+import { parseHeads, type Heads } from '../../../../common/heads.ts'
 import { zoneName } from '../../../../common/time-zone.ts'
 import type { PostInput } from '../../../../store/blog/blog.ts'
 import {
@@ -98,8 +99,8 @@ export function readSnapshot(form: URLSearchParams): string {
 }
 
 /** Reads the revisions that the form is based on. A new post has none. */
-export function readBaseRevisions(form: URLSearchParams): readonly string[] {
-  return (form.get('was') ?? '').split('.').filter((id) => id !== '')
+export function readBaseRevisions(form: URLSearchParams): Heads {
+  return parseHeads(form.get('was') ?? '')
 }
 
 /** The status shown to users. A scheduled post is a published one with a future date. */

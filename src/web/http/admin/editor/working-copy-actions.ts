@@ -4,6 +4,7 @@
  *     discard            reverts to the saved post, unless that is an empty draft
  *     restore, dismiss   merges or hides an offered snapshot
  *     revert             replaces the content with a snapshot
+ *     resolve            resolves an overlap or a conflict
  *     take, drop         merges or archives one of the user's private drafts
  *     step=back, store   only stores the form, for browsers without JavaScript
  *     store=reset-preview-link   also resets the preview link
@@ -20,16 +21,19 @@ import { requireFound } from '../../request/problem.ts'
 import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
 import { postsPath } from '../common/paths.ts'
 import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
+import { resolveInEditor } from '../merging/resolve-in-editor.ts'
 import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited } from './first-edit.ts'
-import { readFormValues, toFormValues } from './post-form.ts'
+import { toFormValues } from './post-form.ts'
 import { resetPreviewLink } from './reset-preview-link.tsx'
-import { discardedError, formatEditorPath, markDateUnsynced, mergeForm } from './save-post.ts'
+import { formatEditorPath } from './save-post.ts'
+import type { SaveRequest } from './save-request.ts'
+import { discardedError, mergeContent, storeContent } from './store-content.ts'
 import { matchesStoredPost, storeAutosave } from './store-autosave.ts'
 import { resetPreviewAction } from './toolbar.tsx'
 
-const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store']
+const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store', 'resolve']
 
 export const isCopyAction = (form: URLSearchParams): boolean =>
   form.get('step') === 'back' || buttons.some((name) => form.has(name))
@@ -69,22 +73,21 @@ export async function requireSnapshot(
 }
 
 /** Preserves the input of a form that was not synced. */
-async function storeForm(context: AdminFormContext, post: PostView | undefined): Promise<void> {
-  const { web, form, signedIn } = context
-  markDateUnsynced(context)
-  if (form.has('synced') || !form.has('body')) return
-  const [id, version] = [getPostId(context), form.get('copy')]
-  // Text from a tab running an older release is private.
-  if (version === null) {
+async function storeForm(
+  context: AdminFormContext,
+  request: SaveRequest,
+  post: PostView | undefined,
+): Promise<void> {
+  if (!context.form.has('body')) return
+  const { source, values } = request.content
+  if (source.kind === 'private') {
     await storeAutosave(context, post, await readAutosaves(context, post))
     return
   }
-  const changes = readFormValues(form)
-  if (post === undefined && matchesStoredPost(changes, post)) return
-  const { workingCopies } = web.blog
-  const prepared = await workingCopies.prepareSave(id, signedIn.name, version, changes)
-  if (prepared.isDiscarded) throw discardedError()
-  if (prepared.version === undefined) await mergeForm(context)
+  if (post === undefined && matchesStoredPost(values, post)) return
+  const { state } = await storeContent(context, request, post)
+  if (state === 'discarded') throw discardedError()
+  if (state === 'outside') await mergeContent(context, request, post)
 }
 
 /** @param selected - a private draft's id, or `saved` to archive them all. */
@@ -113,11 +116,14 @@ async function takePrivateDraft(
   if (active.includes(draft)) await drafts.archive(postId, signedIn.name, [selected])
 }
 
-export async function applyCopyAction(context: AdminFormContext): Promise<Response> {
+export async function applyCopyAction(
+  context: AdminFormContext,
+  request: SaveRequest,
+): Promise<Response> {
   const { web, c, form, field, signedIn } = context
   const { workingCopies, drafts } = web.blog
   const [id, account] = [getPostId(context), signedIn.name]
-  const isNew = form.get('was') === ''
+  const isNew = form.has('was') && request.content.basedOn.length === 0
   // Discarding does not depend on the post, so it works while the post is unreachable.
   const { post, isAbsent } =
     form.has('discard') && !isNew
@@ -126,8 +132,9 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   const copy = await readEditableCopy(context, post)
   const wouldEmptyDraft = post !== undefined && post.status !== 'published' && hasNoSavedText(post)
   if (form.has('discard') && !wouldEmptyDraft) await workingCopies.discard(id, field('copy'))
-  else await storeForm(context, post)
+  else await storeForm(context, request, post)
 
+  if (form.has('resolve')) return resolveInEditor(context, post)
   if (field('store') === resetPreviewAction) return resetPreviewLink(context, requireFound(post))
   if (form.has('restore')) {
     await workingCopies.merge(id, account, await requireSnapshot(context, copy, field('restore')))

@@ -46,7 +46,7 @@ export interface IntendedSave {
   readonly reviewed?: PostFields | undefined
   /** The form was updated with edits that were made while the publish step was open. */
   readonly isEditedSinceStep?: boolean
-  readonly readBaseline?: () => Promise<Baseline | undefined>
+  readonly baseline?: Baseline | undefined
   /** The post's date according to the form. Used if the post is unreachable. */
   readonly savedDate?: string | undefined
   /** The accounts whose changes to the working copy are in `input`. */

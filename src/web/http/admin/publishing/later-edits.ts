@@ -8,16 +8,14 @@
 import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { wordPatches } from '../../../../../buckets/text/patches.ts'
 import { shortHash } from '../../../../common/ids.ts'
-import type { PostView } from '../../../../store/blog/blog.ts'
+import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import type { PostView, WorkingCopyView } from '../../../../store/blog/blog.ts'
 import {
   collectFieldNames,
   toFormValues,
   type PostFormValues,
 } from '../../../../store/blog/form-values.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-
-/** The number of recent revisions that are searched for the one that the step showed. */
-const revisionsSearched = 20
 
 const textNames = ['title', 'body'] as const
 /** `exact` and `zone` qualify the date, and the default of `math` follows the body. */
@@ -39,8 +37,8 @@ export interface Baseline extends Comparison {
   readonly version: string | undefined
 }
 
-export interface EditorForm {
-  readonly id: string
+interface EditorForm {
+  readonly copy: WorkingCopyView | undefined
   readonly post: PostView | undefined
   readonly values: PostFormValues
   /** The version of the working copy that equals `values`, if there is one. */
@@ -86,19 +84,9 @@ function applyRemovals(text: string, stored: string, own: readonly Range[]): str
   return result + text.slice(end)
 }
 
-async function readStored({ web }: AdminContext, { id, post, values }: EditorForm) {
-  const copy = await web.blog.workingCopies.read(id, values.zone)
-  const saved = post && toFormValues(post, values.zone)
-  return { copy, saved, stored: copy?.values ?? saved }
-}
-
-export async function readBaseline(
-  context: AdminContext,
-  form: EditorForm,
-): Promise<Baseline | undefined> {
-  const { copy, stored } = await readStored(context, form)
-  const versions = { revision: form.post?.revision, version: copy?.version }
-  return stored && { ...compare(form.values, stored), ...versions }
+export function toBaseline({ post, copy, values }: EditorForm): Baseline | undefined {
+  const stored = copy?.values ?? (post && toFormValues(post, values.zone))
+  return stored && { ...compare(values, stored), revision: post?.revision, version: copy?.version }
 }
 
 /** @returns undefined if the form can be published as it is. */
@@ -107,19 +95,17 @@ export async function findLaterEdits(
   form: EditorForm,
   baseline: Baseline | undefined,
 ): Promise<LaterEdits | undefined> {
-  const { posts, workingCopies } = context.web.blog
-  const { id, post, values } = form
-  const { copy, saved, stored } = await readStored(context, form)
+  const { workingCopies } = context.web.blog
+  const { post, copy, values } = form
+  const saved = post && toFormValues(post, values.zone)
+  const stored = copy?.values ?? saved
   if (stored === undefined) return undefined
-  const includesPost = copy === undefined || copy.basedOn.join('.') === post?.revision
+  const includesPost =
+    copy === undefined || (post !== undefined && isSameHeads(copy.basedOn, getHeads(post)))
   const includesVersion = async (version: string | undefined): Promise<boolean> =>
     copy !== undefined && version !== undefined && workingCopies.includes(copy.version, version)
-  const includesBaseline = async ({ version, revision = '' }: Baseline): Promise<boolean> => {
-    if (version !== undefined) return includesVersion(version)
-    if (!includesPost || post?.revision === revision) return includesPost
-    const { revisions = [] } = (await posts.revisions(id, { limit: revisionsSearched })) ?? {}
-    return revision.split('.').every((head) => revisions.some((each) => each.id === head))
-  }
+  const includesBaseline = async ({ version, revision }: Baseline): Promise<boolean> =>
+    version === undefined ? includesPost && post?.revision === revision : includesVersion(version)
 
   const isInCopy = await includesVersion(form.version)
   const hasBaseline = baseline !== undefined && (await includesBaseline(baseline))

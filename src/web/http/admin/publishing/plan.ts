@@ -7,6 +7,7 @@ import {
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { formatHeads, getHeads, isSameHeads, parseHeads } from '../../../../common/heads.ts'
 import type { RevisionView } from '../../../../store/blog/revision-views.ts'
 import { fill } from '../../i18n/messages.ts'
 import { postPath } from '../../urls/links.ts'
@@ -60,19 +61,15 @@ function hashContent(fields: PostFields): string {
 }
 
 /** @param shown - the slug that the post will get, if known. */
-export function planPost(
-  consequences: Consequences,
-  shown: string | undefined,
-  baseline: Baseline | undefined,
-): PlannedPost {
+export function planPost(consequences: Consequences, shown: string | undefined): PlannedPost {
   const { save, next, action, becomesListed } = consequences
-  const { id, post, options } = save
+  const { id, post, options, baseline } = save
   return {
     id,
     action,
     becomesListed,
     revision: post?.revision ?? '',
-    parents: 'ifMatch' in options ? [options.ifMatch].flat().sort().join('.') : '',
+    parents: 'ifMatch' in options ? formatHeads([options.ifMatch].flat().sort()) : '',
     contentHash: hashContent(next),
     publishedAt: next.publishedAt,
     requestedSlug: next.slug,
@@ -85,7 +82,7 @@ export function planPost(
 /** Finds the revision that an earlier submission of the plan has saved. */
 export function findApplied(
   context: AdminFormContext,
-  { id, parents, contentHash, publishedAt, slug }: PlannedPost,
+  { id, parents, revision: shown, contentHash, publishedAt, slug }: PlannedPost,
 ): Promise<RevisionView | undefined> {
   const { posts } = context.web.blog
   const isPlanned = ({ fields, savedAt }: RevisionView): boolean =>
@@ -96,7 +93,11 @@ export function findApplied(
   const search = async (): Promise<RevisionView | undefined> => {
     const history = await posts.revisions(id, { limit: revisionsSearched })
     for (const summary of history?.revisions ?? []) {
-      if (summary.by !== context.signedIn.name || summary.parents.join('.') !== parents) continue
+      // The save also descends from the revisions whose text it includes.
+      const hasParents = [parents, shown || parents].some((ids) =>
+        isSameHeads(summary.parents, parseHeads(ids)),
+      )
+      if (summary.by !== context.signedIn.name || !hasParents) continue
       const revision = await posts.revisionAt(id, summary.id)
       if (revision !== undefined && isPlanned(revision)) return revision
     }
@@ -124,7 +125,7 @@ export function isEmailOverridden(
   planned: PlannedPost,
   post: IntendedSave['post'],
 ): boolean {
-  const isStale = planned.parents !== post?.revision.split('.').sort().join('.')
+  const isStale = !isSameHeads(parseHeads(planned.parents), getHeads(post))
   return isStale && post?.webOnly === true && field('audience') === 'email'
 }
 

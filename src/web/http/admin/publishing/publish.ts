@@ -13,7 +13,6 @@ import { mapConcurrent } from '../../../../common/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { Posts, SaveResult } from '../../../../store/blog/blog.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
-import { attempt } from '../common/best-effort.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { confirmationPage } from './confirmation-page.tsx'
 import {
@@ -159,7 +158,7 @@ async function review(
 async function confirm(
   context: AdminFormContext,
   saves: readonly IntendedSave[],
-  { warning, beforeStep }: PublishOptions,
+  { warning }: PublishOptions,
 ): Promise<Response | readonly IntendedSave[]> {
   const { c, field, signedIn, locale } = context
   // Contributors need no confirmation, because their attempt to publish is rejected.
@@ -170,11 +169,7 @@ async function confirm(
   if (approved !== undefined) return approved
   if (wantsJson(c)) return c.json({ confirm: true })
 
-  await beforeStep?.()
-  const [slugs, baselines] = await Promise.all([
-    forecastSlugs(context, posts),
-    attempt(context, Promise.all(posts.map(async ({ save }) => save.readBaseline?.()))),
-  ])
+  const slugs = await forecastSlugs(context, posts)
   // The URL with the post's id always resolves.
   const shown = posts.map((post, at) => ({
     ...post,
@@ -193,7 +188,7 @@ async function confirm(
     return isDateChanged(context) ? { text: messages.dateChanged, isBad: false } : undefined
   }
   const audience = readLastAudience(context)
-  const plan = posts.map((post, at) => planPost(post, slugs[at], baselines?.[at]))
+  const plan = posts.map((post, at) => planPost(post, slugs[at]))
   return confirmationPage(context, {
     posts: shown,
     emails,
@@ -210,8 +205,6 @@ interface PublishOptions {
   readonly onError?: (error: unknown) => undefined
   /** Shown on the publish step. */
   readonly warning?: string | undefined
-  /** Runs if the publish step is about to be shown, and may change the form that it resubmits. */
-  readonly beforeStep?: () => Promise<void>
 }
 
 /**

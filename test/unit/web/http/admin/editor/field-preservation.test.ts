@@ -226,6 +226,8 @@ test('the browser’s local backup covers every content field of the form', asyn
     'was',
     'writer',
     'copy',
+    'displayed',
+    'page',
   ])
 })
 

@@ -105,12 +105,11 @@ test('TryGhost/Ghost#30514: a conflicting save preserves both versions', async (
   hers.type('body', (body) => body.replace('One.', 'Her long and careful beginning.'))
   his.type('body', (body) => body.replace('One.', 'His.'))
   await hers.press('keep')
-  expect(await his.press('keep')).toMatch(
-    /Your changes conflict with changes by ana ?\. Both versions/i,
-  )
-  expect((await readCurrent(post)).body).toMatch(/^His\./)
+  expect(await his.press('keep')).toMatch(/conflict/i)
+  expect((await readCurrent(post)).body).toMatch(/^Her long and careful beginning\./)
   const page = await (await ana.get(`/admin/posts/${post.id}/conflicts`)).text()
   expect(plainText(page)).toContain('Her long and careful beginning')
+  expect(plainText(page)).toContain('His')
 })
 
 test('WordPress/gutenberg#16854: a second editor does not lock out the first', async () => {

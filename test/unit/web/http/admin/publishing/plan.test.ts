@@ -220,9 +220,12 @@ describe('the editor’s publish step', () => {
       const form = await openForm(id)
       await type(id, { body: 'Call 5550199 today\n\nNotes' })
       const step = await press(id, { ...form, body: 'Please Call 5550199 today' })
-      await type(id, { body: 'Call today\n\nNotes' })
+      await type(id, { body: 'Please Call today\n\nNotes' })
       await (await step.confirm(fields)).confirm()
-      expect(await read(id)).toMatchObject({ status: 'published', body: 'Please Call today' })
+      expect(await read(id)).toMatchObject({
+        status: 'published',
+        body: 'Please Call today\n\nNotes',
+      })
     },
   )
 
@@ -230,7 +233,7 @@ describe('the editor’s publish step', () => {
     ['Flour', {}],
     ['', { step: 'back' }],
   ])(
-    'offers a conflicting edit of %j as a private draft until it is submitted with %j',
+    'merges a form’s edit of autosaved text once if the saved body is %j and the step is submitted with %j',
     async (body, fields) => {
       const id = await create({ body })
       await type(id, { body: 'Call today' })
@@ -238,8 +241,7 @@ describe('the editor’s publish step', () => {
       await type(id, { body: 'Call today\n\nNotes' }, 'ben')
       const step = await press(id, { ...form, body: 'Please Call today' })
       const editor = { location: `/admin/posts/${id}` }
-      expect(await type(id)).toMatchObject({ body: 'Call today\n\nNotes' })
-      expect(await follow(editor)).toContain('Continue editing')
+      expect(await type(id)).toMatchObject({ body: 'Please Call today\n\nNotes' })
       await step.confirm(fields)
       expect(await follow(editor)).not.toContain('Continue editing')
       expect((await type(id))['body']?.match(/Please/g)).toHaveLength(1)

@@ -1,0 +1,12 @@
+/** The ids of the revisions that make up one state of a post. Forms, ETags and `PostView.revision` join them with dots. */
+export type Heads = readonly string[]
+
+export const parseHeads = (text: string): Heads => text.split('.').filter((id) => id !== '')
+
+export const formatHeads = (heads: Heads): string => heads.join('.')
+
+export const getHeads = (post: { readonly revision: string } | undefined): Heads =>
+  parseHeads(post?.revision ?? '')
+
+export const isSameHeads = (a: Heads, b: Heads): boolean =>
+  a.every((id) => b.includes(id)) && b.every((id) => a.includes(id))

@@ -1,0 +1,175 @@
+/**
+ * A form without JavaScript is an editor that has been offline since it was displayed. It submits the document that it
+ * displayed. Its edits are applied to that document, which then joins the working copy like any editor's.
+ *
+ *     forms   Y.Map: Yjs client → the submission that it wrote
+ *
+ * These records identify a retry, and let a page that is submitted again after Back continue from its last submission.
+ *
+ * Invariant: a client id is a hash of everything that determines its items, so all servers write the same ones.
+ */
+
+import { fromBase64, toBase64 } from 'lib0/buffer'
+import * as Y from 'yjs'
+import { z } from 'zod'
+
+import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
+import {
+  applyUpdate,
+  encodeUpdate,
+  formatVersion,
+  isTextName,
+  readFields,
+  textNames,
+  writeFieldEntries,
+} from '../../common/collaboration/document.ts'
+import type { FieldValues } from '../../common/collaboration/protocol.ts'
+import { InvalidInputError } from '../../common/errors.ts'
+import { sha256 } from '../../common/ids.ts'
+import type { FormDocument, SubmittedForm } from '../blog/blog.ts'
+import { formatBase, readBase } from './base.ts'
+import type { CopyState } from './copy-state.ts'
+import { requireFieldsFit } from './field-limits.ts'
+import { parseEpoch } from './versions.ts'
+import { applyPatches, firstServerClient, isPlainUpdate, writeAs } from './yjs-items.ts'
+
+const submissionSchema = z.object({
+  /** A hash of the account and the rendered page. */
+  page: z.string(),
+  /** A hash of the submitted document and values. */
+  request: z.string(),
+  /** The number of earlier submissions of the page. */
+  index: z.number(),
+  /** A Yjs update with only its deletions, because a document does not record who deleted what. */
+  deletions: z.string().refine(isPlainUpdate),
+})
+
+type Submission = z.infer<typeof submissionSchema> & { readonly client: number }
+
+/** Unlike canonical JSON, this accepts lone surrogates. */
+const hash = (...inputs: readonly unknown[]): string => sha256(JSON.stringify(inputs)).slice(0, 16)
+
+function decode(update: string): Y.Doc {
+  const doc = new Y.Doc()
+  applyUpdate(doc, update)
+  return doc
+}
+
+function readValues(doc: Y.Doc, zone: string): FieldValues {
+  return { ...readFields(doc, formatBase(readBase(doc), zone)), body: doc.getText('body').toJSON() }
+}
+
+/** A form omits empty custom fields, and normalises line breaks. */
+function findChanges(before: FieldValues, after: FieldValues): FieldValues {
+  const names = Object.keys({ ...before, ...after }).filter(
+    (name) => name !== 'zone' && name !== 'exact',
+  )
+  const changed = names.filter((name) => normaliseText(before[name] ?? '') !== (after[name] ?? ''))
+  return Object.fromEntries(changed.sort().map((name) => [name, after[name] ?? '']))
+}
+
+function listSubmissions(doc: Y.Doc, page: string): readonly Submission[] {
+  return [...doc.getMap('forms')].flatMap(([client, value]) => {
+    const { data } = submissionSchema.safeParse(value)
+    return data?.page === page ? { ...data, client: Number(client) } : []
+  })
+}
+
+/** Copies the edits of these submissions, and nobody else's. */
+function replay(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc): void {
+  const vector = Y.decodeStateVector(Y.encodeStateVector(source))
+  // An update ends with all of its document's deletions. An empty list of items or deletions is one zero byte.
+  const deletionBytes = Y.encodeStateAsUpdate(source, Y.encodeStateVector(vector)).length - 1
+  for (const { client } of submissions) vector.delete(client)
+  const update = Y.encodeStateAsUpdate(source, Y.encodeStateVector(vector))
+  Y.applyUpdate(target, Buffer.concat([update.subarray(0, -deletionBytes), Buffer.of(0)]))
+  for (const { deletions } of submissions) Y.applyUpdate(target, fromBase64(deletions))
+}
+
+function writeSubmission(
+  doc: Y.Doc,
+  record: Pick<Submission, 'page' | 'request' | 'index'>,
+  { account, saved, changes }: { account: string; saved: FieldValues; changes: FieldValues },
+): void {
+  const fields = Object.entries(changes).filter(([name]) => !isTextName(name))
+  const patches = textNames.map((name) => {
+    const text = doc.getText(name).toJSON()
+    return [name, wordPatches(text, changes[name] ?? text)] as const
+  })
+  const id = hash(encodeUpdate(doc), record, saved, fields, patches)
+  const client = firstServerClient + Number.parseInt(id.slice(0, 12), 16)
+  let deletions = ''
+  doc.once('update', (update) => {
+    deletions = toBase64(Y.diffUpdate(update, Y.encodeStateVector(doc)))
+  })
+  writeAs(doc, client, () => {
+    for (const [name, each] of patches) applyPatches(doc.getText(name), each)
+    writeFieldEntries(doc, saved, Object.fromEntries(fields))
+    doc.getMap('writers').set(String(client), account)
+  })
+  writeAs(doc, client, () => doc.getMap('forms').set(String(client), { ...record, deletions }))
+}
+
+function join(state: CopyState, account: string, epoch: string, doc: Y.Doc): FormDocument {
+  const update = encodeUpdate(doc)
+  const sender = { window: '', count: 0, caret: '', isClosed: true, editedBy: [] }
+  state.receive({ ...sender, epoch, update, since: '', vector: '' }, account)
+  return { version: formatVersion(epoch, doc), update }
+}
+
+/** Implements `WorkingCopies.receiveForm`. */
+export async function receiveForm(
+  state: CopyState,
+  account: string,
+  { displayed, values, ...form }: SubmittedForm,
+): Promise<FormDocument | 'merged' | 'outside' | 'discarded'> {
+  const [epoch = ''] = displayed.version.split('.')
+  const doc = isPlainUpdate(displayed.update) ? decode(displayed.update) : undefined
+  if (doc === undefined || formatVersion(epoch, doc) !== displayed.version)
+    throw new InvalidInputError([{ field: 'displayed', message: 'is invalid; reload the editor' }])
+  const { document } = state
+  const [ours, theirs] = [parseEpoch(document?.epoch ?? epoch), parseEpoch(epoch)]
+  if (ours.discards > theirs.discards) return 'discarded'
+
+  const { zone } = values
+  const shown = readValues(doc, zone)
+  const edits = findChanges(shown, values)
+  const [page, request] = [hash(account, form.page), hash(displayed.version, edits)]
+  const current = decode(document?.encode() ?? '')
+  const earlier = listSubmissions(current, page)
+  const retried = earlier.find((each) => each.request === request)
+  const record = { page, request, index: earlier.length }
+
+  const isAhead = theirs.discards > ours.discards || theirs.compactions > ours.compactions
+  if (document !== undefined && document.epoch !== epoch && !isAhead) {
+    // Updates never cross epochs, and joining would turn one side into a snapshot.
+    if (retried !== undefined) return 'merged'
+    const showedSavedPost = doc.getMap('writers').size === 0
+    if (showedSavedPost && !document.content.isChanged) return 'outside'
+    const now = readValues(current, zone)
+    const pickEdits = (isContested: boolean): FieldValues =>
+      Object.fromEntries(
+        Object.entries(edits).filter(
+          ([name]) => isContested === (!isTextName(name) && now[name] !== shown[name]),
+        ),
+      )
+    requireFieldsFit(Object.entries(edits), [])
+    await state.merge(account, { changes: { ...pickEdits(false), zone }, basedOn: [] }, shown)
+    // Entries from an empty document are concurrent with all others, so they are merged with them.
+    const entries = new Y.Doc()
+    writeSubmission(entries, record, { account, saved: shown, changes: pickEdits(true) })
+    document.apply({ update: encodeUpdate(entries) })
+    return 'merged'
+  }
+
+  const { index } = retried ?? record
+  const included = earlier.filter((each) => each === retried || each.index < index)
+  if (included.length > 0) replay(included, current, doc)
+  const changes = retried ? {} : findChanges(readValues(doc, zone), values)
+  if (Object.keys(changes).length > 0) {
+    if (document && included.length > 0) state.snapshots.take('restore', document.content)
+    writeSubmission(doc, record, { account, saved: formatBase(readBase(doc), zone), changes })
+  }
+  return join(state, account, epoch, doc)
+}

@@ -1,0 +1,184 @@
+/**
+ * Compares the content that an editor is about to save with the working copy and with the post's later revisions.
+ *
+ * An editor learns of a revision only with its next sync, but may have that revision's text already. Merging the two
+ * saves as concurrent would restore what the later one removed, so a save descends from every save that it includes.
+ */
+
+import * as Y from 'yjs'
+
+import { byClock } from '../../../buckets/lattice.ts'
+import {
+  defaultFields,
+  normaliseText,
+  textFieldNames,
+} from '../../../buckets/posts/fields/post-fields.ts'
+import {
+  buildRevisionGraph,
+  collectAncestors,
+  findSuperseded,
+} from '../../../buckets/posts/graph.ts'
+import { isRetractedSince, type Retraction } from '../../../buckets/posts/retractions.ts'
+import type { Revision, Visibility } from '../../../buckets/posts/schema.ts'
+import { mergeText } from '../../../buckets/text/merge-text.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
+import { applyUpdate, textNames } from '../../common/collaboration/document.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
+import type { CapturedSave, SaveComparison } from '../blog/blog.ts'
+import { toFormValues } from '../blog/form-values.ts'
+import type { Lookup } from '../objects/replica-reader.ts'
+import type { History } from '../posts/history.ts'
+import type { MergedPost } from '../posts/merged-post.ts'
+import type { CopyDocument } from './copy-document.ts'
+import type { CopyState } from './copy-state.ts'
+import { readSavedContent } from './follow-revisions.ts'
+import { includesVector, parseVersion, type Version } from './versions.ts'
+import { listSources } from './yjs-items.ts'
+
+type Ancestry = Omit<SaveComparison, 'hasDeletedText'>
+
+/** Whether `later` can result from `text` by insertions alone, ignoring whitespace. */
+function isSubsequence(text: string, later: string): boolean {
+  let at = 0
+  for (const character of text.replace(/\s+/g, '')) {
+    at = later.indexOf(character, at) + 1
+    if (at === 0) return false
+  }
+  return true
+}
+
+const hasRemovedWords = (text: string, later: string): boolean =>
+  wordPatches(text, normaliseText(later)).some(([from, to]) => text.slice(from, to).trim() !== '')
+
+/** The fields of a save that have lost characters since its version. The document must include that version. */
+function listShortenedFields(document: CopyDocument, version: Version, { values }: CapturedSave) {
+  const current = document.values(values.zone)
+  const differs = (name: keyof typeof values): boolean => values[name] !== current[name]
+  const doc = new Y.Doc()
+  if (textNames.some(differs)) applyUpdate(doc, document.encode())
+  const texts = textNames.filter(differs).filter((name) => {
+    // A compaction has replaced the ids, which leaves only the comparison of words.
+    if (version.epoch !== document.epoch) return true
+    const sources = listSources(doc.getText(name), (client) => version.vector.get(client) ?? 0)
+    const remaining = current[name].split('').filter((_, at) => sources[at] !== undefined)
+    return !isSubsequence(values[name], normaliseText(remaining.join('')))
+  })
+  return [...texts, ...textFieldNames.filter((name) => !isSubsequence(values[name], current[name]))]
+}
+
+/** Having a revision's text does not mean having seen its retractions. */
+function reversesUnseen({ values, status }: CapturedSave, base: Visibility, { fields }: Revision) {
+  const isReversed: Readonly<Record<Retraction, boolean>> = {
+    unpublished: status === 'published',
+    deleted: status !== 'deleted',
+    unlisted: values.unlisted === '',
+    commentsClosed: values.comments !== 'closed',
+    postponed: values.at !== toFormValues(fields, values.zone).at,
+    // The publish step has yet to set the audience.
+    webOnly: true,
+  }
+  return Object.entries(isReversed).some(
+    ([retraction, is]) => is && isRetractedSince(base, fields, retraction as Retraction),
+  )
+}
+
+function compareWithRevision(
+  version: Version,
+  { values }: CapturedSave,
+  { together, fields }: Revision,
+): 'later' | 'same' | 'earlier' | 'concurrent' {
+  const mark = parseVersion(together?.mark)
+  if (mark?.epoch !== version.epoch) return 'concurrent'
+  let isLater = includesVector(version.vector, mark.vector)
+  let isEarlier = includesVector(mark.vector, version.vector)
+  if (isLater && isEarlier) {
+    // In a tab of an earlier release, a deletion does not change the version until a server acknowledges it.
+    isLater = textNames.every((name) => isSubsequence(values[name], fields[name]))
+    isEarlier = textNames.every((name) => isSubsequence(fields[name], values[name]))
+  }
+  if (isLater) return isEarlier ? 'same' : 'later'
+  return isEarlier ? 'earlier' : 'concurrent'
+}
+
+/** Revisions are never deleted from a post, so one that is not found is `unknown` too. */
+async function lookUp<T>(reading: Promise<T | undefined>): Promise<Lookup<T>> {
+  const object = await reading.catch(ignoreStoreError)
+  return object === undefined
+    ? { status: 'unknown' }
+    : { status: 'found', object, isConfirmed: true }
+}
+
+/** @param lacksDeletions - the save has text that was deleted, possibly by a revision whose mark does not show that. */
+async function traceAncestry(
+  history: History,
+  post: MergedPost,
+  save: CapturedSave,
+  { version, lacksDeletions }: { version: Version; lacksDeletions: boolean },
+): Promise<Ancestry> {
+  const base = await lookUp(readSavedContent(history, post, save.basedOn))
+  // Without the base, every retraction counts as unseen.
+  const seen = base.status === 'found' ? base.object.fields : defaultFields
+  const graph = buildRevisionGraph(post.value, post.bases)
+  const ancestors = new Set([...save.basedOn, ...collectAncestors(graph, save.basedOn)])
+  const included = [...save.basedOn]
+  let [isSuperseded, repeatsText] = [false, false]
+  for (const { id, parents } of [...graph.known.values()].sort(byClock)) {
+    if (ancestors.has(id) || !parents.every((parent) => ancestors.has(parent))) continue
+    const lookup = await lookUp(history.find(post.value, id))
+    // An unreadable revision stays concurrent, so the merge keeps its edits.
+    if (lookup.status !== 'found') continue
+    const revision = lookup.object
+    if (revision.provisional || revision.fields.deferred) continue
+    const order = compareWithRevision(version, save, revision)
+    const isOwn = revision.author === save.account
+    isSuperseded ||= isOwn && (order === 'earlier' || (order === 'same' && lacksDeletions))
+    if (order === 'earlier' || order === 'concurrent' || (lacksDeletions && !isOwn)) continue
+    if (reversesUnseen(save, seen, revision)) continue
+    repeatsText ||= order === 'later' && revision.fields.body === save.values.body
+    ancestors.add(id)
+    included.push(id)
+  }
+  const superseded = findSuperseded(graph, included)
+  return { parents: included.filter((id) => !superseded.has(id)).sort(), isSuperseded, repeatsText }
+}
+
+/** Whether the working copy has received a version. A compaction keeps only what its final snapshot had. */
+function hasVersion({ document, snapshots }: CopyState, { epoch, vector }: Version): boolean {
+  if (document?.epoch === epoch) return document.includes(vector)
+  return snapshots.entries.some(({ reason, ends }) => {
+    const end = parseVersion(ends)
+    return reason === 'periodic' && end?.epoch === epoch && includesVector(end.vector, vector)
+  })
+}
+
+export async function compareSave(
+  history: History,
+  state: CopyState,
+  save: CapturedSave,
+): Promise<SaveComparison> {
+  const { document, post } = state
+  const stated: Ancestry = { parents: save.basedOn, isSuperseded: false, repeatsText: false }
+  const version = parseVersion(save.version)
+  if (version === undefined) return { ...stated, hasDeletedText: false }
+  const isInCopy = document && hasVersion(state, version)
+  const shortened = isInCopy ? listShortenedFields(document, version, save) : []
+  const lacksDeletions = shortened.length > 0
+  const ancestry = post
+    ? await traceAncestry(history, post, save, { version, lacksDeletions })
+    : stated
+  if (document === undefined || !lacksDeletions) return { ...ancestry, hasDeletedText: false }
+
+  // The merge with later revisions applies their deletions, so only the others need a confirmation.
+  const base = await lookUp(readSavedContent(history, post, ancestry.parents))
+  const current = document.values(save.values.zone)
+  const hasDeletedText = shortened.some((name) => {
+    const merged =
+      post && base.status === 'found'
+        ? mergeText(base.object.fields[name], save.values[name], post.view.fields[name])
+        : undefined
+    const text = merged?.conflicts.length === 0 ? merged.text : save.values[name]
+    return hasRemovedWords(text, current[name])
+  })
+  const isUndone = hasDeletedText && version.epoch === document.epoch && !document.content.isChanged
+  return { ...ancestry, hasDeletedText, isSuperseded: ancestry.isSuperseded || isUndone }
+}

@@ -1,0 +1,96 @@
+/** Decides what a save from the editor does. Pure. */
+
+import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import type { InspectedSave, PostView } from '../../../../store/blog/blog.ts'
+import { foundObject, type Lookup } from '../../../../store/objects/replica-reader.ts'
+import type { LaterEdits } from '../publishing/later-edits.ts'
+import type { SaveRequest } from './save-request.ts'
+import type { StoredContent } from './store-content.ts'
+
+export interface SaveFacts {
+  readonly post: Lookup<PostView>
+  readonly stored: StoredContent['state']
+  readonly inspected: Lookup<InspectedSave>
+  /** The status that the action sets. */
+  readonly status: PostView['status'] | undefined
+  readonly mayPublish: boolean
+  /** An earlier submission of this publish step was saved. */
+  readonly isApplied: boolean
+  /** The publish step showed the post's current revision. */
+  readonly isStepCurrent: boolean
+  readonly isEmailOverridden: boolean
+  /** The edits that were made while the publish step was open. */
+  readonly laterEdits: LaterEdits | undefined
+}
+
+export type Decision =
+  /** Saves the submitted content, that of the working copy, or only the status. `saveOrPublish` may still ask. */
+  | { readonly kind: 'save'; readonly content: 'submitted' | 'copy' | 'none' }
+  /** Shows the publish step, with the working copy or with the submitted content and the later edits. */
+  | { readonly kind: 'confirm'; readonly content: 'submitted' | 'copy'; readonly isEdited: boolean }
+  /** Saves no revision, and returns to the editor. */
+  | { readonly kind: 'reopen'; readonly reason: 'blocked' | 'edited' | 'discarded' | 'published' }
+
+export function decideSave(request: SaveRequest, facts: SaveFacts): Decision {
+  const { action, content, isDraftOnly } = request
+  const { status, stored } = facts
+  const [post, inspected] = [foundObject(facts.post), foundObject(facts.inspected)]
+  const isNew = facts.post.status === 'absent'
+  const mayBeLive = facts.post.status === 'unknown' || post?.status === 'published'
+  if (isDraftOnly && post?.status === 'published') return { kind: 'reopen', reason: 'published' }
+  if (stored === 'discarded' || inspected?.isDiscarded === true) {
+    const isRetraction = status === 'deleted' || (status === 'draft' && mayBeLive && !isDraftOnly)
+    return isRetraction
+      ? { kind: 'save', content: 'none' }
+      : { kind: 'reopen', reason: 'discarded' }
+  }
+  if (facts.isApplied) return { kind: 'save', content: 'submitted' }
+
+  const isPublishing = facts.mayPublish && (status ? status === 'published' : mayBeLive)
+  if (content.source.kind !== 'private' && (inspected?.copy?.overlaps.length ?? 0) > 0)
+    return isPublishing || isNew
+      ? { kind: 'reopen', reason: 'blocked' }
+      : { kind: 'save', content: 'none' }
+  // A draft needs no title to be deleted or restored.
+  const isUntitled = !isNew && content.values.title.trim() === ''
+  if (isUntitled && (action === 'delete' || action === 'restore'))
+    return { kind: 'save', content: 'none' }
+  // A delayed request must not undo a later one.
+  if (inspected?.isSuperseded === true && !isNew && action !== 'publish' && !request.step)
+    return { kind: 'save', content: 'none' }
+  const review = isPublishing ? decideReview(request, facts) : undefined
+  return review ?? { kind: 'save', content: stored === 'merged' ? 'copy' : 'submitted' }
+}
+
+/** @returns undefined unless the user has to review changes that their form lacks. */
+function decideReview(
+  { action, content, step }: SaveRequest,
+  { laterEdits, stored, ...facts }: SaveFacts,
+): Decision | undefined {
+  const [post, inspected] = [foundObject(facts.post), foundObject(facts.inspected)]
+  const isEdited = laterEdits !== undefined || inspected?.hasDeletedText === true
+  // The step cannot describe an update of an unreachable post.
+  if (facts.post.status === 'unknown' && facts.status === undefined)
+    return isEdited || stored === 'merged' ? { kind: 'reopen', reason: 'edited' } : undefined
+  const isStaleDraft =
+    post !== undefined &&
+    post.status !== 'published' &&
+    !isSameHeads(getHeads(post), content.basedOn) &&
+    !facts.isStepCurrent
+  // The user may leave the step without submitting it, so its content has to be in the working copy.
+  const isUnstored =
+    content.source.kind === 'detached' &&
+    content.source.version !== '' &&
+    inspected !== undefined &&
+    action === 'publish' &&
+    !step &&
+    !facts.isStepCurrent
+  if (isStaleDraft || isUnstored || facts.isEmailOverridden || stored === 'merged')
+    return { kind: 'confirm', content: 'copy', isEdited }
+  if (!isEdited) return undefined
+  return {
+    kind: 'confirm',
+    content: laterEdits?.isInCopy === false ? 'submitted' : 'copy',
+    isEdited,
+  }
+}

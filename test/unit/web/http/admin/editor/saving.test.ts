@@ -1,0 +1,243 @@
+/** Saves from editors and forms that have missed later edits or revisions. */
+
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+
+import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
+import { OperationError } from '../../../../../../src/common/errors.ts'
+import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
+import { sentForm } from '../../../../../support/sent-form.ts'
+import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+
+type Fields = Record<string, string>
+
+const body = 'A loaf costs 5 euros.\n\nBeat 2 eggs.'
+const withPhone = `Call 555 0100.\n\n${body}`
+
+let app: TestApp
+let id: string
+let tabs = 0
+const sessions: Record<string, Fields> = {}
+
+beforeEach(async () => {
+  app = openTestApp()
+  for (const name of ['ann', 'ben']) {
+    app.blog.addAccount(name, 'editor')
+    sessions[name] = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn(name)) }
+  }
+  id = app.blog.posts.freshId()
+  await app.blog.posts.create({ title: 'Post', body, status: 'published' }, { by: 'ann', id })
+})
+
+const readPost = async () => (await app.blog.posts.read(id))!
+const readCopy = async () => (await app.blog.workingCopies.read(id, 'UTC'))!
+const editByApi = (input: PostInput) =>
+  app.blog.posts.save(id, input, { ifMatch: '*', mode: 'change', by: 'api' })
+const submit = (fields: Fields, account = 'ann') =>
+  app.form(`/admin/posts/${id}`, fields, sessions[account])
+const readForm = async (response: Response, name = 'writing'): Promise<Fields> =>
+  Object.fromEntries(sentForm(await response.text(), `id="${name}"`))
+const openForm = async () => readForm(await app.get(`/admin/posts/${id}`, sessions['ann']))
+const confirm = async (step: Response) => submit(await readForm(step, 'publish-step'))
+
+/** @returns a function that types in the tab and returns its form. */
+async function openTab(account: string) {
+  const { workingCopies } = app.blog
+  const tab = new SyncClient({
+    state: (await workingCopies.open(id, await readPost(), 'UTC')).state,
+    window: String(++tabs).padStart(16, '0'),
+    send: (request) => workingCopies.sync(id, request, { account, zone: 'UTC', authorize() {} }),
+  })
+  return async (fields: Fields, { isOnline = true } = {}): Promise<Fields> => {
+    for (const [name, value] of Object.entries(fields)) tab.set(name, value)
+    const form = tab.capture()
+    app.clock.advance(20_000)
+    if (isOnline) await tab.sync()
+    return form
+  }
+}
+
+describe('Updates that a tab captures before its first response', () => {
+  test.each([
+    [
+      [withPhone, body],
+      [0, 1],
+    ],
+    [
+      [withPhone, body],
+      [0, 1, 0, 1],
+    ],
+    [
+      [withPhone, `${body} Stir.`],
+      [1, 0],
+    ],
+    [
+      [withPhone, body, withPhone],
+      [0, 1, 2],
+    ],
+  ])('publish the last of %j if they arrive in the order %j', async (bodies, order) => {
+    const type = await openTab('ann')
+    const forms: Fields[] = []
+    for (const text of bodies)
+      forms.push(await type({ body: text }, { isOnline: forms.length === 0 }))
+    for (const at of order) {
+      expect((await submit(forms[at]!)).status).toBe(303)
+      await type({})
+    }
+    expect(await readPost()).toMatchObject({ body: bodies.at(-1), conflicts: [] })
+    expect((await readCopy()).isChanged).toBe(false)
+  })
+
+  test('apply a deletion that the version of an earlier release does not show', async () => {
+    const first = await (await openTab('ann'))({ body: withPhone })
+    for (const form of [first, { ...first, body }, first]) await submit(form)
+    expect((await readPost()).body).toBe(body)
+  })
+
+  test('need no confirmation if the author continues a word', async () => {
+    const type = await openTab('ann')
+    const form = await type({ body: `${body} Sti` })
+    await type({ body: `${body} Stir` })
+    await submit(form)
+    expect((await readPost()).body).toBe(`${body} Sti`)
+  })
+})
+
+test.each(['draft', 'delete'])(
+  'Publish does not reverse a co-author’s %s whose text it includes',
+  async (his) => {
+    const bens = await (await openTab('ben'))({ body: withPhone })
+    const anns = await (await openTab('ann'))({ body: `${withPhone} Stir.` })
+    await submit({ ...bens, do: his }, 'ben')
+    await submit({ ...anns, do: 'publish', confirmed: 'form' })
+    expect((await readPost()).status).toBe('draft')
+  },
+)
+
+describe.each([
+  ['an editor', async (fields: Fields) => (await openTab('ann'))(fields)],
+  ['a form', async (fields: Fields) => ({ ...(await openForm()), ...fields })],
+])('Update in %s', (_name, edit) => {
+  test.each(['title', 'body', 'summary'])(
+    'asks if a co-author has deleted text from the %s',
+    async (name) => {
+      const type = await openTab('ben')
+      const before = (await type({}))[name]!
+      await type({ [name]: `555 ${before}` })
+      const form = await edit({ tags: 'bread' })
+      await type({ [name]: before })
+      await confirm(await submit(form))
+      expect(await readPost()).toMatchObject({ [name]: before, tags: ['bread'] })
+    },
+  )
+
+  test('merges with a saved deletion without asking', async () => {
+    const form = await edit({ body: `${body} Stir.` })
+    await editByApi({ body: 'Beat 2 eggs.' })
+    await submit(form)
+    expect((await readPost()).body).toBe('Beat 2 eggs. Stir.')
+  })
+})
+
+describe('a form without JavaScript', () => {
+  test.each<Fields>([{ do: 'keep' }, { do: 'draft' }, { store: 'yes' }])(
+    'replaces its edits after Back, and ignores a retry, with %j',
+    async (button) => {
+      const form = { ...(await openForm()), ...button }
+      const first = { ...form, body: 'Beat 2 eggs. Add flower.', summary: 'First' }
+      const second = { ...form, body: `${body} Add flour.` }
+      for (const each of [first, first, second, first, second])
+        expect((await submit(each)).status).toBe(303)
+      expect(await readCopy()).toMatchObject({
+        values: { body: second.body, summary: '' },
+        overlaps: [],
+      })
+      expect(await readPost()).toMatchObject({
+        body: 'do' in button ? second.body : body,
+        summary: '',
+        conflicts: [],
+      })
+    },
+  )
+
+  test('keeps the edits of the same user’s other page', async () => {
+    const [one, other] = [await openForm(), await openForm()]
+    await submit({ ...one, body: withPhone })
+    await submit({ ...other, body: `${body} Stir.`.replaceAll('\n', '\r\n') })
+    expect((await readPost()).body).toBe(`${withPhone} Stir.`)
+  })
+
+  test('continues from its edits after it was rejected', async () => {
+    const rejected = await submit({ ...(await openForm()), title: '', body: `${body} Stri.` })
+    expect(rejected.status).toBe(422)
+    await (
+      await openTab('ann')
+    )({ body: `${withPhone} Stri.` })
+    await submit({ ...(await readForm(rejected)), title: 'Post', body: `${body} Stir.` })
+    expect(await readCopy()).toMatchObject({ values: { body: `${withPhone} Stir.` }, overlaps: [] })
+  })
+
+  test('merges once into a working copy of another epoch', async () => {
+    const form = { ...(await openForm()), body: `${body} Stir.`, tags: 'rye' }
+    await editByApi({ title: 'Bread' })
+    await (
+      await openTab('ben')
+    )({ body: withPhone, tags: 'wheat' })
+    await submit(form)
+    await confirm(await submit(form))
+    const post = await readPost()
+    expect(post).toMatchObject({ title: 'Bread', body: `${withPhone} Stir.` })
+    expect(post.tags.toSorted()).toEqual(['rye', 'wheat'])
+  })
+
+  test.each(['', 'damaged'])('is saved if its document is %j', async (displayed) => {
+    await submit({ ...(await openForm()), displayed, body: withPhone })
+    expect((await readPost()).body).toBe(withPhone)
+  })
+
+  test('is saved while the working copy is unreachable', async () => {
+    for (const name of ['receiveForm', 'inspectSave'] as const)
+      vi.spyOn(app.blog.workingCopies, name).mockRejectedValue(
+        new OperationError('BLOG_UNSETTLED', 'down'),
+      )
+    await submit({ ...(await openForm()), body: withPhone })
+    expect((await readPost()).body).toBe(withPhone)
+  })
+})
+
+describe('an open overlap', () => {
+  async function editPrice(): Promise<Fields> {
+    const form = await openForm()
+    await (
+      await openTab('ben')
+    )({ body: body.replace('5', '7') })
+    return { ...form, body: body.replace('5', '6') }
+  }
+
+  test.each<['draft' | 'published', Fields]>([
+    ['published', { do: 'keep' }],
+    ['draft', { do: 'publish' }],
+    ['draft', { do: 'publish', at: '2998-01-01T00:00' }],
+  ])('stops the save of a %s post with %j, and keeps both versions', async (status, fields) => {
+    await editByApi({ status })
+    const response = await submit({ ...(await editPrice()), ...fields })
+    expect(response.headers.get('location')).toBe(`/admin/posts/${id}?blocked`)
+    expect(await readPost()).toMatchObject({ body, status })
+    expect((await readCopy()).overlaps[0]?.versions).toHaveLength(2)
+  })
+
+  test('stops an open publish step and bulk Publish', async () => {
+    await editByApi({ status: 'draft' })
+    const step = await submit({ ...(await openForm()), do: 'publish' })
+    await submit({ ...(await editPrice()), store: 'yes' })
+    expect((await confirm(step)).headers.get('location')).toContain('?blocked')
+    const bulk = await app.form('/admin/posts', { every: id, do: 'published' }, sessions['ann'])
+    const list = await app.get(bulk.headers.get('location')!, sessions['ann'])
+    expect(await list.text()).toContain('was not published because it has an edit conflict')
+    expect((await readPost()).status).toBe('draft')
+  })
+
+  test('does not stop unpublishing, which saves no text', async () => {
+    await submit({ ...(await editPrice()), do: 'draft' })
+    expect(await readPost()).toMatchObject({ body, status: 'draft' })
+  })
+})
