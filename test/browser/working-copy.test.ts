@@ -104,7 +104,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await waitForSaveStatus(page, 'Backed up in this browser')
     const top = await readCaretTop()
     await page.context().setOffline(false)
-    await waitForSaveStatus(page, 'Saved with an edit conflict')
+    await waitForSaveStatus(page, 'Saved with conflicts')
     expect((await page.locator('#edit-conflicts').boundingBox())!.y).toBeGreaterThan(0)
     expect(await readCaretTop()).toBeCloseTo(top, -1)
 
@@ -119,7 +119,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     expect(saved.body).toBe(`${start}It costs 6\n\nEnd.`)
 
     await fixture.change(post, { body: `${start}It costs 8\n\nEnd` }, 'ben')
-    await waitForSaveStatus(page, 'Saved with an edit conflict')
+    await waitForSaveStatus(page, 'Saved with conflicts')
     await page.evaluate('scrollTo(0, 0)')
     await auditPage(page, 'edit-conflict')
   })

@@ -4,13 +4,23 @@ import type { EditorView } from '@codemirror/view'
 
 import type { Fields } from '../admin/post-form.ts'
 import { requireElement } from '../shared/dom.ts'
+import { messages } from '../shared/messages.ts'
 import { showParts } from './form.ts'
 
 const bar = requireElement('.writing-bar', HTMLElement)
 
 const findConflicts = () => document.querySelector<HTMLDetailsElement>('#edit-conflicts')
 
+/** On a phone, the keyboard and the expanded conflicts would leave no room for the text. */
+const smallScreen = matchMedia('(width <= 34rem), (height <= 30rem)')
+
 export const hasConflicts = (): boolean => findConflicts() !== null
+
+/** The status to show instead of "Saved", while a conflict is open or its resolution is unpublished. */
+export function readConflictStatus(): string | undefined {
+  if (hasConflicts()) return messages.editorScript.savedWithConflict
+  return document.querySelector('#resolution')?.textContent
+}
 
 /** Expands the edit conflicts and moves the focus to them. @returns false if there are none. */
 export function focusConflicts(): boolean {
@@ -21,7 +31,14 @@ export function focusConflicts(): boolean {
   return true
 }
 
-export function placeNotices(): void {
+export function setUpNotices(): void {
+  placeNotices()
+  requireElement('#panes', Element).addEventListener('focusin', () => {
+    if (smallScreen.matches) findConflicts()?.removeAttribute('open')
+  })
+}
+
+function placeNotices(): void {
   const notices = requireElement('#unsaved', Element)
   const isUrgent = hasConflicts() || notices.querySelector('[name=dismiss]') !== null
   if (isUrgent === bar.contains(notices)) return
@@ -35,9 +52,10 @@ function replaceParts(view: EditorView, parts: Fields): void {
     if (!focusConflicts()) view.focus()
   }
   showParts(parts, previous?.contains(document.activeElement) ? restoreFocus : undefined)
-  // On a phone, the keyboard and the expanded conflicts would leave no room for the text.
-  const isCrowded = view.hasFocus && matchMedia('(width < 40rem), (height < 30rem)').matches
-  findConflicts()?.toggleAttribute('open', previous?.open ?? !isCrowded)
+  findConflicts()?.toggleAttribute(
+    'open',
+    previous?.open ?? !(view.hasFocus && smallScreen.matches),
+  )
   placeNotices()
 }
 

@@ -24,7 +24,7 @@ import {
 } from '../working-copy/backups.ts'
 import { BodyBinding } from '../working-copy/binding.ts'
 import { form, showFieldErrors, writeFields } from './form.ts'
-import { hasConflicts, placeNotices, showPartsAndNotices } from './notices.ts'
+import { hasConflicts, readConflictStatus, setUpNotices, showPartsAndNotices } from './notices.ts'
 import { revealField } from './panels.ts'
 import { showError, showPresence, showStatus } from './status.ts'
 import { isUploading } from './uploads.ts'
@@ -75,8 +75,8 @@ export class Session {
   #failures = 0
   /** Whether the field errors on the page are those of a rejected sync. */
   #hasRejectedField = false
-  /** Whether there were edit conflicts when the status was last shown. */
-  #hasConflicts = false
+  /** Remembered so that it is announced only when it changes. */
+  #conflictStatus: string | undefined
   #isRunning = false
   #dueMs = Infinity
   #timer: number | undefined
@@ -93,7 +93,7 @@ export class Session {
     for (const [name, value] of earlyEdits) this.client.set(name, value)
     this.#view = view
     this.#binding = new BodyBinding(view, this.client)
-    placeNotices()
+    setUpNotices()
     void this.#recoverBackups()
     this.#watchPage()
     this.#schedule(0)
@@ -205,13 +205,11 @@ export class Session {
   }
 
   #showOutcome(isAnnounced: boolean): void {
-    const hadConflicts = this.#hasConflicts
-    this.#hasConflicts = hasConflicts()
-    const isSavedWithConflict = this.#hasConflicts && this.#outcome.status !== text.notSaved
+    const status = this.#outcome.status === text.notSaved ? undefined : readConflictStatus()
     // The resolution may reject this user's words, so "Your changes are live" must not return afterwards.
-    if (isSavedWithConflict) this.#outcome = { ...this.#outcome, status: text.saved }
-    const status = isSavedWithConflict ? text.savedWithConflict : this.#outcome.status
-    showStatus(status, isAnnounced || hadConflicts !== this.#hasConflicts)
+    if (status !== undefined) this.#outcome = { ...this.#outcome, status: text.saved }
+    showStatus(status ?? this.#outcome.status, isAnnounced || status !== this.#conflictStatus)
+    this.#conflictStatus = status
   }
 
   async #runTask(task: Task): Promise<void> {

@@ -12,6 +12,9 @@ import type { ConflictOption, EditConflict, EditConflicts } from './edit-conflic
 import { markDifferences, type Passage } from './passages.ts'
 import { isInPlace } from './resolution.ts'
 
+/** Passages up to this length are legible with all options in one row. */
+const shortCharsMax = 160
+
 interface OptionProps {
   readonly id: string
   readonly option: ConflictOption
@@ -78,12 +81,13 @@ function Explanation({ postId, post, conflict: { saved, versions } }: ConflictPr
 export function ConflictChoices(props: ConflictProps): Child {
   const { id, heading, versions, both, current } = props.conflict
   const passages = versions.flatMap(({ passage }) => passage ?? [])
+  const isShort = passages.every(({ source }) => source.length <= shortCharsMax)
   return (
     <>
       <div class="conflict-heading">
         <h2>{heading}</h2> <Explanation {...props} />
       </div>
-      <div class="sides">
+      <div class={isShort ? 'sides short' : 'sides'}>
         {versions.map((option, at) => (
           <Option id={`resolve-${id}-${at}`} option={option} others={passages} />
         ))}

@@ -38,7 +38,14 @@ export async function readConflictNotices(
   const conflicts = await readEditConflicts(context, post, copy, conflictsMax)
   const needsUpdate = conflicts.needsSave && post?.status === 'published'
   const status = c.req.query('resolved') ?? (needsUpdate ? 'unpublished' : undefined)
-  const notices = status === undefined ? [] : [<ResolutionNotice locale={locale} status={status} />]
+  const notices =
+    status === undefined
+      ? []
+      : [
+          <div id="resolution">
+            <ResolutionNotice locale={locale} status={status} />
+          </div>,
+        ]
   if (conflicts.count === 0) return notices
   const { history, editorScript } = locale.admin
   return [

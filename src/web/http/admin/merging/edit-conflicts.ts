@@ -11,7 +11,6 @@ import type {
   ConflictSide,
   ConflictView,
   Overlap,
-  OverlapVersion,
   PostView,
   WorkingCopyView,
 } from '../../../../store/blog/blog.ts'
@@ -23,6 +22,7 @@ import { hasRole } from '../common/signed-in.ts'
 import { conflictName } from '../diff/diff-view.tsx'
 import { parsePassage, type Passage } from './passages.ts'
 import { canKeepBoth, combineSides, isInPlace, type ResolveAction } from './resolution.ts'
+import { readAuthorNames } from './version-authors.ts'
 
 /** A text that the user can choose. */
 export interface ConflictOption {
@@ -98,21 +98,6 @@ function formatHeading({ locale }: AdminContext, names: readonly string[], field
   })
 }
 
-async function readAuthorNames(
-  context: AdminContext,
-  postId: string,
-  { writers, revisions }: OverlapVersion,
-): Promise<string> {
-  const saves = await mapConcurrent(
-    writers.length > 0 ? [] : revisions,
-    limits.storeConcurrency,
-    (id) => context.web.blog.posts.revisionAt(postId, id).catch(ignoreStoreError),
-  )
-  const accounts = [...new Set([...writers, ...saves.map((save) => save?.by ?? '')])]
-  const displayNameOf = await loadDisplayNames(context, [{ by: '', with: accounts }])
-  return context.locale.list(accounts.map(displayNameOf)) || displayNameOf('')
-}
-
 async function describeOverlap(
   context: AdminContext,
   copy: WorkingCopyView,
@@ -120,7 +105,7 @@ async function describeOverlap(
 ): Promise<EditConflict> {
   const { conflicts: messages, diff } = context.locale.admin
   const names = await Promise.all(
-    versions.map((version) => readAuthorNames(context, copy.postId, version)),
+    versions.map((version) => readAuthorNames(context, copy.postId, field, version)),
   )
   const offer = async (title: string, label: string, to?: string): Promise<ConflictOption> => ({
     title,

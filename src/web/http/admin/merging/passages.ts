@@ -24,15 +24,16 @@ const keptElements = new Set(
 )
 
 /** A passage is shown inside a form, so it must not add links, controls, ids or headings to the page. */
-function tokenize(node: Node): readonly Token[] {
+function tokenize(node: Node, html: string): readonly Token[] {
   if (DomUtils.isText(node)) return [{ text: node.data }]
   if (!DomUtils.isTag(node) || node.attribs['aria-hidden'] === 'true') return []
   const { name, attribs } = node
   const copy = (attribute: string) => `${attribute}="${escapeHtml(attribs[attribute] ?? '')}"`
-  if (name === 'math') return [{ markup: DomUtils.getOuterHTML(node) }]
+  if (name === 'math')
+    return [{ markup: html.slice(node.startIndex ?? 0, (node.endIndex ?? -1) + 1) }]
   if (name === 'img') return [{ markup: `<img ${copy('src')} ${copy('alt')}>` }]
   if (name === 'br' || name === 'hr') return [{ markup: `<${name}>` }]
-  const children = node.children.flatMap(tokenize)
+  const children = node.children.flatMap((child) => tokenize(child, html))
   const wrap = (open: string, close: string) => [{ markup: open }, ...children, { markup: close }]
   if (/^h\d$/.test(name)) return wrap('<p class="heading">', '</p>')
   if (name === 'a') return wrap('<u>', '</u>')
@@ -53,7 +54,8 @@ function subtractCharacters(source: string, visible: string): string {
 export function parsePassage(source: string, html?: string): Passage {
   if (html === undefined)
     return { source, tokens: [{ text: source }], visible: source, invisible: '' }
-  const tokens = parseDocument(html).children.flatMap(tokenize)
+  const { children } = parseDocument(html, { withStartIndices: true, withEndIndices: true })
+  const tokens = children.flatMap((node) => tokenize(node, html))
   const visible = tokens.map((token) => ('text' in token ? token.text : '')).join('')
   const urls = html.match(/ (?:href|src)="[^#"][^"]*/g) ?? []
   return { source, tokens, visible, invisible: subtractCharacters(source, visible) + urls.join() }

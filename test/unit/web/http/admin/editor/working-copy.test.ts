@@ -130,6 +130,37 @@ describe('an edit conflict', () => {
     expect((await readPost()).body).toBe(body)
   })
 
+  test('names the author of a saved version that the server has since merged', async () => {
+    const tab = await openTab(ann)
+    tab.set('body', edited('flaw'))
+    await tab.sync()
+    await saveConcurrently({ title: 'Renamed' }, { body: edited('slip') })
+    expect(await show(path)).toContain('Use Ben’s version')
+  })
+
+  test('that is both typed and saved is shown once, and closed by Update', async () => {
+    const [anns, bens] = [await openTab(ann), await openTab(ben)]
+    anns.set('body', edited('flaw'))
+    bens.set('body', edited('slip'))
+    for (const [by, tab] of [
+      ['ann', anns],
+      ['ben', bens],
+    ] as const) {
+      const { body, was, copy } = tab.capture()
+      const together = { mark: copy, writers: [by] }
+      await tab.sync()
+      await app.blog.posts.save(id, { body }, { ifMatch: [was], mode: 'change', by, together })
+      app.clock.advance(60_000)
+    }
+    expect((await readPost()).conflicts).toHaveLength(1)
+    const html = await show(path)
+    expect(html).toContain('1 conflict to resolve')
+    await app.form(`${path}/conflicts`, buttonField(html, 'Use Ann’s version'), ann)
+    expect((await anns.sync()).parts?.['unsaved']).toContain('Click “Update”')
+    await submit({ ...anns.capture(), do: 'keep' })
+    expect(await readPost()).toMatchObject({ body: edited('flaw'), conflicts: [] })
+  })
+
   test('can be corrected by hand without JavaScript', async () => {
     const { html } = await typeOverlap()
     const form = { ...Object.fromEntries(await readForm()), body: edited('mistake') }
@@ -145,7 +176,7 @@ describe('an edit conflict', () => {
   })
 
   test('is resolved on the Conflicts page only by somebody who may edit the post', async () => {
-    const choice = buttonField((await typeOverlap()).html, 'Keep both, one after the other')
+    const choice = buttonField((await typeOverlap()).html, 'Keep both')
     for (const url of [path, `${path}/conflicts`])
       expect((await app.form(url, choice, cho)).status).toBe(403)
     const response = await app.form(`${path}/conflicts`, choice, ben)

@@ -6,7 +6,7 @@ import {
   parsePassage,
 } from '../../../../../../src/web/http/admin/merging/passages.ts'
 
-const render = (source: string) => parsePassage(source, renderPostMarkdown(source))
+const render = (source: string) => parsePassage(source, renderPostMarkdown(source, { math: true }))
 const compare = (text: string, other: string) => markDifferences(render(text), [render(other)])
 
 test('marks differing words inside formatting, without showing Markdown', () => {
@@ -25,8 +25,14 @@ test.each([
   expect(compare(text, other).source).toContain('<mark>')
 })
 
+test('renders a formula, and marks its differences in the Markdown', () => {
+  const { html, source } = compare('So $a + b$.', 'So $a - b$.')
+  expect(html).toMatch(/^<p>So <math.*<\/math>\.<\/p>/s)
+  expect(source).toContain('<mark>+</mark>')
+})
+
 test('a passage adds no scripts, ids, links, headings or controls to the page', () => {
   const text = '# Title\n\n- [x] [a](/a) `<input>`\n\n<script>1</script><button>b</button>'
   const { html, source } = compare(text, 'Other')
-  expect(html + source).not.toMatch(/<(?:script|a|h\d|input|button)\b| id=/)
+  expect([html, source].join()).not.toMatch(/<(?:script|a|h\d|input|button)\b| id=/)
 })
