@@ -189,6 +189,12 @@ describe('an open overlap', () => {
     expect(await readVersions()).toEqual([[list(2, 'cream'), list(3, 'cream')]])
   })
 
+  test('keeps words that the other side has moved into the contested line', async () => {
+    const sides = ['Owls hunt mice. Rain falls.', 'Owls hunt voles.\n\nThen Rain falls.']
+    await editApart('API', ['Owls hunt mice.\n\nThen Rain falls.', ...sides])
+    expect(await readVersions()).toEqual([sides])
+  })
+
   test('keeps what is typed after it was shown', async () => {
     const ann = await editApart('offline', [5, 6, 7].map(price))
     const shown = await readOverlap()
@@ -197,6 +203,19 @@ describe('an open overlap', () => {
     const expected = [6, 7].map((euros) => `Menu\n\n${price(euros)} It is fresh.`)
     expect(await choose(shown, price(7))).toBe(true)
     expect((await readCopy()).values.body).toBe(expected[1])
+  })
+
+  test('follows both authors as they continue their paragraphs', async () => {
+    const ann = await editApart('offline', [
+      'Start.',
+      'Start.\n\nThe owls hunt in',
+      'Start.\n\nRain fills the old',
+    ])
+    ann.body.insert(ann.body.toJSON().indexOf('\n\nRain'), ' barns.')
+    await type(ann, `${ann.body.toJSON()} well.`)
+    const { text, combined } = await readOverlap()
+    expect(await readVersions()).toEqual([['Rain fills the old well.', 'The owls hunt in barns.']])
+    expect(combined).toBe(text)
   })
 
   test('rejects a choice that would overwrite a correction, which can be kept instead', async () => {
@@ -299,7 +318,7 @@ describe('an open overlap', () => {
   })
 })
 
-test.each(Array.from({ length: rounds(4, 200) }, (_, seed) => seed))(
+test.each(Array.from({ length: rounds(7, 200) }, (_, seed) => seed))(
   'three servers that join in any order agree, and offer exactly the prices that were typed (seed %i)',
   async (seed) => {
     const random = seededRandom(seed)

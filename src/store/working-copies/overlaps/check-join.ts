@@ -192,7 +192,10 @@ export function checkJoin(doc: Y.Doc, sides: Pair<Side>, authors: Pair<Authors>)
         separateWords(doc, field, fused, index)
         texts.joined = `${texts.joined.slice(0, index - start)} ${texts.joined.slice(index - start)}`
       }
-      const cause = changes.map(([first]) => [first?.client, first?.clock].join()).sort()
+      const cause = changes
+        .map((all) => all.find(isInsertion) ?? all[0])
+        .map((first) => [first?.client, first?.clock].join())
+        .sort()
       const by = mapSides((side) => findAuthors(typed[side], authors[side]))
       return createOverlap(field, listChoices({ ...texts, start }), by, cause)
     })

@@ -12,6 +12,7 @@ import {
   combineVersions,
   isSameText,
   mergeCleanly,
+  mergeUnrelated,
   revertConflicts,
   trimCommon,
 } from './passages.ts'
@@ -43,16 +44,18 @@ function groupRecords(records: readonly OverlapRecord[]): readonly Group[] {
 
 const removeWhitespace = (text: string): string => text.replace(/\s+/g, '')
 
-/** Adds the later edits that conflict with no version to all of them, and extends them to the group's range. */
+/** Adds later edits to each version where they merge, and extends it to the group's range. */
 function updateRecord(record: OverlapRecord, { range, records }: Group, whole: string) {
   const { text: joined, versions, combined } = record
   const current = whole.slice(...record.range)
-  const later = versions.reduce((text, each) => revertConflicts(joined, text, each.text), current)
-  const merge = (text: string) => mergeCleanly(joined, [later, text])
+  // A version that equals the joined text would otherwise absorb every later join of the contested words.
+  const uncontested = () =>
+    versions.reduce((text, each) => revertConflicts(joined, text, each.text), current)
+  const extend = (text: string): string =>
+    whole.slice(range[0], record.range[0]) + text + whole.slice(record.range[1], range[1])
   const update = (text: string): string =>
-    whole.slice(range[0], record.range[0]) +
-    (merge(text) ?? text) +
-    whole.slice(record.range[1], range[1])
+    extend(text === joined ? uncontested() : mergeUnrelated(joined, text, current))
+  const complete = mergeCleanly(joined, [combined, current])
   // When a third side arrives, one of the two versions is the joined text of the first two.
   const isJoinedText = (text: string): boolean =>
     records.some(
@@ -65,9 +68,7 @@ function updateRecord(record: OverlapRecord, { range, records }: Group, whole: s
     versions: versions
       .filter(({ text }) => !isJoinedText(text))
       .map((version) => ({ ...version, text: update(version.text) })),
-    combined: merge(combined) === undefined ? undefined : update(combined),
-    isEdited:
-      !isSameText(later, current) || versions.every(({ text }) => merge(text) === undefined),
+    combined: complete === undefined ? undefined : extend(complete),
   }
 }
 
@@ -84,7 +85,8 @@ function describeGroup(field: TextName, group: Group, whole: string): OpenOverla
     revisions: sortedUnique(same.flatMap(({ revisions }) => revisions)),
   }))
   const [text, recordIds] = [whole.slice(...range), records.map(({ id }) => id).sort()]
-  const recorded = records.length === 1 ? updated[0]?.combined : undefined
+  const candidates = new Set(updated.map((each) => each.combined))
+  const [recorded] = candidates.size === 1 ? candidates : []
   const combined = versions.length === 0 ? text : (recorded ?? combineVersions([...byText.keys()]))
   return {
     id: createId(recordIds),
@@ -94,7 +96,9 @@ function describeGroup(field: TextName, group: Group, whole: string): OpenOverla
     versions,
     combined: field === 'title' ? oneLine(combined) : combined,
     recordIds,
-    isEdited: updated.every(({ isEdited }) => isEdited),
+    isEdited:
+      records.every((record) => !isSameText(record.text, whole.slice(...record.range))) &&
+      recorded === undefined,
   }
 }
 

@@ -1,6 +1,11 @@
 /** Compares a passage that two sides have changed with its three-way merge, and builds the versions to choose from. Pure. */
 
-import { splitLines, trimCommonEnds, type Range } from '../../../../buckets/text/hunks.ts'
+import {
+  splitLines,
+  splitWords,
+  trimCommonEnds,
+  type Range,
+} from '../../../../buckets/text/hunks.ts'
 import { mergeText } from '../../../../buckets/text/merge-text.ts'
 import { listSentenceEnds } from '../../../../buckets/text/tokens.ts'
 
@@ -46,9 +51,25 @@ export function mergeCleanly(base: string, sides: Pair<string>): string | undefi
 export function revertConflicts(base: string, side: string, other: string): string {
   const [old, lines] = [splitLines(`${base}\n`), [...splitLines(`${side}\n`)]]
   const { conflicts } = mergeText(`${base}\n`, `${side}\n`, `${other}\n`)
-  for (const { base: range, earlier } of conflicts.toReversed())
-    lines.splice(earlier[0], earlier[1] - earlier[0], old.slice(...range).join(''))
+  for (const { base: range, earlier } of conflicts.toReversed()) {
+    const [from, to] = earlier
+    // The range of an inserted paragraph omits the blank line that came with it.
+    const isPadded =
+      range[0] === range[1] &&
+      from < to &&
+      [from - 1, to].every((at) => (lines[at] ?? '\n') === '\n')
+    const start = isPadded && from > 0 ? from - 1 : from
+    lines.splice(start, to - from + Number(isPadded), old.slice(...range).join(''))
+  }
   return lines.join('').slice(0, -1)
+}
+
+/** `side`, with the edits of `other` that do not conflict with it. */
+export function mergeUnrelated(base: string, side: string, other: string): string {
+  const merged = mergeCleanly(base, [side, revertConflicts(base, other, side)]) ?? side
+  // Words that `other` has moved into a conflicting line would be in neither place.
+  const [kept, theirs] = [new Set(splitWords(merged)), new Set(splitWords(other))]
+  return splitWords(side).some((word) => theirs.has(word) && !kept.has(word)) ? side : merged
 }
 
 /** Removes the tokens that all texts start or end with. */
@@ -91,13 +112,13 @@ export function combineVersions(versions: readonly string[]): string {
 /** In a conflict, each version includes the other side's edits of unrelated lines, so that no choice loses those. */
 export function listChoices({ base, sides, joined, start }: Passage): Choices {
   const merged = mergeCleanly(base, sides)
-  const prefer = (side: string, other: string): string =>
-    mergeCleanly(base, [side, revertConflicts(base, other, side)]) ?? side
-  const versions = merged === undefined ? [prefer(...sides), prefer(sides[1], sides[0])] : sides
-  const { head, middles } = trimCommon(
-    [joined, ...versions, merged ?? combineVersions(versions.toSorted())],
-    splitParagraphs,
-  )
+  const versions =
+    merged === undefined
+      ? [mergeUnrelated(base, ...sides), mergeUnrelated(base, sides[1], sides[0])]
+      : sides
+  const orders = [versions.toSorted(), versions.toSorted().reverse()].map(combineVersions)
+  const both = orders.some((each) => isSameText(each, joined)) ? joined : orders[0]
+  const { head, middles } = trimCommon([joined, ...versions, merged ?? both ?? ''], splitParagraphs)
   const [text = '', ours = '', theirs = '', combined = ''] = middles
   const from = start + head.length
   return { range: [from, from + text.length], text, sides: [ours, theirs], combined }
