@@ -5,6 +5,7 @@
  * Invariant: an edit stays in `backup()` until a server has acknowledged it.
  */
 
+import { fromBase64, toBase64 } from 'lib0/buffer'
 import { simpleDiffString } from 'lib0/diff'
 import * as Y from 'yjs'
 
@@ -116,15 +117,15 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
 
   /** The unacknowledged edits, for `recover` after a crash. Encodes the whole document. */
   backup(): readonly DocumentUpdate[] {
-    return [...this.#orphans, ...this.#joined, ...this.#encodePending()]
+    if (this.#pending.size === 0) return this.#orphans
+    return [...this.#orphans, ...this.#joined, this.#encode()]
   }
 
   /** Adds the backup of a closed tab. Idempotent. */
   recover(backup: readonly DocumentUpdate[]): void {
     for (const document of backup) {
       if (document.epoch === this.#state.epoch) {
-        const own = this.#pending.has(this.#doc.clientID) ? this.#encodePending() : []
-        this.#join(document.update, [...own, document])
+        this.#join(document.update, [document, this.#encode()])
         this.#needsTick = true
         for (const client of document.editedBy) this.#pending.set(client, ++this.#edits)
       } else this.#orphans = [...this.#orphans, document]
@@ -153,13 +154,12 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     return { ...this.#buildRequest(this.#state.vector), isClosed: true }
   }
 
-  #encodePending(): readonly DocumentUpdate[] {
-    if (this.#pending.size === 0) return []
+  #encode(): DocumentUpdate {
     const editedBy = [...this.#pending.keys()]
-    return [{ epoch: this.#state.epoch, update: encodeUpdate(this.#doc), editedBy }]
+    return { epoch: this.#state.epoch, update: encodeUpdate(this.#doc), editedBy }
   }
 
-  /** @param sides - the states for a server to check, if the update changes any text. */
+  /** @param sides - both states, because the next server may have neither. The one that it is sure to lack comes first. */
   #join(update: string, sides: readonly DocumentUpdate[]): void {
     const read = (): string[] => textNames.map((name) => this.#doc.getText(name).toJSON())
     const before = read()
@@ -190,10 +190,23 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     }
   }
 
+  /** @returns `sent`: the document as the request saw it, if it was edited before the response arrived. */
+  async #send(request: SyncRequest): Promise<{ response: Response; sent: Uint8Array | undefined }> {
+    const doc = this.#doc
+    let sent: Uint8Array | undefined
+    const keep = (): Uint8Array => (sent ??= Y.encodeStateAsUpdate(doc))
+    doc.on('beforeTransaction', keep)
+    try {
+      return { response: await this.#options.send(request), sent }
+    } finally {
+      doc.off('beforeTransaction', keep)
+    }
+  }
+
   async #exchange(since: string, mayDefer: boolean): Promise<Response> {
     const sentEdits = this.#edits
     const [[orphan], joined] = [this.#orphans, this.#joined]
-    const response = await this.#options.send({ ...this.#buildRequest(since), orphan, mayDefer })
+    const { response, sent } = await this.#send({ ...this.#buildRequest(since), orphan, mayDefer })
     const { state } = response
     if (state === undefined) return response
     // The response includes any overlaps, which this editor resends until they are stored.
@@ -206,9 +219,10 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     if (state.epoch === this.#state.epoch) {
       // Updates depend only on stored changes, so that any server can apply them.
       this.#state = state.isDeferred === true ? { ...state, vector: this.#state.vector } : state
-      if (this.#edits === sentEdits || state.isLive === true)
-        applyUpdate(this.#doc, state.update, this)
-      else this.#join(state.update, this.#encodePending())
+      if (sent && this.#edits > sentEdits && state.update !== '' && state.isLive !== true) {
+        const update = toBase64(Y.mergeUpdates([sent, fromBase64(state.update)]))
+        this.#join(state.update, [this.#encode(), { epoch: state.epoch, update, editedBy: [] }])
+      } else applyUpdate(this.#doc, state.update, this)
     } else {
       this.#orphans = this.backup()
       this.#joined = []

@@ -108,6 +108,32 @@ test('two whole words are not run together', async () => {
   expect(ann.body.toJSON()).toBe(wrap(price('6 7')))
 })
 
+test.each(['backup', 'response'])(
+  'a %s that a tab has joined is checked by a server that had neither side',
+  async (joined) => {
+    const post = await servers.start(2, { title: 'Bread', body: price(5) })
+    const { state } = await servers.blog().workingCopies.open(postId, post, 'UTC')
+    const closed = await servers.openTab('ann')
+    closed.set('body', price(6))
+    await type(await servers.openTab('ben'), price(7))
+    let server = 0
+    const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
+    const tab: SyncClient = new SyncClient({
+      state,
+      window: 'a'.repeat(16),
+      send(request) {
+        if (joined === 'response' && server === 0) tab.set('body', price(6))
+        return servers.blog(server).workingCopies.sync(postId, request, editor)
+      },
+    })
+    await tab.sync()
+    if (joined === 'backup') tab.recover(closed.backup())
+    server = 1
+    await tab.sync()
+    expect(await readVersions(1)).toEqual([[price(6), price(7)]])
+  },
+)
+
 test('a recovered backup is visible before any server responds', async () => {
   await servers.start(1, { title: 'Bread', body: price(5) })
   const [closed, opened] = [await servers.openTab('ann'), await servers.openTab('ann')]
@@ -190,8 +216,8 @@ describe('an open overlap', () => {
   })
 
   test('keeps words that the other side has moved into the contested line', async () => {
-    const sides = ['Owls hunt mice. Rain falls.', 'Owls hunt voles.\n\nThen Rain falls.']
-    await editApart('API', ['Owls hunt mice.\n\nThen Rain falls.', ...sides])
+    const sides = ['Owls hunt mice. daily.', 'Owls hunt voles.\n\nTwice daily.']
+    await editApart('API', ['Owls hunt mice.\n\nTwice daily.', ...sides])
     expect(await readVersions()).toEqual([sides])
   })
 
