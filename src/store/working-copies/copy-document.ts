@@ -292,9 +292,11 @@ export class CopyDocument {
     if (this.#updates !== before) this.#credit(client, account)
   }
 
-  /** Like `edit`, but also reverts the fields that `changes` lacks. */
+  /** Like `edit`, but also reverts the fields that `changes` lacks, and closes the overlaps in the replaced text. */
   replace(account: string, changes: FieldValues): void {
     this.#tidy(() => removeFieldEntries(this.#doc, ([name]) => !Object.hasOwn(changes, name)))
+    const replaced = this.content.overlaps.filter(({ field }) => field in changes)
+    for (const { recordIds } of replaced) this.#tidy(() => closeRecords(this.#doc, recordIds))
     this.edit(account, changes)
   }
 

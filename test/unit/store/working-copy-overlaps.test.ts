@@ -103,6 +103,16 @@ describe.each(ways)('edits made apart (%s)', (way) => {
   })
 })
 
+test('a snapshot that both sides of a partition restore is inserted once', async () => {
+  const { revision } = await servers.start(2, { title: 'Bread', body: wrap(price(5)) })
+  await type(await servers.openTab('ben', 1), `${wrap(price(5))} Bye.`)
+  const changes = { body: wrap(`${price(5)}\n\nIt is fresh.`) }
+  for (const server of [0, 1])
+    await servers.blog(server).workingCopies.merge(postId, 'ann', { changes, basedOn: [revision] })
+  await servers.replicate(1, 0)
+  expect(await readCopy()).toMatchObject({ values: { body: `${changes.body} Bye.` }, overlaps: [] })
+})
+
 test('two whole words are not run together', async () => {
   const ann = await editApart('offline', prices)
   expect(ann.body.toJSON()).toBe(wrap(price('6 7')))
@@ -279,6 +289,12 @@ describe('an open overlap', () => {
       expect([(await readCopy()).values.body, await readVersions()]).toEqual([body, versions])
     },
   )
+
+  test('closes when a restored version replaces the text', async () => {
+    await editApart('offline', prices)
+    await servers.blog().workingCopies.restore(postId, 'ann', { title: 'Bread', body: price(4) })
+    expect(await readCopy()).toMatchObject({ values: { body: price(4) }, overlaps: [] })
+  })
 
   test('survives compaction', async () => {
     const ann = await editApart('offline', prices)
