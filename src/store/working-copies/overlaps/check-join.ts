@@ -28,7 +28,10 @@ import {
   type Segment,
 } from './align-sides.ts'
 import { isSameText, listChoices, mapSides, mergeCleanly, type Pair } from './passages.ts'
-import { createOverlap, type Authors } from './records.ts'
+import { collectOverlaps, createOverlap, type Authors } from './records.ts'
+
+/** The most spaces to insert into one passage. Each adds a client to the state vector. */
+const spacesMax = 10
 
 export interface Side extends Readonly<Record<TextName, readonly Run[]>> {
   readonly vector: Vector
@@ -166,11 +169,11 @@ export function checkJoin(doc: Y.Doc, sides: Pair<Side>, authors: Pair<Authors>)
     /** Passages are handled in order, so every change so far lies before the segment. */
     const locate = (segment?: Segment): number =>
       (segment?.index ?? 0) + text.length - initialLength
-    return listSharedPassages(aligned).flatMap((segments) => {
+    return collectOverlaps(listSharedPassages(aligned), (segments) => {
       const changes = mapSides((side) => listChanges(segments, side))
       const typed = mapSides((side) => changes[side].filter((change) => !isImported(change)))
       // Outside edits are merged with each other as revisions.
-      if (typed.flat().length === 0) return []
+      if (typed.flat().length === 0) return undefined
       const merged = mergeSegments(segments)
       if (merged !== undefined) {
         // What a losing step inserted is missing until it is imported again.
@@ -183,11 +186,11 @@ export function checkJoin(doc: Y.Doc, sides: Pair<Side>, authors: Pair<Authors>)
               text,
               repeats.map((each) => [locate(each), locate(each) + each.length, '']),
             )
-          return []
+          return undefined
         }
       }
       const [start, texts] = [locate(segments[0]), readTexts(segments)]
-      for (const fused of findFusedWords(segments)) {
+      for (const fused of findFusedWords(segments).slice(0, spacesMax)) {
         const index = locate(fused.at(-1))
         separateWords(doc, field, fused, index)
         texts.joined = `${texts.joined.slice(0, index - start)} ${texts.joined.slice(index - start)}`

@@ -11,7 +11,7 @@ import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
 import { textNames, type TextName } from '../../../common/collaboration/document.ts'
 import type { Overlap } from '../../blog/blog.ts'
 import { listChoices, mergeCleanly, type Pair, type Passage } from './passages.ts'
-import { createOverlap, type Authors } from './records.ts'
+import { collectOverlaps, createOverlap, type Authors } from './records.ts'
 
 export type Texts = Readonly<Record<TextName, string>>
 
@@ -86,10 +86,12 @@ export function mergeTexts(
   const texts = { title, body: body.text }
   const overlaps = textNames.flatMap((field) => {
     const sides = [ours[field], theirs[field]] as const
-    if (!isOverlap(base[field], sides)) return []
-    return listPassages(base[field], sides, texts[field])
-      .filter((passage) => isOverlap(passage.base, passage.sides))
-      .map((passage, at) => createOverlap(field, listChoices(passage), authors, [cause, at]))
+    if (mergeCleanly(base[field], sides) !== undefined) return []
+    return collectOverlaps(listPassages(base[field], sides, texts[field]), (passage, at) =>
+      isOverlap(passage.base, passage.sides)
+        ? createOverlap(field, listChoices(passage), authors, [cause, at])
+        : undefined,
+    )
   })
   return { texts, overlaps, needsReview: body.hasOverlap || overlaps.length > 0 }
 }

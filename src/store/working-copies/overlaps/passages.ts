@@ -29,6 +29,9 @@ export interface Choices {
   readonly combined: string
 }
 
+/** The versions of a longer passage are too large to record, and merging them can take seconds. */
+const passageCharsMax = 200_000
+
 const collapseWhitespace = (text: string): string =>
   text
     .split('\n')
@@ -66,6 +69,7 @@ export function revertConflicts(base: string, side: string, other: string): stri
 
 /** `side`, with the edits of `other` that do not conflict with it. */
 export function mergeUnrelated(base: string, side: string, other: string): string {
+  if (base.length > passageCharsMax) return side
   const merged = mergeCleanly(base, [side, revertConflicts(base, other, side)]) ?? side
   // Words that `other` has moved into a conflicting line would be in neither place.
   const [kept, theirs] = [new Set(splitWords(merged)), new Set(splitWords(other))]

@@ -58,6 +58,20 @@ export function createOverlap(
   return { ...choices, id: createId(field, cause, sides.toSorted()), field, versions }
 }
 
+/** Stops once the limit is exceeded, because one record then stands for all further passages. */
+export function collectOverlaps<T>(
+  passages: readonly T[],
+  check: (passage: T, at: number) => Overlap | undefined,
+): Overlap[] {
+  const overlaps = []
+  for (const [at, passage] of passages.entries()) {
+    const overlap = check(passage, at)
+    if (overlap !== undefined) overlaps.push(overlap)
+    if (overlaps.length > overlapsMax) break
+  }
+  return overlaps
+}
+
 function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
   try {
     const { anchors, ...record } = recordSchema.parse(JSON.parse(String(getRecords(doc).get(id))))
