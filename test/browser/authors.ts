@@ -91,7 +91,9 @@ export async function save(page: Page): Promise<void> {
 /** Waits for the outcome of Publish or Update. @returns whether it is the confirmation page. */
 export async function needsConfirmation(page: Page): Promise<boolean> {
   const confirm = page.locator('#confirm')
-  const saved = page.locator('#kept:text-matches("^(Saved|Your changes are live)$"), textarea#body')
+  const saved = page.locator(
+    '#kept:text-matches("^(Saved|Your changes are live|To close the conflict)"), textarea#body',
+  )
   await confirm.or(saved).waitFor({ timeout: 120_000 })
   return confirm.isVisible()
 }

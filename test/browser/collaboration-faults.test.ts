@@ -20,7 +20,6 @@ import {
   openEditor,
   publish,
   fetchPost,
-  save,
   startAuthorSession,
   type Author,
   type Headers,
@@ -149,22 +148,36 @@ describe.runIf(hasBrowser && isFullRun)(
       return appended
     }
 
+    /** Random typing overlaps. Keeping the joined text preserves every character. */
+    async function keepJoinedText(page: Page): Promise<void> {
+      const button = '[name=resolve][id$="-current"]'
+      await until('the editor shows no overlap', 120_000, async () => {
+        await page.evaluate(`document.querySelector('${button}')?.click()`)
+        await page.locator('#kept', { hasText: 'Saving…' }).waitFor({ state: 'detached' })
+        return (await page.locator(button).count()) === 0
+      })
+    }
+
     /** Presses Update, and runs `meanwhile` before confirming. @returns the body that the publisher was shown. */
     async function pressUpdate(page: Page, meanwhile: () => Promise<unknown>): Promise<string> {
+      await keepJoinedText(page)
+      const retry = () => pressUpdate(page, () => Promise.resolve())
       let shown = await evaluateInEditor<string>(
         page,
         "document.getElementById('do-keep').click(), text",
       )
       await meanwhile()
-      if (!(await needsConfirmation(page))) return shown
-      for (;;) {
+      if (!(await needsConfirmation(page)))
+        return (await page.getByText('saved, but not published').count()) > 0 ? retry() : shown
+      for (let isRepeated = false; ; isRepeated = true) {
         await page.waitForLoadState()
+        // If a co-author has changed or removed a word, the step has the new body.
+        const updated = (await page.locator('[name=body]').inputValue()).replaceAll('\r', '')
+        if (isRepeated) expect(updated).not.toBe(shown)
+        shown = updated
         await Promise.all([page.waitForEvent('load'), page.locator('#confirm').click()])
         if (page.url().includes('done=')) return shown
-        // A co-author has changed or removed a word, so the step asks again with the new body.
-        const updated = (await page.locator('[name=body]').inputValue()).replaceAll('\r', '')
-        expect(updated).not.toBe(shown)
-        shown = updated
+        if (page.url().includes('blocked')) return retry()
       }
     }
 
@@ -226,7 +239,7 @@ describe.runIf(hasBrowser && isFullRun)(
       expect(new Set(texts).size).toBe(1)
 
       await until('the saved body matches the editors', 120_000, async () => {
-        for (const page of pages.slice(0, 1)) await save(page)
+        await pressUpdate(pages[0]!, () => Promise.resolve())
         return (await fetchPost(ben, id, headers)).body === texts[0]
       })
       for (const page of pages) expect(await readBody(page)).toBe(texts[0])

@@ -114,6 +114,17 @@ describe.runIf(hasBrowser && isFullRun)(
         return (await page.locator(`main a[href="/admin/posts/${id}/conflicts"]`).count()) > 0
       })
       await auditPage(page, 'broken-network-listed')
+
+      for (const editor of [anaPage, benPage])
+        await editor.getByText('Choose a version before you publish.').waitFor()
+      expect(await benPage.locator('.conflict').count()).toBe(1)
+      await benPage.getByRole('button', { name: 'Use ana’s version' }).click()
+      await anaPage.locator('#edit-conflicts').waitFor({ state: 'detached' })
+      await save(anaPage)
+      expect(await fetchPost(ana, id, headers)).toMatchObject({
+        body: 'The sky is red tonight.\n\nGrass is hers.\n\nSnow is falling.\n',
+        conflicts: [],
+      })
     })
   },
 )

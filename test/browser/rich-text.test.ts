@@ -295,10 +295,9 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
   test('dismisses a notice without reloading the editor', async () => {
     const post = await fixture.post({ title: 'Overlap', body: 'One word' })
     const page = await open(`/admin/posts/${post.id}`)
-    await selectText(page, 'word')
-    await type(page, 'loaf')
+    await page.fill('#slug', 'loaf')
     await waitForSaveStatus(page, 'Saved')
-    await fixture.change(post, { body: 'One cake' }, 'ben')
+    await fixture.change(post, { slug: 'cake' }, 'ben')
     const loadedAt = await page.evaluate('performance.timeOrigin')
     await page.getByText('Dismiss').click()
     await page.getByText('Dismiss').waitFor({ state: 'detached' })

@@ -94,31 +94,35 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await replaceInBody(benPage, 'Grass is green.', 'Grass is what cows eat.')
     await save(anaPage)
     await save(benPage)
-    await benPage.locator('#said', { hasText: 'conflict with changes by ana' }).waitFor()
+    await benPage.locator('#said', { hasText: 'not published' }).waitFor()
     await auditPage(benPage, 'two-authors-clash')
     const fetchPublicPage = async ({ server }: Author): Promise<string> =>
       (await fetch(`${server.url}/posts/clash`)).text()
     for (const author of [ana, ben]) {
-      const shown = await until('readers see the later edit', 60_000, async () => {
+      const shown = await until('readers see the published edit', 60_000, async () => {
         const html = await fetchPublicPage(author)
-        return html.includes('Grass is what cows eat.') && html
+        return html.includes('Grass is mostly yellow here.') && html
       })
-      expect(shown).not.toMatch(/mostly yellow|<{7}|>{7}|={7}/)
+      expect(shown).not.toMatch(/cows|<{7}|>{7}|={7}/)
     }
     await Promise.all([
       benPage.waitForURL(/\/conflicts$/),
-      benPage.locator('#said a', { hasText: /Review the conflict/ }).click(),
+      benPage.locator('#edit-conflicts a').click(),
     ])
     await auditPage(benPage, 'two-authors-conflict')
     expect(await benPage.locator('.side mark').allTextContents()).toEqual(
       expect.arrayContaining([expect.stringContaining('mostly yellow')]),
     )
     await benPage.getByRole('button', { name: 'Keep both' }).focus()
-    await Promise.all([benPage.waitForURL(/settled=1/), benPage.keyboard.press('Enter')])
+    await Promise.all([benPage.waitForURL(/unpublished/), benPage.keyboard.press('Enter')])
     await auditPage(benPage, 'two-authors-settled')
+    await save(await openPlainForm(ben, id))
     const { body: settled, conflicts } = await readPost(ana, id)
     expect(conflicts).toEqual([])
-    expect(settled).toContain('Grass is mostly yellow here.\n\nGrass is what cows eat.')
+    expect(settled.match(/Grass[^.]*\./g)?.sort()).toEqual([
+      'Grass is mostly yellow here.',
+      'Grass is what cows eat.',
+    ])
   })
 
   test('an edit concurrent with a deletion survives as a draft with a conflict', async () => {

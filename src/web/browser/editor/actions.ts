@@ -53,9 +53,11 @@ async function captureDraft(session: Session): Promise<Fields> {
 
 async function submit(session: Session, content: Fields, repeatsLeft = 2): Promise<Outcome> {
   const fields = { ...content, writer: session.writer }
+  // At the form's own URL, a server of an older release would treat this button as Update.
+  const url = 'resolve' in content ? `${form.action}/resolve` : form.action
   try {
     const { parts, confirm, next, repeat, isBlocked, outcome } = await postForm<SaveResponse>(
-      form.action,
+      url,
       fields,
       true,
     )
@@ -78,7 +80,7 @@ async function submit(session: Session, content: Fields, repeatsLeft = 2): Promi
       pending.clear()
       isNavigating = true
       if (next) location.assign(next)
-      else navigateWithFields(form.action, fields)
+      else navigateWithFields(url, fields)
       return { status: '' }
     }
     showFieldErrors([])

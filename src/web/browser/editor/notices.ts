@@ -19,7 +19,7 @@ export const hasConflicts = (): boolean => findConflicts() !== null
 /** The status to show instead of "Saved", while a conflict is open or its resolution is unpublished. */
 export function readConflictStatus(): string | undefined {
   if (hasConflicts()) return messages.editorScript.savedWithConflict
-  return document.querySelector('#resolution')?.textContent
+  return document.querySelector('#closes-on-update')?.textContent
 }
 
 /** Expands the edit conflicts and moves the focus to them. @returns false if there are none. */

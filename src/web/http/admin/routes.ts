@@ -106,6 +106,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: postsPath, ...anyRole, menu: 'posts', get: postList.show, post: applyBulkAction },
   { path: newPostPath, ...anyRole, get: editor.newPost },
   { path: postPage, ...writer, get: editor.show, post: editor.save },
+  { path: `${postPage}/resolve`, ...writer, post: editor.save },
   { path: `${postPage}/sync`, ...writer, post: syncWorkingCopy },
   { path: `${postPage}/changes`, ...anyRole, get: showChanges },
   { path: `${postPage}/typing`, ...writer, post: autosave },

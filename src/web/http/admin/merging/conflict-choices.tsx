@@ -20,6 +20,7 @@ interface OptionProps {
   readonly option: ConflictOption
   /** The passages to compare it with. */
   readonly others: readonly Passage[]
+  readonly formAction: string | undefined
 }
 
 function OptionText({ option: { passage }, others }: OptionProps): Child {
@@ -52,6 +53,7 @@ function Option(props: OptionProps): Child {
           name="resolve"
           value={JSON.stringify(action)}
           id={id}
+          formaction={props.formAction}
           aria-describedby={`${id}-text`}
         >
           {label}
@@ -65,6 +67,8 @@ interface ConflictProps {
   readonly postId: string
   readonly post: PostView | undefined
   readonly conflict: EditConflict
+  /** Where the buttons submit the form, if not to its own URL. */
+  readonly formAction?: string
 }
 
 function Explanation({ postId, post, conflict: { saved, versions } }: ConflictProps): Child {
@@ -81,6 +85,7 @@ function Explanation({ postId, post, conflict: { saved, versions } }: ConflictPr
 export function ConflictChoices(props: ConflictProps): Child {
   const { id, heading, versions, both, current } = props.conflict
   const passages = versions.flatMap(({ passage }) => passage ?? [])
+  const shared = { others: passages, formAction: props.formAction }
   const isShort = passages.every(({ source }) => source.length <= shortCharsMax)
   return (
     <>
@@ -89,10 +94,10 @@ export function ConflictChoices(props: ConflictProps): Child {
       </div>
       <div class={isShort ? 'sides short' : 'sides'}>
         {versions.map((option, at) => (
-          <Option id={`resolve-${id}-${at}`} option={option} others={passages} />
+          <Option id={`resolve-${id}-${at}`} option={option} {...shared} />
         ))}
-        {both && <Option id={`resolve-${id}-both`} option={both} others={[]} />}
-        {current && <Option id={`resolve-${id}-current`} option={current} others={passages} />}
+        {both && <Option id={`resolve-${id}-both`} option={both} {...shared} others={[]} />}
+        {current && <Option id={`resolve-${id}-current`} option={current} {...shared} />}
       </div>
     </>
   )

@@ -7,12 +7,9 @@ import { formatPlural, type AdminLocale } from '../../i18n/locale.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Notice } from '../common/components.tsx'
-import { conflictsPath } from '../common/paths.ts'
+import { conflictsPath, resolvePath } from '../common/paths.ts'
 import { ConflictChoices, UnlistedConflicts } from './conflict-choices.tsx'
 import { readEditConflicts } from './edit-conflicts.ts'
-
-/** The rest appear once these are resolved. */
-const conflictsMax = 10
 
 /** @param status - that of a `ResolveOutcome`. */
 export function describeResolution(locale: AdminLocale, status: string): string {
@@ -35,17 +32,17 @@ export async function readConflictNotices(
 ): Promise<Child[]> {
   const { c, locale } = context
   const { postId } = copy
-  const conflicts = await readEditConflicts(context, post, copy, conflictsMax)
-  const needsUpdate = conflicts.needsSave && post?.status === 'published'
-  const status = c.req.query('resolved') ?? (needsUpdate ? 'unpublished' : undefined)
-  const notices =
-    status === undefined
-      ? []
-      : [
-          <div id="resolution">
-            <ResolutionNotice locale={locale} status={status} />
-          </div>,
-        ]
+  const conflicts = await readEditConflicts(context, post, copy, { limit: 10, listsJoined: false })
+  const status = c.req.query('resolved')
+  const notices: Child[] = []
+  if (conflicts.closesOnUpdate) {
+    notices.push(
+      <p class="notice ask" id="closes-on-update">
+        <a href={conflictsPath(postId)}>{locale.admin.conflicts.closesOnUpdate}</a>
+      </p>,
+    )
+  }
+  if (status !== undefined) notices.push(<ResolutionNotice locale={locale} status={status} />)
   if (conflicts.count === 0) return notices
   const { history, editorScript } = locale.admin
   return [
@@ -54,7 +51,12 @@ export async function readConflictNotices(
       <summary>{formatPlural(locale, history.conflictsToResolve, conflicts.count)}</summary>
       {conflicts.listed.map((conflict) => (
         <div class="conflict">
-          <ConflictChoices postId={postId} post={post} conflict={conflict} />
+          <ConflictChoices
+            postId={postId}
+            post={post}
+            conflict={conflict}
+            formAction={resolvePath(postId)}
+          />
         </div>
       ))}
       <UnlistedConflicts {...conflicts} />

@@ -31,9 +31,6 @@ import {
 } from './resolution.ts'
 import { resolveConflicts, type ResolveOutcome } from './resolve.ts'
 
-/** The maximum number of conflicts on a page. The rest appear once these are resolved. */
-const conflictsMax = 50
-
 const mayResolve = ({ versions, current }: EditConflict): boolean =>
   [...versions, current].some((option) => option?.action !== undefined)
 
@@ -118,12 +115,11 @@ function OrphanedText({ postId, id, text }: Record<'postId' | 'id' | 'text', str
 /** Reports the outcome of a choice, and what is left to do. */
 function describeProgress(
   { c, locale }: AdminContext,
-  post: PostView,
-  { count, needsSave }: EditConflicts,
+  { count, closesOnUpdate }: EditConflicts,
 ): string | undefined {
   const messages = locale.admin.conflicts
-  if (needsSave || c.req.query('unpublished') !== undefined)
-    return post.status === 'published' ? messages.needsUpdate : messages.needsSave
+  if (closesOnUpdate) return messages.closesOnUpdate
+  if (c.req.query('unpublished') !== undefined) return messages.needsUpdate
   const settled = Number(c.req.query('settled'))
   if (!Number.isInteger(settled) || settled <= 0) return undefined
   const resolved = formatPlural(locale, messages.resolved, settled)
@@ -134,14 +130,14 @@ export async function show(context: AdminContext, failure?: ResolveOutcome): Pro
   const { web, locale } = context
   const post = await requireEditablePost(context)
   const { copy, isConfirmed } = await web.blog.workingCopies.open(post.id, post, getTimeZone(web))
-  const conflicts = await readEditConflicts(context, post, copy, conflictsMax)
+  const conflicts = await readEditConflicts(context, post, copy, { limit: 50, listsJoined: true })
   const customTexts = new Map(
     [...(failure?.unapplied ?? [])]
       .filter(([, { resolution }]) => resolution === 'own')
       .map(([id, { customText }]) => [id, customText]),
   )
   const editable = new Set(conflicts.listed.filter(offersCustomText).map(({ id }) => id))
-  const progress = describeProgress(context, post, conflicts)
+  const progress = describeProgress(context, conflicts)
   const messages = locale.admin.conflicts
   const title = post.title || copy.values.title
   return adminPage(context, {

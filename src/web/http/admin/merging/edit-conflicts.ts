@@ -52,8 +52,8 @@ export interface EditConflicts {
   readonly listed: readonly EditConflict[]
   /** Includes those that are over the limit or could not be read. */
   readonly count: number
-  /** The working copy has the resolution of a saved conflict, which the next save closes. */
-  readonly needsSave: boolean
+  /** Readers see one side of a saved conflict, but the working copy has joined both, so Update closes it. */
+  readonly closesOnUpdate: boolean
 }
 
 /** Reads the conflicts between saved revisions, in the order of the text. */
@@ -184,24 +184,32 @@ async function describeSavedConflict(
   }
 }
 
+interface ListOptions {
+  /** The rest appear once these are resolved. */
+  readonly limit: number
+  /** Whether to list the saved conflicts that the working copy has joined, once it has no overlap. */
+  readonly listsJoined: boolean
+}
+
 /** Lists overlaps first, because they prevent publishing. A saved conflict that an overlap represents is omitted. */
 export async function readEditConflicts(
   context: AdminContext,
   post: PostView | undefined,
   copy: WorkingCopyView,
-  limit: number,
+  { limit, listsJoined }: ListOptions,
 ): Promise<EditConflicts> {
   const { overlaps } = copy
   const listed = await mapConcurrent(overlaps.slice(0, limit), limits.storeConcurrency, (overlap) =>
     describeOverlap(context, copy, overlap),
   )
   if (post === undefined || post.conflicts.length === 0)
-    return { listed, count: overlaps.length, needsSave: false }
+    return { listed, count: overlaps.length, closesOnUpdate: false }
   const [conflicts, joined = []] = await Promise.all([
     readSavedConflicts(context, post).catch(ignoreStoreError),
     context.web.blog.workingCopies.listJoinedConflicts(post.id).catch(ignoreStoreError),
   ])
-  const open = conflicts?.filter((conflict) => !joined.includes(getStoredId(conflict)))
+  const omitted = listsJoined && overlaps.length === 0 ? [] : joined
+  const open = conflicts?.filter((conflict) => !omitted.includes(getStoredId(conflict)))
   const saved = await mapConcurrent(
     open?.slice(0, limit - listed.length) ?? [],
     limits.storeConcurrency,
@@ -210,6 +218,6 @@ export async function readEditConflicts(
   return {
     listed: [...listed, ...saved],
     count: overlaps.length + (open ?? post.conflicts).length,
-    needsSave: joined.length > 0 && overlaps.length === 0,
+    closesOnUpdate: post.status === 'published' && joined.length > 0 && overlaps.length === 0,
   }
 }
