@@ -35,7 +35,15 @@ export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter
 const inFlightMs = 40
 
 /** These are added to the workloads that a seed has drawn. */
-const extraWorkloads = ['archive', 'crossposts', 'restore', 'firstEdits', 'absence', 'previews']
+const extraWorkloads = [
+  'archive',
+  'crossposts',
+  'restore',
+  'firstEdits',
+  'absence',
+  'previews',
+  'replacements',
+]
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
 const candidates = [
@@ -141,9 +149,10 @@ function withExtraWorkloads(drawn: Plan, choose: Choices, hasLongOutage: boolean
 }
 
 /** Runs last, with choices of its own, so that it leaves the plan's other steps as they are. */
-function withPreviews(plan: Plan): Plan {
-  const choose = new Choices(plan.seed ^ 0x11c5_0000)
-  return choose.oneIn(12) ? withWorkload(plan, choose, 'previews', 3) : plan
+function withFinalWorkloads(drawn: Plan): Plan {
+  const choose = new Choices(drawn.seed ^ 0x11c5_0000)
+  const plan = choose.oneIn(12) ? withWorkload(drawn, choose, 'previews', 3) : drawn
+  return choose.oneIn(6) ? withWorkload(plan, choose, 'replacements', 2) : plan
 }
 
 function withRestoreChecks(plan: Plan): Plan {
@@ -244,5 +253,5 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
   if (hasLongOutage) varied = withLongOutage(varied, outage)
   if (duration !== undefined)
     varied = { ...varied, steps: withDuration(varied.steps, 1_000 * duration) }
-  return drawsWorkloads ? withPreviews(varied) : varied
+  return drawsWorkloads ? withFinalWorkloads(varied) : varied
 }

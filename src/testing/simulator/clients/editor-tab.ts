@@ -7,9 +7,9 @@ import { SyncClient } from '../../../common/collaboration/client.ts'
 import type { SyncResponse, SyncState } from '../../../common/collaboration/protocol.ts'
 import { Write } from '../model/history.ts'
 import type { Actor } from './actor.ts'
-import type { HeaderMap, HttpRequest, HttpResponse } from './client.ts'
+import type { Client, HeaderMap, HttpRequest, HttpResponse } from './client.ts'
 
-type Send = (request: HttpRequest) => Promise<HttpResponse | undefined>
+export type Send = (request: HttpRequest) => Promise<HttpResponse | undefined>
 
 class NoResponse extends Error {}
 
@@ -28,6 +28,12 @@ export const asEdit =
   (actor: Actor, mayReject = (): boolean => false): Send =>
   (request) =>
     actor.send(new Write(actor.label), request, { what: 'a change to a working copy', mayReject })
+
+/** Sends each request once, to the client's own server. @throws UnexpectedResponse */
+export const directly =
+  (client: Client): Send =>
+  async (request) =>
+    (await client.request(request)).assertSuccess()
 
 export class EditorTab {
   readonly client: SyncClient

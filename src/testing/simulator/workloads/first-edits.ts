@@ -11,6 +11,7 @@ import { eraseRequest, postSchema } from '../clients/api.ts'
 import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
+import { saveFromTab } from './resolve-overlaps.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
 const weights = {
@@ -63,17 +64,21 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
       actor.trace(`${post.id} is to be ${status}`)
       post.change = { status, isAcknowledged: await submit(actor, post) }
     }
-  const save = async (actor: Actor, { id }: NewPost, fields: Record<string, string>) => {
+  const submit = (actor: Actor, { id }: NewPost, fields: Record<string, string>) => {
     const form = { ...fields, confirmed: 'form', audience: 'web' }
-    const response = await asEdit(actor)(editorRequest(session, id, form))
+    return asEdit(actor)(editorRequest(session, id, form))
+  }
+  const save = async (actor: Actor, post: NewPost, fields: Record<string, string>) => {
+    const response = await submit(actor, post, fields)
     return response?.parse(z.object({ own: z.string().optional() })).own !== undefined
   }
-  /** As in the browser, the form is captured before the last sync. */
   const pressButton = (action: string) => async (actor: Actor, post: NewPost) => {
     const tab = actor.choose.one(post.tabs)
     tab.client.set('title', `Post ${actor.word}`)
-    const shown = tab.client.capture()
-    return (await tab.sync(asEdit(actor))) && save(actor, post, { ...shown, do: action })
+    const saved = await saveFromTab(actor, post.id, tab, (shown) =>
+      submit(actor, post, { ...shown, do: action }),
+    )
+    return saved !== undefined
   }
 
   async function check(observer: Observer, { id, typed, change }: NewPost): Promise<void> {

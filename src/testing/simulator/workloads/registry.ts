@@ -21,6 +21,7 @@ import { posts } from './posts.ts'
 import { previews } from './previews.ts'
 import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
+import { replacements } from './replacements.ts'
 import { restore } from './restore.ts'
 import { site } from './site.ts'
 import { surfaces } from './surfaces.ts'
@@ -60,6 +61,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     restore,
     absence,
     previews,
+    replacements,
     faults,
   }),
 )

@@ -1,7 +1,5 @@
 /** Browser tabs that share a published post's working copy, while the API edits the post too. */
 
-import { z } from 'zod'
-
 import { hashId } from '../../../../buckets/canonical-json.ts'
 import { assert, ignoreStoreError } from '../../../common/errors.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
@@ -12,6 +10,7 @@ import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
 import { findMarkers, paragraphCount } from '../model/text.ts'
+import { saveFromTab } from './resolve-overlaps.ts'
 import { administrator, defineWorkload, type Fixture, type Workload } from './workload.ts'
 
 const weights = {
@@ -52,6 +51,8 @@ class SharedPost {
   readonly discardedEpochs = new Set<string>()
   /** Each write replaces the tags with its marker word. */
   readonly tagWrites = new Map<string, Write>()
+  /** Tags that a write read and replaced. A tab can carry them across a partition, which causal clocks do not show. */
+  readonly replacedTags = new Set<string>()
   /** Restores of snapshots that have tags, which replace the current ones. */
   readonly tagRestores: Write[] = []
   readonly #fixture: Fixture
@@ -96,7 +97,9 @@ class SharedPost {
     const recoverable = [tags, ...snapshots.map((snapshot) => snapshot.tags)].join()
     const writes = [...this.tagWrites.values()]
     for (const [word, write] of this.tagWrites) {
-      const mayBeReplaced = writes.some((other) => other !== write && other.mayHaveSeen(write))
+      const mayBeReplaced =
+        this.replacedTags.has(word) ||
+        writes.some((other) => other !== write && other.mayHaveSeen(write))
       // A restore takes a snapshot only of unsaved changes. A saved tag stays in its revision.
       const mayBeInRevision =
         this.submitted.has(word) && this.tagRestores.some((each) => each.mayHaveSeen(write))
@@ -220,23 +223,22 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
       },
       async publish(actor) {
         const tab = actor.choose.one(post.tabs)
-        const shown = tab.client.capture()
-        if (!(await tab.sync(asEdit(actor)))) return
-        for (const word of findMarkers(`${shown.body} ${shown['tags'] ?? ''}`))
-          post.submitted.add(word)
-        const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
         const guarantee = {
           what: 'an edit',
           mayReject: ({ status }: HttpResponse) => status === 409 && discards > 0,
         }
-        const response = await actor.send(new Write(actor.label), post.request(form), guarantee)
-        const own = response?.parse(z.object({ own: z.string() })).own
-        if (own === undefined) return
+        const saved = await saveFromTab(actor, post.id, tab, (shown) => {
+          for (const word of findMarkers([shown['body'], shown['tags']].join()))
+            post.submitted.add(word)
+          const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
+          return actor.send(new Write(actor.label), post.request(form), guarantee)
+        })
+        if (saved === undefined) return
         const stored = await actor.store(({ posts }) =>
-          posts.revision(post.id, own).catch(ignoreStoreError),
+          posts.revision(post.id, saved.revision).catch(ignoreStoreError),
         )
         actor.report.require(
-          (stored?.body ?? shown.body) === shown.body,
+          (stored?.body ?? saved.body) === saved.body,
           'durability',
           'a save stores exactly the text that was shown',
           actor.label,
@@ -259,7 +261,11 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         const write = new Write(actor.label)
         post.tagWrites.set(actor.word, write)
         await actor.execute(write, (blog) =>
-          blog.workingCopies.setTags(post.id, administrator, () => actor.word),
+          blog.workingCopies.setTags(post.id, administrator, (unsaved = '') => {
+            for (const word of findMarkers(unsaved))
+              if (word !== actor.word) post.replacedTags.add(word)
+            return actor.word
+          }),
         )
       },
       async reload(actor) {

@@ -1,0 +1,53 @@
+/** What an author does when an overlap stops Publish or Update. */
+
+import { z } from 'zod'
+
+import type { Overlap } from '../../../store/blog/blog.ts'
+import type { Actor } from '../clients/actor.ts'
+import type { Client, HttpResponse } from '../clients/client.ts'
+import { asEdit, type EditorTab } from '../clients/editor-tab.ts'
+import { administrator } from './workload.ts'
+
+const attemptsMax = 3
+const saveSchema = z.union([
+  z.object({ own: z.string() }),
+  z.object({ isBlocked: z.literal(true) }),
+  z.object({ confirm: z.literal(true) }),
+])
+
+/** Resolves the overlaps that are open now. @param choose - by default, the text stays as it is. */
+export function resolveOverlaps(
+  client: Client,
+  postId: string,
+  choose?: (overlap: Overlap) => { readonly from: string; readonly to: string } | undefined,
+): Promise<void> {
+  return client.store(async ({ workingCopies }) => {
+    for (const overlap of (await workingCopies.read(postId, 'UTC'))?.overlaps ?? [])
+      await workingCopies.resolveOverlap(postId, administrator, overlap.id, choose?.(overlap))
+  })
+}
+
+/**
+ * Presses a button in a tab. If the server stops or asks, the author reviews the latest text and presses it again.
+ *
+ * @returns the saved revision, and the body that the tab showed.
+ */
+export async function saveFromTab(
+  actor: Actor,
+  postId: string,
+  tab: EditorTab,
+  submit: (shown: Readonly<Record<string, string>>) => Promise<HttpResponse | undefined>,
+): Promise<{ readonly revision: string; readonly body: string } | undefined> {
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    // As in the browser, the form is captured before the last sync.
+    const shown = tab.client.capture()
+    if (!(await tab.sync(asEdit(actor)))) break
+    const result = (await submit(shown))?.parse(saveSchema)
+    if (result === undefined) break
+    if ('own' in result) return { revision: result.own, body: shown.body }
+    actor.trace('isBlocked' in result ? 'stopped by an overlap' : 'asked to confirm')
+    if ('isBlocked' in result) await resolveOverlaps(actor, postId)
+    await tab.sync(asEdit(actor))
+  }
+  return undefined
+}
