@@ -11,6 +11,8 @@ export interface HttpRequest {
   readonly path: string
   readonly headers: Fields
   readonly body?: string | URLSearchParams | FormData
+  /** The request that a script sends next, if the response asks for one. */
+  readonly followUp?: (response: HttpResponse) => HttpRequest | undefined
 }
 
 export interface HttpResponse {
@@ -29,9 +31,14 @@ export interface Credentials {
 /** The page does not offer the action, for example because its object was deleted. */
 export class NotOffered extends Error {}
 
-export async function send(server: Server, { path, ...init }: HttpRequest): Promise<HttpResponse> {
-  const response = await server.app.request(new URL(path, publicUrl), init)
-  return { status: response.status, headers: response.headers, text: await response.text() }
+export async function send(
+  server: Server,
+  { path, followUp, ...init }: HttpRequest,
+): Promise<HttpResponse> {
+  const raw = await server.app.request(new URL(path, publicUrl), init)
+  const response = { status: raw.status, headers: raw.headers, text: await raw.text() }
+  const next = followUp?.(response)
+  return next === undefined ? response : send(server, next)
 }
 
 export interface FormChoices {

@@ -6,6 +6,7 @@ import { commentSubjects } from './comments.ts'
 import { mediaSubjects } from './media.ts'
 import { newPosts } from './new-posts.ts'
 import { postSubjects } from './posts.ts'
+import { replacementSubjects } from './replacements.ts'
 import { settingsSubjects } from './settings.ts'
 import { subscriberSubjects } from './subscribers.ts'
 import { tokenSubjects } from './tokens.ts'
@@ -20,5 +21,5 @@ export const table = {
   settings: settingsSubjects,
   subscribers: subscriberSubjects,
   webhooks: webhookSubjects,
-  workingCopies: workingCopySubjects,
+  workingCopies: [...workingCopySubjects, ...replacementSubjects],
 }

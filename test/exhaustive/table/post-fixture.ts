@@ -29,6 +29,7 @@ export const addInMiddle = (body: string): string =>
   body.replace('halfway.', `halfway.\n\n${additions.middle}`)
 export const addAtEnd = (body: string): string => `${body}\n\n${additions.end}`
 export const removeTop = (body: string): string => body.replace(`${additions.top}\n\n`, '')
+export const removeMiddle = (body: string): string => body.replace(`\n\n${additions.middle}`, '')
 export const removePhone = (body: string): string => body.replace(`${phone}\n\n`, '')
 
 export const pages = {

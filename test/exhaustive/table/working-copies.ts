@@ -1,41 +1,11 @@
 /** The rows for text that has been typed but not saved as a revision. */
 
-import { unescapeHtml } from '../../../src/common/text.ts'
-import { SyncClient } from '../../../src/common/collaboration/client.ts'
-import { encodeUpdate } from '../../../src/common/collaboration/document.ts'
-import type { SyncResponse, SyncState } from '../../../src/common/collaboration/protocol.ts'
 import { defineSubject, type Facts, type Operation, type Subject } from '../harness/subject.ts'
-import type { Fields, User } from '../harness/user.ts'
+import type { User } from '../harness/user.ts'
+import { asScript, pressUpdate, typing } from './editor-tab.ts'
 import * as post from './post-fixture.ts'
 
 const { editorPath, postId, viaApi } = post
-const asScript = { accept: 'application/json' }
-
-/** Opens the editor with JavaScript, and types. @param tab - distinguishes the tab from all others. */
-function typing(
-  tab: number,
-  change: (fields: Fields & { body: string }) => Fields,
-): Pick<Operation, 'prepare' | 'isAcknowledged'> {
-  return {
-    async prepare(user) {
-      const json = /data-sync="([^"]*)"/.exec((await user.load(editorPath)).text)?.[1] ?? ''
-      const client = new SyncClient({
-        state: JSON.parse(unescapeHtml(json)) as SyncState,
-        window: String(tab).padStart(16, '0'),
-        send: () => Promise.reject(new Error('the checker sends the request')),
-      })
-      for (const [name, value] of Object.entries(change(client.capture()))) client.set(name, value)
-      // The whole document, as a client sends it to a server that has not seen its start.
-      const whole = { since: '', update: encodeUpdate(client.doc), isClosed: false }
-      const sync = JSON.stringify({ ...client.closingRequest(), ...whole })
-      return user.post(`${editorPath}/sync`, { sync }, asScript)
-    },
-    isAcknowledged({ status, text }) {
-      const state = status === 200 ? (JSON.parse(text) as SyncResponse).state : undefined
-      return state !== undefined && state.isDeferred !== true
-    },
-  }
-}
 
 /** What the editor shows, and what readers see. */
 const readEditorFacts: Subject['read'] = async (user, fixture, store): Promise<Facts> => {
@@ -188,6 +158,44 @@ const draftInForm = defineSubject({
   ],
 })
 
+const deleteAutosaved: Operation = {
+  name: 'remove the autosaved sentence',
+  regressions: /^"update[^"]*" from a stale form, with its clock ahead/,
+  ...typing(1, ({ body }) => ({ body: post.removeMiddle(body) })),
+  effect: { middle: 0 },
+}
+const update = { effect: { isMiddlePublic: true }, mayBeRejected: post.asksAgain }
+
+/** The account that typed the text presses Update, so it has no other reason to ask. */
+const updateAfterDeletion = defineSubject<string>({
+  name: 'autosaved text that is deleted before Update',
+  isAlwaysWritable: true,
+  async setUp(user) {
+    await createChangedPost(user)
+    return user.credentials.cookie
+  },
+  read: async (user, fixture, store) => ({
+    ...(await readEditorFacts(user, fixture, store)),
+    isMiddlePublic: (await post.readPostFacts(user, fixture, store))['middle'] !== 0,
+  }),
+  whenOrdered: (first) => (first === deleteAutosaved ? { isMiddlePublic: [false] } : undefined),
+  operations: [
+    deleteAutosaved,
+    {
+      ...update,
+      name: 'update in the form',
+      prepare: (user, cookie) => post.viaEditor('keep')(user.withCookie(cookie)),
+      isAcknowledged: post.reportsSave,
+    },
+    {
+      ...update,
+      name: 'update in the editor',
+      prepare: (user, cookie) => pressUpdate(user.withCookie(cookie)),
+      isAcknowledged: ({ text }) => text.includes('"own":'),
+    },
+  ],
+})
+
 const history = defineSubject({
   name: 'the history',
   setUp: createChangedPost,
@@ -271,6 +279,7 @@ export const workingCopySubjects = [
   changedCopy,
   autosavedDraft,
   draftInForm,
+  updateAfterDeletion,
   history,
   privateDraft,
 ]
