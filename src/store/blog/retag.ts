@@ -2,6 +2,7 @@
 
 import { tagDisplayNames, tagKey, tagName } from '../../../buckets/names.ts'
 import { mapConcurrent } from '../../common/async.ts'
+import { getHeads } from '../../common/heads.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
@@ -134,7 +135,7 @@ async function retagPosts(
     if (inverse !== undefined) onAutosave?.(id, inverse)
     const planned = post.tags.includes(tag) ? planRetag(post, change) : undefined
     if (planned === undefined) return inverse === undefined ? 'skipped' : 'changed'
-    const ifMatch = post.revision.split('.')
+    const ifMatch = getHeads(post)
     const saved = await blog.posts.save(id, planned.input, {
       ifMatch,
       mode: 'change',

@@ -4,6 +4,7 @@ import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { isEmptyDraft } from '../../../buckets/posts/schema.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { ignoreStoreError, InvalidInputError } from '../../common/errors.ts'
+import { formatHeads } from '../../common/heads.ts'
 import { reason } from '../../common/faults.ts'
 import { limits } from '../../common/limits.ts'
 import { zoneName } from '../../common/time-zone.ts'
@@ -287,7 +288,7 @@ export class CopyState {
   finishSave(version: string, revision: string): void {
     const { document } = this
     if (document === undefined || document.epoch !== parseVersion(version)?.epoch) return
-    if (document.content.base.heads.join('.') === revision) document.markSaved(version)
+    if (formatHeads(document.content.base.heads) === revision) document.markSaved(version)
   }
 
   eraseWriters(isErased: (account: string) => boolean): void {

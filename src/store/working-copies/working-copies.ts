@@ -11,6 +11,7 @@ import {
   snapshots,
 } from '../../../buckets/collaboration/copies.ts'
 import { ErasedPostError, ignoreStoreError, OperationError } from '../../common/errors.ts'
+import { getHeads } from '../../common/heads.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
 import type { WorkingCopies } from '../blog/blog.ts'
 import { openRooms, type RoomOptions } from '../presence/rooms.ts'
@@ -129,7 +130,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         getReplica(postId),
       ])
       const found = latest?.found
-      const heads = 'revision' in initial ? initial.revision.split('.') : []
+      const heads = 'revision' in initial ? getHeads(initial) : []
       const view = found?.merged?.view
       const saved =
         view?.heads.join() === heads.join()

@@ -17,6 +17,7 @@ import {
   type PostFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import { toBatches, mapConcurrent, retryWhileBusy } from '../../../common/async.ts'
+import { getHeads } from '../../../common/heads.ts'
 import { OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
@@ -181,7 +182,7 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
     if (!matchesCurrent(await blog.backups.fieldsAt(id, after), isAutomaticSlug)) {
       return isDeleted || matchesCurrent(before, isAutomaticSlug) ? 'done' : { outcome: 'changed' }
     }
-    ifMatch = post.revision.split('.')
+    ifMatch = getHeads(post)
   }
   if (before !== undefined && !isNew) {
     const { revisedAt } = before

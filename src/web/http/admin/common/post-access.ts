@@ -8,6 +8,7 @@ import { requireFound, WebError } from '../../request/problem.ts'
 import type { AdminFormContext, AdminContext } from './admin-page.tsx'
 import { requirePostAccess } from './signed-in.ts'
 import { ignoreProvisionalAbsence, ignoreUnsettled } from '../../../../common/errors.ts'
+import { getHeads } from '../../../../common/heads.ts'
 import { reason } from '../../../../common/faults.ts'
 
 export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
@@ -87,7 +88,7 @@ export function recordSeenRevision(
 ): void {
   const others = parseSeenCookie(c.req.raw.headers).filter(([id]) => id !== post.id)
   // Multiple heads are soon merged, so recording two is enough.
-  const revisions = post.revision.split('.').slice(0, 2)
+  const revisions = getHeads(post).slice(0, 2)
   const entries = [[post.id, ...revisions], ...others].slice(0, postsMax)
   const value = entries.map((entry) => entry.join('.')).join('~')
   const { isHttps } = web.links

@@ -2,6 +2,7 @@
 
 import { hasSeen, toVersion } from '../../../../../buckets/seen.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { getHeads } from '../../../../common/heads.ts'
 import type { Posts, PostView } from '../../../../store/blog/blog.ts'
 import type { RevisionSummary } from '../../../../store/blog/revision-views.ts'
 import { systemActors } from '../../../../common/reserved-names.ts'
@@ -15,7 +16,7 @@ const strictness = { published: 0, draft: 1, deleted: 2 } as const
 export const readSeen = (form: URLSearchParams): string | undefined => form.get('seen') ?? undefined
 
 export const toPostsVersion = (posts: readonly Pick<PostView, 'revision'>[]): string =>
-  toVersion(posts.flatMap(({ revision }) => revision.split('.')))
+  toVersion(posts.flatMap(getHeads))
 
 /** A save that changes nothing either repeats a retraction or cannot be read. */
 function maySetStatus({
@@ -40,7 +41,7 @@ export async function reversesUnseenStatus(
 ): Promise<boolean> {
   if (seen === undefined || strictness[status ?? post.status] >= strictness[post.status])
     return false
-  const unseen = new Set(post.revision.split('.').filter((id) => !hasSeen(seen, id)))
+  const unseen = new Set(getHeads(post).filter((id) => !hasSeen(seen, id)))
   if (unseen.size === 0) return false
   if (post.status === 'deleted') return true
   const history = await posts

@@ -8,6 +8,7 @@ import type { Child } from 'hono/jsx'
 import { defaultFields, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import type { DraftVersion, PostView, WorkingCopyView } from '../../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { getHeads, isSameHeads } from '../../../../common/heads.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { fillWith } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
@@ -95,7 +96,7 @@ function OfferedAutosave({
           here: (text) => <strong>{text}</strong>,
           time: <SavedAt at={version.savedAt} />,
         })}{' '}
-        {post !== undefined && version.basedOn.join('.') !== post.revision
+        {post !== undefined && !isSameHeads(version.basedOn, getHeads(post))
           ? messages.outdated
           : null}{' '}
         {useAdminMessages().workingCopy.privateDraft}

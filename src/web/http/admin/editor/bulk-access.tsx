@@ -6,6 +6,7 @@
 import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError, StoreError } from '../../../../common/errors.ts'
+import { getHeads } from '../../../../common/heads.ts'
 import type { AdminPostEntry, PostView } from '../../../../store/blog/blog.ts'
 import type { TaggedPost } from '../../../../store/blog/retag.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
@@ -66,7 +67,7 @@ export async function readChangeable(
 ): Promise<PostView | 'unreachable' | undefined> {
   const base = 'form' in context ? readBase(context, id) : undefined
   let post = await context.web.blog.posts
-    .read(id, { seen: base?.revision.split('.') ?? [] })
+    .read(id, { seen: getHeads(base) })
     .catch((error: unknown) => {
       ignoreStoreError(error)
       const isUnreachable = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
@@ -87,7 +88,7 @@ export async function lacksListedRevision(
   context: AdminFormContext,
   post: PostView,
 ): Promise<boolean> {
-  const heads = readBase(context, post.id)?.revision.split('.') ?? []
+  const heads = getHeads(readBase(context, post.id))
   const revisions = heads
     .filter((id) => !post.revision.includes(id))
     .map((id) => context.web.blog.posts.revisionAt(post.id, id).catch(ignoreStoreError))

@@ -9,6 +9,7 @@
 import { defaultFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { isEmptyDraft } from '../../../../../buckets/posts/schema.ts'
 import { ignoreStoreError, InvalidInputError } from '../../../../common/errors.ts'
+import { parseHeads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { emptyVersion, type SyncState } from '../../../../common/collaboration/protocol.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
@@ -68,7 +69,7 @@ export async function findEmptyRevision(
   { web }: AdminFormContext,
   { id, revision }: PostView,
 ): Promise<string | undefined> {
-  const page = { limit: revisionsSearched, seen: revision.split('.') }
+  const page = { limit: revisionsSearched, seen: parseHeads(revision) }
   const history = await web.blog.posts.revisions(id, page).catch(ignoreStoreError)
   return history?.revisions.find((each) => each.parents.length === 0 && isEmptyDraft(each))?.id
 }

@@ -9,6 +9,7 @@ import type { Child } from 'hono/jsx'
 
 import { type Crosspost, isListed } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
+import { getHeads } from '../../../../common/heads.ts'
 import {
   ignoreUnsettled,
   OperationError,
@@ -85,7 +86,7 @@ async function createCrosspost(
   const existing = before ?? requireFound(await posts.read(id))
   if (await reversesUnseenStatus(posts, existing, 'published', readSeen(context.form)))
     throw new UnseenRetractionError(['post'])
-  const ifMatch = existing.revision.split('.')
+  const ifMatch = getHeads(existing)
   return publish({ post: existing, input: { status: 'published' }, options: { ifMatch } })
 }
 

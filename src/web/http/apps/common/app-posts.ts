@@ -8,6 +8,7 @@ import type {
   SaveResult,
 } from '../../../../store/blog/blog.ts'
 import { reason } from '../../../../common/faults.ts'
+import { formatHeads, parseHeads } from '../../../../common/heads.ts'
 import { restrictToDrafts } from '../../admin/common/contributor.ts'
 import { postPath } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
@@ -51,7 +52,7 @@ export async function requirePost({ web, holder }: TokenContext, id: string): Pr
 }
 
 async function recordSaved(context: TokenContext, { post, own }: SaveResult): Promise<PostView> {
-  await recordAccesses(context, [{ post: post.id, revision: own.join('.'), use: 'saved' }])
+  await recordAccesses(context, [{ post: post.id, revision: formatHeads(own), use: 'saved' }])
   return post
 }
 
@@ -99,7 +100,7 @@ export async function savePost(
   details: Pick<SaveOptions, 'resolves' | 'submitted'> = {},
 ): Promise<SaveResult> {
   const options = {
-    ifMatch: revision === '' ? [] : revision.split('.'),
+    ifMatch: parseHeads(revision),
     mode: 'change',
     by: context.holder.name,
     ...details,

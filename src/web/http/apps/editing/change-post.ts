@@ -12,6 +12,7 @@ import {
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { formatHeads } from '../../../../common/heads.ts'
 import { isSameData } from '../../../../common/json.ts'
 import type { PostInput, PostView, SaveResult } from '../../../../store/blog/blog.ts'
 import { checkPostInput } from '../../../../store/blog/post-input.ts'
@@ -150,7 +151,7 @@ async function applyPlan(
         (name) => restricts(input, name, nowMs) && !restricts(before, name, nowMs),
       )
     ) {
-      accesses.push({ post: post.id, revision: saved.own.join('.'), use: 'retracted' })
+      accesses.push({ post: post.id, revision: formatHeads(saved.own), use: 'retracted' })
     }
     return saved
   }
@@ -178,7 +179,7 @@ async function applyPlan(
     const superseded = base.equivalents.flatMap(({ access }) => access ?? [])
     if (isBaseSeen(context, base))
       superseded.push({ post: post.id, revision: base.revision, use: 'opened' })
-    const revision = saved.own.join('.')
+    const revision = formatHeads(saved.own)
     if (revision !== base.revision) {
       accesses.push(...superseded.map((access) => ({ ...access, isSuperseded: true as const })), {
         post: post.id,

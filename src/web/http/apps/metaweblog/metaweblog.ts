@@ -15,6 +15,7 @@ import { appPaths, tagPath } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { storeUpload } from '../../files/uploads.ts'
 import { escapeHtml } from '../../../../common/text.ts'
+import { getHeads } from '../../../../common/heads.ts'
 import type { Env } from '../../request/env.ts'
 import { AppError, validate, toFailure } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
@@ -66,7 +67,7 @@ const newPost: MethodHandler = async (context, [struct, publish]) => {
 
 const editPost: MethodHandler = async (context, [struct, publish], id) => {
   const post = await posts.requirePost(context, id)
-  const page = { limit: recentRevisionsMax, seen: post.revision.split('.') }
+  const page = { limit: recentRevisionsMax, seen: getHeads(post) }
   const history = await context.web.blog.posts.revisions(id, page)
   const times = [post.savedAt, ...(history?.revisions.map(({ savedAt }) => savedAt) ?? [])]
   await changePost(context, post, {
