@@ -204,7 +204,7 @@ export interface WorkingCopies {
    * @internal Stores the edits of a form. Idempotent.
    * @param authorize - as in `sync`.
    * @returns the form's document with its edits. If it has another epoch, they are `merged` by text, or left `outside`
-   *   if neither document has unsaved changes.
+   *   if neither document has unsaved changes. A resubmission that may have restored deleted text is `merged` too.
    */
   receiveForm(
     postId: string,

@@ -23,6 +23,7 @@ import {
   type PostFields,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
+import type { Heads } from '../../common/heads.ts'
 import { sha256 } from '../../common/ids.ts'
 import { textNames } from '../../common/collaboration/document.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
@@ -31,7 +32,7 @@ import { isDeletedEntry, revertInsertions } from './yjs-items.ts'
 
 /** The merged content of a set of revisions. */
 export interface SavedContent {
-  readonly heads: readonly string[]
+  readonly heads: Heads
   readonly clock: number
   readonly fields: PostFields
   readonly conflicts?: readonly OpenConflict[]

@@ -12,6 +12,7 @@ import { hashId } from '../../../buckets/canonical-json.ts'
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
+import { formatHeads } from '../../common/heads.ts'
 import type { Random } from '../../common/ports.ts'
 import { zoneName } from '../../common/time-zone.ts'
 import {
@@ -195,7 +196,7 @@ export class CopyDocument {
     const vector = encodeVector(this.#doc)
     const { body: _body, ...saved } = this.#savedValues(zone)
     const update = since === vector ? '' : encodeUpdate(this.#doc, since)
-    return { epoch: this.epoch, update, vector, was: this.content.base.heads.join('.'), saved }
+    return { epoch: this.epoch, update, vector, was: formatHeads(this.content.base.heads), saved }
   }
 
   /** Applies an update from the store, or from an editor of `account`. */

@@ -17,10 +17,11 @@ import {
 import type { Revision } from '../../../buckets/posts/schema.ts'
 import { mergeText, type TextMerge } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../common/async.ts'
-import { ignoreStoreError } from '../../common/errors.ts'
+import { isSameHeads, type Heads } from '../../common/heads.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
 import { systemActors } from '../../common/reserved-names.ts'
+import { lookUp } from '../objects/lookup.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { emptyContent, hashBody, type SavedContent } from './base.ts'
@@ -51,11 +52,11 @@ async function readRevisions(
 export async function readSavedContent(
   history: History,
   post: MergedPost | undefined,
-  ids: readonly string[],
+  ids: Heads,
   mergeBody?: TextMerge,
 ): Promise<SavedContent | undefined> {
   if (ids.length === 0) return emptyContent
-  if (post === undefined || ids.join() === post.view.heads.join()) return post?.view
+  if (post === undefined || isSameHeads(ids, post.view.heads)) return post?.view
   const heads = await readRevisions(history, post, ids)
   return heads.length < ids.length
     ? undefined
@@ -116,7 +117,7 @@ async function traceBase(
   history: History,
   post: MergedPost,
   stored: Graph,
-  ids: readonly string[],
+  ids: Heads,
 ): Promise<Graph | undefined> {
   const { heads } = post.view
   const revisions = await readRevisions(history, post, ids)
@@ -161,7 +162,7 @@ export async function followRevisions(
     if (saved === undefined) return !(await isLost(base.clock))
     if (!document.revertDeletions(saved)) return false
   }
-  if (base.heads.join() === view.heads.join()) return true
+  if (isSameHeads(base.heads, view.heads)) return true
   const stored = buildRevisionGraph(post.value, post.bases)
   const lineage = collectAncestors(stored, view.heads)
   const graph =
@@ -192,7 +193,7 @@ export async function followRevisions(
   }
   const importUpTo = async (next: SavedContent): Promise<boolean> => {
     const isChanged =
-      next.heads.join() !== current.heads.join() || next.fields.body !== current.fields.body
+      !isSameHeads(next.heads, current.heads) || next.fields.body !== current.fields.body
     if (isChanged) {
       const hiddenLines = document.content.isChanged
         ? await readHiddenLines(history, post, current)
@@ -251,10 +252,13 @@ export async function findResolvedConflicts(
   )
   const sides = sortedUnique(conflicts.flatMap(({ shown, hidden }) => [shown, hidden]))
   const revisions = await mapConcurrent(sides, limits.storeConcurrency, (id) =>
-    history.find(post.value, id).catch(ignoreStoreError),
+    lookUp(history.find(post.value, id)),
   )
   const included = sides.filter((_, at) => {
-    const saved = parseVersion(revisions[at]?.together?.mark)
+    const side = revisions[at]
+    // A conflict with an unreadable side stays open until a later save.
+    if (side?.status !== 'found') return false
+    const saved = parseVersion(side.object.together?.mark)
     return saved?.epoch === version.epoch && includesVector(version.vector, saved.vector)
   })
   return conflicts.flatMap(({ id, shown, hidden }) =>

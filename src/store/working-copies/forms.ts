@@ -32,7 +32,7 @@ import { formatBase, readBase } from './base.ts'
 import type { CopyState } from './copy-state.ts'
 import { requireFieldsFit } from './field-limits.ts'
 import { parseEpoch } from './versions.ts'
-import { applyPatches, firstServerClient, isPlainUpdate, writeAs } from './yjs-items.ts'
+import { applyPatches, deriveClient, isPlainUpdate, writeAs } from './yjs-items.ts'
 
 const submissionSchema = z.object({
   /** A hash of the account and the rendered page. */
@@ -41,6 +41,10 @@ const submissionSchema = z.object({
   request: z.string(),
   /** The number of earlier submissions of the page. */
   index: z.number(),
+  /** The length of its title and body. */
+  length: z.number(),
+  /** It may have restored text of an earlier submission that somebody had deleted. */
+  mayRestore: z.boolean(),
   /** A Yjs update with only its deletions, because a document does not record who deleted what. */
   deletions: z.string().refine(isPlainUpdate),
 })
@@ -49,6 +53,8 @@ type Submission = z.infer<typeof submissionSchema> & { readonly client: number }
 
 /** Unlike canonical JSON, this accepts lone surrogates. */
 const hash = (...inputs: readonly unknown[]): string => sha256(JSON.stringify(inputs)).slice(0, 16)
+
+const measure = (doc: Y.Doc): number => doc.getText('title').length + doc.getText('body').length
 
 function decode(update: string): Y.Doc {
   const doc = new Y.Doc()
@@ -89,7 +95,7 @@ function replay(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc
 
 function writeSubmission(
   doc: Y.Doc,
-  record: Pick<Submission, 'page' | 'request' | 'index'>,
+  record: Pick<Submission, 'page' | 'request' | 'index' | 'mayRestore'>,
   { account, saved, changes }: { account: string; saved: FieldValues; changes: FieldValues },
 ): void {
   const fields = Object.entries(changes).filter(([name]) => !isTextName(name))
@@ -97,8 +103,7 @@ function writeSubmission(
     const text = doc.getText(name).toJSON()
     return [name, wordPatches(text, changes[name] ?? text)] as const
   })
-  const id = hash(encodeUpdate(doc), record, saved, fields, patches)
-  const client = firstServerClient + Number.parseInt(id.slice(0, 12), 16)
+  const client = deriveClient([encodeUpdate(doc), hash(record, saved, fields, patches)])
   let deletions = ''
   doc.once('update', (update) => {
     deletions = toBase64(Y.diffUpdate(update, Y.encodeStateVector(doc)))
@@ -108,7 +113,9 @@ function writeSubmission(
     writeFieldEntries(doc, saved, Object.fromEntries(fields))
     doc.getMap('writers').set(String(client), account)
   })
-  writeAs(doc, client, () => doc.getMap('forms').set(String(client), { ...record, deletions }))
+  writeAs(doc, client, () =>
+    doc.getMap('forms').set(String(client), { ...record, length: measure(doc), deletions }),
+  )
 }
 
 function join(state: CopyState, account: string, epoch: string, doc: Y.Doc): FormDocument {
@@ -139,7 +146,7 @@ export async function receiveForm(
   const current = decode(document?.encode() ?? '')
   const earlier = listSubmissions(current, page)
   const retried = earlier.find((each) => each.request === request)
-  const record = { page, request, index: earlier.length }
+  const record = { page, request, index: earlier.length, mayRestore: false }
 
   const isAhead = theirs.discards > ours.discards || theirs.compactions > ours.compactions
   if (document !== undefined && document.epoch !== epoch && !isAhead) {
@@ -166,10 +173,19 @@ export async function receiveForm(
   const { index } = retried ?? record
   const included = earlier.filter((each) => each === retried || each.index < index)
   if (included.length > 0) replay(included, current, doc)
+  // Deleted text cannot be replayed, so a form that still has it inserts it again.
+  const last = included.find((each) => each.index === index - 1)
+  const mayRestore =
+    retried?.mayRestore ?? (last !== undefined && (last.mayRestore || measure(doc) < last.length))
   const changes = retried ? {} : findChanges(readValues(doc, zone), values)
   if (Object.keys(changes).length > 0) {
     if (document && included.length > 0) state.snapshots.take('restore', document.content)
-    writeSubmission(doc, record, { account, saved: formatBase(readBase(doc), zone), changes })
+    writeSubmission(
+      doc,
+      { ...record, mayRestore },
+      { account, saved: formatBase(readBase(doc), zone), changes },
+    )
   }
-  return join(state, account, epoch, doc)
+  const joined = join(state, account, epoch, doc)
+  return mayRestore ? 'merged' : joined
 }

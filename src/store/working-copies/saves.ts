@@ -23,10 +23,9 @@ import type { Revision, Visibility } from '../../../buckets/posts/schema.ts'
 import { mergeText } from '../../../buckets/text/merge-text.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { applyUpdate, textNames } from '../../common/collaboration/document.ts'
-import { ignoreStoreError } from '../../common/errors.ts'
 import type { CapturedSave, SaveComparison } from '../blog/blog.ts'
 import { toFormValues } from '../blog/form-values.ts'
-import type { Lookup } from '../objects/replica-reader.ts'
+import { lookUp } from '../objects/lookup.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import type { CopyDocument } from './copy-document.ts'
@@ -98,14 +97,6 @@ function compareWithRevision(
   }
   if (isLater) return isEarlier ? 'same' : 'later'
   return isEarlier ? 'earlier' : 'concurrent'
-}
-
-/** Revisions are never deleted from a post, so one that is not found is `unknown` too. */
-async function lookUp<T>(reading: Promise<T | undefined>): Promise<Lookup<T>> {
-  const object = await reading.catch(ignoreStoreError)
-  return object === undefined
-    ? { status: 'unknown' }
-    : { status: 'found', object, isConfirmed: true }
 }
 
 /** @param lacksDeletions - the save has text that was deleted, possibly by a revision whose mark does not show that. */

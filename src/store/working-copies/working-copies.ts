@@ -17,6 +17,8 @@ import type { WorkingCopies } from '../blog/blog.ts'
 import { openRooms, type RoomOptions } from '../presence/rooms.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
+import { lookUp } from '../objects/lookup.ts'
+import { foundObject } from '../objects/replica-reader.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { isErased } from '../posts/post-source.ts'
 import { withPreviewVersion } from '../posts/preview-links.ts'
@@ -37,6 +39,8 @@ interface InternalWorkingCopies extends WorkingCopies {
 }
 
 const unlessBlank = (post: MergedPost | undefined) => (post?.isBlank === true ? undefined : post)
+
+const isUnseeded = ({ document, post }: CopyState): boolean => (document ?? post) === undefined
 
 function unconfirmed(subject: string): OperationError {
   return new OperationError(
@@ -65,24 +69,30 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     return replica
   }
 
-  const readPost = (postId: string) => source.read(postId, 'merge').catch(ignoreStoreError)
+  const readPost = (postId: string) => lookUp(source.read(postId, 'merge'))
 
+  /** @param needsPost - whether the change must wait if the post is unknown, instead of treating it as new. */
   async function update<T>(
     postId: string,
     change: (state: CopyState, replica: Replica) => T | Promise<T>,
-    readingPost = readPost(postId),
+    needsPost: (state: CopyState) => boolean = () => false,
   ): Promise<T> {
-    const [found, replica] = await Promise.all([readingPost, getReplica(postId)])
+    const [lookup, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    const found = foundObject(lookup)
     if (isErased(found)) throw new ErasedPostError(postId)
     return replica.run({
       post: unlessBlank(found?.merged),
-      change: (state) => change(state, replica),
+      change(state) {
+        if (lookup.status === 'unknown' && needsPost(state)) throw unconfirmed(`post ${postId}`)
+        return change(state, replica)
+      },
       respond: (result) => result,
     })
   }
 
   const read: WorkingCopies['read'] = async (postId, zone) => {
-    const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    const [lookup, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    const found = foundObject(lookup)
     if (isErased(found)) return undefined
     return replica.run({
       post: unlessBlank(found?.merged),
@@ -204,12 +214,16 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       })
     },
 
-    // Unlike `readPost`, this read throws on failure. Otherwise, the edit would be merged from an empty base.
     merge: (postId, account, edit) =>
-      update(postId, (state) => state.merge(account, edit), source.read(postId, 'merge')),
-    setTags: (postId, account, tags) => update(postId, (state) => state.setTags(account, tags)),
+      update(
+        postId,
+        (state) => state.merge(account, edit),
+        () => true,
+      ),
+    setTags: (postId, account, tags) =>
+      update(postId, (state) => state.setTags(account, tags), isUnseeded),
     restore: (postId, account, changes) =>
-      update(postId, (state) => state.restore(account, changes)),
+      update(postId, (state) => state.restore(account, changes), isUnseeded),
     discard: (postId, version) => update(postId, (state) => state.discard(version)),
     prepareSave: (postId, account, version, unsynced) =>
       update(postId, (state) => state.prepareSave(account, version, unsynced)),

@@ -1,7 +1,7 @@
 /** Store operations that a request can do without, so that an outage does not hold it up. */
 
 import { waitAtMost } from '../../../../common/async.ts'
-import { InvalidInputError, StoreError } from '../../../../common/errors.ts'
+import { lookUp } from '../../../../store/objects/lookup.ts'
 import type { Lookup } from '../../../../store/objects/replica-reader.ts'
 import { logFailure } from '../../request/problem.ts'
 import type { GuestContext } from './admin-page.tsx'
@@ -17,19 +17,12 @@ export async function attempt<T>(
   return result.kind === 'done' ? result.value : undefined
 }
 
-export const toLookup = <T>(object: T | undefined): Lookup<T> =>
-  object === undefined ? { status: 'absent' } : { status: 'found', object, isConfirmed: false }
-
-/** For a result that decides a write. It is `unknown` after a timeout or a store failure. Other errors are thrown. */
-export async function lookUp<T>(
-  context: Pick<GuestContext, 'web' | 'c'>,
+/** Like `attempt`, for a result that decides a write. A timeout gives `unknown`. @throws as `lookUp` does. */
+export async function attemptLookup<T>(
+  { web, c }: Pick<GuestContext, 'web' | 'c'>,
   work: Promise<T | undefined>,
 ): Promise<Lookup<T>> {
-  const settling = work.then(toLookup, (error: unknown) => {
-    if (error instanceof StoreError && !(error instanceof InvalidInputError)) throw error
-    return { error }
-  })
-  const result = await attempt(context, settling)
-  if (result !== undefined && 'error' in result) throw result.error
-  return result ?? { status: 'unknown' }
+  const lookup = lookUp(work, (error) => logFailure(web, c, error))
+  const isSettled = (await attempt({ web, c }, Promise.allSettled([lookup]))) !== undefined
+  return isSettled ? lookup : { status: 'unknown' }
 }

@@ -64,29 +64,21 @@ export function decideSave(request: SaveRequest, facts: SaveFacts): Decision {
 
 /** @returns undefined unless the user has to review changes that their form lacks. */
 function decideReview(
-  { action, content, step }: SaveRequest,
+  { content }: SaveRequest,
   { laterEdits, stored, ...facts }: SaveFacts,
 ): Decision | undefined {
   const [post, inspected] = [foundObject(facts.post), foundObject(facts.inspected)]
-  const isEdited = laterEdits !== undefined || inspected?.hasDeletedText === true
+  const isEdited =
+    laterEdits !== undefined || inspected?.hasDeletedText === true || stored === 'merged'
   // The step cannot describe an update of an unreachable post.
   if (facts.post.status === 'unknown' && facts.status === undefined)
-    return isEdited || stored === 'merged' ? { kind: 'reopen', reason: 'edited' } : undefined
+    return isEdited ? { kind: 'reopen', reason: 'edited' } : undefined
   const isStaleDraft =
     post !== undefined &&
     post.status !== 'published' &&
     !isSameHeads(getHeads(post), content.basedOn) &&
     !facts.isStepCurrent
-  // The user may leave the step without submitting it, so its content has to be in the working copy.
-  const isUnstored =
-    content.source.kind === 'detached' &&
-    content.source.version !== '' &&
-    inspected !== undefined &&
-    action === 'publish' &&
-    !step &&
-    !facts.isStepCurrent
-  if (isStaleDraft || isUnstored || facts.isEmailOverridden || stored === 'merged')
-    return { kind: 'confirm', content: 'copy', isEdited }
+  if (isStaleDraft || facts.isEmailOverridden) return { kind: 'confirm', content: 'copy', isEdited }
   if (!isEdited) return undefined
   return {
     kind: 'confirm',

@@ -8,9 +8,11 @@
 
 import { defaultFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { isEmptyDraft } from '../../../../../buckets/posts/schema.ts'
-import { ignoreStoreError, InvalidInputError } from '../../../../common/errors.ts'
+import { InvalidInputError } from '../../../../common/errors.ts'
 import { parseHeads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
+import { lookUp } from '../../../../store/objects/lookup.ts'
+import type { Lookup } from '../../../../store/objects/replica-reader.ts'
 import { emptyVersion, type SyncState } from '../../../../common/collaboration/protocol.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
@@ -65,11 +67,14 @@ export async function createDraftIfEdited(
 }
 
 /** @returns the id of the post's empty first revision, if it has one. */
-export async function findEmptyRevision(
+export function findEmptyRevision(
   { web }: AdminFormContext,
   { id, revision }: PostView,
-): Promise<string | undefined> {
+): Promise<Lookup<string>> {
   const page = { limit: revisionsSearched, seen: parseHeads(revision) }
-  const history = await web.blog.posts.revisions(id, page).catch(ignoreStoreError)
-  return history?.revisions.find((each) => each.parents.length === 0 && isEmptyDraft(each))?.id
+  const search = async () => {
+    const history = await web.blog.posts.revisions(id, page)
+    return history?.revisions.find((each) => each.parents.length === 0 && isEmptyDraft(each))?.id
+  }
+  return lookUp(search())
 }

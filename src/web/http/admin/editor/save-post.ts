@@ -16,7 +16,7 @@ import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
 import { editorPath } from '../common/paths.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
-import { attempt, lookUp } from '../common/best-effort.ts'
+import { attempt, attemptLookup } from '../common/best-effort.ts'
 import { getPostId, readEditablePost } from '../common/post-access.ts'
 import { reversesUnseenStatus } from '../common/seen.ts'
 import { hasRole } from '../common/signed-in.ts'
@@ -63,7 +63,7 @@ export async function receiveSave(
   request: SaveRequest,
 ): Promise<ReceivedSave> {
   const { post, basedOn } = await findTarget(context, request)
-  const result = await lookUp(context, storeContent(context, request, foundObject(post)))
+  const result = await attemptLookup(context, storeContent(context, request, foundObject(post)))
   const { content, state } = foundObject(result) ?? {
     content: request.content,
     state: request.content.source.kind === 'synced' ? 'exact' : 'outside',
@@ -86,7 +86,7 @@ function inspect(context: AdminFormContext, save: ReceivedSave): Promise<Lookup<
     basedOn,
     status,
   }
-  return lookUp(context, web.blog.workingCopies.inspectSave(getPostId(context), captured))
+  return attemptLookup(context, web.blog.workingCopies.inspectSave(getPostId(context), captured))
 }
 
 async function readFacts(context: AdminFormContext, save: ReceivedSave): Promise<SaveFacts> {
@@ -110,7 +110,7 @@ async function readFacts(context: AdminFormContext, save: ReceivedSave): Promise
         ? await findLaterEdits(context, { ...form, copy: inspected.object.copy }, planned?.baseline)
         : undefined,
     // Read last, because the other request of a double click may have caused the differences above.
-    isApplied: planned !== undefined && (await findApplied(context, planned)) !== undefined,
+    isApplied: planned !== undefined && (await findApplied(context, planned)).status === 'found',
   }
 }
 
@@ -184,7 +184,10 @@ async function act(
   const seen = basedOn.length > 0 ? toVersion(basedOn) : undefined
   if (post && (await reversesUnseenStatus(web.blog.posts, post, status, seen)))
     return reopen(context, post, 'outdated')
-  const lookup = await lookUp(context, web.blog.workingCopies.read(getPostId(context), values.zone))
+  const lookup = await attemptLookup(
+    context,
+    web.blog.workingCopies.read(getPostId(context), values.zone),
+  )
   if (lookup.status !== 'found') return reopen(context, post, 'edited')
   const copy = lookup.object
   if (copy.overlaps.length > 0) return reopen(context, post, 'blocked')

@@ -29,7 +29,7 @@ export type Source =
   | { readonly kind: 'synced'; readonly version: string }
   /** They are an edit of the document that a form without JavaScript displayed. */
   | ({ readonly kind: 'form'; readonly page: string } & FormDocument)
-  /** They are an edit of a version whose document is missing. `isMerged`: an earlier release has stored them. */
+  /** They are an edit of a version whose document is missing. `isMerged`: the working copy has them. */
   | { readonly kind: 'detached'; readonly version: string; readonly isMerged: boolean }
   /** They come from a tab that predates working copies, and are private until they are saved. */
   | { readonly kind: 'private'; readonly version: string }
@@ -104,7 +104,7 @@ export function parseSaveRequest(context: AdminFormContext): SaveRequest {
 /** The request as the publish step resubmits it. @param mark - the version that equals the content, if there is one. */
 export function withContent(
   context: AdminFormContext,
-  { values, basedOn }: Content,
+  { values, basedOn, source }: Content,
   mark: string | undefined,
 ): AdminFormContext {
   const isReplaced = (name: string): boolean =>
@@ -115,6 +115,7 @@ export function withContent(
     ...Object.fromEntries([...context.form].filter(([name]) => !isReplaced(name))),
     ...values,
     was: formatHeads(basedOn),
+    ...(source.kind === 'detached' && source.isMerged && { merged: 'yes' }),
     ...(mark !== undefined && { copy: mark, synced: 'yes' }),
   })
   return { ...context, form, field: (name) => form.get(name)?.trim() ?? '' }

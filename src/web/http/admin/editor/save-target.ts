@@ -3,11 +3,12 @@
 import { reason } from '../../../../common/faults.ts'
 import type { Heads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
+import { toLookup } from '../../../../store/objects/lookup.ts'
 import { foundObject, type Lookup } from '../../../../store/objects/replica-reader.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
-import { lookUp, toLookup } from '../common/best-effort.ts'
+import { attemptLookup } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
@@ -25,7 +26,7 @@ async function requireOwnId(context: AdminFormContext): Promise<void> {
   const { web, signedIn } = context
   if (hasRole(signedIn.role, 'editor')) return
   const reading = web.blog.workingCopies.read(getPostId(context), getTimeZone(web))
-  const copy = await lookUp(context, reading)
+  const copy = await attemptLookup(context, reading)
   // If the owner is unknown, storing the form in the working copy checks it again.
   if (copy.status === 'found' && copy.object.owner !== signedIn.name)
     requireCopyAccess(context, await readEditableOrNewPost(context, true), copy.object.owner)
@@ -38,7 +39,7 @@ export async function toExistingTarget(
 ): Promise<SaveTarget> {
   if (post === undefined) return { post: { status: 'unknown' }, basedOn: [] }
   const empty = await findEmptyRevision(context, post)
-  return { post: toLookup(post), basedOn: empty === undefined ? [] : [empty] }
+  return { post: toLookup(post), basedOn: empty.status === 'found' ? [empty.object] : [] }
 }
 
 /** @throws WebError BLOG_GONE, BLOG_ROLE_TOO_LOW */
@@ -59,8 +60,11 @@ export async function findTarget(
   const isPlanned = step?.planned?.parents === ''
   // Creating is safe while the post is unknown: first revisions merge, and the store reports an id that is in use.
   const draft =
-    foundObject(await lookUp(context, readEditablePost(context))) ??
+    foundObject(await attemptLookup(context, readEditablePost(context))) ??
     (isPlanned ? undefined : await createDraftIfEdited(context, getPostId(context), isSynced))
-  const target = await toExistingTarget(context, draft)
-  return target.basedOn.length > 0 ? target : created
+  if (draft === undefined) return created
+  const empty = await findEmptyRevision(context, draft)
+  // Without an empty revision, this may be a retry of the request that created the post.
+  if (empty.status === 'absent') return created
+  return { post: toLookup(draft), basedOn: empty.status === 'found' ? [empty.object] : [] }
 }

@@ -14,8 +14,8 @@ export const discardedError = (): WebError => new WebError('BLOG_DISCARDED', rea
 export interface StoredContent {
   readonly content: Content
   /**
-   * `exact`: the source's version equals the content. `merged`: the working copy has its edits, but no version equals
-   * it. `outside`: it was not stored, so saving it is an outside edit.
+   * `exact`: the source's version equals the content. `merged`: the working copy has its edits, and replaces it
+   * after a review. `outside`: no version equals it, so saving it is an outside edit.
    */
   readonly state: 'exact' | 'merged' | 'outside' | 'discarded'
 }
@@ -29,11 +29,12 @@ export const fromWorkingCopy = ({ values, basedOn, version }: WorkingCopyView): 
 /** Idempotent. @throws StoreError, InvalidInputError, WebError BLOG_ROLE_TOO_LOW */
 export async function storeContent(
   context: AdminFormContext,
-  { content, hasNewDate }: SaveRequest,
+  request: SaveRequest,
   post: PostView | undefined,
 ): Promise<StoredContent> {
   const { workingCopies } = context.web.blog
   const [id, account] = [getPostId(context), context.signedIn.name]
+  const { content, action, step, hasNewDate } = request
   const { values, source } = content
   const toExact = (version: string): StoredContent => ({
     content: { ...content, source: { kind: 'synced', version } },
@@ -47,7 +48,11 @@ export async function storeContent(
     if (source.isMerged) await storeDate()
     const prepared = await workingCopies.prepareSave(id, account, source.version, values)
     if (prepared.version !== undefined) return toExact(prepared.version)
-    return { content, state: prepared.isDiscarded ? 'discarded' : 'outside' }
+    if (prepared.isDiscarded) return { content, state: 'discarded' }
+    if (action !== 'publish' || step || source.version === '') return { content, state: 'outside' }
+    // The user may leave the publish step without submitting it.
+    await mergeContent(context, request, post)
+    return { content: { ...content, source: { ...source, isMerged: true } }, state: 'outside' }
   }
   const form = { displayed: source, page: source.page, values }
   const result = await workingCopies.receiveForm(id, account, form, (found, owner) =>

@@ -6,13 +6,13 @@ import {
   pickPostFields,
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { ignoreStoreError } from '../../../../common/errors.ts'
 import { formatHeads, getHeads, isSameHeads, parseHeads } from '../../../../common/heads.ts'
 import type { RevisionView } from '../../../../store/blog/revision-views.ts'
+import type { Lookup } from '../../../../store/objects/replica-reader.ts'
 import { fill } from '../../i18n/messages.ts'
 import { postPath } from '../../urls/links.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
-import { attempt } from '../common/best-effort.ts'
+import { attempt, attemptLookup } from '../common/best-effort.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import { forecastSlug, maySendEmail, type Consequences, type IntendedSave } from './consequences.ts'
 import type { Baseline } from './later-edits.ts'
@@ -83,7 +83,7 @@ export function planPost(consequences: Consequences, shown: string | undefined):
 export function findApplied(
   context: AdminFormContext,
   { id, parents, revision: shown, contentHash, publishedAt, slug }: PlannedPost,
-): Promise<RevisionView | undefined> {
+): Promise<Lookup<RevisionView>> {
   const { posts } = context.web.blog
   const isPlanned = ({ fields, savedAt }: RevisionView): boolean =>
     hashContent(fields) === contentHash &&
@@ -103,7 +103,7 @@ export function findApplied(
     }
     return undefined
   }
-  return attempt(context, search().catch(ignoreStoreError))
+  return attemptLookup(context, search())
 }
 
 /** Whether the step was to publish a single post, which has gone live since. */

@@ -101,15 +101,18 @@ async function reviewPlan(
     ),
   )
   const changes = [...found, ...missing.map(({ id }) => ({ id, change: dropped }))].flatMap(
-    ({ id, change }) => (applied.get(id) === undefined ? (change ?? []) : []),
+    ({ id, change }) => (applied.get(id)?.status === 'found' ? [] : (change ?? [])),
   )
   if (changes.length > 0) return { changes: [...new Set(changes)] }
   const offersEmail = plan.some((entry) => entry.offersEmail)
   if (!isConfirmed(context, offersEmail)) return {}
   const audience = readAudience(context)
   const approved = saves.map((save) => {
-    const [entry, revision] = [planned.get(save.id), applied.get(save.id)]
-    if (revision === undefined) return entry ? applyPlan(save, entry, audience === 'web') : save
+    const [entry, earlier] = [planned.get(save.id), applied.get(save.id)]
+    // If it is unknown, the plan's idempotency key prevents a second revision.
+    if (earlier?.status !== 'found')
+      return entry ? applyPlan(save, entry, audience === 'web') : save
+    const revision = earlier.object
     // A repeated confirmation changes nothing, except that it can still cancel the email.
     const cancelsEmail = audience === 'web' && revision.fields.webOnly !== true
     const input = cancelsEmail ? { webOnly: true } : {}

@@ -159,6 +159,30 @@ describe('a form without JavaScript', () => {
     },
   )
 
+  test('asks after Back if a co-author has deleted what it added', async () => {
+    const form = await openForm()
+    await submit({ ...form, body: withPhone, store: 'yes' })
+    await (
+      await openTab('ben')
+    )({ body })
+    for (const ending of ['Stir.', 'Stir.', 'Bake.'])
+      expect((await submit({ ...form, body: `${withPhone} ${ending}` })).status).toBe(200)
+    expect((await readPost()).body).toBe(body)
+  })
+
+  test('of an earlier release is stored by the publish step, and publishes only its own text', async () => {
+    await editByApi({ status: 'draft' })
+    const { displayed: _displayed, ...form } = await openForm()
+    await (
+      await openTab('ben')
+    )({ body: withPhone })
+    const step = await submit({ ...form, body: `${body} Stir.`, do: 'publish' })
+    expect((await readCopy()).values.body).toBe(`${withPhone} Stir.`)
+    await confirm(step)
+    expect((await readPost()).body).toBe(`${body} Stir.`)
+    expect((await readCopy()).values.body).toBe(`${withPhone} Stir.`)
+  })
+
   test('keeps the edits of the same user’s other page', async () => {
     const [one, other] = [await openForm(), await openForm()]
     await submit({ ...one, body: withPhone })
