@@ -112,7 +112,16 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     this.#needsTick = false
     const { epoch, was } = this.#state
     const copy = formatVersion(epoch, this.#doc)
-    return { ...this.fields(), body: this.body.toJSON(), was, copy, synced: 'yes' }
+    // The save may reach a server that cannot check this version.
+    const mayOverlap = this.#joined.length + this.#doc.getMap('overlaps').size > 0
+    return {
+      ...this.fields(),
+      body: this.body.toJSON(),
+      was,
+      copy,
+      synced: 'yes',
+      ...(mayOverlap && { unchecked: 'yes' }),
+    }
   }
 
   /** The unacknowledged edits, for `recover` after a crash. Encodes the whole document. */

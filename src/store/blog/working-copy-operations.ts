@@ -114,6 +114,8 @@ export interface SaveComparison {
   readonly isSuperseded: boolean
   /** An earlier version was saved with the same body, so only the version tells this save from a retry. */
   readonly repeatsText: boolean
+  /** The working copy has received this version. */
+  readonly hasVersion: boolean
   /** The saved post would have text that has since been deleted from the working copy. */
   readonly hasDeletedText: boolean
 }

@@ -31,13 +31,14 @@ import {
 import { mapConcurrent, prefetch } from '../../common/async.ts'
 import { isId } from '../../common/ids.ts'
 import { limits } from '../../common/limits.ts'
+import { foundObject, type Lookup } from '../../common/lookup.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/objects.ts'
-import { foundObject, requireKnown, type Lookup } from '../objects/replica-reader.ts'
+import { requireKnown } from '../objects/replica-reader.ts'
 
 /** The directory or one segment of a listing. */
 export interface ListingPart<D> {

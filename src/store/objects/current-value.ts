@@ -1,9 +1,10 @@
 /** The read before a write that has no effect on a stale value, and whose request does not name the current one. */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
+import { foundObject } from '../../common/lookup.ts'
 import type { StoreCore } from './core.ts'
 import type { MergedObject } from './merged-object.ts'
-import { foundObject, isConfirmed } from './replica-reader.ts'
+import { isConfirmed } from './replica-reader.ts'
 
 /** Costs one read, unless several nodes have failed. The key's primaries must then confirm the value or its absence. */
 export async function readCurrent<T>(

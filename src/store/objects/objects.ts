@@ -21,6 +21,7 @@ import { limits } from '../../common/limits.ts'
 import { formatLocation, type Location } from '../../common/location.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
 import type { Clock, Log } from '../../common/ports.ts'
+import { foundObject, type Lookup } from '../../common/lookup.ts'
 import type { Content, Fetched, PutOptions, RiakKv } from '../../riak/riak-kv.ts'
 import type { ReadTuning, SiblingState } from '../blog/blog.ts'
 import type { ClusterState } from './cluster-state.ts'
@@ -48,13 +49,7 @@ import {
   type PutTuning,
   type ReadPurpose,
 } from './quorums.ts'
-import {
-  foundObject,
-  ReplicaReader,
-  requireKnown,
-  type Lookup,
-  type ReadRequest,
-} from './replica-reader.ts'
+import { ReplicaReader, requireKnown, type ReadRequest } from './replica-reader.ts'
 import { RetryLog } from './retry-log.ts'
 
 /** Maximum read-merge-put rounds when Riak rejects a put for too many siblings. */

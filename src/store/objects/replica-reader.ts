@@ -21,25 +21,8 @@ import {
   allPrimaries,
   type ReadPurpose,
 } from './quorums.ts'
+import { foundObject, type Lookup } from '../../common/lookup.ts'
 import { readAttempts, type ReadState } from './read-attempts.ts'
-
-/** What a read has established about a key. */
-export type Lookup<T> =
-  | {
-      readonly status: 'found'
-      readonly object: T
-      /**
-       * A majority of the key's trusted primaries responded. Otherwise the value may be stale or partial. Only `latest`
-       * reads try to confirm a value.
-       */
-      readonly isConfirmed: boolean
-    }
-  /**
-   * A majority of the key's trusted primaries lack it. It may still have been created beyond a partition, so call
-   * `ClusterState.assertSettled` before destroying or finally rejecting anything.
-   */
-  | { readonly status: 'absent' }
-  | { readonly status: 'unknown' }
 
 /**
  * @param subject - names the object in the error.
@@ -49,11 +32,6 @@ export type Lookup<T> =
 export function requireKnown<T>(lookup: Lookup<T>, subject: string): T | undefined {
   if (lookup.status === 'unknown') throw unsettled(subject)
   return foundObject(lookup)
-}
-
-/** @returns undefined if the key is absent or unknown. */
-export function foundObject<T>(lookup: Lookup<T>): T | undefined {
-  return lookup.status === 'found' ? lookup.object : undefined
 }
 
 /** Whether the key's primaries confirmed the value or its absence. */

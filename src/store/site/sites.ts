@@ -28,6 +28,7 @@ import { isSameData } from '../../common/json.ts'
 import { limits } from '../../common/limits.ts'
 import { systemActors } from '../../common/reserved-names.ts'
 import { defaultSiteName } from '../../common/site-names.ts'
+import { foundObject } from '../../common/lookup.ts'
 import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
 import type {
   Blog,
@@ -45,7 +46,7 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
-import { foundObject, isConfirmed } from '../objects/replica-reader.ts'
+import { isConfirmed } from '../objects/replica-reader.ts'
 
 export const settingsKey = 'settings'
 

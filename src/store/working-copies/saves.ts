@@ -23,9 +23,9 @@ import type { Revision, Visibility } from '../../../buckets/posts/schema.ts'
 import { mergeText } from '../../../buckets/text/merge-text.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { applyUpdate, textNames } from '../../common/collaboration/document.ts'
+import { lookUp } from '../../common/lookup.ts'
 import type { CapturedSave, SaveComparison } from '../blog/blog.ts'
 import { toFormValues } from '../blog/form-values.ts'
-import { lookUp } from '../objects/lookup.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import type { CopyDocument } from './copy-document.ts'
@@ -34,7 +34,7 @@ import { readSavedContent } from './follow-revisions.ts'
 import { includesVector, parseVersion, type Version } from './versions.ts'
 import { listSources } from './yjs-items.ts'
 
-type Ancestry = Omit<SaveComparison, 'hasDeletedText'>
+type Ancestry = Omit<SaveComparison, 'hasVersion' | 'hasDeletedText'>
 
 /** Whether `later` can result from `text` by insertions alone, ignoring whitespace. */
 function isSubsequence(text: string, later: string): boolean {
@@ -150,14 +150,15 @@ export async function compareSave(
   const { document, post } = state
   const stated: Ancestry = { parents: save.basedOn, isSuperseded: false, repeatsText: false }
   const version = parseVersion(save.version)
-  if (version === undefined) return { ...stated, hasDeletedText: false }
-  const isInCopy = document && hasVersion(state, version)
+  if (version === undefined) return { ...stated, hasVersion: false, hasDeletedText: false }
+  const isInCopy = document !== undefined && hasVersion(state, version)
   const shortened = isInCopy ? listShortenedFields(document, version, save) : []
   const lacksDeletions = shortened.length > 0
   const ancestry = post
     ? await traceAncestry(history, post, save, { version, lacksDeletions })
     : stated
-  if (document === undefined || !lacksDeletions) return { ...ancestry, hasDeletedText: false }
+  if (document === undefined || !lacksDeletions)
+    return { ...ancestry, hasVersion: isInCopy, hasDeletedText: false }
 
   // The merge with later revisions applies their deletions, so only the others need a confirmation.
   const base = await lookUp(readSavedContent(history, post, ancestry.parents))
@@ -171,5 +172,10 @@ export async function compareSave(
     return hasRemovedWords(text, current[name])
   })
   const isUndone = hasDeletedText && version.epoch === document.epoch && !document.content.isChanged
-  return { ...ancestry, hasDeletedText, isSuperseded: ancestry.isSuperseded || isUndone }
+  return {
+    ...ancestry,
+    hasVersion: true,
+    hasDeletedText,
+    isSuperseded: ancestry.isSuperseded || isUndone,
+  }
 }

@@ -1,8 +1,7 @@
 /** Store operations that a request can do without, so that an outage does not hold it up. */
 
 import { waitAtMost } from '../../../../common/async.ts'
-import { lookUp } from '../../../../store/objects/lookup.ts'
-import type { Lookup } from '../../../../store/objects/replica-reader.ts'
+import { lookUp, type Lookup } from '../../../../common/lookup.ts'
 import { logFailure } from '../../request/problem.ts'
 import type { GuestContext } from './admin-page.tsx'
 

@@ -1,8 +1,8 @@
 /** Decides what a save from the editor does. Pure. */
 
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import { foundObject, type Lookup } from '../../../../common/lookup.ts'
 import type { InspectedSave, PostView } from '../../../../store/blog/blog.ts'
-import { foundObject, type Lookup } from '../../../../store/objects/replica-reader.ts'
 import type { LaterEdits } from '../publishing/later-edits.ts'
 import type { SaveRequest } from './save-request.ts'
 import type { StoredContent } from './store-content.ts'
@@ -47,7 +47,11 @@ export function decideSave(request: SaveRequest, facts: SaveFacts): Decision {
   if (facts.isApplied) return { kind: 'save', content: 'submitted' }
 
   const isPublishing = facts.mayPublish && (status ? status === 'published' : mayBeLive)
-  if (content.source.kind !== 'private' && (inspected?.copy?.overlaps.length ?? 0) > 0)
+  // Only a working copy that has received the content can show that its overlaps are resolved.
+  const isChecked = inspected !== undefined && (inspected.hasVersion || stored !== 'exact')
+  const hasOverlap =
+    (inspected?.copy?.overlaps.length ?? 0) > 0 || (content.mayOverlap && !isChecked)
+  if (hasOverlap && content.source.kind !== 'private')
     return isPublishing || isNew
       ? { kind: 'reopen', reason: 'blocked' }
       : { kind: 'save', content: 'none' }

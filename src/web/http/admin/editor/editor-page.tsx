@@ -139,6 +139,7 @@ export interface EditorState {
   /** The revisions that `typed` is based on. Empty for a new post. */
   readonly basedOn: Heads
   readonly source: Source
+  readonly mayOverlap: boolean
   /** Undefined if the form shows rejected input instead of the working copy. */
   readonly sync?: SyncState
   readonly errors?: FieldErrors
@@ -326,7 +327,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
           because Chromium then presses the next button if the field is a checkbox or a radio button. */}
       {raw('<button type="submit" formmethod="dialog" hidden></button>')}
       <Hidden was={formatHeads(basedOn)} writer={writer} audience={state.audience} />
-      <Hidden {...formatSource(source)} />
+      <Hidden {...formatSource(source)} unchecked={state.mayOverlap ? 'yes' : undefined} />
       <Hidden exact={typed.exact} zone={typed.zone} />
       <EditorToolbar
         {...bar}

@@ -142,6 +142,7 @@ export async function show(context: AdminContext): Promise<Response> {
     post,
     typed: copy.values,
     basedOn: copy.basedOn,
+    mayOverlap: copy.overlaps.length > 0,
     source: {
       kind: 'form',
       version: copy.version,
@@ -252,7 +253,7 @@ async function showRejectedForm(
 
 async function showSubmittedForm(
   context: AdminFormContext,
-  { values, basedOn, source }: Content,
+  { values, basedOn, source, mayOverlap }: Content,
   problems: Pick<EditorState, 'errors' | 'notices'>,
   status: number,
 ): Promise<Response> {
@@ -261,6 +262,7 @@ async function showSubmittedForm(
     typed: values,
     basedOn,
     source,
+    mayOverlap,
     audience: readLastAudience(context),
     ...problems,
   }

@@ -9,8 +9,8 @@
 import { toVersion } from '../../../../../buckets/seen.ts'
 import { OperationError } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import { foundObject, type Lookup } from '../../../../common/lookup.ts'
 import type { InspectedSave, PostView, SaveResult } from '../../../../store/blog/blog.ts'
-import { foundObject, type Lookup } from '../../../../store/objects/replica-reader.ts'
 import { fill } from '../../i18n/messages.ts'
 import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
@@ -162,9 +162,10 @@ async function act(
     return reopen(context, post, decision.reason)
   }
   if (decision.content === 'none') {
-    if (isOutside && source.kind !== 'private')
-      await attempt(context, mergeContent(context, save, post))
-    return saveStatus(context, save)
+    // A retraction goes first, so that it takes effect even if the text cannot be stored.
+    const result = await saveStatus(context, save)
+    if (isOutside && source.kind !== 'private') await mergeContent(context, save, post)
+    return result
   }
   if (decision.kind === 'confirm' && wantsJson(c)) return c.json({ confirm: true })
 

@@ -40,6 +40,8 @@ export interface Content {
   /** Empty for a new post. */
   readonly basedOn: Heads
   readonly source: Source
+  /** It had an open overlap, or edits that no server had checked for one. */
+  readonly mayOverlap: boolean
 }
 
 export interface SaveRequest {
@@ -93,6 +95,7 @@ export function parseSaveRequest(context: AdminFormContext): SaveRequest {
       values: readFormValues(form),
       basedOn: readBaseRevisions(form),
       source: parseSource(context),
+      mayOverlap: form.has('unchecked'),
     },
     isDraftOnly: form.has('ifDraft'),
     autosaves: readVersions(form, 'held'),
@@ -109,6 +112,7 @@ export function withContent(
 ): AdminFormContext {
   const isReplaced = (name: string): boolean =>
     name.startsWith('data.') ||
+    name === 'unchecked' ||
     (name === 'shownAt' && values.at !== context.field('at')) ||
     (mark !== undefined && ['displayed', 'page', 'merged'].includes(name))
   const form = new URLSearchParams({

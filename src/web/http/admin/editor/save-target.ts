@@ -2,9 +2,8 @@
 
 import { reason } from '../../../../common/faults.ts'
 import type { Heads } from '../../../../common/heads.ts'
+import { foundObject, toLookup, type Lookup } from '../../../../common/lookup.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
-import { toLookup } from '../../../../store/objects/lookup.ts'
-import { foundObject, type Lookup } from '../../../../store/objects/replica-reader.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'

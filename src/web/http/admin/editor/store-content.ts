@@ -20,10 +20,16 @@ export interface StoredContent {
   readonly state: 'exact' | 'merged' | 'outside' | 'discarded'
 }
 
-export const fromWorkingCopy = ({ values, basedOn, version }: WorkingCopyView): Content => ({
+export const fromWorkingCopy = ({
+  values,
+  basedOn,
+  version,
+  overlaps,
+}: WorkingCopyView): Content => ({
   values,
   basedOn,
   source: { kind: 'synced', version },
+  mayOverlap: overlaps.length > 0,
 })
 
 /** Idempotent. @throws StoreError, InvalidInputError, WebError BLOG_ROLE_TOO_LOW */

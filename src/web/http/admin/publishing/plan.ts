@@ -7,8 +7,8 @@ import {
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { formatHeads, getHeads, isSameHeads, parseHeads } from '../../../../common/heads.ts'
+import type { Lookup } from '../../../../common/lookup.ts'
 import type { RevisionView } from '../../../../store/blog/revision-views.ts'
-import type { Lookup } from '../../../../store/objects/replica-reader.ts'
 import { fill } from '../../i18n/messages.ts'
 import { postPath } from '../../urls/links.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'

@@ -260,6 +260,15 @@ describe('an open overlap', () => {
     expect((await readPost()).status).toBe('draft')
   })
 
+  test('stops an editor or form that displayed it, even if the working copy is unreadable', async () => {
+    await submit({ ...(await editPrice()), store: 'yes' })
+    vi.spyOn(app.blog.workingCopies, 'inspectSave').mockRejectedValue(
+      new OperationError('BLOG_UNSETTLED', 'down'),
+    )
+    for (const form of [await openForm(), await (await openTab('ann'))({})])
+      expect((await submit(form)).headers.get('location')).toContain('?blocked')
+  })
+
   test('does not stop unpublishing, which saves no text', async () => {
     await submit({ ...(await editPrice()), do: 'draft' })
     expect(await readPost()).toMatchObject({ body, status: 'draft' })
