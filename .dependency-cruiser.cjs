@@ -197,7 +197,8 @@ const folders = {
   'src/web/http/admin/relations': ['common'],
   'src/web/http/admin/sites': ['common'],
   'src/web/http/admin/publishing': ['common', 'diff'],
-  'src/web/http/admin/editor': ['common', 'diff', 'publishing'],
+  'src/web/http/admin/conflicts': ['common', 'diff', 'publishing'],
+  'src/web/http/admin/editor': ['common', 'conflicts', 'diff', 'publishing'],
   'src/web/http/admin/library': ['common', 'editor', 'publishing'],
   'src/web/http/admin/merging': ['common', 'diff', 'editor', 'publishing'],
 
@@ -286,7 +287,7 @@ const entryPoints = {
   'src/embedded': ['index'],
   'src/web/http': [
     'app',
-    'admin/merging/resolution',
+    'admin/conflicts/resolution',
     'rendering/render-worker-pool',
     'comments/reply-emails',
     'urls/local-links',

@@ -16,7 +16,7 @@ import {
   canKeepBoth,
   isInPlace,
   applyResolutions,
-} from '../../web/http/admin/merging/resolution.ts'
+} from '../../web/http/admin/conflicts/resolution.ts'
 import { limitConcurrency } from '../../common/async.ts'
 import { utf8 } from '../../common/bytes.ts'
 import { ignoreUnsettled, QuorumUnmetError } from '../../common/errors.ts'

@@ -43,11 +43,9 @@ export async function syncWorkingCopy(context: AdminFormContext): Promise<Respon
   const previous = form.get('shown') ?? ''
   const response: EditorSyncResponse = { state, others, shown: previous }
   if (state === undefined || copy === undefined) return c.json(response)
-  // Send no page updates if the post is unreachable (keeping its buttons) or is new and empty (keeping its notices).
-  if (
-    post === undefined &&
-    (copy.basedOn.length > 0 || (!copy.isChanged && copy.snapshots.length === 0))
-  )
+  const isUnreachable = post === undefined && copy.basedOn.length > 0
+  // A new, empty post keeps its notices.
+  if (post === undefined && !isUnreachable && !copy.isChanged && copy.snapshots.length === 0)
     return c.json(response)
 
   const accounts = sortedUnique(others.map(({ account }) => account))
@@ -66,8 +64,11 @@ export async function syncWorkingCopy(context: AdminFormContext): Promise<Respon
     readUnpublishedChanges(context, post, copy),
   ])
   const parts = {
-    ...renderToolbarParts(toolbarProps(context, post), locale),
-    unpublished: renderToText(<>{unpublished}</>, locale),
+    // An unreachable post keeps its status and buttons.
+    ...(!isUnreachable && {
+      ...renderToolbarParts(toolbarProps(context, post), locale),
+      unpublished: renderToText(<>{unpublished}</>, locale),
+    }),
     unsaved: renderToText(<>{notices}</>, locale),
   }
   const names = Object.fromEntries(accounts.map((account) => [account, displayNameOf(account)]))

@@ -10,7 +10,7 @@ import { SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { Button } from '../common/field.tsx'
 import { changesPath } from '../common/paths.ts'
-import { readConflictNotices } from '../merging/conflict-notices.tsx'
+import { readConflictNotices } from '../conflicts/conflict-notices.tsx'
 import { AutosaveNotice, readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 
 /** Newest first. */

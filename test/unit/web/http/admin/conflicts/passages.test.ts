@@ -4,7 +4,7 @@ import { renderPostMarkdown } from '../../../../../../src/content/markdown/markd
 import {
   markDifferences,
   parsePassage,
-} from '../../../../../../src/web/http/admin/merging/passages.ts'
+} from '../../../../../../src/web/http/admin/conflicts/passages.ts'
 
 const render = (source: string) => parsePassage(source, renderPostMarkdown(source, { math: true }))
 const compare = (text: string, other: string) => markDifferences(render(text), [render(other)])

@@ -5,11 +5,11 @@
  * working copy. A choice that makes the post more public leads to the publish step.
  */
 
+import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { getPostId, recordSeenRevision } from '../common/post-access.ts'
-import { readBaseRevisions } from '../editor/post-form.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { getStoredId, readSavedConflicts } from './edit-conflicts.ts'
 import { applyResolutions, parseResolveAction, readChoices, type Choice } from './resolution.ts'
@@ -28,16 +28,16 @@ async function resolveSavedConflicts(
   context: AdminFormContext,
   post: PostView,
   choices: ReadonlyMap<string, Choice>,
-  seen: { readonly was: readonly string[]; readonly isLive: boolean },
+  seen: { readonly was: Heads; readonly isLive: boolean },
 ): Promise<Response | ResolveOutcome> {
   const conflicts = await readSavedConflicts(context, post)
   const stored = conflicts.map((conflict) => ({ ...conflict, id: getStoredId(conflict) }))
   const { input, resolves } = applyResolutions(post, stored, choices)
   if (resolves.length > 0) {
     const { was, isLive } = seen
-    const options = { ifMatch: was.length === 0 ? post.revision.split('.') : was, resolves }
+    const options = { ifMatch: was.length === 0 ? getHeads(post) : was, resolves }
     // The page showed both versions, but the post may have been published since.
-    const isUpdate = isLive || was.join('.') === post.revision
+    const isUpdate = isLive || isSameHeads(was, getHeads(post))
     const result = await saveOrPublish(context, [{ id: post.id, post, input, options, isUpdate }])
     if (result instanceof Response) return result
     const [saved] = result
@@ -57,7 +57,7 @@ export async function resolveConflicts(
   const { web, form, signedIn } = context
   const button = form.get('resolve')
   if (button === null) {
-    const seen = { was: readBaseRevisions(form), isLive: form.has('live') }
+    const seen = { was: parseHeads(context.field('was')), isLive: form.has('live') }
     return resolveSavedConflicts(context, requireFound(post), readChoices(form), seen)
   }
   const action = parseResolveAction(button)
@@ -65,7 +65,7 @@ export async function resolveConflicts(
   if ('resolution' in action) {
     const { id, resolution, was, isLive } = action
     const choices = new Map([[id, { resolution, customText: '' }]])
-    const seen = { was: was.split('.'), isLive }
+    const seen = { was: parseHeads(was), isLive }
     return resolveSavedConflicts(context, requireFound(post), choices, seen)
   }
   const { id, edit } = action

@@ -3,8 +3,11 @@ import { describe, expect, test } from 'vitest'
 import {
   readChoices,
   applyResolutions,
-} from '../../../../../../src/web/http/admin/merging/resolution.ts'
-import type { Resolution, Choice } from '../../../../../../src/web/http/admin/merging/resolution.ts'
+} from '../../../../../../src/web/http/admin/conflicts/resolution.ts'
+import type {
+  Resolution,
+  Choice,
+} from '../../../../../../src/web/http/admin/conflicts/resolution.ts'
 import type { ConflictSide, ConflictView } from '../../../../../../src/store/blog/blog.ts'
 
 const side = (text: string): ConflictSide => ({

@@ -6,6 +6,7 @@
 import { hashId } from '../../../../../buckets/canonical-json.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { parseHeads } from '../../../../common/heads.ts'
 import { limits } from '../../../../common/limits.ts'
 import type {
   ConflictSide,
@@ -61,7 +62,7 @@ export async function readSavedConflicts(
   { web }: AdminContext,
   { id, revision }: PostView,
 ): Promise<readonly ConflictView[]> {
-  const conflicts = (await web.blog.posts.conflicts(id, { seen: revision.split('.') })) ?? []
+  const conflicts = (await web.blog.posts.conflicts(id, { seen: parseHeads(revision) })) ?? []
   const position = ({ field, at }: ConflictView): number =>
     field === 'body' ? (at?.[0] ?? Infinity) : -1
   return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
@@ -84,7 +85,9 @@ async function renderPassage(
   const body = text.replace(/^\s*\n/, '').trimEnd()
   // Cached by content, because typing in one passage sends all of them again.
   const input = { id, revision: hashId([body]), body, summary: '' }
-  const { html } = await web.rendered.render(values.math ? { ...input, math: true } : input)
+  const { html } = await web.rendered.render(
+    values.math === 'yes' ? { ...input, math: true } : input,
+  )
   return parsePassage(body, html)
 }
 

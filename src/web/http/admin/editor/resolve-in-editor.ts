@@ -2,9 +2,9 @@
 
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
-import { formatEditorPath } from '../editor/save-post.ts'
-import { describeResolution, renderResolutionNotice } from './conflict-notices.tsx'
-import { resolveConflicts } from './resolve.ts'
+import { formatEditorPath } from './save-post.ts'
+import { describeResolution, renderResolutionNotice } from '../conflicts/conflict-notices.tsx'
+import { resolveConflicts } from '../conflicts/resolve.ts'
 
 export async function resolveInEditor(
   context: AdminFormContext,
