@@ -79,12 +79,12 @@ async function storeForm(
   post: PostView | undefined,
 ): Promise<void> {
   if (!context.form.has('body')) return
-  const { source, values } = request.content
+  const { source, values, basedOn } = request.content
   if (source.kind === 'private') {
     await storeAutosave(context, post, await readAutosaves(context, post))
     return
   }
-  if (post === undefined && matchesStoredPost(values, post)) return
+  if (post === undefined && basedOn.length === 0 && matchesStoredPost(values, post)) return
   const { state } = await storeContent(context, request, post)
   if (state === 'discarded') throw discardedError()
   if (state === 'outside') await mergeContent(context, request, post)
@@ -124,9 +124,12 @@ export async function applyCopyAction(
   const { workingCopies, drafts } = web.blog
   const [id, account] = [getPostId(context), signedIn.name]
   const isNew = form.has('was') && request.content.basedOn.length === 0
-  // Discarding does not depend on the post, so it works while the post is unreachable.
+  // The other buttons work while the post is unreachable.
+  const needsPost =
+    field('store') === resetPreviewAction ||
+    ['restore', 'revert', 'take', 'drop'].some((name) => form.has(name))
   const { post, isAbsent } =
-    form.has('discard') && !isNew
+    !needsPost && !isNew
       ? await readForSave(context)
       : await readEditableOrNewPost(context, isNew).then((post) => ({ post, isAbsent: !post }))
   const copy = await readEditableCopy(context, post)

@@ -218,6 +218,13 @@ describe('a form without JavaScript', () => {
     expect((await readPost()).body).toBe(withPhone)
   })
 
+  test('is stored without publishing while the post is unreachable', async () => {
+    const form = await openForm()
+    vi.spyOn(app.blog.posts, 'read').mockRejectedValue(new OperationError('BLOG_UNSETTLED', 'down'))
+    await submit({ ...form, body: withPhone, store: 'yes' })
+    expect((await readCopy()).values.body).toBe(withPhone)
+  })
+
   test('is saved while the working copy is unreachable', async () => {
     for (const name of ['receiveForm', 'inspectSave'] as const)
       vi.spyOn(app.blog.workingCopies, name).mockRejectedValue(
