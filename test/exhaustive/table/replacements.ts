@@ -190,12 +190,14 @@ const openOverlap = defineSubject<unknown>({
     choosing('choose 200 on the Conflicts page', 1, `${editorPath}/conflicts`),
     {
       name: 'update in the form',
+      regressions: /copy\) keeps failing/,
       prepare: post.viaEditor('keep'),
       effect: {},
       mayBeRejected: post.asksAgain,
     },
     {
       name: 'update in the editor',
+      regressions: /copy\) keeps failing/,
       prepare: pressUpdate,
       effect: {},
       mayBeRejected: post.asksAgain,

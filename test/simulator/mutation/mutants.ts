@@ -287,6 +287,18 @@ const checks = {
     find: 'hashId(heads)',
     replace: 'hashId(heads.slice(-1))',
   },
+  'join-is-not-checked': {
+    workloads: ['replacements'],
+    file: 'src/store/working-copies/copy-state.ts',
+    find: 'includesVector(theirs, ours)',
+    replace: 'true',
+  },
+  'resolution-only-deletes': {
+    workloads: ['replacements'],
+    file: 'src/store/working-copies/overlaps/open-overlaps.ts',
+    find: '[result, text, ...versions.map((version) => version.text)]',
+    replace: '[result, text]',
+  },
 }
 
 /** By group and name. The runner reports each group's share separately. */

@@ -48,7 +48,7 @@ export class EditorPage {
 
   /** Presses Update in a tab, or else without JavaScript. The response can be the publish step. */
   async update(send: Send, tab?: EditorTab): Promise<HttpResponse | undefined> {
-    const form = { ...this.fields, ...tab?.client.capture(), do: 'keep' }
+    const form = { ...(tab?.client.capture() ?? this.fields), do: 'keep' }
     if (tab === undefined) return this.submit(send, form)
     if (!(await tab.sync(send))) return undefined
     const response = await send(editorRequest(this.#session, this.#postId, form))

@@ -8,6 +8,8 @@ import type { Client, HttpResponse } from '../clients/client.ts'
 import { asEdit, type EditorTab } from '../clients/editor-tab.ts'
 import { administrator } from './workload.ts'
 
+type Captured = ReturnType<EditorTab['client']['capture']>
+
 const attemptsMax = 3
 const saveSchema = z.union([
   z.object({ own: z.string() }),
@@ -30,21 +32,21 @@ export function resolveOverlaps(
 /**
  * Presses a button in a tab. If the server stops or asks, the author reviews the latest text and presses it again.
  *
- * @returns the saved revision, and the body that the tab showed.
+ * @returns the saved revision, and the form that the tab showed.
  */
 export async function saveFromTab(
   actor: Actor,
   postId: string,
   tab: EditorTab,
-  submit: (shown: Readonly<Record<string, string>>) => Promise<HttpResponse | undefined>,
-): Promise<{ readonly revision: string; readonly body: string } | undefined> {
+  submit: (shown: Captured) => Promise<HttpResponse | undefined>,
+): Promise<(Captured & { readonly revision: string }) | undefined> {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     // As in the browser, the form is captured before the last sync.
     const shown = tab.client.capture()
     if (!(await tab.sync(asEdit(actor)))) break
     const result = (await submit(shown))?.parse(saveSchema)
     if (result === undefined) break
-    if ('own' in result) return { revision: result.own, body: shown.body }
+    if ('own' in result) return { ...shown, revision: result.own }
     actor.trace('isBlocked' in result ? 'stopped by an overlap' : 'asked to confirm')
     if ('isBlocked' in result) await resolveOverlaps(actor, postId)
     await tab.sync(asEdit(actor))

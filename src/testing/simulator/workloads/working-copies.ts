@@ -3,6 +3,7 @@
 import { hashId } from '../../../../buckets/canonical-json.ts'
 import { assert, ignoreStoreError } from '../../../common/errors.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
+import { includesVersion } from '../../../store/working-copies/versions.ts'
 import type { Actor } from '../clients/actor.ts'
 import { conflictsSchema, createPost, postSchema, savePostRequest } from '../clients/api.ts'
 import type { HttpRequest, HttpResponse } from '../clients/client.ts'
@@ -45,6 +46,8 @@ class SharedPost {
   readonly typed = new Set<string>()
   /** Words included in a save or an API edit, whether or not it was acknowledged. */
   readonly submitted = new Set<string>()
+  /** The versions of the working copy in those saves. */
+  readonly submittedVersions = new Set<string>()
   readonly savedByApi = new Set<string>()
   readonly discarded = new Set<string>()
   readonly restored = new Set<string>()
@@ -228,8 +231,9 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
           mayReject: ({ status }: HttpResponse) => status === 409 && discards > 0,
         }
         const saved = await saveFromTab(actor, post.id, tab, (shown) => {
-          for (const word of findMarkers([shown['body'], shown['tags']].join()))
+          for (const word of findMarkers([shown.body, shown['tags']].join()))
             post.submitted.add(word)
+          post.submittedVersions.add(shown.copy)
           const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
           return actor.send(new Write(actor.label), post.request(form), guarantee)
         })
@@ -237,8 +241,12 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         const stored = await actor.store(({ posts }) =>
           posts.revision(post.id, saved.revision).catch(ignoreStoreError),
         )
+        // A save stores nothing if its author has already saved a later version.
+        const mayBeSuperseded = [...post.submittedVersions].some(
+          (each) => each !== saved.copy && includesVersion(each, saved.copy),
+        )
         actor.report.require(
-          (stored?.body ?? saved.body) === saved.body,
+          (stored?.body ?? saved.body) === saved.body || mayBeSuperseded,
           'durability',
           'a save stores exactly the text that was shown',
           actor.label,
