@@ -296,6 +296,21 @@ describe('an open overlap', () => {
     expect(await readCopy()).toMatchObject({ values: { body: price(4) }, overlaps: [] })
   })
 
+  test('of three authors has the version of each', async () => {
+    await servers.start(1, { title: 'Bread', body: price(5) })
+    const tabs = []
+    for (const account of ['ann', 'ben', 'cy']) tabs.push(await servers.openTab(account))
+    for (const [at, tab] of tabs.entries()) await type(tab, price(6 + at))
+    expect(await readVersions()).toEqual([[6, 7, 8].map(price)])
+  })
+
+  test('restores a deleted passage as a paragraph', async () => {
+    await type(await editApart('offline', prices), 'Start here.\n\nEnd there.')
+    const overlap = await readOverlap()
+    await choose(overlap, overlap.versions[0]!.text)
+    expect((await readCopy()).values.body).toBe(prices[1])
+  })
+
   test('survives compaction', async () => {
     const ann = await editApart('offline', prices)
     ann.doc.getMap('padding').set('x'.repeat(historyBytesMax), true)

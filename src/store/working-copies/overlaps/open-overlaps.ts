@@ -44,29 +44,57 @@ function groupRecords(records: readonly OverlapRecord[]): readonly Group[] {
 
 const removeWhitespace = (text: string): string => text.replace(/\s+/g, '')
 
+/** When a third side arrives, one version of the new overlap is the joined text of the earlier one. */
+const isJoinedText = (version: string, { text, versions }: OverlapRecord): boolean =>
+  removeWhitespace(version) === removeWhitespace(text) &&
+  versions.every((each) => each.text !== version)
+
+function hasThirdSide(records: readonly OverlapRecord[]): boolean {
+  const versions = records.flatMap((record) => record.versions)
+  return (
+    new Set(versions.map(({ writers }) => writers.join())).size > 2 ||
+    versions.some(({ text }) => records.some((record) => isJoinedText(text, record)))
+  )
+}
+
+/** Somebody who deletes a passage usually deletes a paragraph break with it. */
+function restoreBreaks(text: string, whole: string, at: number): string {
+  const separate = (pair: string): string => (/^[^\n]{2}$/.test(pair) ? '\n\n' : '')
+  return (
+    separate(whole.charAt(at - 1) + text.charAt(0)) +
+    text +
+    separate(text.slice(-1) + whole.charAt(at))
+  )
+}
+
 /** Adds later edits to each version where they merge, and extends it to the group's range. */
-function updateRecord(record: OverlapRecord, { range, records }: Group, whole: string) {
+function updateRecord(
+  record: OverlapRecord,
+  { range, records }: Group,
+  whole: string,
+  isRejoined: boolean,
+) {
   const { text: joined, versions, combined } = record
   const current = whole.slice(...record.range)
-  // A version that equals the joined text would otherwise absorb every later join of the contested words.
-  const uncontested = () =>
-    versions.reduce((text, each) => revertConflicts(joined, text, each.text), current)
   const extend = (text: string): string =>
-    whole.slice(range[0], record.range[0]) + text + whole.slice(record.range[1], range[1])
-  const update = (text: string): string =>
-    extend(text === joined ? uncontested() : mergeUnrelated(joined, text, current))
-  const complete = mergeCleanly(joined, [combined, current])
-  // When a third side arrives, one of the two versions is the joined text of the first two.
-  const isJoinedText = (text: string): boolean =>
-    records.some(
-      (other) =>
-        other.text !== joined &&
-        removeWhitespace(other.text) === removeWhitespace(text) &&
-        other.versions.every((each) => each.text !== text),
+    whole.slice(range[0], record.range[0]) +
+    (current === '' ? restoreBreaks(text, whole, record.range[0]) : text) +
+    whole.slice(record.range[1], range[1])
+  const update = (text: string): string => {
+    // A later join of the contested words must not become part of a version.
+    const contested = isRejoined || text === joined ? versions : []
+    const later = contested.reduce(
+      (rest, each) => revertConflicts(joined, rest, each.text),
+      current,
     )
+    return extend(mergeUnrelated(joined, text, later))
+  }
+  const complete = mergeCleanly(joined, [combined, current])
   return {
     versions: versions
-      .filter(({ text }) => !isJoinedText(text))
+      .filter(
+        ({ text }) => !records.some((other) => other.text !== joined && isJoinedText(text, other)),
+      )
       .map((version) => ({ ...version, text: update(version.text) })),
     combined: complete === undefined ? undefined : extend(complete),
   }
@@ -74,7 +102,8 @@ function updateRecord(record: OverlapRecord, { range, records }: Group, whole: s
 
 function describeGroup(field: TextName, group: Group, whole: string): OpenOverlap {
   const { range, records } = group
-  const updated = records.map((record) => updateRecord(record, group, whole))
+  const isRejoined = hasThirdSide(records)
+  const updated = records.map((record) => updateRecord(record, group, whole, isRejoined))
   const byText = groupBy(
     updated.flatMap((each) => each.versions),
     ({ text }) => text,

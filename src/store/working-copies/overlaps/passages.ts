@@ -8,6 +8,7 @@ import {
 } from '../../../../buckets/text/hunks.ts'
 import { mergeText } from '../../../../buckets/text/merge-text.ts'
 import { listSentenceEnds } from '../../../../buckets/text/tokens.ts'
+import { compareText } from '../../../common/text.ts'
 
 export type Pair<T> = readonly [ours: T, theirs: T]
 
@@ -120,7 +121,8 @@ export function listChoices({ base, sides, joined, start }: Passage): Choices {
     merged === undefined
       ? [mergeUnrelated(base, ...sides), mergeUnrelated(base, sides[1], sides[0])]
       : sides
-  const orders = [versions.toSorted(), versions.toSorted().reverse()].map(combineVersions)
+  const sorted = versions.toSorted(compareText)
+  const orders = [sorted, sorted.toReversed()].map(combineVersions)
   const both = orders.some((each) => isSameText(each, joined)) ? joined : orders[0]
   const { head, middles } = trimCommon([joined, ...versions, merged ?? both ?? ''], splitParagraphs)
   const [text = '', ours = '', theirs = '', combined = ''] = middles
