@@ -190,7 +190,7 @@ async function describeSavedConflict(
 interface ListOptions {
   /** The rest appear once these are resolved. */
   readonly limit: number
-  /** Whether to list the saved conflicts that the working copy has joined, once it has no overlap. */
+  /** Whether to list the saved conflicts that the working copy has joined into a text of neither side. */
   readonly listsJoined: boolean
 }
 
@@ -211,8 +211,19 @@ export async function readEditConflicts(
     readSavedConflicts(context, post).catch(ignoreStoreError),
     context.web.blog.workingCopies.listJoinedConflicts(post.id).catch(ignoreStoreError),
   ])
-  const omitted = listsJoined && overlaps.length === 0 ? [] : joined
-  const open = conflicts?.filter((conflict) => !omitted.includes(getStoredId(conflict)))
+  // An earlier release may have joined both sides without recording an overlap.
+  const isChosen = ({ field, hidden, shown }: ConflictView): boolean =>
+    (field !== 'body' && field !== 'title') ||
+    [hidden, shown].some(
+      ({ text }) =>
+        text.trim() !== '' &&
+        `\n${copy.values[field]}\n`.includes(`\n${text.replace(/^\n+|\n+$/g, '')}\n`),
+    )
+  const open = conflicts?.filter(
+    (conflict) =>
+      !joined.includes(getStoredId(conflict)) ||
+      (listsJoined && overlaps.length === 0 && !isChosen(conflict)),
+  )
   const saved = await mapConcurrent(
     open?.slice(0, limit - listed.length) ?? [],
     limits.storeConcurrency,
