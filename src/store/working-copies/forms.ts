@@ -14,11 +14,12 @@ import * as Y from 'yjs'
 import { z } from 'zod'
 
 import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
-import { wordPatches } from '../../../buckets/text/patches.ts'
+import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import {
   applyUpdate,
   encodeUpdate,
   formatVersion,
+  hashFieldValue,
   isTextName,
   readFields,
   textNames,
@@ -31,6 +32,7 @@ import type { FormDocument, SubmittedForm } from '../blog/blog.ts'
 import { formatBase, readBase } from './base.ts'
 import type { CopyState } from './copy-state.ts'
 import { requireFieldsFit } from './field-limits.ts'
+import { mergeCleanly } from './overlaps/passages.ts'
 import { parseEpoch } from './versions.ts'
 import { applyPatches, deriveClient, isPlainUpdate, writeAs } from './yjs-items.ts'
 
@@ -45,6 +47,8 @@ const submissionSchema = z.object({
   length: z.number(),
   /** It may have restored text of an earlier submission that somebody had deleted. */
   mayRestore: z.boolean(),
+  /** A hash of each of its edits of the displayed values. */
+  edits: z.array(z.string()),
   /** A Yjs update with only its deletions, because a document does not record who deleted what. */
   deletions: z.string().refine(isPlainUpdate),
 })
@@ -62,8 +66,12 @@ function decode(update: string): Y.Doc {
   return doc
 }
 
-function readValues(doc: Y.Doc, zone: string): FieldValues {
-  return { ...readFields(doc, formatBase(readBase(doc), zone)), body: doc.getText('body').toJSON() }
+function readValues(
+  doc: Y.Doc,
+  zone: string,
+  saved: FieldValues = formatBase(readBase(doc), zone),
+): FieldValues {
+  return { ...readFields(doc, saved), body: doc.getText('body').toJSON() }
 }
 
 /** A form omits empty custom fields, and normalises line breaks. */
@@ -73,6 +81,49 @@ function findChanges(before: FieldValues, after: FieldValues): FieldValues {
   )
   const changed = names.filter((name) => normaliseText(before[name] ?? '') !== (after[name] ?? ''))
   return Object.fromEntries(changed.sort().map((name) => [name, after[name] ?? '']))
+}
+
+const hashField = (name: string, value: string): string => hash(name, hashFieldValue(name, value))
+
+function hashEdits(shown: FieldValues, edits: FieldValues): string[] {
+  return Object.entries(edits).flatMap(([name, value]) =>
+    isTextName(name)
+      ? wordPatches(shown[name] ?? '', value).map((patch) => hash(name, patch))
+      : hashField(name, value),
+  )
+}
+
+const patchText = (text: string, patches: readonly Patch[]): string =>
+  patches
+    .map(([from, , insert], at) => text.slice(patches[at - 1]?.[1] ?? 0, from) + insert)
+    .join('') + text.slice(patches.at(-1)?.[1] ?? 0)
+
+/** Where a form repeats an edit of its last submission, keeps only what others have left of that edit. */
+function omitDeletedText(
+  last: Submission,
+  shown: FieldValues,
+  replayed: FieldValues,
+  values: FieldValues,
+): FieldValues {
+  const known = new Set(last.edits)
+  const texts = textNames.map((name) => {
+    const [text = '', submitted = ''] = [shown[name], values[name]]
+    const repeated = wordPatches(text, submitted).filter((patch) => known.has(hash(name, patch)))
+    const remaining = wordPatches(text, replayed[name] ?? '').filter(([from, to]) =>
+      repeated.some((patch) => patch[0] <= to && from <= patch[1]),
+    )
+    const merged = mergeCleanly(patchText(text, repeated), [patchText(text, remaining), submitted])
+    return [name, merged ?? submitted] as const
+  })
+  return { ...values, ...Object.fromEntries(texts) }
+}
+
+/** Saving a field removes its entry, so it cannot be replayed. The form continues from the saved value instead. */
+function pickOwnFields(submissions: readonly Submission[], saved: FieldValues): FieldValues {
+  const known = new Set(submissions.flatMap(({ edits }) => edits))
+  return Object.fromEntries(
+    Object.entries(saved).filter(([name, value]) => known.has(hashField(name, value))),
+  )
 }
 
 function listSubmissions(doc: Y.Doc, page: string): readonly Submission[] {
@@ -95,7 +146,7 @@ function replay(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc
 
 function writeSubmission(
   doc: Y.Doc,
-  record: Pick<Submission, 'page' | 'request' | 'index' | 'mayRestore'>,
+  record: Pick<Submission, 'page' | 'request' | 'index' | 'edits' | 'mayRestore'>,
   { account, saved, changes }: { account: string; saved: FieldValues; changes: FieldValues },
 ): void {
   const fields = Object.entries(changes).filter(([name]) => !isTextName(name))
@@ -146,7 +197,13 @@ export async function receiveForm(
   const current = decode(document?.encode() ?? '')
   const earlier = listSubmissions(current, page)
   const retried = earlier.find((each) => each.request === request)
-  const record = { page, request, index: earlier.length, mayRestore: false }
+  const record = {
+    page,
+    request,
+    index: earlier.length,
+    edits: hashEdits(shown, edits),
+    mayRestore: false,
+  }
 
   const isAhead = theirs.discards > ours.discards || theirs.compactions > ours.compactions
   if (document !== undefined && document.epoch !== epoch && !isAhead) {
@@ -173,18 +230,18 @@ export async function receiveForm(
   const { index } = retried ?? record
   const included = earlier.filter((each) => each === retried || each.index < index)
   if (included.length > 0) replay(included, current, doc)
-  // Deleted text cannot be replayed, so a form that still has it inserts it again.
+  // Deleted text cannot be replayed, so a form that has edited it further inserts it again.
   const last = included.find((each) => each.index === index - 1)
   const mayRestore =
     retried?.mayRestore ?? (last !== undefined && (last.mayRestore || measure(doc) < last.length))
-  const changes = retried ? {} : findChanges(readValues(doc, zone), values)
+  const own = pickOwnFields(included, formatBase(readBase(current), zone))
+  const saved = { ...formatBase(readBase(doc), zone), ...own }
+  const replayed = readValues(doc, zone, saved)
+  const wanted = last && mayRestore ? omitDeletedText(last, shown, replayed, values) : values
+  const changes = retried ? {} : findChanges(replayed, wanted)
   if (Object.keys(changes).length > 0) {
     if (document && included.length > 0) state.snapshots.take('restore', document.content)
-    writeSubmission(
-      doc,
-      { ...record, mayRestore },
-      { account, saved: formatBase(readBase(doc), zone), changes },
-    )
+    writeSubmission(doc, { ...record, mayRestore }, { account, saved, changes })
   }
   const joined = join(state, account, epoch, doc)
   return mayRestore ? 'merged' : joined

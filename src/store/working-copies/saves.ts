@@ -22,8 +22,9 @@ import { isRetractedSince, type Retraction } from '../../../buckets/posts/retrac
 import type { Revision, Visibility } from '../../../buckets/posts/schema.ts'
 import { mergeText } from '../../../buckets/text/merge-text.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
-import { applyUpdate, textNames } from '../../common/collaboration/document.ts'
+import { applyUpdate, hashFieldValue, textNames } from '../../common/collaboration/document.ts'
 import { lookUp } from '../../common/lookup.ts'
+import { parseTagList } from '../../common/tag-list.ts'
 import type { CapturedSave, SaveComparison } from '../blog/blog.ts'
 import { toFormValues } from '../blog/form-values.ts'
 import type { History } from '../posts/history.ts'
@@ -63,6 +64,13 @@ function listShortenedFields(document: CopyDocument, version: Version, { values 
     return !isSubsequence(values[name], normaliseText(remaining.join('')))
   })
   return [...texts, ...textFieldNames.filter((name) => !isSubsequence(values[name], current[name]))]
+}
+
+/** Whether the save would add a tag that the working copy no longer has. */
+function addsRemovedTag(submitted: string, ...others: readonly string[]): boolean {
+  const parse = (list: string) => parseTagList(list).map((tag) => hashFieldValue('tags', tag))
+  const kept = new Set(others.flatMap(parse))
+  return parse(submitted).some((tag) => !kept.has(tag))
 }
 
 /** Having a revision's text does not mean having seen its retractions. */
@@ -157,20 +165,25 @@ export async function compareSave(
   const ancestry = post
     ? await traceAncestry(history, post, save, { version, lacksDeletions })
     : stated
-  if (document === undefined || !lacksDeletions)
+  const current = document?.values(save.values.zone) ?? save.values
+  if (!isInCopy || !(lacksDeletions || addsRemovedTag(save.values.tags, current.tags)))
     return { ...ancestry, hasVersion: isInCopy, hasDeletedText: false }
 
   // The merge with later revisions applies their deletions, so only the others need a confirmation.
   const base = await lookUp(readSavedContent(history, post, ancestry.parents))
-  const current = document.values(save.values.zone)
-  const hasDeletedText = shortened.some((name) => {
-    const merged =
-      post && base.status === 'found'
-        ? mergeText(base.object.fields[name], save.values[name], post.view.fields[name])
-        : undefined
-    const text = merged?.conflicts.length === 0 ? merged.text : save.values[name]
-    return hasRemovedWords(text, current[name])
-  })
+  const hasRemovedTag =
+    base.status === 'found' &&
+    addsRemovedTag(save.values.tags, current.tags, toFormValues(base.object.fields).tags)
+  const hasDeletedText =
+    hasRemovedTag ||
+    shortened.some((name) => {
+      const merged =
+        post && base.status === 'found'
+          ? mergeText(base.object.fields[name], save.values[name], post.view.fields[name])
+          : undefined
+      const text = merged?.conflicts.length === 0 ? merged.text : save.values[name]
+      return hasRemovedWords(text, current[name])
+    })
   const isUndone = hasDeletedText && version.epoch === document.epoch && !document.content.isChanged
   return {
     ...ancestry,

@@ -87,6 +87,13 @@ describe('Updates that a tab captures before its first response', () => {
     expect((await readCopy()).isChanged).toBe(false)
   })
 
+  test('do not publish a removed tag if the first arrives last', async () => {
+    const type = await openTab('ann')
+    const forms = [await type({ tags: 'oops' }), await type({ tags: '' })]
+    for (const form of forms.toReversed()) await submit(form)
+    expect((await readPost()).tags).toEqual([])
+  })
+
   test('apply a deletion that the version of an earlier release does not show', async () => {
     const first = await (await openTab('ann'))({ body: withPhone })
     for (const form of [first, { ...first, body }, first]) await submit(form)
@@ -159,6 +166,15 @@ describe('a form without JavaScript', () => {
     },
   )
 
+  test('replaces the settings that it saved before Back', async () => {
+    const form = await openForm()
+    for (const value of ['rye', 'oat', '']) {
+      await submit({ ...form, summary: value, tags: value })
+      expect(await readPost()).toMatchObject({ summary: value, tags: value ? [value] : [] })
+      expect((await readCopy()).isChanged).toBe(false)
+    }
+  })
+
   test('asks after Back if a co-author has deleted what it added', async () => {
     const form = await openForm()
     await submit({ ...form, body: withPhone, store: 'yes' })
@@ -168,6 +184,7 @@ describe('a form without JavaScript', () => {
     for (const ending of ['Stir.', 'Stir.', 'Bake.'])
       expect((await submit({ ...form, body: `${withPhone} ${ending}` })).status).toBe(200)
     expect((await readPost()).body).toBe(body)
+    expect((await readCopy()).values.body).toBe(`${body} Bake.`)
   })
 
   test('of an earlier release is stored by the publish step, and publishes only its own text', async () => {
