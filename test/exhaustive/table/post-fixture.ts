@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 
 import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
+import { parseAttributes } from '../../../src/testing/simulator/clients/sent-form.ts'
 import type { Store } from '../harness/store.ts'
 import type { Facts } from '../harness/subject.ts'
 import type { Fields, HttpRequest, HttpResponse, User } from '../harness/user.ts'
@@ -140,6 +141,17 @@ export const viaList =
   (button: string, set: Fields = {}) =>
   (user: User): Promise<HttpRequest> =>
     user.fill('/admin/posts', `value="${postId}"`, { tick: [postId], button: ['do', button], set })
+
+/** Presses the button of a conflict's version. @param choice - a part of the button's JSON value. */
+export const resolveWith =
+  (choice: string, path = `${editorPath}/conflicts`) =>
+  async (user: User): Promise<HttpRequest> => {
+    const tags = (await user.load(path)).text.match(/<button [^>]*name="resolve"[^>]*>/g) ?? []
+    const button = tags.map(parseAttributes).find((each) => each.get('value')?.includes(choice))
+    const value = button?.get('value') ?? ''
+    const request = await user.fill(path, 'name="resolve"', { button: ['resolve', value] })
+    return { ...request, path: button?.get('formaction') ?? request.path }
+  }
 
 export const asksAgain =
   'the publish step asks again if the post has changed or cannot be confirmed'

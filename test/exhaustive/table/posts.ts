@@ -286,13 +286,6 @@ const retractedPost = defineSubject({
   ],
 })
 
-const resolveWith = (choice: string) => (user: User) =>
-  user.fill(`${post.editorPath}/conflicts`, 'name="answer-', {
-    set: (form) => ({
-      [[...form.keys()].find((name) => name.startsWith('answer-')) ?? '']: choice,
-    }),
-  })
-
 const postInConflict = defineSubject({
   name: 'a post with a conflict',
   async setUp({ server }) {
@@ -307,7 +300,7 @@ const postInConflict = defineSubject({
   operations: [
     {
       name: 'choose the hidden version',
-      prepare: resolveWith('hidden'),
+      prepare: post.resolveWith('"resolution":"hidden"'),
       isAcknowledged: ({ status }) => status === 303,
       effect: { summary: 'Late', hasConflict: false },
       mayBeRejected: 'both versions must be readable',

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict'
 
 import type { DocumentUpdate } from '../../../src/common/collaboration/protocol.ts'
-import { unescapeHtml } from '../../../src/common/text.ts'
 import {
   findPassage,
   formatBody,
@@ -140,22 +139,14 @@ const replacements: readonly Replacement[] = [
   { field: 'title', ...digits },
 ]
 
-const choosing = (name: string, index: number, path: string): Operation => ({
-  name,
-  async prepare(user) {
-    const to = choices[index]
-    const { text } = await user.load(path)
-    const buttons = [...text.matchAll(/<button [^>]*name="resolve"[^>]*>/g)]
-    const value = buttons
-      .map(([tag]) => unescapeHtml(/ value="([^"]*)"/.exec(tag)?.[1] ?? '{}'))
-      .find((json) => (JSON.parse(json) as { edit?: { to: string } }).edit?.to.trim() === to)
-    return user.fill(path, 'name="resolve"', { button: ['resolve', value ?? ''] })
-  },
+const choosing = (word: string, where: string, path: string): Operation => ({
+  name: `choose ${word} ${where}`,
+  prepare: post.resolveWith(`"to":"${formatPassage(word)}"`, path),
   isAcknowledged: (response, user) =>
     path === editorPath
       ? response.headers.get('location')?.includes('resolved=unpublished') === true
       : post.reportsSuccess(response, user),
-  effect: { choice: choices[index]!, hasConflict: false },
+  effect: { choice: formatPassage(word), hasConflict: false },
   mayBeRejected: 'a choice applies only if its server finds the overlap open',
 })
 const choices = digits.to.map(formatPassage)
@@ -185,9 +176,9 @@ const openOverlap = defineSubject<unknown>({
     return one && other && one !== other ? { choice: ['open'], hasConflict: [true] } : undefined
   },
   operations: [
-    choosing('choose 150 in the editor', 0, editorPath),
-    choosing('choose 150 on the Conflicts page', 0, `${editorPath}/conflicts`),
-    choosing('choose 200 on the Conflicts page', 1, `${editorPath}/conflicts`),
+    choosing('150', 'in the editor', editorPath),
+    choosing('150', 'on the Conflicts page', `${editorPath}/conflicts`),
+    choosing('200', 'on the Conflicts page', `${editorPath}/conflicts`),
     {
       name: 'update in the form',
       regressions: /copy\) keeps failing/,
