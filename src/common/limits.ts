@@ -57,6 +57,10 @@ export const limits = {
   /** An object with this many siblings is logged once. Riak warns at the same number. */
   siblingsLogThreshold: 25,
 
+  // Rendering
+  /** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
+  renderInlineCharsMax: 16_384,
+
   // Sweeps, which periodically recheck recently changed objects
   /** Keys on a page of an index query, and in a MapReduce job. */
   sweepPageKeys: 1_000,

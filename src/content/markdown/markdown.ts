@@ -10,6 +10,7 @@ import { Marked, Tokenizer, type MarkedExtension } from 'marked'
 
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
+import { limits } from '../../common/limits.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
 import type { Rendering, RenderWarning } from '../syntax/render-result.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../common/text.ts'
@@ -28,8 +29,6 @@ import { MathPlaceholders } from './math/placeholders.ts'
 import { withReadableMath } from './math/readable-math.ts'
 import { sanitize } from './sanitize.ts'
 
-/** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
-const renderInlineCharsMax = 16_384
 /**
  * marked takes quadratic time in the number of delimiters. Above this count, posts are rendered in a worker and
  * comments as plain text.
@@ -129,7 +128,7 @@ export function isHeavyPost(source: string): boolean {
 
 /** Whether rendering may be slow. marked is quadratic in delimiters: 60 kB of `*a_` takes half a minute. */
 export function isHeavy(source: string): boolean {
-  if (source.length > renderInlineCharsMax) return true
+  if (source.length > limits.renderInlineCharsMax) return true
   return (source.match(/[*_~`[\]<>!]/g)?.length ?? 0) > renderInlineMarksMax
 }
 

@@ -85,7 +85,8 @@ class Simulation {
     process.on('uncaughtException', onCrash)
     // A process runs one plan at a time.
     const productionLimits = { ...limits }
-    Object.assign(limits, this.#plan.limits)
+    // A worker thread would never respond, because the event loop does not turn.
+    Object.assign(limits, { renderInlineCharsMax: Infinity }, this.#plan.limits)
     await scheduler.run(() => this.#runScenario(custom)).catch(onCrash)
     Object.assign(limits, productionLimits)
     // Node.js reports unhandled rejections only once the event loop turns.
