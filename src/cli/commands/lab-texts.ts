@@ -18,6 +18,7 @@ import {
   applyResolutions,
 } from '../../web/http/admin/conflicts/resolution.ts'
 import { limitConcurrency } from '../../common/async.ts'
+import { getHeads, parseHeads } from '../../common/heads.ts'
 import { utf8 } from '../../common/bytes.ts'
 import { ignoreUnsettled, QuorumUnmetError } from '../../common/errors.ts'
 import type { Blog, ConflictView, SaveResult } from '../../store/blog/blog.ts'
@@ -104,7 +105,7 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
     write: async (name, body, revision, by, quorums) => {
       const blog = await blogAt(name)
       const { posts } = blog
-      const ifMatch = revision === '' ? '*' : revision.split('.')
+      const ifMatch = revision === '' ? '*' : parseHeads(revision)
       const options = { ...quorums, ifMatch, mode: 'change', by } as const
       const save = () => posts.save(textId, { body }, options).catch(explainUnmetQuorum)
       const saved =
@@ -118,7 +119,7 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
       const choices = new Map([[conflictId, { resolution, customText: '' }]])
       const { input, resolves } = applyResolutions(post, await readConflicts(posts, post), choices)
       if (resolves.length === 0) return toLabText(posts, post, 'none')
-      const ifMatch = post.revision.split('.')
+      const ifMatch = getHeads(post)
       const options = { ifMatch, mode: 'change', by: 'lab', resolves } as const
       return toSavedText(posts, requireText(await posts.save(textId, input, options)))
     },

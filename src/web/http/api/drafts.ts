@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import { pickEditableFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { limits } from '../../../common/limits.ts'
+import { getHeads } from '../../../common/heads.ts'
 import type { DraftView } from '../../../store/blog/blog.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -172,7 +173,7 @@ export const draftEndpoints: readonly Endpoint[] = [
       const replaces = input.replaces ?? (await listVersionIds(web, id, author))
       // This fails if neither the post nor the base is readable, because omitted fields would be stored as empty.
       const post = await web.blog.posts.read(id, { seen: input.basedOn ?? [] })
-      const basedOn = input.basedOn ?? post?.revision.split('.') ?? []
+      const basedOn = input.basedOn ?? getHeads(post)
       const draft = await web.blog.drafts.save(
         id,
         author,

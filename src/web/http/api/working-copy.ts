@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import { pickEditableFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { OperationError } from '../../../common/errors.ts'
+import { formatHeads } from '../../../common/heads.ts'
 import { getTimeZone, previewFields } from '../queries/current-draft.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { savedFields } from './post-schemas.ts'
@@ -57,7 +58,7 @@ export const workingCopyEndpoint: Endpoint = endpoint({
     const { isChanged, basedOn, values, overlaps } = copy
     return {
       value: {
-        revision: (isChanged && basedOn.join('.')) || post.revision,
+        revision: (isChanged && formatHeads(basedOn)) || post.revision,
         isChanged,
         fields: pickEditableFields(isChanged ? previewFields(web, values, post) : post),
         overlaps: overlaps.map(({ field, text, versions }) => ({

@@ -20,6 +20,7 @@ import { requireFound, WebError } from '../../request/problem.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { comparePath, editorPath, historyPath } from '../common/paths.ts'
+import { formatHeads, getHeads } from '../../../../common/heads.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   recordSeenRevision,
@@ -182,7 +183,7 @@ function listVersions(
     const changed = postFieldNames.filter((name) => !isDeepStrictEqual(current[name], post[name]))
     all.unshift({
       id: 'now',
-      parents: post.revision.split('.'),
+      parents: getHeads(post),
       by,
       with: others,
       savedAt,
@@ -230,7 +231,7 @@ export async function showHistory(context: AdminContext): Promise<Response> {
           post={post}
           revisions={revisions}
           next={page.next}
-          heads={content?.copy ? ['now'] : post.revision.split('.')}
+          heads={content?.copy ? ['now'] : getHeads(post)}
           isContinued={cursor !== undefined}
           displayNameOf={await loadDisplayNames(context, revisions)}
         />
@@ -335,10 +336,10 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
   }
   const post = await requireEditablePost(context)
   const old = await requireRevision(web, post, form.get('restore') ?? '')
-  const was = readBaseRevisions(form).join('.')
+  const was = formatHeads(readBaseRevisions(form))
   // A deletion that the page did not show stays in effect.
   if (post.status === 'deleted' && (was === '' || was === post.revision)) {
-    const options = { ifMatch: post.revision.split('.') }
+    const options = { ifMatch: getHeads(post) }
     const result = await saveOrPublish(context, [
       { id: post.id, post, input: { status: 'draft' }, options },
     ])

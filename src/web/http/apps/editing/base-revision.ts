@@ -8,6 +8,7 @@
 import { normaliseText, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { accessesPerUseMax } from '../../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
+import { getHeads } from '../../../../common/heads.ts'
 import type { PostInput, PostView, RevisionView } from '../../../../store/blog/blog.ts'
 import { isEditable, listAccesses, type Access, type TokenContext } from '../common/accesses.ts'
 import { walkHistory } from '../common/history.ts'
@@ -59,7 +60,7 @@ async function loadCandidates(
 ): Promise<readonly Candidate[]> {
   if (access.revision === post.revision) return [{ revision: post.revision, fields: post, access }]
   const candidates: Candidate[] = []
-  for (const revision of access.revision.split('.')) {
+  for (const revision of getHeads(access)) {
     try {
       const fields = await web.blog.posts.revision(post.id, revision)
       if (fields !== undefined) candidates.push({ revision, fields, access })
