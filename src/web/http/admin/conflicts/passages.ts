@@ -36,6 +36,8 @@ function tokenize(node: Node, html: string): readonly Token[] {
   const children = node.children.flatMap((child) => tokenize(child, html))
   const wrap = (open: string, close: string) => [{ markup: open }, ...children, { markup: close }]
   if (/^h\d$/.test(name)) return wrap('<p class="heading">', '</p>')
+  // Otherwise, the cells of a row would be compared as one word.
+  if (name === 'td' || name === 'th') children.push({ text: ' ' })
   if (name === 'a') return wrap('<u>', '</u>')
   if (name === 'ol' && 'start' in attribs) return wrap(`<ol ${copy('start')}>`, '</ol>')
   return keptElements.has(name) ? wrap(`<${name}>`, `</${name}>`) : children
