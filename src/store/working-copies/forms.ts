@@ -171,7 +171,7 @@ function writeSubmission(
 
 function join(state: CopyState, account: string, epoch: string, doc: Y.Doc): FormDocument {
   const update = encodeUpdate(doc)
-  const sender = { window: '', count: 0, caret: '', isClosed: true, editedBy: [] }
+  const sender = { window: '', count: 0, caret: '', isClosed: true, wasOffline: true, editedBy: [] }
   state.receive({ ...sender, epoch, update, since: '', vector: '' }, account)
   return { version: formatVersion(epoch, doc), update }
 }
@@ -196,7 +196,9 @@ export async function receiveForm(
   const [page, request] = [hash(account, form.page), hash(displayed.version, edits)]
   const current = decode(document?.encode() ?? '')
   const earlier = listSubmissions(current, page)
-  const retried = earlier.find((each) => each.request === request)
+  const repeated = earlier.filter((each) => each.request === request)
+  // Repeating an older submission may be a delayed retry or a change of mind, so it needs a confirmation.
+  const retried = repeated.find(({ index }) => earlier.every((each) => each.index <= index))
   const record = {
     page,
     request,
@@ -208,7 +210,7 @@ export async function receiveForm(
   const isAhead = theirs.discards > ours.discards || theirs.compactions > ours.compactions
   if (document !== undefined && document.epoch !== epoch && !isAhead) {
     // Updates never cross epochs, and joining would turn one side into a snapshot.
-    if (retried !== undefined) return 'merged'
+    if (repeated.length > 0) return 'merged'
     const showedSavedPost = doc.getMap('writers').size === 0
     if (showedSavedPost && !document.content.isChanged) return 'outside'
     const now = readValues(current, zone)
@@ -233,7 +235,8 @@ export async function receiveForm(
   // Deleted text cannot be replayed, so a form that has edited it further inserts it again.
   const last = included.find((each) => each.index === index - 1)
   const mayRestore =
-    retried?.mayRestore ?? (last !== undefined && (last.mayRestore || measure(doc) < last.length))
+    retried?.mayRestore ??
+    (last !== undefined && (repeated.length > 0 || last.mayRestore || measure(doc) < last.length))
   const own = pickOwnFields(included, formatBase(readBase(current), zone))
   const saved = { ...formatBase(readBase(doc), zone), ...own }
   const replayed = readValues(doc, zone, saved)

@@ -152,7 +152,7 @@ describe('a form without JavaScript', () => {
       const form = { ...(await openForm()), ...button }
       const first = { ...form, body: 'Beat 2 eggs. Add flower.', summary: 'First' }
       const second = { ...form, body: `${body} Add flour.` }
-      for (const each of [first, first, second, first, second])
+      for (const each of [first, first, second, second])
         expect((await submit(each)).status).toBe(303)
       expect(await readCopy()).toMatchObject({
         values: { body: second.body, summary: '' },
@@ -165,6 +165,16 @@ describe('a form without JavaScript', () => {
       })
     },
   )
+
+  test('asks before it returns to an earlier submission, which may be a delayed retry', async () => {
+    const form = await openForm()
+    const first = { ...form, body: 'Beat 2 eggs.' }
+    for (const each of [first, form]) await submit(each)
+    const step = await submit(first)
+    expect((await readPost()).body).toBe(body)
+    await confirm(step)
+    expect((await readPost()).body).toBe(first.body)
+  })
 
   test('replaces the settings that it saved before Back', async () => {
     const form = await openForm()
