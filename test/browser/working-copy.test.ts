@@ -113,6 +113,8 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'Use Ann’s version' }).click()
     await page.locator('#kept', { hasText: 'Click “Update”' }).waitFor()
     expect(await readCaretTop()).toBeCloseTo(top, -1)
+    // This must not put the replaced number next to the chosen one.
+    await page.keyboard.press('Control+z')
     await page.keyboard.insertText('.')
     await save(page)
     const saved = await fixture.readPost(post.id)

@@ -14,6 +14,7 @@ import {
   encodeUpdate,
   encodeVector,
   formatVersion,
+  getOverlapRecords,
   isTextName,
   readFields,
   textNames,
@@ -113,7 +114,7 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     const { epoch, was } = this.#state
     const copy = formatVersion(epoch, this.#doc)
     // The save may reach a server that cannot check this version.
-    const mayOverlap = this.#joined.length + this.#doc.getMap('overlaps').size > 0
+    const mayOverlap = this.#joined.length + getOverlapRecords(this.#doc).size > 0
     return {
       ...this.fields(),
       body: this.body.toJSON(),
@@ -135,7 +136,7 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     for (const document of backup) {
       if (document.epoch === this.#state.epoch) {
         this.#join(document.update, [document, this.#encode()])
-        this.#needsTick = true
+        this.#needsTick = this.#wasOffline = true
         for (const client of document.editedBy) this.#pending.set(client, ++this.#edits)
       } else this.#orphans = [...this.#orphans, document]
     }

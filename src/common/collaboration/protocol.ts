@@ -32,7 +32,7 @@ export interface SyncRequest extends DocumentUpdate {
   readonly orphan?: DocumentUpdate | undefined
   /** @internal Whole documents that the editor has joined into its own. The server repeats those joins to check them. */
   readonly joined?: readonly DocumentUpdate[] | undefined
-  /** @internal The previous request failed, so the edits are not live typing. */
+  /** @internal The edits are not live typing: the previous request failed, or they come from a backup or a form. */
   readonly wasOffline?: boolean | undefined
 }
 

@@ -226,7 +226,11 @@ export class CopyDocument {
    * @param other - the state's whole document as updates, or only its vector if `needsWholeDocument` is false.
    * @returns the content of both sides, if some overlaps did not fit.
    */
-  join(other: readonly string[] | Vector, apply: () => void): readonly ReplacedContent[] {
+  join(
+    other: readonly string[] | Vector,
+    apply: () => void,
+    mayBeLive: boolean,
+  ): readonly ReplacedContent[] {
     const [doc, ours] = [this.#doc, readSide(this.#doc)]
     const { base, writers } = this.content
     apply()
@@ -239,7 +243,7 @@ export class CopyDocument {
     ] as const
     this.resolveSteps()
     const before = this.#updates
-    const overlaps = checkJoin(doc, [ours, theirs], authors)
+    const overlaps = checkJoin(doc, [ours, theirs], authors, mayBeLive)
     this.#tick(before)
     if (this.recordOverlaps(overlaps)) return []
     return [ours, theirs].map((side) => withSide(this.content, side))

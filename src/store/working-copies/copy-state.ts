@@ -142,7 +142,7 @@ export class CopyState {
       throw new InvalidInputError([{ field: 'update', message: 'must be a valid Yjs text update' }])
     const isComplete = since.size === 0 && request.update !== ''
     if (!isComplete && !this.#has(request.epoch, since)) return false
-    if (request.wasOffline === true) this.#typing.reset()
+    this.#typing.observe(request)
     for (const update of joined) {
       try {
         this.#receiveUpdate(update, account)
@@ -380,7 +380,10 @@ export class CopyState {
       apply()
     else if (since && updates.some((each) => document.needsWholeDocument(each, theirs)))
       return false
-    else document.join(since ? theirs : updates, apply).forEach((side) => this.#offer(side))
+    else
+      document
+        .join(since ? theirs : updates, apply, this.#typing.mayBeStarting(theirs))
+        .forEach((side) => this.#offer(side))
 
     if (current !== undefined && compareEpochs(current.epoch, epoch) > 0)
       this.snapshots.retire(document)

@@ -208,6 +208,23 @@ test.each([
   expect(await readVersions()).toHaveLength(count)
 })
 
+test.each([
+  ['It ends.', 'It ends. So', 'It ends. Do', 0],
+  [price(5), price(6), price(7), 1],
+  [price(5), price(50), price(55), 1],
+  ['五元', '六元', '七元', 1],
+])(
+  'first keystrokes that change %j to %j and %j give %i overlaps',
+  async (body, hers, his, count) => {
+    await servers.start(1, { title: 'Bread', body })
+    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+    ann.set('body', hers)
+    ben.set('body', his)
+    for (const tab of [ann, ben]) await tab.sync({ mayDefer: true })
+    expect(await readVersions()).toHaveLength(count)
+  },
+)
+
 describe('an open overlap', () => {
   test.each([
     [price(5), price(6), price(7), `${price(6)}\n\n${price(7)}`],

@@ -28,7 +28,7 @@ import {
   type Segment,
 } from './align-sides.ts'
 import { isSameText, listChoices, mapSides, mergeCleanly, type Pair } from './passages.ts'
-import { collectOverlaps, createOverlap, type Authors } from './records.ts'
+import { collectOverlaps, createOverlap, readRecords, type Authors } from './records.ts'
 
 /** The most spaces to insert into one passage. Each adds a client to the state vector. */
 const spacesMax = 10
@@ -94,6 +94,22 @@ function findRepeats(segments: readonly Segment[], merged: string): readonly Seg
   })
 }
 
+/** Whether neither side has deleted or replaced anything, and the join has left every word whole. */
+function onlyAddsWords(segments: readonly Segment[]): boolean {
+  const { base, sides, joined } = readTexts(segments)
+  const replaces = segments.some(
+    (each, at) =>
+      isInsertion(each) && [at - 1, at + 1].some((next) => segments[next]?.joined === ''),
+  )
+  const kept = readTexts(segments.filter((each) => !isInsertion(each))).joined
+  const words = new Set(sides.flatMap(splitWords))
+  return (
+    !replaces &&
+    kept === base &&
+    splitWords(joined).every((word) => word.trim() === '' || words.has(word))
+  )
+}
+
 const isOneWord = (left: string, right: string): boolean =>
   /^\S\S$/.test(left + right) && splitWords(left + right).length === 1
 
@@ -138,9 +154,16 @@ function separateWords(
  * Call after reverting the insertions of losing steps (`../base.ts`).
  *
  * @param authors - who made each side's changes anywhere in the document.
+ * @param mayBeLive - these may be the first keystrokes of live typing, which often cross at the end of the text.
  */
-export function checkJoin(doc: Y.Doc, sides: Pair<Side>, authors: Pair<Authors>): Overlap[] {
+export function checkJoin(
+  doc: Y.Doc,
+  sides: Pair<Side>,
+  authors: Pair<Authors>,
+  mayBeLive: boolean,
+): Overlap[] {
   const [steps, writers] = [doc.getMap('steps'), doc.getMap('writers')]
+  const reported = mayBeLive ? readRecords(doc) : []
   const deletedBySteps = indexDeletedText(doc)
   const isReverted = ({ client }: Segment): boolean => isDeletedEntry(steps, String(client))
   const isImported = (change: Segment): boolean =>
@@ -175,6 +198,7 @@ export function checkJoin(doc: Y.Doc, sides: Pair<Side>, authors: Pair<Authors>)
       // Outside edits are merged with each other as revisions.
       if (typed.flat().length === 0) return undefined
       const merged = mergeSegments(segments)
+      if (mayBeLive && merged === undefined && onlyAddsWords(segments)) return undefined
       if (merged !== undefined) {
         // What a losing step inserted is missing until it is imported again.
         const kept = segments.filter((each) => each.base !== '' || !isReverted(each))
@@ -190,6 +214,14 @@ export function checkJoin(doc: Y.Doc, sides: Pair<Side>, authors: Pair<Authors>)
         }
       }
       const [start, texts] = [locate(segments[0]), readTexts(segments)]
+      // Each further keystroke would add another pair of versions.
+      const isReported = reported.some(
+        (each) =>
+          each.field === field &&
+          each.range[0] <= start &&
+          start + texts.joined.length <= each.range[1],
+      )
+      if (isReported) return undefined
       for (const fused of findFusedWords(segments).slice(0, spacesMax)) {
         const index = locate(fused.at(-1))
         separateWords(doc, field, fused, index)

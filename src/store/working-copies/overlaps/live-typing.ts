@@ -4,7 +4,8 @@
  */
 
 import type { Clock } from '../../../common/ports.ts'
-import type { Vector } from '../versions.ts'
+import type { SyncRequest } from '../../../common/collaboration/protocol.ts'
+import { includesVector, type Vector } from '../versions.ts'
 
 /** Longer than a round trip between editors on two servers, including deferred puts. */
 const liveMs = 10_000
@@ -13,6 +14,7 @@ const sampleEveryMs = 500
 export class LiveTyping {
   readonly #clock: Pick<Clock, 'monotonicMs'>
   #samples: { readonly atMs: number; readonly vector: Vector }[] = []
+  #typedAtMs = -Infinity
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock
@@ -25,8 +27,17 @@ export class LiveTyping {
     this.#samples = [...this.#listRecent(), { atMs, vector }]
   }
 
-  reset(): void {
-    this.#samples = []
+  /** Call before applying a request. An editor lets the server defer its edits only while somebody is typing. */
+  observe({ wasOffline, mayDefer, editedBy }: SyncRequest): void {
+    if (wasOffline === true) this.#samples = []
+    else if (mayDefer === true && editedBy.length > 0) this.#typedAtMs = this.#clock.monotonicMs()
+  }
+
+  /** Whether somebody is typing here and the other state lacks only the last seconds, as when two people start at once. */
+  mayBeStarting(theirs: Vector): boolean {
+    const [earlier] = this.#listRecent()
+    const isTyping = this.#clock.monotonicMs() - this.#typedAtMs <= liveMs
+    return isTyping && earlier !== undefined && includesVector(theirs, earlier.vector)
   }
 
   /**

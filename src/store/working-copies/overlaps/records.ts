@@ -9,7 +9,12 @@ import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { z } from 'zod'
 
-import { textNames, type TextName } from '../../../common/collaboration/document.ts'
+import {
+  getOverlapRecords,
+  getResolvedOverlaps,
+  textNames,
+  type TextName,
+} from '../../../common/collaboration/document.ts'
 import { sha256 } from '../../../common/ids.ts'
 import { compareText } from '../../../common/text.ts'
 import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
@@ -37,9 +42,6 @@ const recordSchema = z.object({
   combined: z.string(),
   accounts: strings,
 })
-
-const getRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('overlaps')
-const getResolved = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('resolved')
 
 /** Unlike canonical JSON, this accepts lone surrogates. */
 export const createId = (...inputs: readonly unknown[]): string =>
@@ -74,7 +76,9 @@ export function collectOverlaps<T>(
 
 function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
   try {
-    const { anchors, ...record } = recordSchema.parse(JSON.parse(String(getRecords(doc).get(id))))
+    const { anchors, ...record } = recordSchema.parse(
+      JSON.parse(String(getOverlapRecords(doc).get(id))),
+    )
     const [from = 0, to = 0] = anchors.map((anchor) => {
       const position = Y.decodeRelativePosition(fromBase64(anchor))
       return Y.createAbsolutePositionFromRelativePosition(position, doc)?.index
@@ -88,7 +92,7 @@ function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
 
 /** The open records, with the ranges that their passages have now. */
 export function readRecords(doc: Y.Doc): readonly OverlapRecord[] {
-  const ids = [...getRecords(doc).keys()].filter((id) => !getResolved(doc).has(id))
+  const ids = [...getOverlapRecords(doc).keys()].filter((id) => !getResolvedOverlaps(doc).has(id))
   return ids.sort().flatMap((id) => readRecord(doc, id) ?? [])
 }
 
@@ -105,7 +109,7 @@ function encodeRecord(doc: Y.Doc, record: OverlapRecord): string {
 /** The record still stops publishing, but holds no text and no names. */
 function storeWithoutVersions(doc: Y.Doc, overlap: Overlap): void {
   const record = { ...overlap, text: '', versions: [], combined: '', accounts: [] }
-  getRecords(doc).set(overlap.id, encodeRecord(doc, record))
+  getOverlapRecords(doc).set(overlap.id, encodeRecord(doc, record))
 }
 
 /** @returns false if some did not fit. A single record without versions then stands for all of those. */
@@ -114,10 +118,10 @@ export function addRecords(
   overlaps: readonly Overlap[],
   accounts: readonly string[],
 ): boolean {
-  const records = getRecords(doc)
+  const records = getOverlapRecords(doc)
   let bytes = Buffer.byteLength([...records.values()].join(''))
   for (const overlap of overlaps) {
-    if (records.has(overlap.id) || getResolved(doc).has(overlap.id)) continue
+    if (records.has(overlap.id) || getResolvedOverlaps(doc).has(overlap.id)) continue
     const json = encodeRecord(doc, { ...overlap, accounts })
     bytes += Buffer.byteLength(json)
     if (records.size >= overlapsMax || bytes > overlapBytesMax) {
@@ -132,8 +136,9 @@ export function addRecords(
 
 /** Also deletes the records that another server has added again since they were resolved. */
 export function closeRecords(doc: Y.Doc, ids: readonly string[] = []): void {
-  for (const id of ids) getResolved(doc).set(id, true)
-  for (const id of getRecords(doc).keys()) if (getResolved(doc).has(id)) getRecords(doc).delete(id)
+  for (const id of ids) getResolvedOverlaps(doc).set(id, true)
+  for (const id of getOverlapRecords(doc).keys())
+    if (getResolvedOverlaps(doc).has(id)) getOverlapRecords(doc).delete(id)
 }
 
 /** Call after deleting the erased accounts' text. An overlap stays open unless that has left one of its versions. */

@@ -71,6 +71,7 @@ async function upload(writer: string, backup: Backup): Promise<void> {
         vector: '',
         caret: '',
         isClosed: true,
+        wasOffline: true,
       }
       const fields = { sync: JSON.stringify(request), writer }
       const { state } = await postForm<SyncResponse>(`/admin/posts/${postId}/sync`, fields)

@@ -5,6 +5,7 @@ import { keymap, ViewPlugin, type EditorView, type ViewUpdate } from '@codemirro
 import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next'
 import type * as Y from 'yjs'
 
+import { getResolvedOverlaps } from '../../../common/collaboration/document.ts'
 import { formatEvent } from '../markdown/editing-state.ts'
 import { findChange } from '../shared/text-change.ts'
 import { encodeCaret, remoteCarets, showCarets, type RemoteCaret } from './carets.ts'
@@ -59,6 +60,8 @@ export class BodyBinding {
     const view = this.#view
     const { body } = this.#client
     const undoManager = new DeduplicatingUndoManager(body)
+    // Undoing a replacement that a resolution has retyped would put the old word next to the chosen one.
+    getResolvedOverlaps(undoManager.doc).observe(() => undoManager.clear())
     view.dispatch({ changes: findChange(view.state.sliceDoc(), body.toJSON()) })
     view.dispatch({
       effects: this.#compartment.reconfigure([
