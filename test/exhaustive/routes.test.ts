@@ -37,7 +37,6 @@ const exemptions: Readonly<Record<string, readonly string[]>> = {
     'POST /admin/library',
     'POST /admin/library/:id',
   ],
-  'an alias of the editor’s route': ['POST /admin/posts/:id/resolve'],
   'only tabs of earlier releases use its protocol': ['POST /admin/posts/:id/together'],
 }
 
