@@ -382,7 +382,11 @@ export class CopyState {
       return false
     else
       document
-        .join(since ? theirs : updates, apply, this.#typing.mayBeStarting(theirs))
+        .join(
+          since ? theirs : updates,
+          apply,
+          this.#typing.mayBeStarting(theirs, account !== undefined),
+        )
         .forEach((side) => this.#offer(side))
 
     if (current !== undefined && compareEpochs(current.epoch, epoch) > 0)

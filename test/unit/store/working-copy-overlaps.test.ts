@@ -216,11 +216,13 @@ test.each([
 ])(
   'first keystrokes that change %j to %j and %j give %i overlaps',
   async (body, hers, his, count) => {
-    await servers.start(1, { title: 'Bread', body })
-    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+    await servers.start(2, { title: 'Bread', body })
+    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben', 1)]
     ann.set('body', hers)
     ben.set('body', his)
-    for (const tab of [ann, ben]) await tab.sync({ mayDefer: true })
+    await ben.sync({ mayDefer: true })
+    await servers.replicate(1, 0)
+    await ann.sync({ mayDefer: true })
     expect(await readVersions()).toHaveLength(count)
   },
 )

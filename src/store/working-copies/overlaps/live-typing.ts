@@ -15,6 +15,8 @@ export class LiveTyping {
   readonly #clock: Pick<Clock, 'monotonicMs'>
   #samples: { readonly atMs: number; readonly vector: Vector }[] = []
   #typedAtMs = -Infinity
+  /** Whether the current request has keystrokes of this moment. */
+  #isSenderTyping = false
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock
@@ -30,11 +32,13 @@ export class LiveTyping {
   /** Call before applying a request. An editor lets the server defer its edits only while somebody is typing. */
   observe({ wasOffline, mayDefer, editedBy }: SyncRequest): void {
     if (wasOffline === true) this.#samples = []
-    else if (mayDefer === true && editedBy.length > 0) this.#typedAtMs = this.#clock.monotonicMs()
+    this.#isSenderTyping = wasOffline !== true && mayDefer === true && editedBy.length > 0
+    if (this.#isSenderTyping) this.#typedAtMs = this.#clock.monotonicMs()
   }
 
-  /** Whether somebody is typing here and the other state lacks only the last seconds, as when two people start at once. */
-  mayBeStarting(theirs: Vector): boolean {
+  /** Whether one side's edits are the last seconds of somebody's typing, as when two people start at once. */
+  mayBeStarting(theirs: Vector, isFromEditor: boolean): boolean {
+    if (isFromEditor && this.#isSenderTyping) return true
     const [earlier] = this.#listRecent()
     const isTyping = this.#clock.monotonicMs() - this.#typedAtMs <= liveMs
     return isTyping && earlier !== undefined && includesVector(theirs, earlier.vector)
