@@ -68,7 +68,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     return replica
   }
 
-  const readPost = (postId: string) => lookUp(source.read(postId, 'merge'))
+  const readPost = (postId: string) => source.read(postId, 'merge')
 
   /** @param needsPost - whether the change must wait if the post is unknown, instead of treating it as new. */
   async function update<T>(
@@ -76,13 +76,15 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     change: (state: CopyState, replica: Replica) => T | Promise<T>,
     needsPost: (state: CopyState) => boolean = () => false,
   ): Promise<T> {
-    const [lookup, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    let failure: Error | undefined
+    const reading = lookUp(readPost(postId), (error) => (failure = error))
+    const [lookup, replica] = await Promise.all([reading, getReplica(postId)])
     const found = foundObject(lookup)
     if (isErased(found)) throw new ErasedPostError(postId)
     return replica.run({
       post: unlessBlank(found?.merged),
       change(state) {
-        if (lookup.status === 'unknown' && needsPost(state)) throw unconfirmed(`post ${postId}`)
+        if (failure !== undefined && needsPost(state)) throw failure
         return change(state, replica)
       },
       respond: (result) => result,
@@ -90,7 +92,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
   }
 
   const read: WorkingCopies['read'] = async (postId, zone) => {
-    const [lookup, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    const [lookup, replica] = await Promise.all([lookUp(readPost(postId)), getReplica(postId)])
     const found = foundObject(lookup)
     if (isErased(found)) return undefined
     return replica.run({
