@@ -283,10 +283,14 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
           return findPassage(saved)
         }
         await update()
+        const text = (await readCopy(observer, model))?.values[model.field] ?? ''
         let chosen: string | undefined
         await resolveOverlaps(observer, model.id, (overlap) => {
           const to = overlap.versions.at(-1)?.text ?? overlap.text
-          if (overlap.field === model.field) chosen = findPassage(to)
+          // After "keep both", an overlap can cover only one of the passage's paragraphs.
+          const [start, end] = overlap.range
+          if (overlap.field === model.field)
+            chosen = findPassage(text.slice(0, start) + to + text.slice(end))
           return recordChoice(model, overlap, to)
         })
         if (chosen !== undefined)
