@@ -1,5 +1,5 @@
 /**
- * Renders posts to HTML and caches them by their immutable revision.
+ * Renders posts to HTML and caches them by their revision and text.
  *
  * To avoid blocking other requests, long posts are rendered in a worker, and short ones at one per event loop turn.
  */
@@ -9,6 +9,7 @@ import { LRUCache } from 'lru-cache'
 
 import { limitConcurrency, nextTurn } from '../../../common/async.ts'
 import { InvalidInputError } from '../../../common/errors.ts'
+import { sha256 } from '../../../common/ids.ts'
 import { defaultMemory, type MemoryBudget } from '../../../common/memory-budget.ts'
 import type { Clock, Log, ImageScaler } from '../../../common/ports.ts'
 import type { Rendering, RenderWarning } from '../../../content/syntax/render-result.ts'
@@ -138,9 +139,9 @@ export function createRenderedPosts(
 
   return {
     async render(post) {
-      // The key includes the lengths, because a merge can change without a new revision while its base is unreadable.
+      // The key includes the text, because a merge can change without a new revision while its base is unreadable.
       const at = `${post.id}/${post.revision}/${post.home?.url ?? ''}/${post.home?.revision ?? ''}`
-      const key = `${at}/${post.body.length}/${post.summary.length}/${post.math === true}`
+      const key = `${at}/${sha256(post.body)}/${sha256(post.summary)}/${post.math === true}`
       const cached = cache.get(key)
       if (cached) return cached
       const pending = inFlight.get(key) ?? renderUncached(post).finally(() => inFlight.delete(key))

@@ -3,7 +3,6 @@
  * the same thing, so both get one shape.
  */
 
-import { hashId } from '../../../../../buckets/canonical-json.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { parseHeads } from '../../../../common/heads.ts'
@@ -84,7 +83,7 @@ async function renderPassage(
   if (field !== 'body') return parsePassage(text)
   const body = text.replace(/^\s*\n/, '').trimEnd()
   // Cached by content, because typing in one passage sends all of them again.
-  const input = { id, revision: hashId([body]), body, summary: '' }
+  const input = { id, revision: '', body, summary: '' }
   const { html } = await web.rendered.render(
     values.math === 'yes' ? { ...input, math: true } : input,
   )

@@ -23,3 +23,19 @@ test('concurrent posts are rendered one per event loop turn', async () => {
     expect((await rendering).html).toBe(`<p><em>${id}</em></p>\n`)
   }
 })
+
+test('a merge that changes without a new revision or length is rendered again', async () => {
+  const posts = createRenderedPosts({
+    clock: { ...createVirtualClock(), afterTurn: queueMicrotask },
+    log: { write: () => undefined },
+    blog: { media: { beginning: () => Promise.resolve(undefined) } },
+  })
+  for (const [body, summary] of [
+    ['6', 'Rye'],
+    ['7', 'Rye'],
+    ['7', 'Oat'],
+  ] as const) {
+    const rendered = await posts.render({ id: 'one', revision: 'a.b', body, summary })
+    expect(rendered).toMatchObject({ html: `<p>${body}</p>\n`, description: summary })
+  }
+})
