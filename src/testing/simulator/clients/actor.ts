@@ -49,6 +49,10 @@ export function toFailedDelivery(error: unknown): Delivery<never> {
   }
 }
 
+/** A server cannot accept credentials that it has never seen and cannot read. */
+const isUnverified = (server: Server, { text }: HttpResponse): boolean =>
+  server.hasRestarted && /\bthe (?:token|session|account)\b/i.test(text)
+
 export class Actor extends Client {
   readonly label: string
   /** Text that no other step writes. */
@@ -96,7 +100,10 @@ export class Actor extends Client {
       const result = classifyStatus(response.status, response.isMerged)
       if (response.isSuccess) return { result, detail, value: response }
       if (guaranteed !== undefined && guaranteed.mayReject?.(response) !== true) {
-        const isExcused = response.status > 500 && this.#mayBeUnavailable(server, startMs, response)
+        const isExcused =
+          response.status > 500 &&
+          (this.#mayBeUnavailable(server, startMs, response) ||
+            (await this.#isFormUnverified(server, request)))
         const rule = `${guaranteed.what} is accepted, not rejected with ${response.status}`
         this.report.require(isExcused, 'availability', rule, `${this.label} ${detail}`)
       }
@@ -130,12 +137,25 @@ export class Actor extends Client {
   }
 
   #mayBeUnavailable(server: Server, startMs: number, response: HttpResponse): boolean {
-    // A server cannot accept credentials that it has never seen and cannot read.
-    const isUnverified =
-      server.hasRestarted && /\bthe (?:token|session|account)\b/i.test(response.text)
     const isDetected = startMs - this.world.disruptedAtMs >= this.world.failureDetectionMs
     const dependsOnAbsence = response.text.includes(mayExist)
-    return isUnverified || (!isDetected && !dependsOnAbsence) || !this.world.mustBeAvailable(server)
+    return (
+      isUnverified(server, response) ||
+      (!isDetected && !dependsOnAbsence) ||
+      !this.world.mustBeAvailable(server)
+    )
+  }
+
+  /** An error page does not name its cause, so this repeats the session check with an empty sync, which responds in JSON. */
+  async #isFormUnverified(server: Server, { to, headers = {} }: HttpRequest): Promise<boolean> {
+    if (!server.hasRestarted || !/^POST \/admin\/posts\/\w+$/.test(to) || 'accept' in headers)
+      return false
+    const probe = {
+      to: `${to}/sync`,
+      form: {},
+      headers: { ...headers, accept: 'application/json' },
+    } as const
+    return isUnverified(server, await this.request(probe, server))
   }
 
   /** Resolves with the first result. A repeated request continues in the background, as it would behind a proxy. */
