@@ -26,6 +26,9 @@ export interface BodyView {
   readonly richText?: EditorView
   /** Undefined if the whole post is in the DOM, where the browser's own search finds it. */
   readonly openSearch?: () => void
+  /** Converts between offsets and the view's own positions. */
+  toPosition(offset: number): number
+  toOffset(position: number): number
   focus(): void
   getSelection(): TextSelection
   select(selection: TextSelection): void
