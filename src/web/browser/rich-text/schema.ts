@@ -49,7 +49,7 @@ const readAttributes =
     Object.fromEntries(names.map((name) => [name, element.getAttribute(name) ?? '']))
 
 const autoDirection = { dir: 'auto' }
-const verbatim = { content: 'text*', marks: '', code: true, defining: true }
+const verbatim = { content: 'text*', marks: '', code: true, defining: true, createGapCursor: true }
 const inlineLeaf = { group: 'inline', inline: true }
 
 function defineSourceLeaf(className: string): NodeSpec {

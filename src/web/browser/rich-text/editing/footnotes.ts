@@ -1,0 +1,81 @@
+/** Adds and deletes footnotes, and moves between a footnote and its reference. */
+
+import type { Node, NodeType } from 'prosemirror-model'
+import { NodeSelection, type Command, type Transaction } from 'prosemirror-state'
+
+import { getAttributes, nodes } from '../schema.ts'
+import {
+  findAncestor,
+  openParagraph,
+  placeCaret,
+  toCommand,
+  type Edit,
+  type Located,
+} from './edits.ts'
+
+export const readLabel = (node: Node): string => getAttributes(node).label
+
+export function findAll(doc: Node, type: NodeType, label?: string): Located[] {
+  const found: Located[] = []
+  doc.descendants((node, from) => {
+    if (node.type === type && (label === undefined || readLabel(node) === label))
+      found.push({ node, from, to: from + node.nodeSize })
+  })
+  return found
+}
+
+/** The position before the footnotes that end the post. */
+export function findBodyEnd(doc: Node): number {
+  const last = doc.children.findLastIndex(({ type }) => type !== nodes.footnote)
+  return doc.resolve(0).posAtIndex(last + 1)
+}
+
+/** Replaces the range with a reference, and adds its footnote if there is none. */
+export function addReference(tr: Transaction, from: number, to: number, label: string): true {
+  tr.replaceWith(from, to, nodes.footnoteReference.create({ label }))
+  if (findAll(tr.doc, nodes.footnote, label).length === 0)
+    tr.insert(tr.doc.content.size, nodes.footnote.create({ label }, nodes.paragraph.create()))
+  return true
+}
+
+export function goToFootnote(tr: Transaction, label: string): boolean {
+  const [footnote] = findAll(tr.doc, nodes.footnote, label)
+  return footnote !== undefined && placeCaret(tr, footnote.to, -1)
+}
+
+export function goToReference(tr: Transaction, label: string): true {
+  const [reference] = findAll(tr.doc, nodes.footnoteReference, label)
+  return reference ? placeCaret(tr, reference.to) : openParagraph(tr, findBodyEnd(tr.doc))
+}
+
+export function removeFootnote(tr: Transaction, label: string): true {
+  for (const type of [nodes.footnote, nodes.footnoteReference]) {
+    for (const { from, to } of findAll(tr.doc, type, label).toReversed())
+      placeCaret(tr.delete(from, to), from, -1)
+  }
+  return true
+}
+
+export const addFootnote: Edit = (tr) => {
+  const { $to, to } = tr.selection
+  if (!$to.parent.isTextblock || $to.parent.type.spec.code) return false
+  const labels = new Set(findAll(tr.doc, nodes.footnote).map(({ node }) => readLabel(node)))
+  let number = 1
+  while (labels.has(String(number))) number++
+  addReference(tr, to, to, String(number))
+  return goToFootnote(tr, String(number))
+}
+
+/** Goes to the footnote of the reference that is selected or next to the caret. */
+export const followReference: Command = toCommand((tr) => {
+  const { $from, empty } = tr.selection
+  if (!empty && !(tr.selection instanceof NodeSelection)) return false
+  const candidates = empty ? [$from.nodeBefore, $from.nodeAfter] : [$from.nodeAfter]
+  const reference = candidates.find((node) => node?.type === nodes.footnoteReference)
+  return reference ? goToFootnote(tr, readLabel(reference)) : false
+})
+
+export const leaveFootnote: Command = toCommand((tr) => {
+  const footnote = findAncestor(tr.selection.$from, nodes.footnote)
+  return footnote !== undefined && goToReference(tr, readLabel(footnote.node))
+})

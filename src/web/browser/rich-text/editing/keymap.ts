@@ -1,0 +1,87 @@
+/** The keyboard shortcuts for text and structure. */
+
+import { baseKeymap, chainCommands } from 'prosemirror-commands'
+import { undoInputRule } from 'prosemirror-inputrules'
+import { keydownHandler } from 'prosemirror-keymap'
+import { Plugin, type Command } from 'prosemirror-state'
+import { goToNextCell, isInTable } from 'prosemirror-tables'
+import type { EditorView } from 'prosemirror-view'
+
+import { marks, nodes } from '../schema.ts'
+import { indentCode } from './code-blocks.ts'
+import { toggleCode, toggleHeading, toggleInline, toggleList, toggleQuote } from './commands.ts'
+import { deleteBackward, deleteForward } from './deletion.ts'
+import { readText, toCommand } from './edits.ts'
+import { breakLine, startBlock } from './enter.ts'
+import { followReference, leaveFootnote } from './footnotes.ts'
+import { countLevels, indentItem, outdentItem, toggleTask } from './lists.ts'
+import { leaveBlock, leaveMark, moveVertically } from './navigation.ts'
+import { goToNextRow } from './tables.ts'
+
+/** Prevents the browser's own action, such as going back a page, even if no command applies. */
+const consume = (...commands: Command[]): Command => chainCommands(...commands, () => true)
+
+const isInList: Command = ({ selection }) => countLevels(selection.$from) > 0
+
+const outdentNestedItem: Command = (state, dispatch) =>
+  countLevels(state.selection.$from) > 1 && outdentItem(state, dispatch)
+
+/** Indents a line of a poem. At the start of the post, Tab moves on through the form. */
+const indentLine = toCommand((tr) => {
+  const { $from, empty } = tr.selection
+  if (!empty || $from.parent.type !== nodes.paragraph || $from.pos === 1) return false
+  const before = readText($from.parent).slice(0, $from.parentOffset)
+  return /(?:^|\n)\s*$/.test(before) && tr.insertText('    ').docChanged
+})
+
+/** The base keymap has several keys for each direction of deletion, and more on a Mac. */
+function replaceDeletion(command: Command): Command {
+  if (command === baseKeymap['Backspace']) return deleteBackward
+  return command === baseKeymap['Delete'] ? deleteForward : command
+}
+
+const baseBindings = Object.entries(baseKeymap)
+  // Ctrl+Enter publishes.
+  .filter(([key]) => key !== 'Mod-Enter')
+  .map(([key, command]) => [key, replaceDeletion(command)] as const)
+
+const handleKey = keydownHandler({
+  ...Object.fromEntries(baseBindings),
+  Enter: startBlock,
+  'Shift-Enter': breakLine,
+  'Alt-Enter': chainCommands(followReference, toggleTask, leaveFootnote),
+  Backspace: chainCommands(undoInputRule, deleteBackward),
+  Tab: chainCommands(goToNextCell(1), goToNextRow, indentCode(1), indentItem, isInList, indentLine),
+  'Shift-Tab': chainCommands(goToNextCell(-1), isInTable, indentCode(-1), outdentNestedItem),
+  Escape: chainCommands(leaveBlock, leaveFootnote),
+  ArrowUp: moveVertically(-1),
+  ArrowDown: moveVertically(1),
+  ArrowLeft: leaveMark('left'),
+  ArrowRight: leaveMark('right'),
+  'Mod-]': consume(indentCode(1), indentItem),
+  'Mod-[': consume(indentCode(-1), outdentItem),
+  'Mod-b': consume(toggleInline(marks.strong)),
+  'Mod-i': consume(toggleInline(marks.em)),
+  'Mod-e': consume(toggleCode),
+  'Mod-Shift-x': consume(toggleInline(marks.del)),
+  'Mod-Shift-7': toggleList('numbers'),
+  'Mod-Shift-8': toggleList('bullets'),
+  'Mod-Shift-9': toggleList('tasks'),
+  'Mod-Shift-.': toggleQuote,
+  'Mod-Alt-2': toggleHeading(2),
+  'Mod-Alt-3': toggleHeading(3),
+})
+
+const lastKeys = new WeakMap<EditorView, string>()
+
+export const editingKeymap: Plugin = new Plugin({
+  props: {
+    handleKeyDown(view, event) {
+      // After Escape, Tab always moves the focus, so that the editor is no keyboard trap.
+      const isLeaving = event.key === 'Tab' && lastKeys.get(view) === 'Escape'
+      if (event.key !== 'Shift') lastKeys.set(view, event.key)
+      return !isLeaving && handleKey(view, event)
+    },
+    handleClick: (view) => void lastKeys.delete(view),
+  },
+})

@@ -1,0 +1,114 @@
+/** Ways out of tables, code, links and other formats that would otherwise hold the caret. */
+
+import { GapCursor } from 'prosemirror-gapcursor'
+import type { Mark, MarkType } from 'prosemirror-model'
+import {
+  NodeSelection,
+  Plugin,
+  Selection,
+  type Command,
+  type EditorState,
+  type Transaction,
+} from 'prosemirror-state'
+
+import { marks, nodes } from '../schema.ts'
+import {
+  findAncestor,
+  insertParagraph,
+  isAtEdge,
+  placeCaret,
+  toCommand,
+  type Direction,
+  type Located,
+} from './edits.ts'
+import { findBodyEnd } from './footnotes.ts'
+import { goToAdjacentRow } from './tables.ts'
+
+/** The blocks in which Enter does not start a paragraph. */
+const enclosedTypes = [nodes.table, nodes.codeBlock, nodes.source, nodes.divider]
+
+export function findEnclosedBlock(selection: Selection): Located | undefined {
+  const isBlock = selection instanceof NodeSelection && selection.node.isBlock
+  return isBlock ? selection : findAncestor(selection.$head, ...enclosedTypes)
+}
+
+/** Moves to the adjacent text, or to a gap cursor if there is none. At the end of the post, adds a paragraph. */
+function moveOut(tr: Transaction, block: Located, direction: Direction): true {
+  const $edge = tr.doc.resolve(direction < 0 ? block.from : block.to)
+  const adjacent = Selection.findFrom($edge, direction)
+  const end = findBodyEnd(tr.doc)
+  if (direction > 0 && $edge.pos <= end && (adjacent?.from ?? end) >= end)
+    return insertParagraph(tr, end)
+  tr.setSelection(adjacent && !findEnclosedBlock(adjacent) ? adjacent : new GapCursor($edge))
+  return true
+}
+
+export const leaveBlock: Command = toCommand((tr) => {
+  const block = findEnclosedBlock(tr.selection)
+  return block !== undefined && moveOut(tr, block, 1)
+})
+
+/** prosemirror-tables handles arrow keys only in cells that contain paragraphs. */
+export function moveVertically(direction: Direction): Command {
+  return (state, dispatch, view) => {
+    const block = findEnclosedBlock(state.selection)
+    if (!block) return false
+    const isOnLastLine =
+      !state.selection.$head.parent.isTextblock ||
+      view?.endOfTextblock(direction < 0 ? 'up' : 'down')
+    if (!isOnLastLine) return false
+    return (
+      goToAdjacentRow(direction)(state, dispatch) ||
+      toCommand((tr) => moveOut(tr, block, direction))(state, dispatch)
+    )
+  }
+}
+
+/** The active mark of this type, if the caret is at its start or end. */
+function findMarkAtEdge({ selection, storedMarks }: EditorState, type: MarkType): Mark | undefined {
+  const { $from, empty } = selection
+  const mark = type.isInSet(storedMarks ?? $from.marks())
+  const sides = [$from.nodeBefore, $from.nodeAfter].filter((node) =>
+    mark?.isInSet(node?.marks ?? []),
+  )
+  return empty && sides.length === 1 ? mark : undefined
+}
+
+/** At the edge of a block, there is no unformatted text to move to, so an arrow key first leaves code or a link. */
+export function leaveMark(side: 'left' | 'right'): Command {
+  return (state, dispatch, view) => {
+    const mark = findMarkAtEdge(state, marks.code) ?? findMarkAtEdge(state, marks.link)
+    const isBeforeBreak =
+      side === 'right' && state.selection.$from.nodeAfter?.type === nodes.lineBreak
+    if (!mark || !(isBeforeBreak || view?.endOfTextblock(side))) return false
+    dispatch?.(state.tr.removeStoredMark(mark))
+    return true
+  }
+}
+
+/** Only letters and digits extend a link, so that its last word can be retyped. A backtick ends inline code. */
+export const markEnding: Plugin = new Plugin({
+  props: {
+    handleTextInput(view, from, to, text) {
+      const { state } = view
+      if (view.composing || from !== to || from !== state.selection.from) return false
+      const isAtStart = isAtEdge(state.selection.$from, -1)
+      if (text === '`' && !isAtStart && findMarkAtEdge(state, marks.code)) {
+        view.dispatch(state.tr.removeStoredMark(marks.code))
+        return true
+      }
+      if (!findMarkAtEdge(state, marks.link)) return false
+      if (!isAtStart && /^[\p{L}\p{M}\p{N}]/u.test(text)) return false
+      view.dispatch(state.tr.removeStoredMark(marks.link).insertText(text).scrollIntoView())
+      return true
+    },
+  },
+})
+
+/** Continues the post after its last block, in a new paragraph unless it ends with one that can take text. */
+export const goToEnd: Command = toCommand((tr) => {
+  const end = findBodyEnd(tr.doc)
+  const last = tr.doc.resolve(end).nodeBefore
+  const isText = last?.type === nodes.paragraph && last.lastChild?.type !== nodes.image
+  return isText ? placeCaret(tr, end, -1) : insertParagraph(tr, end)
+})
