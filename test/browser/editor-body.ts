@@ -1,23 +1,26 @@
-/**
- * Reads and selects text in a CodeMirror editor, with Playwright or Puppeteer. The DOM contains only the visible lines,
- * so these helpers use the editor's state.
- */
+/** Reads and selects the editor's Markdown in either mode, with Playwright or Puppeteer. */
+
+import type { Page } from 'playwright-core'
 
 interface ScriptablePage {
   evaluate(script: string): Promise<unknown>
   waitForSelector(selector: string): Promise<unknown>
 }
 
-/** Evaluates an expression that may use `view` and `text`. The view is found as `EditorView.findFromDOM` finds it. */
+export async function waitForEditor(page: ScriptablePage, id = 'body'): Promise<void> {
+  await page.waitForSelector(`.body-editor #${id}`)
+}
+
+/** Evaluates an expression that may use `body` (a `Body`), its `view` and its Markdown as `text`. */
 export async function evaluateInEditor<T>(
   page: ScriptablePage,
   expression: string,
   id = 'body',
 ): Promise<T> {
-  await page.waitForSelector(`#${id}.cm-content`)
-  const view = `document.getElementById('${id}').cmTile.root.view`
+  await waitForEditor(page, id)
+  const body = `document.getElementById('${id}').closest('.body-editor').body`
   return (await page.evaluate(
-    `((view, text = view.state.sliceDoc()) => (${expression}))(${view})`,
+    `((body, view = body.view, text = body.text.toJSON()) => (${expression}))(${body})`,
   )) as T
 }
 
@@ -33,7 +36,7 @@ export function selectRange(
   id?: string,
 ): Promise<void> {
   const selection = `{ anchor: ${start}, head: ${start} + ${length} }`
-  return evaluateInEditor(page, `view.focus(), view.dispatch({ selection: ${selection} })`, id)
+  return evaluateInEditor(page, `view.focus(), view.select(${selection})`, id)
 }
 
 export function selectText(page: ScriptablePage, search: string): Promise<void> {
@@ -44,6 +47,20 @@ export function placeCaretAfter(page: ScriptablePage, search: string, id?: strin
   return selectRange(page, `text.indexOf(${JSON.stringify(search)}) + ${search.length}`, 0, id)
 }
 
+/** Clicks a toolbar button, and then an item of its menu. */
+export async function useTool(page: Page, name: string, item?: string): Promise<void> {
+  const toolbar = page.getByRole('toolbar', { name: 'Formatting' })
+  await toolbar.getByRole('button', { name, exact: true }).click()
+  if (item !== undefined) await toolbar.getByText(item, { exact: true }).click()
+}
+
+/** Switches between rich text and Markdown. */
+export async function switchMode(page: Page): Promise<void> {
+  const isRichText = await evaluateInEditor<boolean>(page, 'view.richText !== undefined')
+  await useTool(page, 'Markdown')
+  await page.waitForSelector(isRichText ? '#body.cm-content' : '#body.ProseMirror')
+}
+
 /** Drops a file at the end of the line that reads `line`. */
 export async function dropFile(
   page: ScriptablePage,
@@ -52,7 +69,7 @@ export async function dropFile(
   bytes: Uint8Array,
 ): Promise<void> {
   await page.evaluate(`{
-    const line = [...document.querySelectorAll('.cm-line')].find((each) => each.textContent === ${JSON.stringify(line)})
+    const line = [...document.querySelectorAll('#body :is(p, .cm-line)')].find((each) => each.textContent === ${JSON.stringify(line)})
     line.scrollIntoView({ block: 'center' })
     const { right, top } = line.getBoundingClientRect()
     const dataTransfer = new DataTransfer()

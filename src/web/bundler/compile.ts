@@ -38,6 +38,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'lab.js': script('lab', 'esm'),
   'lab-collaboration.js': script('lab-collaboration', 'esm'),
   'editor.js': script('editor', 'esm'),
+  'markdown-mode.js': script('markdown-mode', 'esm'),
   'listing.js': script('listing', 'esm'),
   'style.css': stylesheet('palette', 'math', 'style'),
   'admin.css': stylesheet(
@@ -48,6 +49,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'moderation',
     'post-list',
     'editor',
+    'editor-modes',
     'editor-text',
     'editor-dialogs',
     'tag-field',

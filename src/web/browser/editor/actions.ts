@@ -5,14 +5,13 @@
  * confirmed later. It is tried once, and never waits for the connection to return.
  */
 
-import type { EditorView } from '@codemirror/view'
-
 import { formatMessage } from '../admin/format.ts'
 import { ignoreRequestError, postForm, RequestError, type Fields } from '../admin/post-form.ts'
-import { removeEmptyItem } from '../markdown/line-breaks.ts'
+import { removeEmptyItem } from '../rich-text/empty-item.ts'
 import { isComposing, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { sleep } from '../shared/sleep.ts'
+import { body } from './body.ts'
 import { form, navigateWithFields, readField, showFieldErrors, showParts } from './form.ts'
 import { focusConflicts } from './notices.ts'
 import { revealField } from './panels.ts'
@@ -163,17 +162,17 @@ function closeMoreMenu(): void {
   form.querySelector('.more')?.removeAttribute('open')
 }
 
-export function bindActions(view: EditorView, session: Session): void {
+export function bindActions(session: Session): void {
   form.addEventListener('submit', (event) => {
     event.preventDefault()
     const button = event.submitter
     // The hidden default button is pressed by Enter in a field.
     if (!(button instanceof HTMLButtonElement) || button.formMethod === 'dialog') return
     closeMoreMenu()
-    removeEmptyItem(view)
+    removeEmptyItem(body.view.richText)
     if (button.name === 'menu') void toggleMenuEntry(button)
     else void pressButton(session, button)
-    if (button.name === 'dismiss') view.focus()
+    if (button.name === 'dismiss') body.view.focus()
   })
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape') closeMoreMenu()
@@ -182,7 +181,7 @@ export function bindActions(view: EditorView, session: Session): void {
     const code = /^[a-z]$/i.test(event.key) ? `Key${event.key.toUpperCase()}` : event.code
     if (code === 'KeyS') {
       event.preventDefault()
-      removeEmptyItem(view)
+      removeEmptyItem(body.view.richText)
       if (!event.repeat) void saveWithoutPublishing(session)
     } else if (event.key === 'Enter' && !isComposing(event)) {
       event.preventDefault()

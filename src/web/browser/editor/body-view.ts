@@ -26,6 +26,8 @@ export interface BodyView {
   readonly richText?: EditorView
   /** Undefined if the whole post is in the DOM, where the browser's own search finds it. */
   readonly openSearch?: () => void
+  /** Parses the Markdown again. Undefined in Markdown mode. */
+  readonly refresh?: () => void
   /** Converts between offsets and the view's own positions. */
   toPosition(offset: number): number
   toOffset(position: number): number
@@ -54,5 +56,4 @@ export interface ViewOptions extends ViewContext {
   readonly shortcuts?: Readonly<Record<string, () => boolean>>
   /** How far the caret stays from the edges of the viewport, in pixels. */
   readonly getScrollMargins?: () => { readonly top: number; readonly bottom: number }
-  readonly onUpdate?: () => void
 }

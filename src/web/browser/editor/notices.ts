@@ -1,11 +1,11 @@
 /** Keeps edit conflicts and notices about replaced edits in the top bar, where they stay in view. */
 
-import type { EditorView } from '@codemirror/view'
-
 import type { Fields } from '../admin/post-form.ts'
 import { requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
+import { body } from './body.ts'
 import { showParts } from './form.ts'
+import { saveCaretPosition } from './scrolling.ts'
 
 const bar = requireElement('.writing-bar', HTMLElement)
 
@@ -46,27 +46,22 @@ function placeNotices(): void {
   else requireElement('#said', Element).after(notices)
 }
 
-function replaceParts(view: EditorView, parts: Fields): void {
+function replaceParts(parts: Fields): void {
   const previous = findConflicts()
   const restoreFocus = (): void => {
-    if (!focusConflicts()) view.focus()
+    if (!focusConflicts()) body.view.focus()
   }
   showParts(parts, previous?.contains(document.activeElement) ? restoreFocus : undefined)
   findConflicts()?.toggleAttribute(
     'open',
-    previous?.open ?? !(view.hasFocus && smallScreen.matches),
+    previous?.open ?? !(body.hasFocus && smallScreen.matches),
   )
   placeNotices()
 }
 
-/** The line with the caret keeps its position on the screen, unless a new notice would cover it. */
-export function showPartsAndNotices(view: EditorView, parts: Fields | undefined): void {
+export function showPartsAndNotices(parts: Fields | undefined): void {
   if (parts === undefined) return
-  const readCaretTop = () => view.coordsAtPos(view.state.selection.main.head)?.top
-  const [before, barHeight] = [readCaretTop(), bar.offsetHeight]
-  replaceParts(view, parts)
-  if (!view.hasFocus || bar.offsetHeight === barHeight) return
-  if (before === undefined || before < 0 || before > innerHeight) return
-  const covered = bar.offsetHeight + requireElement('.formatting', HTMLElement).offsetHeight
-  scrollBy(0, (readCaretTop() ?? before) - Math.max(before, covered))
+  const [restoreCaret, barHeight] = [saveCaretPosition(), bar.offsetHeight]
+  replaceParts(parts)
+  if (bar.offsetHeight !== barHeight) restoreCaret()
 }

@@ -1,7 +1,5 @@
 /** Keeps the editor in sync with the working copy: polling, retries, the local backup and the save status. */
 
-import type { EditorView } from '@codemirror/view'
-
 import { SyncClient } from '../../../common/collaboration/client.ts'
 import type {
   EditorSyncResponse,
@@ -22,8 +20,9 @@ import {
   writeBackup,
   type Backup,
 } from '../working-copy/backups.ts'
-import { BodyBinding } from '../working-copy/binding.ts'
+import { body } from './body.ts'
 import { form, showFieldErrors, writeFields } from './form.ts'
+import { reopenBody } from './modes.ts'
 import { hasConflicts, readConflictStatus, setUpNotices, showPartsAndNotices } from './notices.ts'
 import { revealField } from './panels.ts'
 import { showError, showPresence, showStatus } from './status.ts'
@@ -61,8 +60,6 @@ export class Session {
   readonly client: SyncClient<EditorSyncResponse>
   /** The account that requests must be signed in as. Empty once the user has agreed to use another one. */
   writer = account
-  readonly #view: EditorView
-  readonly #binding: BodyBinding
   readonly #windowId = randomHex(16)
   #tasks: QueuedTask[] = []
   #recovered: Backup[] = []
@@ -82,17 +79,18 @@ export class Session {
   #timer: number | undefined
   #backupTimer: number | undefined
 
-  constructor(view: EditorView, state: SyncState, earlyEdits: readonly [string, string][]) {
+  constructor(state: SyncState) {
     this.client = new SyncClient({
       state,
       window: this.#windowId,
       send: (request) => this.#send(request),
       onEdit: () => this.#handleEdit(),
-      onReset: () => this.#binding.reset(),
+      onReset: () => reopenBody(this.client.body),
     })
-    for (const [name, value] of earlyEdits) this.client.set(name, value)
-    this.#view = view
-    this.#binding = new BodyBinding(view, this.client)
+  }
+
+  /** Call this once the body is on the page. */
+  start(): void {
     setUpNotices()
     void this.#recoverBackups()
     this.#watchPage()
@@ -242,13 +240,13 @@ export class Session {
 
   async sync({ mayDefer = false }: { readonly mayDefer?: boolean } = {}): Promise<void> {
     const { client } = this
-    client.caret = this.#binding.encodeCaret()
+    client.caret = body.encodeCaret()
     this.#sentAtMs = performance.now()
     const { state, others, shown, parts, names } = await client.sync({ mayDefer })
     writeFields(client.fields())
     if (this.#hasRejectedField) showFieldErrors([])
     this.#hasRejectedField = false
-    showPartsAndNotices(this.#view, parts)
+    showPartsAndNotices(parts)
     this.#shown = shown
     this.#names = { ...this.#names, ...names }
     this.#mode = others.length > 0 ? 'together' : 'alone'
@@ -256,7 +254,7 @@ export class Session {
       ...peer,
       name: this.#names[peer.account] ?? peer.account,
     }))
-    this.#binding.afterSync(peers)
+    body.afterSync(peers)
     const coauthors = peers.filter((peer) => peer.account !== account).map(({ name }) => name)
     showPresence([...new Set(coauthors)].sort())
     if (!client.isPending) {

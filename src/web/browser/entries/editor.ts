@@ -2,28 +2,30 @@
 
 import type { SyncState } from '../../../common/collaboration/protocol.ts'
 import { bindActions } from '../editor/actions.ts'
-import { createBodyEditor } from '../editor/body-editor.ts'
+import { setUpBodyEditor } from '../editor/body-editor.ts'
 import { fieldNames, form, readEarlyEdits, readField, reflectFields } from '../editor/form.ts'
 import { modifierLabel } from '../editor/formatting-toolbar.ts'
+import { openBody } from '../editor/modes.ts'
 import { setUpPanels } from '../editor/panels.ts'
 import { setUpPreview } from '../editor/preview.ts'
 import { Session } from '../editor/session.ts'
 import { setUpTagField } from '../editor/tag-field.ts'
 import { createElement, requireElement } from '../shared/dom.ts'
 
-// A form that was rejected before the script loaded has no working copy, and remains a plain form.
+// The page remains a plain form until the body is open. A form that was rejected before that has no working copy.
 const { sync } = form.dataset
-if (sync !== undefined) {
-  const earlyEdits = readEarlyEdits()
-  const view = createBodyEditor()
-  const session = new Session(view, JSON.parse(sync) as SyncState, earlyEdits)
+const session = sync === undefined ? undefined : new Session(JSON.parse(sync) as SyncState)
+if (session && (await openBody(session.client.body))) {
+  for (const [name, value] of readEarlyEdits()) session.client.set(name, value)
+  setUpBodyEditor()
+  session.start()
   form.addEventListener('input', ({ target }) => {
     const { name } = target as HTMLInputElement
     if (!fieldNames.includes(name)) return
     session.client.set(name, readField(name))
     reflectFields()
   })
-  bindActions(view, session)
+  bindActions(session)
   setUpPreview(() => session.client.capture())
   setUpPanels()
   setUpTagField()

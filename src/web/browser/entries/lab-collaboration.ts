@@ -5,11 +5,11 @@ import type { SyncState } from '../../../common/collaboration/protocol.ts'
 import { errorMessage, fetchState, request, runAction, shortName } from '../lab/api.ts'
 import { bindNetworkButtons } from '../lab/network-buttons.ts'
 import { chooseNode, describeFailover } from '../lab/topology.ts'
-import { replaceTextarea } from '../markdown/view.ts'
+import { createMarkdownView } from '../markdown/view.ts'
 import { requireElement, setText } from '../shared/dom.ts'
 import { randomHex } from '../shared/random-hex.ts'
 import { sleep } from '../shared/sleep.ts'
-import { BodyBinding } from '../working-copy/binding.ts'
+import { Body } from '../working-copy/body.ts'
 
 let { nodes } = await fetchState()
 
@@ -17,7 +17,13 @@ async function runEditor(editor: HTMLElement, preferred: string): Promise<never>
   const author = editor.dataset['by']
   const output = requireElement('output', Element, editor)
   let node = preferred
-  let session: { client: SyncClient; binding: BodyBinding } | undefined
+  const body = new Body()
+  let opened: SyncClient | undefined
+
+  function showBody(client: SyncClient): void {
+    body.setText(client.body)
+    body.show(createMarkdownView)
+  }
 
   async function open() {
     const { state } = await request<{ state: SyncState }>('/together', {
@@ -29,18 +35,18 @@ async function runEditor(editor: HTMLElement, preferred: string): Promise<never>
       state,
       window: randomHex(16),
       send: (report) => request('/together', { node, by: author, report: JSON.stringify(report) }),
-      onReset: () => binding.reset(),
+      onReset: () => showBody(client),
     })
-    const view = replaceTextarea(requireElement('textarea', HTMLTextAreaElement, editor), [])
-    const binding = new BodyBinding(view, client)
-    return { client, binding }
+    showBody(client)
+    body.replaceTextarea(requireElement('textarea', HTMLTextAreaElement, editor))
+    return client
   }
 
   async function sync(): Promise<void> {
-    const { client, binding } = (session ??= await open())
-    client.caret = binding.encodeCaret()
+    const client = (opened ??= await open())
+    client.caret = body.encodeCaret()
     const others = (await client.sync()).others.filter(({ account }) => account !== author)
-    binding.afterSync(others.map(({ account, caret }) => ({ name: account, caret })))
+    body.afterSync(others.map(({ account, caret }) => ({ name: account, caret })))
   }
 
   for (;;) {

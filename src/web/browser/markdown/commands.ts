@@ -1,106 +1,119 @@
-/** Commands for inline formats, code blocks and tables. */
+/** What the formatting buttons do in Markdown mode: they add or remove delimiters, without parsing. */
 
-import type { EditorState, StateCommand } from '@codemirror/state'
+import type { TextRange, TextSelection } from '../editor/body-view.ts'
+import type { TextChange } from '../shared/text-change.ts'
 
-import {
-  applyFormat,
-  pendingFormats,
-  revealed,
-  setPendingFormats,
-  type CommandTarget,
-} from './editing-state.ts'
-import { formatRange } from './inline-edits.ts'
-import {
-  formats,
-  includesFormat,
-  inheritFormats,
-  readSelected,
-  type Format,
-} from './inline-model.ts'
-import { isInCodeBlock } from './language.ts'
-import { blockSeparator, nextCell, trailingEmptyItem } from './syntax.ts'
+export type MarkdownCommand = (
+  text: string,
+  selected: TextRange,
+) => { readonly changes: readonly TextChange[]; readonly selection: TextSelection }
 
-function selectedText(state: EditorState): string {
-  return state.sliceDoc(state.selection.main.from, state.selection.main.to)
-}
+const linePrefix = /^(?:#{1,6} |[-*+] (?:\[[ xX]\] )?|\d+[.)] )?/
+const quotePrefix = /^(?:> ?)?/
 
-/** Returns where a block that is inserted at `position` starts, and the line breaks that must precede it. */
-export function findBlockStart(
-  state: EditorState,
-  position: number,
-): { from: number; separator: string } {
-  const before = state.sliceDoc(0, position).replace(trailingEmptyItem, '')
-  return { from: before.length, separator: blockSeparator(before) }
-}
+const insertAt = (offset: number, insert: string): TextChange => ({
+  from: offset,
+  to: offset,
+  insert,
+})
+const selectFrom = (anchor: number, length = 0): TextSelection => ({
+  anchor,
+  head: anchor + length,
+})
 
-/** The formats that all of the selection has, or that text typed at the caret would get. */
-export function readActiveFormats(state: EditorState): readonly Format[] {
-  const { main } = state.selection
-  if (main.empty) {
-    const isAfterDelimiter = state.field(revealed)?.to === main.head
-    return state.field(pendingFormats) ?? (isAfterDelimiter ? [] : inheritFormats(state, main))
+/** Extends a range to complete lines. */
+export function expandToLines(text: string, { from, to }: TextRange): TextRange {
+  const end = text.indexOf('\n', to)
+  return {
+    from: from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1,
+    to: end === -1 ? text.length : end,
   }
-  const selected = readSelected(state, main).filter(({ role }) => role === 'text')
-  return (selected[0]?.formats ?? []).filter((format) =>
-    selected.every((each) => includesFormat(each.formats, format)),
-  )
 }
 
-export function toggleInline(format: Format): StateCommand {
-  return (target) => {
-    const { state } = target
-    const { main } = state.selection
-    const active = readActiveFormats(state)
-    const isSet = includesFormat(active, format)
-    if (main.empty) {
-      const pending = isSet
-        ? active.filter(({ type }) => type !== format.type)
-        : [...active, format]
-      return isInCodeBlock(state) || applyFormat(target, { effects: setPendingFormats.of(pending) })
+/** The line breaks that a new block needs after `text`. */
+function separateFrom(text: string): string {
+  if (text === '' || text.endsWith('\n\n')) return ''
+  return text.endsWith('\n') ? '\n' : '\n\n'
+}
+
+function surround({ from, to }: TextRange, open: string, close: string) {
+  return {
+    changes: [insertAt(from, open), insertAt(to, close)],
+    selection: selectFrom(from + open.length, to - from),
+  }
+}
+
+export function toggleDelimiter(delimiter: string): MarkdownCommand {
+  return (text, range) => {
+    // Emphasis cannot start or end with a space.
+    const selected = text.slice(range.from, range.to)
+    const from = range.to - selected.trimStart().length
+    const to = from + selected.trim().length
+    const { length } = delimiter
+    const isInBold = delimiter === '*' && text.startsWith('**', to) && !text.startsWith('***', to)
+    const isClosed = text.startsWith(delimiter, to) && !isInBold
+    if (isClosed && text.endsWith(delimiter, from)) {
+      const changes = [from - length, to].map((at) => ({ from: at, to: at + length, insert: '' }))
+      return { changes, selection: selectFrom(from - length, to - from) }
     }
-    const { changes, selection } = formatRange(state, main, format.type, isSet ? undefined : format)
-    const range = { from: changes.mapPos(main.from, -1), to: selection.main.head }
-    const [first] = readSelected(state.update({ changes }).state, range)
-    const [from, to] = [first?.source.from ?? range.from, range.to]
-    const [anchor, head] = main.anchor < main.head ? [from, to] : [to, from]
-    return applyFormat(target, { changes, selection: { anchor, head } })
+    if (isClosed && from === to) return { changes: [], selection: selectFrom(to + length) }
+    return surround({ from, to }, delimiter, delimiter)
   }
 }
 
-/** Creates a fenced block on an empty line or around several lines, and inline code otherwise. */
-export const toggleCode: StateCommand = (target) => {
-  const { state } = target
-  const { from, to } = state.selection.main
-  const text = selectedText(state)
-  if (state.doc.lineAt(from).length > 0 && !text.includes('\n'))
-    return toggleInline(formats.code)(target)
-  const before = (text === '' ? '' : blockSeparator(state.sliceDoc(0, from))) + '```\n'
-  return applyFormat(target, {
-    changes: [
-      { from, insert: before },
-      { from: to, insert: text.endsWith('\n') ? '```\n' : '\n```\n' },
-    ],
-    selection: { anchor: from + before.length, head: to + before.length },
-  })
+/** Replaces the marker of each selected line, or removes it if they all have this one. */
+export function togglePrefix(prefix: string): MarkdownCommand {
+  return (text, range) => {
+    const isQuote = prefix === '> '
+    const last = range.to > range.from ? range.to - 1 : range.to
+    const { from, to } = expandToLines(text, { from: range.from, to: last })
+    const lines = [...text.slice(from, to).matchAll(/^.*$/gm)]
+      .filter(([line]) => line !== '' || isQuote || from === to)
+      .map(({ 0: line, index }) => {
+        const indent = line.length - line.trimStart().length
+        const [marker = ''] = (isQuote ? quotePrefix : linePrefix).exec(line.trimStart()) ?? []
+        return { start: from + index + indent, marker }
+      })
+    const isSet = lines.every(({ marker }) => marker.replace(/\d+/, '1') === prefix)
+    const changes = lines.map(({ start, marker }, index) => ({
+      from: start,
+      to: start + marker.length,
+      insert: isSet ? '' : prefix.replace('1', String(index + 1)),
+    }))
+    const mapOffset = (offset: number): number =>
+      changes
+        .filter((change) => change.from <= offset)
+        .reduce(
+          (sum, change) => sum + change.insert.length - (Math.min(change.to, offset) - change.from),
+          offset,
+        )
+    return { changes, selection: { anchor: mapOffset(range.from), head: mapOffset(range.to) } }
+  }
 }
 
-export function insertTable(target: CommandTarget, heading: string): true {
-  const { to } = target.state.selection.main
-  const { from, separator } = findBlockStart(target.state, to)
-  const insert = `${separator}| ${heading} | ${heading} |\n| --- | --- |\n|  |  |\n`
-  const anchor = from + separator.length + '| '.length
-  return applyFormat(target, {
-    changes: { from, to, insert },
-    selection: { anchor, head: anchor + heading.length },
-  })
+/** Puts the selection in a block of its own. */
+export function wrapInBlock(open: string, close: string): MarkdownCommand {
+  return (text, range) => {
+    const following = text.slice(range.to, range.to + 2)
+    const [newlines = ''] = /^\n*/.exec(following) ?? []
+    const after = following === '' ? '' : '\n\n'.slice(newlines.length)
+    return surround(range, separateFrom(text.slice(0, range.from)) + open, close + after)
+  }
 }
 
-/** Selects the next (1) or previous (-1) table cell. */
-export function selectCell(step: number): StateCommand {
-  return (target) => {
-    const cell = nextCell(target.state.sliceDoc(), target.state.selection.main.from, step)
-    return (
-      cell !== undefined && applyFormat(target, { selection: { anchor: cell[0], head: cell[1] } })
-    )
+export const toggleCode: MarkdownCommand = (text, range) => {
+  const { from, to } = expandToLines(text, range)
+  const isBlock = from === to || text.slice(from, to).includes('\n')
+  return (isBlock ? wrapInBlock('```\n', '\n```') : toggleDelimiter('`'))(text, range)
+}
+
+export const insertFootnote: MarkdownCommand = (text, { to }) => {
+  let number = 1
+  while (text.includes(`[^${number}]`)) number++
+  const reference = `[^${number}]`
+  const definition = `${separateFrom(reference + text.slice(to))}${reference}: `
+  return {
+    changes: [insertAt(to, reference), insertAt(text.length, definition)],
+    selection: selectFrom(text.length + reference.length + definition.length),
   }
 }

@@ -1,16 +1,29 @@
-/** The CodeMirror setup that the post editor and the Lab share. */
+/** Markdown mode: a plain CodeMirror editor. The Lab uses it too. */
 
-import { insertNewline, standardKeymap } from '@codemirror/commands'
+import { indentLess, indentMore, insertNewline, standardKeymap } from '@codemirror/commands'
+import { openSearchPanel, searchKeymap } from '@codemirror/search'
 import { EditorState, type Extension } from '@codemirror/state'
 import {
   Decoration,
+  dropCursor,
   EditorView,
   keymap,
+  placeholder,
   ViewPlugin,
   type DecorationSet,
   type ViewUpdate,
 } from '@codemirror/view'
 import { StyleModule } from 'style-mod'
+
+import type { BodyView, ViewOptions } from '../editor/body-view.ts'
+import { annotationField, showAnnotations } from './annotations.ts'
+import { MarkdownBinding } from './binding.ts'
+import { continueList } from './lists.ts'
+
+interface MarkdownViewOptions extends ViewOptions {
+  /** Translations for the search panel, by CodeMirror's English text. */
+  readonly phrases?: Readonly<Record<string, string>>
+}
 
 // CodeMirror injects a <style> element, which `style-src 'self'` blocks. A constructed stylesheet is allowed. Its rules
 // are in a cascade layer, so that our own stylesheets override them.
@@ -21,7 +34,7 @@ StyleModule.mount = (_root, modules) => {
   baseStyles.replaceSync(`@layer codemirror { ${rules.join('\n')} }`)
 }
 
-export const normaliseLineBreaks = (text: string): string => text.replace(/\r\n?/g, '\n')
+const normaliseLineBreaks = (text: string): string => text.replace(/\r\n?/g, '\n')
 
 const autoDirection = Decoration.line({ attributes: { dir: 'auto' } })
 
@@ -41,10 +54,7 @@ const lineDirections = ViewPlugin.define(
   { decorations: ({ decorations }) => decorations },
 )
 
-/**
- * Handles typing over a selection itself. Chromium mishandles the widgets in one: hidden delimiters come back as typed
- * text, and a co-author's caret on the last line becomes a line break.
- */
+/** When Chromium replaces a selection, it turns a co-author's caret on the last line into a line break. */
 const typingOverSelection = EditorView.domEventHandlers({
   beforeinput({ inputType, data, cancelable }, view) {
     const { state } = view
@@ -56,38 +66,95 @@ const typingOverSelection = EditorView.domEventHandlers({
   },
 })
 
-/** Replaces a textarea with an editor, which takes over its text, selection, focus, id and label. */
-export function replaceTextarea(textarea: HTMLTextAreaElement, extensions: Extension): EditorView {
-  const hadFocus = document.activeElement === textarea
-  const [label] = textarea.labels
-  if (label) label.id = `${textarea.id}-label`
-  const view = new EditorView({
-    doc: textarea.value,
-    selection: { anchor: textarea.selectionStart, head: textarea.selectionEnd },
-    extensions: [
-      extensions,
-      keymap.of([{ key: 'Enter', run: insertNewline, shift: insertNewline }, ...standardKeymap]),
-      // Positions must match those in the Yjs document, where CRLF would be two characters.
-      EditorState.lineSeparator.of('\n'),
-      EditorView.clipboardInputFilter.of(normaliseLineBreaks),
-      EditorView.lineWrapping,
-      EditorView.perLineTextDirection.of(true),
-      lineDirections,
-      typingOverSelection,
-      EditorView.contentAttributes.of({
-        'aria-labelledby': label?.id ?? '',
-        tabindex: '0',
-        spellcheck: String(textarea.getAttribute('spellcheck') !== 'false'),
-        autocorrect: 'on',
-        autocapitalize: 'sentences',
-      }),
-    ],
-  })
-  for (const name of ['id', 'lang', 'aria-describedby', 'aria-invalid']) {
-    const value = textarea.getAttribute(name)
-    if (value !== null) view.contentDOM.setAttribute(name, value)
+/** The browser's own search would miss most of a long post, because CodeMirror renders only the visible part. */
+const searchKeys = searchKeymap.filter(({ key = '' }) =>
+  ['Mod-f', 'Mod-g', 'F3', 'Escape'].includes(key),
+)
+
+function bindHistory({ undoManager }: ViewOptions): Extension {
+  const run = (action: 'undo' | 'redo'): true => {
+    undoManager[action]()
+    return true
   }
-  textarea.replaceWith(view.dom)
-  if (hadFocus) view.focus()
-  return view
+  return [
+    keymap.of([
+      { key: 'Mod-z', run: () => run('undo'), shift: () => run('redo') },
+      { key: 'Mod-y', run: () => run('redo') },
+    ]),
+    EditorView.domEventHandlers({
+      beforeinput({ inputType }) {
+        if (inputType === 'historyUndo') return run('undo')
+        return inputType === 'historyRedo' && run('redo')
+      },
+    }),
+  ]
+}
+
+function createExtensions(options: MarkdownViewOptions): Extension {
+  return [
+    bindHistory(options),
+    keymap.of([
+      ...Object.entries(options.shortcuts ?? {}).map(([key, run]) => ({ key, run })),
+      { key: 'Mod-]', run: indentMore },
+      { key: 'Mod-[', run: indentLess },
+      { key: 'Enter', run: continueList },
+      { key: 'Enter', run: insertNewline, shift: insertNewline },
+      ...searchKeys,
+      ...standardKeymap,
+    ]),
+    // Positions must match those in the Yjs document, where CRLF would be two characters.
+    EditorState.lineSeparator.of('\n'),
+    EditorState.phrases.of(options.phrases ?? {}),
+    EditorView.clipboardInputFilter.of(normaliseLineBreaks),
+    EditorView.lineWrapping,
+    EditorView.perLineTextDirection.of(true),
+    EditorView.scrollMargins.of(() => options.getScrollMargins?.() ?? null),
+    EditorView.contentAttributes.of({
+      tabindex: '0',
+      spellcheck: 'true',
+      autocorrect: 'on',
+      autocapitalize: 'sentences',
+    }),
+    options.placeholder ? placeholder(options.placeholder) : [],
+    dropCursor(),
+    lineDirections,
+    typingOverSelection,
+    annotationField,
+  ]
+}
+
+export function createMarkdownView(options: MarkdownViewOptions): BodyView {
+  const view = new EditorView({
+    parent: options.parent,
+    doc: options.text.toJSON(),
+    extensions: createExtensions(options),
+    dispatchTransactions: (transactions) => binding.dispatch(transactions),
+  })
+  const binding: MarkdownBinding = new MarkdownBinding(view, options)
+  const toOffset = (position: number): number => binding.toOffset(position)
+  const toPosition = (offset: number): number => binding.toPosition(offset)
+  return {
+    element: view.contentDOM,
+    toOffset,
+    toPosition,
+    openSearch: () => openSearchPanel(view),
+    focus: () => view.focus(),
+    getSelection() {
+      const { anchor, head } = view.state.selection.main
+      return { anchor: toOffset(anchor), head: toOffset(head) }
+    },
+    select({ anchor, head }) {
+      view.dispatch({ selection: { anchor: toPosition(anchor), head: toPosition(head) } })
+    },
+    scrollToCaret: () => view.dispatch({ scrollIntoView: true }),
+    measureCaretTop: () => view.coordsAtPos(view.state.selection.main.head)?.top,
+    findOffset: (point) => toOffset(view.posAtCoords(point, false)),
+    annotate(annotations) {
+      if (!binding.isComposing) showAnnotations(view, annotations)
+    },
+    destroy() {
+      binding.destroy()
+      view.destroy()
+    },
+  }
 }

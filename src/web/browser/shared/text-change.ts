@@ -1,3 +1,5 @@
+import type { YTextEvent } from 'yjs'
+
 export interface TextChange {
   readonly from: number
   readonly to: number
@@ -18,4 +20,16 @@ export function findChange(before: string, after: string): TextChange {
   if (isLowSurrogate(after, after.length - suffix)) suffix--
   const insert = after.slice(prefix, after.length - suffix)
   return { from: prefix, to: before.length - suffix, insert }
+}
+
+/** Converts a Yjs delta to changes in ascending order, with offsets in the previous text. */
+export function readDelta(delta: YTextEvent['delta']): TextChange[] {
+  const changes: TextChange[] = []
+  let from = 0
+  for (const { retain = 0, delete: deleted = 0, insert } of delta) {
+    if (retain === 0)
+      changes.push({ from, to: from + deleted, insert: typeof insert === 'string' ? insert : '' })
+    from += retain + deleted
+  }
+  return changes
 }

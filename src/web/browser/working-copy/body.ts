@@ -88,6 +88,7 @@ export class Body {
     const previous = this.#view
     const view = createView({ parent: container, text, undoManager })
     this.#view = view
+    container.inert = false
     if (previous === undefined) return
     const { anchor, head } = previous.getSelection()
     copyFieldAttributes(previous.element, view.element)

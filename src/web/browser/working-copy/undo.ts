@@ -55,7 +55,7 @@ export class DeduplicatingUndoManager extends Y.UndoManager {
   #checkedClocks = ''
 
   constructor(text: Y.Text) {
-    // The CodeMirror binding adds its own origin.
+    // Each binding adds its own origin.
     super(text, { trackedOrigins: new Set() })
     this.#text = text
   }

@@ -39,6 +39,8 @@ export interface Assets {
   readonly importScript: Asset
   /** Progressive enhancement for the editor. */
   readonly editorScript: Asset
+  /** @internal The editor loads it on demand. */
+  readonly markdownModeScript: Asset
   /** For the admin post list: recovers drafts that exist only in this browser. */
   readonly listingScript: Asset
   /** Progressive enhancement for the appearance page. */
@@ -122,16 +124,18 @@ function findFont(path: string): Asset | undefined {
   return [...loadFonts().values()].find((font) => font.path === path)
 }
 
-let editorScript: Asset | undefined
+/** Loaded on first use, because they are much larger than the other assets. */
+const lazyScriptNames = ['editor', 'markdown-mode'] as const
+const lazyScripts: Record<string, Asset> = {}
 
-/** Loaded on first use, because it is much larger than the other assets. */
-function loadEditorScript(): Asset {
-  return (editorScript ??= script('editor'))
+function loadLazyScript(name: (typeof lazyScriptNames)[number]): Asset {
+  return (lazyScripts[name] ??= script(name))
 }
 
 function findLazyAsset(path: string): Asset | undefined {
-  if (path.startsWith('/assets/editor.')) {
-    const found = loadEditorScript()
+  const name = lazyScriptNames.find((each) => path.startsWith(`/assets/${each}.`))
+  if (name !== undefined) {
+    const found = loadLazyScript(name)
     return found.path === path ? found : undefined
   }
   return path.endsWith('.woff2') ? findFont(path) : undefined
@@ -184,7 +188,10 @@ function readAssets(): Assets {
     themeStyles,
     fontDisplay: 'optional',
     get editorScript() {
-      return loadEditorScript()
+      return loadLazyScript('editor')
+    },
+    get markdownModeScript() {
+      return loadLazyScript('markdown-mode')
     },
     get fonts() {
       return loadFonts()

@@ -1,4 +1,4 @@
-/** The editor form. It works without JavaScript; `src/web/browser/editor` adds CodeMirror, syncing and the preview. */
+/** The editor form. It works without JavaScript; `src/web/browser/editor` adds rich text, syncing and the preview. */
 
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
@@ -316,6 +316,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       class="writing"
       action={editorPath(postId)}
       data-style={themeStylePath}
+      data-markdown-mode={context.web.assets.markdownModeScript.path}
       data-lang={lang}
       data-dir={dir}
       data-writer={writer}

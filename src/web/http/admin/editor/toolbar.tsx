@@ -240,15 +240,17 @@ export function EditorToolbar(
   const { settings } = useAdminMessages().editor
   return (
     <div class="writing-bar">
-      <p class="standing">
-        <a href={postsPath}>{messages.posts}</a>{' '}
-        <span id="standing">
-          <PostStatus {...props} />
-        </span>{' '}
-        <span id="kept" role="status"></span>
-      </p>
-      <p id="unpublished">{props.unpublished}</p>
-      <p id="others" role="status"></p>
+      <div class="bar-status">
+        <p class="standing">
+          <a href={postsPath}>{messages.posts}</a>{' '}
+          <span id="standing">
+            <PostStatus {...props} />
+          </span>{' '}
+          <span id="kept" role="status"></span>
+        </p>
+        <p id="others" role="status"></p>
+        <p id="unpublished">{props.unpublished}</p>
+      </div>
       <div class="acts">
         {' '}
         <Button

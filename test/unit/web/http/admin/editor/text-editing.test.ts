@@ -4,11 +4,14 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
-  countWords,
-  trailingEmptyItem,
-  nextMarker,
-  nextCell,
-} from '../../../../../../src/web/browser/markdown/syntax.ts'
+  insertFootnote,
+  toggleCode,
+  toggleDelimiter,
+  togglePrefix,
+  wrapInBlock,
+} from '../../../../../../src/web/browser/markdown/commands.ts'
+import { nextMarker } from '../../../../../../src/web/browser/markdown/lists.ts'
+import { countWords, WordCounter } from '../../../../../../src/web/browser/markdown/word-count.ts'
 import { findChange } from '../../../../../../src/web/browser/shared/text-change.ts'
 import {
   computePatches,
@@ -66,6 +69,20 @@ test('countWords handles punctuation, numbers and CJK text', () => {
   expect(countWords('日本語 text')).toBe(4)
   expect(countWords('![A loaf](/a.jpg) [the mill](https://example.org/a)')).toBe(2)
   expect(countWords('  \n')).toBe(0)
+  expect(countWords('&nbsp;\n\n1. one<br>two[^1]\n- [x] three\n\n```js\n```')).toBe(3)
+})
+
+test('the incremental word count equals a complete recount', () => {
+  fc.assert(
+    fc.property(fc.array(text), (versions) => {
+      const counter = new WordCounter('')
+      for (const [index, version] of versions.entries()) {
+        const patches = computePatches(versions[index - 1] ?? '', version)
+        counter.apply(patches.map(([from, to, insert]) => ({ from, to, insert })))
+        expect(counter.total).toBe(countWords(version))
+      }
+    }),
+  )
 })
 
 test.each([
@@ -84,26 +101,36 @@ test.each([
 })
 
 test.each([
-  ['Bring:\n- rope\n- ', 'Bring:\n- rope\n'],
-  ['1. rope\n  2. ', '1. rope\n'],
-  ['It was in\n2024.', 'It was in\n2024.'],
-  ['a - ', 'a - '],
-])('inserting an image after %j removes only an empty list marker', (text, left) => {
-  expect(text.replace(trailingEmptyItem, '')).toBe(left)
-})
-
-test('Tab moves between table cells, skips the separator row and exits at both ends', () => {
-  const table = 'Before\n\n| one | t\\|wo |\n| --- | --- |\n|  | four |\n\n| other | table |\n'
-  const walk = (from: string, step: number): string[] => {
-    const seen: string[] = []
-    let at = table.indexOf(from)
-    for (let cell = nextCell(table, at, step); cell; cell = nextCell(table, at, step)) {
-      seen.push(table.slice(...cell))
-      at = cell[1]
-    }
-    return seen
-  }
-  expect(walk('one', 1)).toEqual(['t\\|wo', '', 'four'])
-  expect(walk('four', -1)).toEqual(['', 't\\|wo', 'one'])
-  expect(walk('Before', 1)).toEqual([])
+  ['Bold', 'a «b »c', 'a **«b»** c', toggleDelimiter('**')],
+  ['Bold', '**«b»**', '«b»', toggleDelimiter('**')],
+  ['Bold', '**b«»**', '**b**«»', toggleDelimiter('**')],
+  ['Italic', '**«b»**', '***«b»***', toggleDelimiter('*')],
+  ['Italic', '***«b»***', '**«b»**', toggleDelimiter('*')],
+  ['Heading 3', '## a«»b', '### a«»b', togglePrefix('### ')],
+  ['Paragraph', '#«»# a', '«»a', togglePrefix('')],
+  ['List', '«»\na', '- «»\na', togglePrefix('- ')],
+  ['Numbered list', '«a\n- b\n»c', '1. «a\n2. b\n»c', togglePrefix('1. ')],
+  ['Numbered list', '1. «a\n2. b»', '«a\nb»', togglePrefix('1. ')],
+  ['Quote', '«a\n\n- b»', '> «a\n> \n> - b»', togglePrefix('> ')],
+  ['Code', 'a «b»', 'a `«b»`', toggleCode],
+  ['Code', '«a\nb»\nc', '```\n«a\nb»\n```\n\nc', toggleCode],
+  ['Divider', 'a«»', 'a\n\n---\n\n«»', wrapInBlock('---\n\n', '')],
+  ['Footnote', 'a[^1] b«»', 'a[^1] b[^2]\n\n[^2]: «»', insertFootnote],
+])('in Markdown mode, %s turns %j into %j', (_name, before, after, command) => {
+  const source = before.replace(/[«»]/g, '')
+  const { changes, selection } = command(source, {
+    from: before.indexOf('«'),
+    to: before.indexOf('»') - 1,
+  })
+  const result = replay(
+    source,
+    changes.map(({ from, to, insert }) => [from, to, insert]),
+  )
+  const { anchor, head } = selection
+  expect(
+    replay(result, [
+      [anchor, anchor, '«'],
+      [head, head, '»'],
+    ]),
+  ).toBe(after)
 })

@@ -1,0 +1,21 @@
+/** Keeps the caret's line steady, and clear of the sticky bars. */
+
+import { body } from './body.ts'
+
+export function measureStickyBars(): number {
+  const bars = [...document.querySelectorAll<HTMLElement>('.writing-bar, .formatting')]
+  return bars
+    .filter((bar) => getComputedStyle(bar).position === 'sticky')
+    .reduce((height, bar) => height + bar.offsetHeight, 0)
+}
+
+/** @returns a function that scrolls a visible caret back to where it is now on the screen, or else just below the bars. */
+export function saveCaretPosition(): () => void {
+  const before = body.view.measureCaretTop()
+  return () => {
+    if (!body.hasFocus || before === undefined || before < 0 || before > innerHeight) return
+    if (body.view.measureCaretTop() === undefined) body.view.scrollToCaret()
+    const after = body.view.measureCaretTop() ?? before
+    scrollBy(0, after - Math.max(before, measureStickyBars()))
+  }
+}
