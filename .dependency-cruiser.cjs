@@ -39,7 +39,11 @@ const mayImport = {
   'src/import-export/migrate': [...store, 'src/riak'],
 
   'src/web/bundler': [],
-  'src/web/browser': ['src/common', 'src/common/collaboration', 'locales'],
+  // The editor reads Markdown with the page's lexer.
+  'src/web/browser': [
+    ...['src/common', 'src/common/collaboration', 'locales'],
+    ...inside('content', 'syntax', 'markdown'),
+  ],
   'src/web/spam': store,
   // The editor reuses the importer to convert pasted HTML. This layer also renders the emails to readers.
   'src/web/http': [

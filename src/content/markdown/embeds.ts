@@ -9,7 +9,7 @@
 import type { MarkedExtension } from 'marked'
 
 import { parseUrl, escapeHtml } from '../../common/text.ts'
-import { lineStart } from './marked-rules.ts'
+import { lineStart } from './extensions.ts'
 
 export interface EmbedCard {
   /** The card's label. */

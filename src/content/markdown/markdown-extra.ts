@@ -3,7 +3,7 @@
 import type { MarkedExtension, Parser, Token, Tokens } from 'marked'
 
 import { escapeHtml } from '../../common/text.ts'
-import { lineStart } from './marked-rules.ts'
+import { lineStart } from './extensions.ts'
 
 // Footnotes: `[^name]` in the text, `[^name]: the note` on a line of its own.
 //
@@ -17,6 +17,8 @@ import { lineStart } from './marked-rules.ts'
 
 export interface Footnotes {
   readonly extension: MarkedExtension
+  /** The notes by name. The lexer adds them. */
+  readonly notes: Map<string, Token[]>
   /** Renders the footnote list. Empty if the post references no footnotes. */
   list(parser: Parser): string
 }
@@ -103,6 +105,7 @@ export function createFootnotes(): Footnotes {
   }
   return {
     extension,
+    notes,
     list(parser) {
       let items = ''
       // A note may refer to another: the map grows during the loop.

@@ -6,7 +6,7 @@
 
 import { slug } from 'github-slugger'
 import { LRUCache } from 'lru-cache'
-import { Marked, Tokenizer, type MarkedExtension } from 'marked'
+import { Marked } from 'marked'
 
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
@@ -14,19 +14,14 @@ import { limits } from '../../common/limits.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
 import type { Rendering, RenderWarning } from '../syntax/render-result.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../common/text.ts'
+import { applyAttributeIds, getExplicitId } from './attribute-lists.ts'
 import { renderPostCode } from './code-blocks.ts'
-import { abbreviations, definitionLists, createFootnotes } from './markdown-extra.ts'
-import {
-  attributeLists,
-  commentRules,
-  ifUsed,
-  postRules,
-  applyAttributeIds,
-  getExplicitId,
-} from './marked-rules.ts'
-import { embedLines } from './embeds.ts'
+import { eastAsian } from './east-asian.ts'
+import { createFootnotes } from './markdown-extra.ts'
+import { commentRules, postRenderers } from './marked-rules.ts'
 import { MathPlaceholders } from './math/placeholders.ts'
 import { withReadableMath } from './math/readable-math.ts'
+import { postSyntax } from './post-syntax.ts'
 import { sanitize } from './sanitize.ts'
 
 /**
@@ -64,50 +59,41 @@ export function renderPost(
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
   const markdown = escapeFormulas(formulas.extract(math))
-  const marked = new Marked(
-    ...postRules(markdown),
-    ...eastAsian(source),
-    embedLines,
-    ...ifUsed(markdown, /\{/, attributeLists),
-    ...ifUsed(markdown, /[\s>]:[ \t]/, definitionLists),
-    ...ifUsed(markdown, /\*\[/, abbreviations()),
-    ...ifUsed(markdown, /\[\^/, footnotes.extension),
-    {
-      extensions: [
-        {
-          name: 'componentLine',
-          renderer({ raw }) {
-            // A component without children showed something of its own.
-            if (/\/>\s*$/.test(raw)) warn({ kind: 'element', source: raw })
-            return ''
-          },
-        },
-      ],
-      renderer: {
-        code(token) {
-          const { lang = '', text, raw, codeBlockStyle } = token
-          if (codeBlockStyle !== 'indented' && !/(?:```|~~~)$/.test(raw.trim().slice(3)))
-            warn({ kind: 'fence', source: raw, reason: 'the closing fence is missing' })
-          if (!/^math(?:\s|$)/i.test(lang)) return renderPostCode(token, highlightsSyntax)
-          return `<p>${formulas.add({ tex: text, source: text, isDisplay: true })}</p>\n`
-        },
-        heading(token) {
-          const { tokens, depth } = token
-          const html = this.parser.parseInline(tokens)
-          const text = formulas.restore(html).replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
-          // Published anchors spell out other entities (`#cafeacute`), and links depend on them.
-          const label = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
-          if (label.trim() === '' && !html.includes('<img')) return ''
-          const generatedId = headingId(label)
-          legacyIds.remember(generatedId, label)
-          const id = escapeHtml(getExplicitId(token) ?? generatedId)
-          // The heading text is the link's accessible name. Links cannot be nested.
-          const linked = /<a[\s>]/.test(html) ? html : `<a class="self" href="#${id}">${html}</a>`
-          return `<h${depth} id="${id}">${linked}</h${depth}>\n`
+  const marked = new Marked(postRenderers, ...postSyntax(markdown, footnotes), {
+    extensions: [
+      {
+        name: 'componentLine',
+        renderer({ raw }) {
+          // A component without children showed something of its own.
+          if (/\/>\s*$/.test(raw)) warn({ kind: 'element', source: raw })
+          return ''
         },
       },
+    ],
+    renderer: {
+      code(token) {
+        const { lang = '', text, raw, codeBlockStyle } = token
+        if (codeBlockStyle !== 'indented' && !/(?:```|~~~)$/.test(raw.trim().slice(3)))
+          warn({ kind: 'fence', source: raw, reason: 'the closing fence is missing' })
+        if (!/^math(?:\s|$)/i.test(lang)) return renderPostCode(token, highlightsSyntax)
+        return `<p>${formulas.add({ tex: text, source: text, isDisplay: true })}</p>\n`
+      },
+      heading(token) {
+        const { tokens, depth } = token
+        const html = this.parser.parseInline(tokens)
+        const text = formulas.restore(html).replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
+        // Published anchors spell out other entities (`#cafeacute`), and links depend on them.
+        const label = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
+        if (label.trim() === '' && !html.includes('<img')) return ''
+        const generatedId = headingId(label)
+        legacyIds.remember(generatedId, label)
+        const id = escapeHtml(getExplicitId(token) ?? generatedId)
+        // The heading text is the link's accessible name. Links cannot be nested.
+        const linked = /<a[\s>]/.test(html) ? html : `<a class="self" href="#${id}">${html}</a>`
+        return `<h${depth} id="${id}">${linked}</h${depth}>\n`
+      },
     },
-  )
+  })
   const tokens = marked.lexer(markdown)
   applyAttributeIds(tokens)
   const html = marked.parser(tokens)
@@ -258,67 +244,3 @@ const toMatchKey = (text: string): string =>
     .replace(/([a-z])\p{Mn}+/gu, '$1')
     .replace(/đ/g, 'd')
     .replace(/[^\p{L}\p{M}\p{N}]/gu, '') || text
-
-// CJK, Thai and related scripts often have no spaces between words. CommonMark's flanking rules would show the
-// asterisks in `**注意：**对于`, so here `*` and `~~` next to such a character may open or close a span. CJK punctuation
-// also ends an autolink.
-
-const letter =
-  /[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af\uf900-\ufaff]/
-const letters = new RegExp(letter, 'g')
-const punctuation = /[\u3000-\u3002\u3008-\u3011\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f]/
-
-const eastern = `(?:${letter.source}|${punctuation.source})`
-const easternAtMark = new RegExp(`${eastern}[*~]|[*~]${eastern}`)
-const delimiters = '(?:\\*{1,9}|~~)'
-const other = '[^\\s*~]'
-/** Matches the characters around a delimiter if either is East Asian. Such a delimiter may open or close a span. */
-const neighbour = new RegExp(
-  [
-    `${eastern}(?=${delimiters}${other})`,
-    `${other}(?=${delimiters}${eastern})`,
-    `(?<=${other}${delimiters})${eastern}`,
-    `(?<=${eastern}${delimiters})${other}`,
-  ].join('|'),
-  'g',
-)
-
-/** `API**「甲」**` */
-const beforePunctuation = new RegExp(`^\\*{1,9}${punctuation.source}`)
-
-/** Masks a letter while delimiters are matched. */
-const hyphen = '\u2010'
-
-const emphasis: MarkedExtension = {
-  hooks: { emStrongMask: (text) => text.replace(neighbour, 'a').replace(letters, hyphen) },
-  tokenizer: {
-    emStrong(source, masked, before) {
-      let at = masked.length - source.length
-      while (masked[at - 1] === '_') at -= 1
-      // `用__attr__修饰` contains no emphasis, just like `snake_case`.
-      if (source.startsWith('_') && masked[at - 1] === hyphen) return undefined
-      const previous = beforePunctuation.test(source) ? hyphen : before?.replace(letter, hyphen)
-      return Tokenizer.prototype.emStrong.call(this, source, masked, previous)
-    },
-  },
-}
-
-/** `(見る:https://a.example/b)を`: the parenthesis was opened before the URL. */
-const inBrackets = new RegExp(`^[^()]*(?:\\([^()]*\\)[^()]*)*(?=\\)${letter.source})`)
-
-const autolinks: MarkedExtension = {
-  tokenizer: {
-    url(source) {
-      const found = Tokenizer.prototype.url.call(this, source)
-      if (found === undefined) return undefined
-      const [href = ''] = found.raw.split(punctuation, 1)
-      const [inner = href] = inBrackets.exec(href) ?? []
-      if (inner === found.raw) return found
-      return Tokenizer.prototype.url.call(this, source.slice(0, inner.length))
-    },
-  },
-}
-
-function eastAsian(text: string): readonly MarkedExtension[] {
-  return [...ifUsed(text, easternAtMark, emphasis), ...ifUsed(text, punctuation, autolinks)]
-}

@@ -1,11 +1,12 @@
 /** Our renderers for marked. Their HTML is not safe yet: it must pass `sanitize.ts`. */
 
-import { Tokenizer, type MarkedExtension, type Token, type Tokens } from 'marked'
+import type { MarkedExtension, Token, Tokens } from 'marked'
 
 import { upperFirst, escapeHtml } from '../../common/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
+import { blockAttributes } from './attribute-lists.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
-import { knownTags } from './html-elements.ts'
+import { alertMark, strikethrough } from './post-syntax.ts'
 
 /** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
 export const commentHighlightCharsMax = 2_560
@@ -22,62 +23,7 @@ function matchUnescapedWord(source: string): string | undefined {
   return /\\[\p{L}\p{N}]/u.test(word.replaceAll('\\\\', '')) ? word : undefined
 }
 
-/** `<AlertBox level="warning">`, `</AlertBox>`, `<Figure … />` alone on a line (MDX). */
-const componentLine = /^ {0,3}<\/?[A-Z][\w.]*(?:\s[^<>\n]*)?\/?>[ \t]*(?:\n+|$)/
-/** `import X from '…'` and `export …` at the head of an MDX file. */
-const moduleLine =
-  /^(?:import\s[^\n]*\sfrom\s+['"][^'"\n]+['"]|import\s+['"][^'"\n]+['"]);?[ \t]*(?:\n+|$)/
-
-const emptyLine = /\n[ \t]*\n/
-
-/**
- * For an extension's `start` function: finds the next matching line in this paragraph. marked omits the first character
- * of the text, so `^` would match mid-line.
- *
- * marked calls this once per paragraph. Searching the rest of the document each time could take minutes.
- */
-export function lineStart(source: string, pattern: RegExp): number | undefined {
-  const end = source.search(emptyLine)
-  const at = (end === -1 ? source : source.slice(0, end)).search(pattern)
-  return at === -1 ? undefined : at + 1
-}
-
-/** Drops MDX component tags and renders their children as Markdown. */
-const componentTags: MarkedExtension = {
-  extensions: [
-    {
-      name: 'componentLine',
-      level: 'block',
-      start: (source) => lineStart(source, /\n {0,3}<\/?[A-Z]/),
-      tokenizer(source) {
-        const match = componentLine.exec(source) ?? moduleLine.exec(source)
-        if (match === null) return undefined
-        const [raw] = match
-        // `<TABLE>` is HTML, whereas `<Table>` is a component.
-        const name = /^ *<\/?([A-Z\d]+)[\s/>]/.exec(raw)?.[1]?.toLowerCase() ?? ''
-        if (!knownTags.has(name)) return { type: 'componentLine', raw }
-        return name === 'pre' ? undefined : { type: 'html', raw, text: raw, block: true }
-      },
-      renderer: () => '',
-    },
-  ],
-}
-
-/** The marker of a GitHub alert, such as `> [!NOTE]`. */
-const alertMark = /^\[!(NOTE|TIP|IMPORTANT|WARNING|CAUTION)\][ \t]*\n?/i
-
-/** A single tilde is literal, as in `5~10 minutes`. Two start a strikethrough after any character. */
-const strikethrough: MarkedExtension = {
-  tokenizer: {
-    del(source, masked) {
-      return source.startsWith('~~')
-        ? Tokenizer.prototype.del.call(this, source, masked)
-        : undefined
-    },
-  },
-}
-
-const rules: MarkedExtension = {
+export const postRenderers: MarkedExtension = {
   gfm: true,
   renderer: {
     code: renderPostCode,
@@ -125,86 +71,11 @@ const rules: MarkedExtension = {
   },
 }
 
-/** CommonMark allows tabs in a link reference definition, but marked accepts only spaces. */
-const tabsInDefinitions: MarkedExtension = {
-  tokenizer: {
-    def(source) {
-      const [line = ''] = /^ {0,3}\[.*/.exec(source) ?? []
-      return line.includes('\t') && Tokenizer.prototype.def.call(this, line.replaceAll('\t', ' '))
-    },
-  },
-}
-
-const phpTag = /^ {0,3}<\?(?:php\b|=)/i
-
-/** Treats `<?php` as text. As HTML it would hide everything up to `?>`, or the rest of the post. */
-const phpCode: MarkedExtension = {
-  tokenizer: {
-    html: (source) => (phpTag.test(source) ? undefined : false),
-    tag: (source) => (phpTag.test(source) ? undefined : false),
-  },
-}
-
-/** The first blank line at or after `from` that is outside a `<pre>` element. An unclosed one does not count. */
-function findHtmlBlockEnd(source: string, from: number): number {
-  let isInPre = false
-  for (const { 0: match, index } of source.matchAll(/<\/?pre(?=[\s>])|\n[ \t]*\n|$/gi)) {
-    if (match.startsWith('</')) isInPre = false
-    else if (match.startsWith('<')) {
-      if (isInPre) break
-      isInPre = true
-    } else if (!isInPre && index >= from) return index
-  }
-  return from
-}
-
-/**
- * CommonMark allows blank lines in `<pre>` only if it starts the HTML block. HTML editors put it directly after other
- * elements, and the rest of the code would be parsed as Markdown.
- */
-const nestedPre: MarkedExtension = {
-  tokenizer: {
-    html(source) {
-      const token = Tokenizer.prototype.html.call(this, source)
-      if (token === undefined || /^\s*<(?:!|script|style|textarea)/i.test(token.raw)) return token
-      const lastTag = token.raw.match(/<\/?pre(?=[\s>])/gi)?.at(-1)
-      if (lastTag?.toLowerCase() !== '<pre') return token
-      const raw = source.slice(0, findHtmlBlockEnd(source, token.raw.length))
-      return { ...token, raw, text: raw }
-    },
-  },
-}
-
-/**
- * marked tries every extension at every token, so a text gets only those that it may need.
- *
- * @param marker - matches every text that the extension affects. It must not depend on what precedes the syntax on its
- *   line, because lists, quotes and footnotes remove their prefixes.
- */
-export function ifUsed(
-  source: string,
-  marker: RegExp,
-  extension: MarkedExtension,
-): readonly MarkedExtension[] {
-  return marker.test(source) ? [extension] : []
-}
-
-export function postRules(source: string): readonly MarkedExtension[] {
-  return [
-    ...ifUsed(source, /<pre/i, nestedPre),
-    rules,
-    ...ifUsed(source, /\t/, tabsInDefinitions),
-    ...ifUsed(source, /~/, strikethrough),
-    ...ifUsed(source, /<\/?[A-Z]|import\s/, componentTags),
-    ...ifUsed(source, /<\?/, phpCode),
-  ]
-}
-
 /** Creates the rules for one comment: no tables, images, headings or HTML, and a highlighting budget. */
 export function commentRules(): readonly MarkedExtension[] {
   let charsLeft: number = commentHighlightCharsMax
   return [
-    { ...rules, breaks: true },
+    { ...postRenderers, breaks: true },
     strikethrough,
     {
       extensions: [
@@ -301,86 +172,4 @@ function renderFigure({ image: { href, text, title }, link }: LinkedImage): stri
   const linked = link === undefined ? img : `<a href="${escapeHtml(link.href)}">${img}</a>`
   const label = title == null || title === '' ? '' : `<figcaption>${escapeHtml(title)}</figcaption>`
   return `<figure>${linked}${label}</figure>`
-}
-
-const blockAttributes =
-  /^ {0,3}\{(:[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=["\d])[^{}\n]{0,500})\}[ \t]*(?:\n+|$)/
-const spanAttributes = /^\{(?::[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=)[^{}\n]{0,500})\}/
-/** kramdown also drops attribute lists after plain text. */
-const textAttributes =
-  /^\{:[ \t]*(?:[.#][\w-]+|[\w-]+=(?:"[^"{}\n]*"|'[^'{}\n]*'))(?:[ \t][^{}\n]{0,500})?\}/
-const headingAttributes = /\s*\{(?::[^{}\n]{0,500}|[ \t]*[.#-][^{}\n]{0,500})\}\s*$/
-const idPattern = /(?:^|[\s{:])#([^\s{}#.="'<>&]{1,200})/
-const spans = new Set(['link', 'image', 'strong', 'em', 'codespan', 'del'])
-
-/**
- * Attribute lists of kramdown, Hugo and others. Ids are kept. Other attributes belong to the old theme and are dropped.
- *
- *     ## A part {#my-id}          Text.              ![A](a.png){: .right }
- *                                 {: .lead #intro}
- */
-export const attributeLists: MarkedExtension = {
-  extensions: [
-    {
-      name: 'blockAttributes',
-      level: 'block',
-      start: (source) => lineStart(source, /\n {0,3}\{[^{}\n]{1,500}\}[ \t]*(?:\n|$)/),
-      tokenizer(source) {
-        const match = blockAttributes.exec(source)
-        if (!match) return undefined
-        return { type: 'blockAttributes', raw: match[0], id: idPattern.exec(match[1] ?? '')?.[1] }
-      },
-      renderer: () => '',
-    },
-    {
-      name: 'spanAttributes',
-      level: 'inline',
-      start: (source) => {
-        const at = source.indexOf('{')
-        return at === -1 ? undefined : at
-      },
-      tokenizer(source, tokens) {
-        if (this.lexer.state.inRawBlock) return undefined
-        const match = (spans.has(tokens.at(-1)?.type ?? '') ? spanAttributes : textAttributes).exec(
-          source,
-        )
-        return match ? { type: 'spanAttributes', raw: match[0] } : undefined
-      },
-      renderer: () => '',
-    },
-  ],
-}
-
-export function getExplicitId(heading: Tokens.Heading): string | undefined {
-  return 'id' in heading && typeof heading.id === 'string' ? heading.id : undefined
-}
-
-/** Moves ids from attribute lists to the elements they belong to. */
-export function applyAttributeIds(tokens: Token[]): void {
-  for (const [at, token] of tokens.entries()) {
-    if (token.type === 'heading') extractHeadingId(token as Tokens.Heading)
-    if (token.type !== 'blockAttributes' || typeof token['id'] !== 'string') continue
-    const before = tokens.slice(0, at).findLast(({ type }) => type !== 'space')
-    if (before?.type === 'heading') Object.assign(before, { id: token['id'] })
-    else if (before !== undefined) {
-      const html = `<a id="${escapeHtml(token['id'])}"></a>`
-      const anchor: Tokens.HTML = { type: 'html', raw: '', pre: false, block: true, text: html }
-      tokens[at] = anchor
-    }
-  }
-}
-
-function extractHeadingId(heading: Tokens.Heading): void {
-  const { tokens } = heading
-  const attributes = tokens.at(-1)?.type === 'spanAttributes' ? tokens.pop() : undefined
-  const explicitId = idPattern.exec(attributes?.raw ?? '')?.[1]
-  if (explicitId !== undefined) Object.assign(heading, { id: explicitId })
-  const last = tokens.at(-1)
-  if (last?.type !== 'text') return
-  const found = headingAttributes.exec(last.raw)
-  if (found === null) return
-  const id = idPattern.exec(found[0])?.[1]
-  const label = last.raw.slice(0, found.index)
-  Object.assign(last, { raw: label, text: label })
-  if (id !== undefined) Object.assign(heading, { id })
 }

@@ -6,7 +6,7 @@
  */
 
 import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
-import { replaceOutside } from './fences.ts'
+import { applyEdits, matchesOutsideCode, replaceOutside, toEdit, type Edit } from './fences.ts'
 import { codeRanges } from './markdown-code.ts'
 
 /** The first alternative skips indented code. */
@@ -18,13 +18,23 @@ const texSyntax = /\\\S|[_^][\w{*\\]/
 
 const isTex = (inLine = ''): boolean => texSyntax.test(inLine) && !inLine.includes('](')
 
-export function escapeFormulas(text: string): string {
-  if (!text.includes('$')) return text
-  return replaceOutside(text, codeRanges(text), formula, ([fullMatch, block, inLine]) => {
-    if (/\n[ \t]*\n/.test(fullMatch)) return undefined
-    if (isTex(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
-    return block === undefined ? undefined : escapeOnce(fullMatch, escapeBlock)
+function escapeMatch([fullMatch, block, inLine]: RegExpExecArray): string {
+  if (/\n[ \t]*\n/.test(fullMatch)) return fullMatch
+  if (isTex(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
+  return block === undefined ? fullMatch : escapeOnce(fullMatch, escapeBlock)
+}
+
+/** The changes that `escapeFormulas` makes. */
+export function findFormulaEscapes(text: string): readonly Edit[] {
+  if (!text.includes('$')) return []
+  return matchesOutsideCode(text, formula).flatMap((match) => {
+    const escaped = escapeMatch(match)
+    return escaped === match[0] ? [] : [toEdit(match, escaped)]
   })
+}
+
+export function escapeFormulas(text: string): string {
+  return applyEdits(text, findFormulaEscapes(text))
 }
 
 /**

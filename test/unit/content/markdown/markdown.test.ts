@@ -1,11 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
+import { lineStart } from '../../../../src/content/markdown/extensions.ts'
 import { leadText } from '../../../../src/content/markdown/html-fragments.ts'
-import {
-  lineStart,
-  commentHighlightCharsMax,
-} from '../../../../src/content/markdown/marked-rules.ts'
+import { commentHighlightCharsMax } from '../../../../src/content/markdown/marked-rules.ts'
 import {
   renderCommentMarkdown,
   renderPostMarkdown,

@@ -1,0 +1,69 @@
+/**
+ * CJK, Thai and related scripts often have no spaces between words. CommonMark's flanking rules would show the
+ * asterisks in `**注意：**对于`, so here `*` and `~~` next to such a character may open or close a span. CJK punctuation
+ * also ends an autolink.
+ */
+
+import { Tokenizer, type MarkedExtension } from 'marked'
+
+import { ifUsed } from './extensions.ts'
+
+const letter =
+  /[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af\uf900-\ufaff]/
+const letters = new RegExp(letter, 'g')
+const punctuation = /[\u3000-\u3002\u3008-\u3011\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f]/
+
+const eastern = `(?:${letter.source}|${punctuation.source})`
+const easternAtMark = new RegExp(`${eastern}[*~]|[*~]${eastern}`)
+const delimiters = '(?:\\*{1,9}|~~)'
+const other = '[^\\s*~]'
+/** Matches the characters around a delimiter if either is East Asian. Such a delimiter may open or close a span. */
+const neighbour = new RegExp(
+  [
+    `${eastern}(?=${delimiters}${other})`,
+    `${other}(?=${delimiters}${eastern})`,
+    `(?<=${other}${delimiters})${eastern}`,
+    `(?<=${eastern}${delimiters})${other}`,
+  ].join('|'),
+  'g',
+)
+
+/** `API**「甲」**` */
+const beforePunctuation = new RegExp(`^\\*{1,9}${punctuation.source}`)
+
+/** Masks a letter while delimiters are matched. */
+const hyphen = '\u2010'
+
+const emphasis: MarkedExtension = {
+  hooks: { emStrongMask: (text) => text.replace(neighbour, 'a').replace(letters, hyphen) },
+  tokenizer: {
+    emStrong(source, masked, before) {
+      let at = masked.length - source.length
+      while (masked[at - 1] === '_') at -= 1
+      // `用__attr__修饰` contains no emphasis, just like `snake_case`.
+      if (source.startsWith('_') && masked[at - 1] === hyphen) return undefined
+      const previous = beforePunctuation.test(source) ? hyphen : before?.replace(letter, hyphen)
+      return Tokenizer.prototype.emStrong.call(this, source, masked, previous)
+    },
+  },
+}
+
+/** `(見る:https://a.example/b)を`: the parenthesis was opened before the URL. */
+const inBrackets = new RegExp(`^[^()]*(?:\\([^()]*\\)[^()]*)*(?=\\)${letter.source})`)
+
+const autolinks: MarkedExtension = {
+  tokenizer: {
+    url(source) {
+      const found = Tokenizer.prototype.url.call(this, source)
+      if (found === undefined) return undefined
+      const [href = ''] = found.raw.split(punctuation, 1)
+      const [inner = href] = inBrackets.exec(href) ?? []
+      if (inner === found.raw) return found
+      return Tokenizer.prototype.url.call(this, source.slice(0, inner.length))
+    },
+  },
+}
+
+export function eastAsian(text: string): readonly MarkedExtension[] {
+  return [...ifUsed(text, easternAtMark, emphasis), ...ifUsed(text, punctuation, autolinks)]
+}
