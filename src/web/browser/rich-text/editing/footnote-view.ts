@@ -1,0 +1,94 @@
+/** Shows footnotes and their references with the numbers that the page gives them. */
+
+import type { Node } from 'prosemirror-model'
+import { Plugin, type Transaction } from 'prosemirror-state'
+import { Decoration, DecorationSet, type NodeViewConstructor } from 'prosemirror-view'
+
+import { createButton, createElement } from '../../shared/dom.ts'
+import { messages } from '../../shared/messages.ts'
+import { nodes } from '../schema.ts'
+import { toCommand, type Located } from './edits.ts'
+import { findAll, goToFootnote, goToReference, readLabel, removeFootnote } from './footnotes.ts'
+import { createControls, createNodeView, keepFocus, setDirection } from './node-view.ts'
+
+const labels = messages.editorScript
+
+function numberFootnotes(doc: Node): DecorationSet {
+  const references = findAll(doc, nodes.footnoteReference)
+  const order = [...new Set(references.map(({ node }) => readLabel(node)))]
+  const decorate = ({ node, from, to }: Located): Decoration => {
+    const number = order.indexOf(readLabel(node)) + 1
+    const attributes =
+      number > 0 ? { 'data-number': String(number) } : { 'data-unused': labels.footnoteUnused }
+    return Decoration.node(from, to, attributes)
+  }
+  return DecorationSet.create(doc, [...references, ...findAll(doc, nodes.footnote)].map(decorate))
+}
+
+function addsFootnotes(tr: Transaction): boolean {
+  const { from, to } = tr.changedRange() ?? { from: 0, to: 0 }
+  let isFound = false
+  tr.doc.nodesBetween(from, to, ({ type }, position) => {
+    isFound ||= position >= from && (type === nodes.footnote || type === nodes.footnoteReference)
+  })
+  return isFound
+}
+
+export const footnoteNumbering: Plugin<DecorationSet> = new Plugin({
+  state: {
+    init: (_, { doc }) => numberFootnotes(doc),
+    apply(tr, numbers) {
+      let isStale = addsFootnotes(tr)
+      const mapped = numbers.map(tr.mapping, tr.doc, { onRemove: () => (isStale = true) })
+      return isStale ? numberFootnotes(tr.doc) : mapped
+    },
+  },
+  props: {
+    decorations: (state) => footnoteNumbering.getState(state),
+    handleClickOn(view, _, node) {
+      if (node.type !== nodes.footnoteReference) return false
+      view.focus()
+      return toCommand((tr) => goToFootnote(tr, readLabel(node)))(view.state, view.dispatch)
+    },
+  },
+})
+
+export const createReferenceView: NodeViewConstructor = () => ({
+  dom: createElement('sup', { className: 'footnote-reference', title: labels.footnote }),
+})
+
+export const createFootnoteView: NodeViewConstructor = (node, view, _, decorations) => {
+  let label = ''
+  const createAction = (
+    name: string,
+    className: string,
+    edit: typeof goToReference,
+  ): HTMLElement => {
+    const button = createButton('', () => {
+      view.focus()
+      toCommand((tr) => edit(tr, label))(view.state, view.dispatch)
+    })
+    return Object.assign(button, {
+      className,
+      title: name,
+      ariaLabel: name,
+      tabIndex: -1,
+      onmousedown: keepFocus,
+    })
+  }
+  const controls = createControls(
+    createAction(labels.footnoteBack, 'footnote-back', goToReference),
+    createAction(labels.deleteFootnote, 'footnote-delete', removeFootnote),
+  )
+  const contentDOM = createElement('div')
+  const dom = createElement('div', { className: 'footnote' }, contentDOM, controls)
+  return createNodeView(node, decorations, {
+    dom,
+    contentDOM,
+    controls,
+    render(footnote) {
+      label = readLabel(footnote)
+      setDirection(dom, footnote)
+    },
+  })
+}

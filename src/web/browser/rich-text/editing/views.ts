@@ -1,0 +1,68 @@
+/** The node views and plugins for structure that need a DOM. */
+
+import { keydownHandler } from 'prosemirror-keymap'
+import { Plugin, type Command, type EditorState } from 'prosemirror-state'
+import {
+  Decoration,
+  DecorationSet,
+  type EditorView,
+  type NodeViewConstructor,
+} from 'prosemirror-view'
+
+import { createCodeView, createSourceView } from './code-view.ts'
+import { createItemView, createListView, createQuoteView } from './container-views.ts'
+import { createFootnoteView, createReferenceView, footnoteNumbering } from './footnote-view.ts'
+import { findBodyEnd } from './footnotes.ts'
+import { findEnclosedBlock, goToEnd } from './navigation.ts'
+import { createTableView } from './table-view.ts'
+
+export const structureViews: Record<string, NodeViewConstructor> = {
+  list: createListView,
+  item: createItemView,
+  quote: createQuoteView,
+  table: createTableView,
+  codeBlock: createCodeView,
+  source: createSourceView,
+  footnote: createFootnoteView,
+  footnoteReference: createReferenceView,
+}
+
+function markCurrentBlock({ doc, selection }: EditorState): DecorationSet | null {
+  const block = findEnclosedBlock(selection)
+  if (!block) return null
+  return DecorationSet.create(doc, [
+    Decoration.node(block.from, block.to, { class: 'has-caret' }, { hasCaret: true }),
+  ])
+}
+
+const focusControls: Command = (_state, _dispatch, view) => {
+  const control = view?.dom.querySelector<HTMLElement>(
+    '.has-caret > .block-controls :is(input, button)',
+  )
+  control?.focus()
+  if (control instanceof HTMLInputElement) control.select()
+  return Boolean(control)
+}
+
+function handleClickBelow(view: EditorView, event: MouseEvent): boolean {
+  if (event.target !== view.dom || !getSelection()?.isCollapsed) return false
+  const { doc } = view.state
+  const end = findBodyEnd(doc)
+  const last = view.nodeDOM(end - (doc.resolve(end).nodeBefore?.nodeSize ?? 0))
+  if (!(last instanceof Element) || event.clientY <= last.getBoundingClientRect().bottom)
+    return false
+  view.focus()
+  return goToEnd(view.state, view.dispatch)
+}
+
+export const structurePlugins: Plugin[] = [
+  footnoteNumbering,
+  new Plugin({
+    props: {
+      decorations: markCurrentBlock,
+      handleKeyDown: keydownHandler({ 'Alt-Enter': focusControls }),
+      // `handleClick` would come too late: the gap cursor takes such a click first.
+      handleDOMEvents: { click: handleClickBelow },
+    },
+  }),
+]
