@@ -11,6 +11,7 @@ import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './again
 import { apiSuite } from './api-suite.ts'
 import { changesSuite } from './changes-suite.ts'
 import { clusterSuite } from './cluster-suite.ts'
+import { editorSuite } from './editor-suite.ts'
 import { mapReduceSuite } from './mapreduce-suite.ts'
 import { loadSuite } from './load-suite.ts'
 import { describeMachine } from './machine.ts'
@@ -59,6 +60,7 @@ const suites: readonly Suite[] = [
   peerSuite,
   mailSuite,
   collaborationSuite,
+  editorSuite,
   simulatorSuite,
 ]
 const names = suites.flatMap((suite) => suite.names)

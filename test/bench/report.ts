@@ -16,6 +16,7 @@ export type Unit =
   | 'requests'
   | 'ms'
   | 's'
+  | 'kB'
   | 'MiB'
   | '%'
   | 'MiB/min'
@@ -100,7 +101,7 @@ export function formatComparison(
     const gain = cpu ?? speed
     if (gain >= 1 - noise) return []
     const time = cpu === undefined ? 'the time' : 'the CPU time'
-    const what = unit === 'MiB' ? 'the memory' : time
+    const what = unit === 'MiB' ? 'the memory' : unit === 'kB' ? 'the bytes' : time
     return [`${name} takes ${(1 / gain).toFixed(2)} × ${what} that it takes at ${revision}.`]
   })
   const all = new Set([...own.results, ...other.results].map(({ name }) => name))

@@ -18,10 +18,13 @@ import type { RunningServer } from './program.ts'
 
 const randomInt = seeded(45)
 
-/** Creates `count` accounts, a draft of `chars` characters that they edit, and the post `/posts/short`. */
+/** Creates `count` accounts, a draft that they edit (`body`, or `chars` generated characters), and the post `/posts/short`. */
 export async function createWriters(
   { address }: RunningServer,
-  { count, chars }: { readonly count: number; readonly chars: number },
+  {
+    count,
+    ...draft
+  }: { readonly count: number } & ({ readonly chars: number } | { readonly body: string }),
 ): Promise<readonly Writer[]> {
   const riak = await connectBuilt(address)
   const parts = { clock: realClock(), random: seededRandom(45), passwords: cheapPasswords() }
@@ -30,7 +33,7 @@ export async function createWriters(
   const short = { title: 'Short', body: makeText(5_000, randomInt), status: 'published' } as const
   await blog.posts.create(short, { by })
   const { post } = await blog.posts.create(
-    { title: 'Long', body: makeText(chars, randomInt) },
+    { title: 'Long', body: 'body' in draft ? draft.body : makeText(draft.chars, randomInt) },
     { by },
   )
   const { state } = await blog.workingCopies.open(post.id, post, 'UTC')
@@ -50,16 +53,16 @@ export async function createWriters(
 
 export class Writer {
   readonly client: SyncClient
-  readonly #token: string
-  readonly #postId: string
+  readonly token: string
+  readonly postId: string
   #server = ''
   #shown = ''
 
   constructor(state: SyncState, token: string, postId: string) {
     const window = randomBytes(8).toString('hex')
     this.client = new SyncClient({ state, window, send: (request) => this.#send(request) })
-    this.#token = token
-    this.#postId = postId
+    this.token = token
+    this.postId = postId
   }
 
   press(at: number, count: number): void {
@@ -81,13 +84,13 @@ export class Writer {
   }
 
   async #send(request: SyncRequest): Promise<EditorSyncResponse> {
-    const url = `${this.#server}/admin/posts/${this.#postId}/sync`
+    const url = `${this.#server}/admin/posts/${this.postId}/sync`
     const body = `shown=${this.#shown}&sync=${encodeURIComponent(JSON.stringify(request))}`
     const headers = {
       accept: 'application/json',
       'content-type': 'application/x-www-form-urlencoded',
       'sec-fetch-site': 'same-origin',
-      cookie: `ringpost_session=${this.#token}`,
+      cookie: `ringpost_session=${this.token}`,
     }
     const response = await fetch(url, { method: 'POST', headers, body })
     if (!response.ok)

@@ -120,7 +120,7 @@ export async function restoreSnapshot(page: Page, label: string): Promise<void> 
   await page.getByRole('link', { name: 'History', exact: true }).first().click()
   await page.getByRole('link', { name: label }).first().click()
   await page.getByRole('button', { name: 'Restore snapshot' }).click()
-  await page.locator('.cm-content').waitFor()
+  await page.locator('.body-editor').waitFor()
 }
 
 /** A post as the API returns it. */

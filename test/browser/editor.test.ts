@@ -653,7 +653,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await Promise.all([page.waitForURL(/done=/), page.keyboard.press('Space')])
     const id = /[0-9A-Z]{26}/.exec(page.url())![0]
     expect(await fixture.readPost(id)).toMatchObject({ status: 'published', tags: ['keys'] })
-    await page.locator('.cm-content').waitFor()
+    await page.locator('.body-editor').waitFor()
     await fixture.change(await fixture.readPost(id), { status: 'deleted' }, 'ann')
     await page.locator('#do-restore').press('Space')
     await waitForSaveStatus(page, 'Saved')

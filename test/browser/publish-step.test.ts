@@ -55,7 +55,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
   async function edit(account: string, id: string): Promise<Page> {
     const page = await (await fixture.signedInContext(browser, account)).newPage()
     await page.goto(`${fixture.url}/admin/posts/${id}`)
-    await page.locator('.cm-content').waitFor()
+    await page.locator('.body-editor').waitFor()
     return page
   }
 
@@ -175,7 +175,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
       await page.goto(`${fixture.url}/admin/posts/${id}`)
       // The first visible button is Preview or Update, and later Discard changes.
       for (const text of ['Half a thought', 'Another half']) {
-        if (javaScriptEnabled) await page.locator('.cm-content').waitFor()
+        if (javaScriptEnabled) await page.locator('.body-editor').waitFor()
         await page.fill('#body', text)
         for (const name of ['slug', 'at', 'pinned', 'kind', 'comments'])
           await page.locator(`[name=${name}]`).first().press('Enter')
@@ -200,7 +200,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await button(page, 'Publish and email 3 subscribers').waitFor()
     await page.getByLabel('Web only').check()
     await button(page, 'Go back').click()
-    await page.locator('.cm-content').waitFor()
+    await page.locator('.body-editor').waitFor()
     await button(page, 'Publish').click()
     await button(page, 'Publish now').waitFor()
     await page.getByLabel('Publish date').fill('2990-01-01T09:30')

@@ -58,7 +58,7 @@ async function capturePages(browser: Browser, base: string, session: string): Pr
   await withNewPage(browser, { width, viewport, extraHTTPHeaders }, async (page) => {
     await page.goto(`${base}/admin/posts?shelf=published`)
     await page.getByRole('link', { name: 'Siblings are not conflicts', exact: true }).click()
-    await page.locator('.md-code-block').first().waitFor()
+    await page.locator('#body pre').first().waitFor()
     await page.waitForLoadState('networkidle')
     await capture(page, 'editor')
   })
