@@ -12,7 +12,7 @@ import {
   waitForSaveStatus,
   type BlogFixture,
 } from './blog-fixture.ts'
-import { placeCaretAfter, readBody, selectText } from './editor-body.ts'
+import { placeCaretAfter, readBody, selectText, switchMode } from './editor-body.ts'
 
 const text = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 const pollOptions = { timeout: 30_000 }
@@ -158,6 +158,34 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await expectBody(annPage, text.replace('The', 'The wide'))
   })
 
+  test.each(['rich text', 'Markdown'])(
+    'composes 日本 in %s while a co-author types in the same paragraph',
+    async (mode) => {
+      const [ann, ben] = await openBothEditors()
+      if (mode === 'Markdown') await switchMode(ann)
+      const compose = await createImeComposer(ann)
+      await placeCaretAfter(ann, 'Grass is ')
+      for (const [composition, word, typed] of [
+        ['に', 'Grass', ' here'],
+        ['にほ', 'green', ' now'],
+      ] as const) {
+        await compose(composition)
+        await expect.poll(() => readBody(ben), pollOptions).toContain(composition)
+        await typeAfter(ben, word, typed)
+        await expect.poll(() => readBody(ann), pollOptions).toContain(word + typed)
+      }
+      await compose('にほん')
+      await ann.keyboard.insertText('日本')
+      const sentence = 'Grass here is 日本green now.'
+      for (const page of [ann, ben]) {
+        await expectBody(page, text.replace('Grass is green.', sentence))
+        await page.locator('#body', { hasText: sentence }).waitFor()
+      }
+      await ann.keyboard.press('Control+z')
+      await expectBody(ann, text.replace('Grass is green.', 'Grass here is green now.'))
+    },
+  )
+
   test('keeps a word selected for a spelling correction while another author types before it', async () => {
     const [annPage, benPage] = await openBothEditors()
     await selectText(annPage, 'blue')
@@ -220,10 +248,10 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   test('shows a co-author’s caret inside a hidden URL', async () => {
     const [ann, ben] = await openBothEditors('First.\n\nSee [the sky](https://sky.example/blue).')
     await placeCaretAfter(ann, 'First')
-    await ben.getByRole('button', { name: 'Markdown' }).click()
+    await switchMode(ben)
     await typeAfter(ben, 'https://sky', 's')
     await expectBody(ann, 'First.\n\nSee [the sky](https://skys.example/blue).')
-    const caret = ann.locator('.cm-line:has(.md-link) .remote-caret')
+    const caret = ann.locator('#body p:has(a) .remote-caret')
     await expect
       .poll(async () => (await caret.boundingBox())?.height, pollOptions)
       .toBeGreaterThan(10)
@@ -249,7 +277,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   test.each(['focused', 'unfocused'])(
     'keeps the visible lines of the %s editor in place when another author types above them',
     async (focus) => {
-      const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
+      const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n\n`).join('')
       const [annPage, benPage] = await openBothEditors(long)
       await placeCaretAfter(annPage, 'Line 70.')
       await annPage.keyboard.press('ArrowLeft')
@@ -259,7 +287,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
         (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
       const before = await readTop()
       await typeAfter(benPage, 'Line 3.', '\nand\nmore')
-      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\n\nand\n\nmore\n'))
+      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\n\nand\n\nmore'))
       await expect
         .poll(async () => Math.abs((await readTop()) - before), pollOptions)
         .toBeLessThan(2)
@@ -267,7 +295,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   )
 
   test('draws a remote caret at the correct position in right-to-left text', async () => {
-    const [annPage, benPage] = await openBothEditors(`${text}مرحبا بالعالم\n`)
+    const [annPage, benPage] = await openBothEditors(`${text}\nمرحبا بالعالم\n`)
     await placeCaretAfter(benPage, 'مرحبا')
     const left = async () =>
       (await annPage.locator('.remote-caret[data-name=Ben]').boundingBox())?.x

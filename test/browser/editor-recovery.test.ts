@@ -202,12 +202,11 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
           return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)))
         })`),
       )
-    const readCaretTop = (): Promise<number> =>
-      evaluateInEditor(page, 'view.coordsAtPos(view.state.selection.main.head).top')
+    const readCaretTop = (): Promise<number> => evaluateInEditor(page, 'view.measureCaretTop()')
     await page.setViewportSize({ width, height: 700 })
     await page.reload()
     await placeCaretAfter(page, 'Another')
-    await page.keyboard.insertText('\nParagraph\n'.repeat(40))
+    await page.keyboard.insertText('\nParagraph'.repeat(40))
     await waitForSaveStatus(page, 'Saved')
     await ann.setOffline(true)
     const ben = await fixture.signedInContext(browser, 'ben')
@@ -217,7 +216,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     await waitForSaveStatus(other, 'Saved')
     await closeContext(ben)
     await page.locator('#summary').fill('By Ann')
-    await placeCaretAfter(page, 'Paragraph\n line.')
+    await placeCaretAfter(page, 'Paragraph line.')
     await page.keyboard.type(' More')
     await waitForSaveStatus(page, 'Backed up in this browser')
     await evaluateInEditor(page, `scrollBy(0, ${await readCaretTop()} - 500)`)
@@ -251,7 +250,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     const longText = `('long text '.repeat(100) + '\\n\\n').repeat(1100)`
     await evaluateInEditor(
       page,
-      `view.focus(), view.dispatch(view.state.replaceSelection(${longText}), { scrollIntoView: true })`,
+      `view.focus(), body.edit([{ ...body.selectedRange, insert: ${longText} }]), view.scrollToCaret()`,
     )
     await page.locator('#do-publish').click()
     await page.locator('#body-error').waitFor()

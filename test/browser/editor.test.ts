@@ -116,7 +116,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       for (const field of ['title', 'body']) {
         await placeCaretAfter(page, '寺')
         await page.focus(`#${field}`)
-        // CodeMirror tracks the composition itself, and has its own workaround for Safari's order of events.
+        // ProseMirror tracks the composition itself, and has its own workaround for Safari's order of events.
         if (field === 'body')
           await input.send('Input.imeSetComposition', {
             text: 'て',
@@ -486,8 +486,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       await page.goto(`${fixture.url}/admin/posts/${id}`)
       return (await readStyle('#body', 'fontFamily')) === 'words, Georgia, serif'
     })
-    expect(await readStyle('.md-h2', 'fontFamily')).toContain('heads')
-    expect(await readStyle('.md-strong', 'fontWeight')).toBe('700')
+    expect(await readStyle('#body h2', 'fontFamily')).toContain('heads')
+    expect(await readStyle('#body strong', 'fontWeight')).toBe('700')
     expect(await readStyle('#body', 'whiteSpace')).toBe('break-spaces')
     await page.selectOption('#language', 'de')
     const field = page.getByRole('textbox', { name: 'Content (Markdown)' })
@@ -517,10 +517,11 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect(await page.textContent('.words')).toBe('6 words')
   })
 
-  test('renders only part of a long post, and finds text in the rest', async () => {
+  test('opens a very long post as Markdown, renders only part of it, and finds text in the rest', async () => {
     ann = await fixture.signedInContext(browser, 'ann')
-    const body = `${'Some hay.\n\n'.repeat(3_000)}A needle.`
+    const body = `${'Some hay.\n\n'.repeat(20_000)}A needle.`
     const page = await edit(ann, (await fixture.post({ title: 'Haystack', body })).id)
+    await page.getByRole('button', { name: 'Markdown', pressed: true }).waitFor()
     expect(await page.locator('.cm-line').count()).toBeLessThan(200)
     await page.locator('#title').press('Control+f')
     await page.keyboard.type('needle\n')

@@ -61,7 +61,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.keyboard.press('Enter')
     await page.keyboard.type('It rained.')
     await choose(button(page, 'Image'), picture)
-    await page.locator('.md-image').waitFor()
+    await page.locator('#body img[src]').waitFor()
     await press(button(page, 'Publish').first())
     await press(button(page, 'Publish now'))
     await link(page, 'View post').first().waitFor()

@@ -11,7 +11,7 @@ import {
   type BlogFixture,
 } from './blog-fixture.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
-import { placeCaretAfter, readBody } from './editor-body.ts'
+import { placeCaretAfter, readBody, switchMode } from './editor-body.ts'
 
 const text = 'The story begins.\n\nIt has a tpyo.\n\nThe story ends.'
 const pollOptions = { timeout: 30_000 }
@@ -100,7 +100,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await page.keyboard.insertText('6')
     await page.keyboard.press('Control+End')
     await fixture.change(post, { body: `${start}It costs 7\n\nEnd` }, 'ben')
-    const readCaretTop = async () => (await page.locator('.cm-line').last().boundingBox())!.y
+    const readCaretTop = async () => (await page.locator('#body p').last().boundingBox())!.y
     await waitForSaveStatus(page, 'Backed up in this browser')
     const top = await readCaretTop()
     await page.context().setOffline(false)
@@ -108,11 +108,17 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     expect((await page.locator('#edit-conflicts').boundingBox())!.y).toBeGreaterThan(0)
     expect(await readCaretTop()).toBeCloseTo(top, -1)
 
+    for (const mode of ['.ProseMirror', '.cm-content']) {
+      expect(await page.textContent(`${mode} .overlap`)).toMatch(/^It costs [67]+$/)
+      await switchMode(page)
+    }
+
     await page.keyboard.press('Control+Enter')
     await page.locator('#edit-conflicts > summary:focus').waitFor()
     await page.getByRole('button', { name: 'Use Ann’s version' }).click()
     await page.locator('#kept', { hasText: 'Click “Update”' }).waitFor()
     expect(await readCaretTop()).toBeCloseTo(top, -1)
+    expect(await page.locator('.overlap').count()).toBe(0)
     // This must not put the replaced number next to the chosen one.
     await page.keyboard.press('Control+z')
     await page.keyboard.insertText('.')
@@ -201,7 +207,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
     await append(ann, ' Fin.')
     await expectBody(ben, `${text} Fin.`)
-    await ben.locator('.cm-line:last-child .remote-caret').waitFor({ state: 'attached' })
+    await ben.locator('#body p:last-child .remote-caret').waitFor({ state: 'attached' })
     await ben.evaluate(`addEventListener('beforeinput', () => {
       for (const endMs = Date.now() + 100; Date.now() < endMs; );
     })`)

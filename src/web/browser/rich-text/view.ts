@@ -76,7 +76,7 @@ function refreshAfterComposition(view: EditorView, binding: RichTextBinding): vo
 
 function createEditorView(binding: RichTextBinding, options: RichTextViewOptions): EditorView {
   const margins = { top: 0, bottom: 0, left: 0, right: 0 }
-  return new EditorView(options.parent, {
+  return new EditorView(null, {
     state: binding.state,
     dispatchTransaction: (tr) => binding.dispatch(tr),
     plugins: [bindHistory(binding)],
@@ -115,6 +115,7 @@ function openView(options: RichTextViewOptions) {
     binding.destroy()
     throw error
   }
+  options.parent.append(view.dom)
   refreshAfterComposition(view, binding)
   return { view, binding }
 }
