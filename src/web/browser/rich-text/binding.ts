@@ -1,0 +1,288 @@
+/** Makes an editor state a view of the Markdown in a Y.Text. It needs no DOM. */
+
+import {
+  EditorState,
+  NodeSelection,
+  Plugin,
+  TextSelection,
+  type Transaction,
+} from 'prosemirror-state'
+import { Mapping, ReplaceStep } from 'prosemirror-transform'
+import type * as Y from 'yjs'
+
+import type { TextChange } from '../shared/text-change.ts'
+import { columnAlignment } from './column-alignment.ts'
+import { HeldChanges } from './held-changes.ts'
+import { findChangesEnd, mapOffset, type Changes } from './markdown/changes.ts'
+import type { MathSetting } from './markdown/lex.ts'
+import type { Block } from './markdown/parse.ts'
+import {
+  createSourceMap,
+  readChanges,
+  toDocument,
+  toOffset,
+  toPosition,
+  type SourceMap,
+} from './markdown/source-map.ts'
+import { writeEdit } from './markdown/write-edit.ts'
+import { patchDocument } from './patch.ts'
+
+interface Options {
+  readonly text: Y.Text
+  readonly undoManager: Y.UndoManager
+  readonly plugins: readonly Plugin[]
+  readonly getMath: () => MathSetting
+  readonly isComposing: () => boolean
+  readonly onUpdate: (state: EditorState) => void
+  /** Called instead of applying formatting that Markdown cannot express. */
+  readonly onReject: () => void
+}
+
+/** A selection as offsets in the Markdown. */
+type Offsets = readonly [anchor: number, head: number]
+
+/** Whether a transaction makes the document follow the Markdown, for example after a co-author's edit or an undo. */
+export const isRemote = (transaction: Transaction): boolean =>
+  transaction.getMeta('remote') === true
+
+function readDelta({ delta }: Y.YTextEvent): Changes {
+  const changes: TextChange[] = []
+  let offset = 0
+  for (const { retain = 0, insert, delete: deleted = 0 } of delta) {
+    if (retain === 0)
+      changes.push({
+        from: offset,
+        to: offset + deleted,
+        insert: typeof insert === 'string' ? insert : '',
+      })
+    offset += retain + deleted
+  }
+  return changes
+}
+
+/** Whether a transaction types text or deletes a character, as opposed to running a command. */
+function isTyping(transaction: Transaction, { selection }: EditorState): boolean {
+  const [step] = transaction.steps
+  if (transaction.getMeta('uiEvent') !== undefined || !(step instanceof ReplaceStep)) return false
+  const { content } = step.slice
+  if (content.size === 0) return selection.empty && transaction.steps.length === 1
+  return transaction.steps.length === 1 && content.content.every(({ isText }) => isText)
+}
+
+export class RichTextBinding {
+  state: EditorState
+  readonly #options: Options
+  #map: SourceMap
+  #held: HeldChanges | undefined
+  #isFollowing = false
+  #lastEdit: { readonly isTyping: boolean; readonly composition: unknown } | undefined
+
+  constructor(options: Options) {
+    const { text, undoManager, plugins, getMath } = options
+    this.#options = options
+    this.#map = createSourceMap(text.toJSON(), getMath())
+    // If plugins could react to a co-author's edit, every open editor would write the same repair.
+    const followOnly = new Plugin({
+      filterTransaction: (transaction) =>
+        !this.#isFollowing || !transaction.docChanged || isRemote(transaction),
+    })
+    this.state = EditorState.create({
+      doc: toDocument(this.#map),
+      plugins: [...plugins, columnAlignment, followOnly],
+    })
+    undoManager.addTrackedOrigin(this)
+    text.observe(this.#observe)
+  }
+
+  destroy(): void {
+    this.#options.undoManager.removeTrackedOrigin(this)
+    this.#options.text.unobserve(this.#observe)
+  }
+
+  readonly dispatch = (transaction: Transaction): void => {
+    const { state, transactions } = this.state.applyTransaction(transaction)
+    if (state.doc === this.state.doc) {
+      if (!state.selection.eq(this.state.selection) && !this.#options.isComposing())
+        this.#lastEdit = undefined
+      this.state = state
+    } else
+      this.#write(
+        transaction,
+        state,
+        new Mapping(transactions.flatMap(({ mapping }) => mapping.maps)),
+      )
+    const { pin } = this.#map
+    if (pin && pin.from !== this.#findCaretBlock()?.from) this.#reparse()
+    this.#options.onUpdate(this.state)
+  }
+
+  /** Call this when a composition has ended or the math setting has changed. */
+  refresh(): void {
+    const { state } = this
+    if (this.#options.isComposing()) return
+    this.#release()
+    if (this.#options.getMath() !== this.#map.math) this.#reparse()
+    if (this.state !== state) this.#options.onUpdate(this.state)
+  }
+
+  undo(): void {
+    this.#release()
+    this.#options.undoManager.undo()
+  }
+
+  redo(): void {
+    this.#release()
+    this.#options.undoManager.redo()
+  }
+
+  toOffset(position: number): number {
+    const offset = toOffset(this.#map, position)
+    return this.#held?.toShared(offset) ?? offset
+  }
+
+  toPosition(offset: number): number {
+    return toPosition(this.#map, this.#held?.toShown(offset) ?? offset)
+  }
+
+  #findCaretBlock(): Block | undefined {
+    return this.#map.blocks[this.state.selection.$head.index(0)]
+  }
+
+  #write(transaction: Transaction, state: EditorState, mapping: Mapping): void {
+    const { text, onReject } = this.#options
+    const written = writeEdit(this.#map, { before: this.state.doc, after: state.doc, mapping })
+    if (written === undefined) {
+      onReject()
+      return
+    }
+    const { changes, map, isExact } = written
+    this.#groupUndoSteps(transaction)
+    this.state = state
+    this.#map = map
+    if (!isExact) {
+      const patch = this.#createPatch()
+      const end = findChangesEnd(changes)
+      if (patch.mapping.mapResult(state.selection.head).deletedAcross)
+        this.#select(patch, [end, end])
+      this.#follow(patch)
+    }
+    const shared = this.#held?.rebase(changes) ?? changes
+    text.doc?.transact(() => {
+      for (const { from, to, insert } of [...shared].reverse()) {
+        text.delete(from, to - from)
+        text.insert(from, insert)
+      }
+    }, this)
+  }
+
+  /** Makes each command and paste a separate undo step, and a composition a single one however long it takes. */
+  #groupUndoSteps(transaction: Transaction): void {
+    const { undoManager } = this.#options
+    const composition: unknown = transaction.getMeta('composition')
+    const edit = { isTyping: isTyping(transaction, this.state), composition }
+    if (composition !== undefined && composition === this.#lastEdit?.composition)
+      undoManager.lastChange = Infinity
+    else if (!edit.isTyping || !this.#lastEdit?.isTyping) undoManager.stopCapturing()
+    this.#lastEdit = edit
+  }
+
+  readonly #observe = (event: Y.YTextEvent, { origin }: Y.Transaction): void => {
+    if (origin === this) return
+    const { isComposing, undoManager, onUpdate } = this.#options
+    const changes = readDelta(event)
+    if (changes.length === 0) return
+    const isUndo = origin === undoManager
+    const block = this.#findCaretBlock()
+    const touchesCaret =
+      block && changes.some(({ from, to }) => from <= block.to && to >= block.from)
+    if (touchesCaret && !isUndo && isComposing())
+      this.#held ??= new HeldChanges(this.#map.text.length)
+    if (this.#held) {
+      this.#held.hold(changes)
+      this.refresh()
+      return
+    }
+    this.#read(changes, isUndo)
+    onUpdate(this.state)
+  }
+
+  #release(): void {
+    const changes = this.#held?.release(this.#options.text.toJSON()) ?? []
+    this.#held = undefined
+    if (changes.length > 0) this.#read(changes, false)
+  }
+
+  #read(changes: Changes, isUndo: boolean): void {
+    const offsets = this.#mapSelection(changes)
+    const block = this.#findCaretBlock()
+    // The empty last paragraph is only a blank line, which would disappear if a co-author added text below it.
+    const blankLine =
+      block && block.from === block.to && !isUndo
+        ? { from: block.from, to: block.to, isSource: false }
+        : undefined
+    this.#map = readChanges({ ...this.#map, pin: this.#map.pin ?? blankLine }, changes)
+    const patch = this.#createPatch()
+    if (isUndo) patch.scrollIntoView()
+    // Undoing a format keeps the selection.
+    if (isUndo && patch.doc.content.size !== patch.before.content.size) {
+      const end = findChangesEnd(changes)
+      this.#select(patch, [end, end])
+    } else this.#restoreSelection(patch, offsets)
+    this.#follow(patch)
+  }
+
+  #reparse(): void {
+    const offsets = this.#mapSelection([])
+    this.#map = createSourceMap(this.#map.text, this.#options.getMath())
+    const patch = this.#createPatch()
+    this.#restoreSelection(patch, offsets)
+    this.#follow(patch)
+  }
+
+  #mapSelection(changes: Changes): Offsets {
+    const { $anchor, $head } = this.state.selection
+    const [anchor = 0, head = 0] = [$anchor, $head].map(({ pos, parentOffset }) =>
+      mapOffset(toOffset(this.#map, pos), changes, parentOffset === 0),
+    )
+    return [anchor, head]
+  }
+
+  #createPatch(): Transaction {
+    const patch = this.state.tr.setMeta('remote', true)
+    patchDocument(patch, toDocument(this.#map))
+    return patch
+  }
+
+  #select(patch: Transaction, [anchor, head]: Offsets): void {
+    const resolve = (offset: number) => patch.doc.resolve(toPosition(this.#map, offset))
+    const selection = TextSelection.between(resolve(anchor), resolve(head))
+    if (!selection.eq(patch.selection)) patch.setSelection(selection)
+  }
+
+  /** The patch is only a diff, whereas offsets follow the characters themselves. */
+  #restoreSelection(patch: Transaction, offsets: Offsets): void {
+    const { selection } = this.state
+    if (selection instanceof TextSelection) this.#select(patch, offsets)
+    else if (selection instanceof NodeSelection && selection.node.isInline) {
+      const end = patch.doc.resolve(toPosition(this.#map, offsets[1]))
+      const isSameLeaf = offsets[0] < offsets[1] && end.nodeBefore?.type === selection.node.type
+      if (isSameLeaf) patch.setSelection(NodeSelection.create(patch.doc, end.pos - 1))
+    }
+  }
+
+  #follow(patch: Transaction): void {
+    const { storedMarks, selection } = this.state
+    // The Markdown does not record that the space before the caret is bold.
+    const { nodeBefore } = selection.$head
+    const spaceMarks =
+      nodeBefore?.text?.endsWith(' ') && nodeBefore.marks.length > 0 ? nodeBefore.marks : null
+    if (storedMarks) patch.setStoredMarks(storedMarks)
+    else if (spaceMarks && selection.empty) patch.ensureMarks(spaceMarks)
+    this.#isFollowing = true
+    try {
+      this.state = this.state.apply(patch)
+    } finally {
+      this.#isFollowing = false
+    }
+  }
+}

@@ -1,0 +1,62 @@
+/** Decides which characters of a text block to escape. The result is parsed back, so these rules need not be complete. */
+
+/** How cautiously Markdown is written. Each style also does what the earlier ones do. */
+export const styles = {
+  /** Keeps the author's spelling, and escapes only likely syntax. */
+  plain: 0,
+  /** Uses the default spelling, and escapes all possible syntax. */
+  escaped: 1,
+  /** Writes formatting as HTML. */
+  html: 2,
+  /** Writes punctuation as character references. */
+  references: 3,
+} as const
+
+export type Style = (typeof styles)[keyof typeof styles]
+
+/** The page links a bare URL, and a backslash would become part of it. */
+const url = /(?<url>(?:https?:\/\/|www\.)[a-z\d][^\s<\ufffc]*)/iu
+
+const likelyInline = [
+  /`|\\(?![\p{L}\d])|(?<=~)~|~(?=~)/u,
+  /(?<!\S )\*|\*(?! )/u,
+  /(?<![\p{L}\d])_|_(?![\p{L}\d])/u,
+  /\[(?=[!^]|[ xX]\]|[^[\]]*\][(:[])/u,
+  /<(?=[a-zA-Z/!?])|&(?=#?\w+;)|\{(?=[:#.])/u,
+]
+const possibleInline = [/[\\`*_~[<${]|&(?=#?\w+;)|(?<=\ufffc)[:(]/u]
+
+const likelyLineStart = [
+  /^(?:[-+:](?= |$)|>|#(?=#*(?: |$))|[-=|:](?=[-=|: ]*$))|(?<=^\d{1,9})[.)](?= |$)/u,
+]
+const possibleLineStart = [/^[-+:>#=|]|(?<=^\d{1,9})[.)]|['"](?<=^import\s[^'"]*.)/u]
+const closingHashes = /(?<=^| )#(?=#* *$)/u
+
+const combine = (...patterns: readonly RegExp[]): RegExp =>
+  new RegExp([url, ...patterns].map(({ source }) => source).join('|'), 'gmu')
+
+const patterns = {
+  paragraph: [
+    combine(...likelyInline, ...likelyLineStart),
+    combine(...possibleInline, ...possibleLineStart),
+  ],
+  heading: [combine(...likelyInline, closingHashes), combine(...possibleInline, closingHashes)],
+  cell: [combine(...likelyInline), combine(...possibleInline)],
+} as const
+
+export type TextBlockName = keyof typeof patterns
+
+/** @param text - has U+FFFC for each inline leaf. @returns the indexes that need a backslash. */
+export function findEscapes(text: string, block: TextBlockName, style: Style): ReadonlySet<number> {
+  const matches = [...text.matchAll(patterns[block][style === styles.plain ? 0 : 1])]
+  return new Set(matches.filter(({ groups }) => !groups?.['url']).map(({ index }) => index))
+}
+
+export const toReference = (character: string): string => `&#${character.charCodeAt(0)};`
+
+/** Lengthens a fence until the text does not contain it. */
+export function chooseFence(text: string, shortest: string): string {
+  let fence = shortest
+  while (text.includes(fence)) fence += fence.charAt(0)
+  return fence
+}

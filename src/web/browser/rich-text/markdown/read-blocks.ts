@@ -1,0 +1,215 @@
+/** Converts marked's block tokens to nodes. */
+
+import type { MarkedToken, Token, Tokens } from 'marked'
+import type { Attrs, Node, NodeType } from 'prosemirror-model'
+
+import { blockAttributes, headingAttributes } from '../../../../content/markdown/attribute-lists.ts'
+import { alertMark } from '../../../../content/markdown/post-syntax.ts'
+import { nodes, schema, type ListSpelling } from '../schema.ts'
+import { hasMask } from './lex.ts'
+import { isLineBreakTag, readInline } from './read-inline.ts'
+import { UnsupportedSyntax, type Scanner } from './scanner.ts'
+
+/** Markdown has no empty paragraph, so this stands for one. */
+export const emptyParagraph = '&nbsp;'
+export const codeIndentation = '    '
+
+const restOfLine = /[^\n]*/y
+
+function readTextBlock(
+  scanner: Scanner,
+  type: NodeType,
+  attributes: Attrs | null,
+  all: readonly Token[],
+): Node {
+  const tokens = all.filter((token) => token.type !== 'checkbox')
+  const [first, last] = [tokens[0], tokens.at(-1)]
+  if (first?.type === 'text') first.raw = first.raw.replace(/^[ \t\n]+/, '')
+  if (last?.type === 'text') last.raw = last.raw.replace(/(?<![ \t\n])[ \t\n]+$/, '')
+  const text = tokens.map(({ raw }) => raw).join('')
+  scanner.seek(text)
+  scanner.addUnit()
+  const content: Node[] = []
+  if (text === emptyParagraph) scanner.skip(text)
+  else if (text !== '') {
+    // The lexer drops the space that an author has just typed. In a cell, most spaces are padding.
+    content.push(...readInline(scanner, tokens))
+    const raw = scanner.peek(type === nodes.cell ? / (?= \|)/y : / +(?=\n|$)/y)
+    content.push(...readInline(scanner, [{ type: 'text', raw }]))
+  }
+  scanner.addUnit()
+  return type.create(attributes, content)
+}
+
+export function readParagraph(scanner: Scanner, tokens: readonly Token[]): Node {
+  return readTextBlock(scanner, nodes.paragraph, null, tokens)
+}
+
+/** Separates text that the page's renderers treat as syntax, although the lexer does not. */
+function splitOffSyntax(tokens: Token[], index: number, pattern: RegExp): void {
+  const token = tokens.at(index)
+  const syntax = token?.type === 'text' ? pattern.exec(token.raw)?.[0].trim() : undefined
+  if (token === undefined || syntax === undefined) return
+  const start = index < 0 ? token.raw.lastIndexOf(syntax) : 0
+  tokens.splice(
+    index,
+    1,
+    { type: 'text', raw: token.raw.slice(0, start) },
+    { type: 'syntax', raw: syntax },
+    { type: 'text', raw: token.raw.slice(start + syntax.length) },
+  )
+}
+
+/** Returns the length of a code line in the source, where the spaces that marked reports may be tabs. */
+function measureCodeLine(sourceLine: string, line: string): number {
+  if (sourceLine.endsWith(line)) return line.length
+  let length = 0
+  let rest = line
+  while (rest !== '') {
+    const character = sourceLine.at(-++length)
+    if (character === '\t' && rest.endsWith(' ')) rest = rest.replace(/ {1,4}$/, '')
+    else if (character === rest.at(-1)) rest = rest.slice(0, -1)
+    else if (character !== ' ') throw new UnsupportedSyntax()
+  }
+  return length
+}
+
+/** Reads lines without inline syntax. Each is the end of a line of the source. */
+export function readVerbatim(
+  scanner: Scanner,
+  type: NodeType,
+  attributes: Attrs | null,
+  text: string,
+): Node {
+  const lines = text.split('\n').map((line, index) => {
+    const previousEnd = scanner.offset
+    if (index > 0) scanner.skip('\n')
+    const length = measureCodeLine(scanner.read(restOfLine), line)
+    const end = scanner.offset
+    scanner.offset -= length
+    scanner.addUnit(index > 0 ? previousEnd : scanner.offset)
+    while (scanner.offset < end) scanner.addUnit(scanner.offset++)
+    return scanner.source.slice(end - length, end)
+  })
+  scanner.addUnit()
+  const content = lines.join('\n')
+  return type.create(attributes, content === '' ? null : schema.text(content))
+}
+
+function readCode(scanner: Scanner, { raw, text, lang = '', codeBlockStyle }: Tokens.Code): Node {
+  if (codeBlockStyle === 'indented') {
+    scanner.offset = scanner.source.lastIndexOf('\n', scanner.offset) + 1
+    return readVerbatim(
+      scanner,
+      nodes.codeBlock,
+      { spelling: codeIndentation },
+      text.replace(/\n+$/, ''),
+    )
+  }
+  const attributes = { info: lang, spelling: scanner.read(/`+|~+/y) }
+  scanner.read(restOfLine)
+  const hasLines = raw.trim().split('\n', 3).length > 2
+  if (hasLines) scanner.skip('\n')
+  // marked adds a newline to code that ends in a blank line.
+  const block = readVerbatim(scanner, nodes.codeBlock, attributes, text.replace(/\n$/, ''))
+  if (hasMask(lang) || scanner.read(/\n[ \t>]*(?:```|~~~)[^\n]*/y) === '')
+    throw new UnsupportedSyntax()
+  return block
+}
+
+function readHeading(scanner: Scanner, { depth, tokens, raw }: Tokens.Heading): Node {
+  const isUnderlined = raw.trim().includes('\n')
+  if (!isUnderlined) scanner.read(/#+ ?/y)
+  splitOffSyntax(tokens, -1, headingAttributes)
+  const heading = readTextBlock(scanner, nodes.heading, { level: depth }, tokens)
+  if (isUnderlined) scanner.skip('\n')
+  scanner.read(restOfLine)
+  return heading
+}
+
+function readQuote(scanner: Scanner, { tokens }: Tokens.Blockquote): Node {
+  const [first] = tokens
+  if (first?.type === 'paragraph') splitOffSyntax(first.tokens ?? [], 0, alertMark)
+  scanner.read(/> ?/y)
+  return readContainer(scanner, nodes.quote, null, tokens)
+}
+
+function readList(scanner: Scanner, { items, raw, loose, ordered, start }: Tokens.List): Node {
+  const content = items.map((item) => {
+    scanner.skip(/\S+/.exec(item.raw)?.[0] ?? '')
+    if (item.task) scanner.skip('[]')
+    scanner.read(/ ?/y)
+    const checked = item.task ? item.checked === true : null
+    return readContainer(scanner, nodes.item, { checked }, item.tokens)
+  })
+  const [, marker = '', spaces = ' '] = /^( *\S+)( {1,4}(?=\S))?/.exec(raw) ?? []
+  const listSpelling: ListSpelling = { marker: marker + spaces, isLoose: loose }
+  return nodes.list.create({ start: ordered ? start : null, listSpelling }, content)
+}
+
+function readTable(scanner: Scanner, { header, rows }: Tokens.Table): Node {
+  const content = [header, ...rows].map((row, index) => {
+    if (index > 0) scanner.skip('\n')
+    const cells = row.map(({ align, tokens }) => {
+      scanner.read(/(?:[^\S\n]|>)*\| ?/y)
+      return readTextBlock(scanner, nodes.cell, { align }, tokens)
+    })
+    // The page omits surplus cells and attribute lists. A grid would hide them from the author too.
+    if (/[^\s|]/.test(scanner.read(restOfLine)) || blockAttributes.test(row[0]?.text ?? ''))
+      throw new UnsupportedSyntax()
+    if (index === 0) scanner.read(/\n[^\n]*/y)
+    return nodes.row.create(null, cells)
+  })
+  return nodes.table.create(null, content)
+}
+
+function readEmbed(scanner: Scanner, token: Tokens.Generic): Node {
+  const raw = token.raw.trim()
+  const href = String(token['address'])
+  const type = raw.startsWith('!') ? 'image' : 'link'
+  return readParagraph(scanner, [
+    { type, raw, href, text: String(token['title']), tokens: [token] },
+  ])
+}
+
+function readContainer(
+  scanner: Scanner,
+  type: NodeType,
+  attributes: Attrs | null,
+  tokens: readonly Token[],
+): Node {
+  const blocks = tokens
+    .filter((token) => token.type !== 'space' && token.type !== 'checkbox')
+    .map((token) => readBlock(scanner, token))
+  const node = type.create(attributes, blocks.length > 0 ? blocks : readParagraph(scanner, []))
+  if (!type.validContent(node.content)) throw new UnsupportedSyntax()
+  return node
+}
+
+export function readBlock(scanner: Scanner, generic: Tokens.Generic): Node {
+  const token = generic as MarkedToken
+  const raw = token.raw.trim()
+  if (token.type === 'paragraph' || token.type === 'text')
+    return readParagraph(scanner, token.tokens ?? [])
+  if (isLineBreakTag(raw) && token.type === 'html')
+    return readParagraph(scanner, [{ type: 'html', raw }])
+  if (generic.type === 'playerLine') return readEmbed(scanner, generic)
+  scanner.seek(raw)
+  if (token.type === 'heading') return readHeading(scanner, token)
+  if (token.type === 'blockquote') return readQuote(scanner, token)
+  if (token.type === 'list') return readList(scanner, token)
+  if (token.type === 'table') return readTable(scanner, token)
+  if (token.type === 'code') return readCode(scanner, token)
+  if (token.type === 'hr') {
+    scanner.skip(raw)
+    return nodes.divider.create()
+  }
+  if (generic.type !== 'footnote') throw new UnsupportedSyntax()
+  scanner.skip(']:')
+  return readContainer(
+    scanner,
+    nodes.footnote,
+    { label: String(generic['name']) },
+    generic.tokens ?? [],
+  )
+}

@@ -1,0 +1,182 @@
+/** Writes blocks as Markdown, with the span of each unit. */
+
+import type { Node } from 'prosemirror-model'
+
+import { getAttributes, nodes } from '../schema.ts'
+import { chooseFence, styles, type Style } from './escapes.ts'
+import { codeIndentation, emptyParagraph } from './read-blocks.ts'
+import { MappedTextBuilder, type MappedText } from './units.ts'
+import { writeInline } from './write-inline.ts'
+
+interface Options {
+  readonly style: Style
+  /** Whether the blocks end the post, where an empty paragraph needs no placeholder. */
+  readonly isEnd: boolean
+  /** The source of top-level blocks that are copied instead of written. */
+  readonly copies?: ReadonlyMap<Node, MappedText> | undefined
+}
+
+const delimiterCells = { left: ':--', center: ':-:', right: '--:' }
+const otherMarkers: Partial<Record<string, string>> = { '.': ')', ')': '.', '-': '*' }
+
+/** Adjacent lists stay apart only if their markers differ. @param taken - the previous list's marker. */
+function chooseMarker(list: Node, taken: string | undefined, style: Style): string {
+  const { start, listSpelling } = getAttributes(list)
+  let marker = listSpelling?.marker ?? ''
+  if (marker === '' || /\d/.test(marker) === (start === null))
+    marker = start === null ? '- ' : '1. '
+  if (style > styles.plain) marker = `${marker.trim()} `
+  const symbol = taken?.trim().at(-1)
+  return symbol === undefined ? marker : marker.replace(symbol, otherMarkers[symbol] ?? '-')
+}
+
+/** Only some lists can start directly below a paragraph. */
+const canInterrupt = (block: Node): boolean =>
+  block.type === nodes.list && (getAttributes(block).start ?? 1) === 1
+
+class BlockWriter {
+  readonly output = new MappedTextBuilder()
+  readonly #style: Style
+  readonly #copies: Options['copies']
+
+  constructor({ style, copies }: Options) {
+    this.#style = style
+    this.#copies = copies
+  }
+
+  /** @param mayEndBlank - whether an empty last paragraph can be written as nothing. */
+  writeBlocks(
+    blocks: readonly Node[],
+    prefix: string,
+    { isTight = false, mayEndBlank = false },
+  ): void {
+    let marker: string | undefined
+    for (const [index, block] of blocks.entries()) {
+      if (index > 0) this.#startLine(prefix, !isTight || !canInterrupt(block))
+      const copy = prefix === '' ? this.#copies?.get(block) : undefined
+      if (block.type !== nodes.list) marker = undefined
+      else marker = copy ? /\S+/.exec(copy.text)?.[0] : chooseMarker(block, marker, this.#style)
+      if (copy) this.output.addCopy(copy)
+      else if (marker !== undefined) this.#writeList(block, prefix, marker)
+      else if (block.type !== nodes.paragraph) this.#writeOther(block, prefix)
+      else
+        this.#writeText(
+          block,
+          prefix,
+          mayEndBlank && index === blocks.length - 1 ? '' : emptyParagraph,
+        )
+    }
+  }
+
+  #startLine(prefix: string, isAfterBlank = false): void {
+    if (isAfterBlank) this.output.addSyntax(`\n${prefix.trimEnd()}`)
+    this.output.addSyntax(`\n${prefix}`)
+  }
+
+  #writeText(block: Node, prefix: string, placeholder = ''): void {
+    const { output } = this
+    output.addUnit()
+    if (block.childCount === 0) output.addSyntax(placeholder)
+    else if (!block.type.spec.code) writeInline(output, block, prefix, this.#style)
+    else
+      for (const each of block.textContent.split(''))
+        output.addUnit(each === '\n' ? `\n${prefix}` : each)
+    output.addUnit()
+  }
+
+  #writeOther(block: Node, prefix: string): void {
+    const { output } = this
+    const { level, label } = getAttributes(block)
+    switch (block.type) {
+      case nodes.heading:
+        output.addSyntax(`${'#'.repeat(level)} `)
+        this.#writeText(block, prefix)
+        break
+      case nodes.quote:
+        output.addSyntax('> ')
+        this.writeBlocks(block.children, `${prefix}> `, {
+          mayEndBlank: prefix === '' && block.childCount === 1,
+        })
+        break
+      case nodes.footnote:
+        output.addSyntax(`[^${label}]: `)
+        this.writeBlocks(block.children, '    ', {})
+        break
+      case nodes.divider:
+        output.addSyntax('---')
+        break
+      case nodes.codeBlock:
+        this.#writeCode(block, prefix)
+        break
+      case nodes.table:
+        this.#writeTable(block, prefix)
+        break
+      default:
+        this.#writeText(block, prefix)
+    }
+  }
+
+  #writeCode(block: Node, prefix: string): void {
+    const { info, spelling } = getAttributes(block)
+    const code = block.textContent
+    const canIndent =
+      info === '' && this.#style === styles.plain && !/^\s*(?:\n|$)|\n[ \t]*$/.test(code)
+    if (spelling === codeIndentation && canIndent) {
+      this.output.addSyntax(codeIndentation)
+      this.#writeText(block, prefix + codeIndentation)
+      return
+    }
+    const fence = chooseFence(code, info.includes('`') ? '~~~' : spelling?.trim() || '```')
+    this.output.addSyntax(fence + info.replaceAll('\\', '\\\\'))
+    this.#startLine(prefix)
+    this.#writeText(block, prefix)
+    this.#startLine(prefix)
+    this.output.addSyntax(fence)
+  }
+
+  #writeList(list: Node, prefix: string, marker: string): void {
+    const { start, listSpelling } = getAttributes(list)
+    const isLoose = listSpelling?.isLoose === true
+    for (const [index, item] of list.children.entries()) {
+      if (index > 0) this.#startLine(prefix, isLoose)
+      const numbered = marker.replace(/\d+/, String((start ?? 1) + index))
+      const { checked } = getAttributes(item)
+      this.output.addSyntax(checked === null ? numbered : `${numbered}[${checked ? 'x' : ' '}] `)
+      // A bare `-` below text would underline it as a heading, and a bare `[ ]` is text.
+      const mayEndBlank =
+        index > 0 && checked === null && item.childCount === 1 && this.#style === styles.plain
+      this.writeBlocks(item.children, prefix + ' '.repeat(numbered.length), {
+        isTight: !isLoose,
+        mayEndBlank,
+      })
+    }
+  }
+
+  #writeTable(table: Node, prefix: string): void {
+    const { output } = this
+    for (const [index, row] of table.children.entries()) {
+      if (index > 0) this.#startLine(prefix)
+      for (const cell of row.children) {
+        output.addSyntax('| ')
+        this.#writeText(cell, prefix)
+        output.addSyntax(' ')
+      }
+      output.addSyntax('|')
+      if (index > 0) continue
+      this.#startLine(prefix)
+      for (const { align } of row.children.map(getAttributes))
+        output.addSyntax(`| ${align === null ? '---' : delimiterCells[align]} `)
+      output.addSyntax('|')
+    }
+  }
+}
+
+export function serializeBlocks(blocks: readonly Node[], options: Options): MappedText {
+  const writer = new BlockWriter(options)
+  writer.writeBlocks(blocks, '', { mayEndBlank: options.isEnd })
+  return writer.output
+}
+
+export function serializeMarkdown(blocks: readonly Node[]): string {
+  return serializeBlocks(blocks, { style: styles.plain, isEnd: true }).text
+}
