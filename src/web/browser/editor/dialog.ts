@@ -1,21 +1,20 @@
-/** The small modal form in which a link or an image is edited. */
+/** The small modal form in which a link, image, embed or formula is edited. */
 
-import type { EditorView } from '@codemirror/view'
-
-import { createButton, createElement } from '../shared/dom.ts'
+import { createButton, createElement, isComposing, setText } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
+import { body } from './body.ts'
 
-interface DialogOptions {
+export interface DialogOptions {
   readonly title: string
   readonly content: readonly Node[]
   /** @returns false to keep the dialog open. */
   readonly apply: () => boolean
-  readonly remove: (() => void) | undefined
+  readonly remove?: (() => void) | undefined
 }
 
 export function createField(name: string, label: string, value: string, hint?: string) {
   const id = `dialog-${name}`
-  const input = createElement('input', { id, type: 'text', value, autocomplete: 'off' })
+  const input = createElement('input', { id, type: 'text', defaultValue: value, dir: 'auto', autocomplete: 'off' })
   const field = createElement(
     'div',
     { className: 'field' },
@@ -31,18 +30,42 @@ export function createField(name: string, label: string, value: string, hint?: s
     field.append(description)
     input.setAttribute('aria-describedby', description.id)
   }
-  return { field, input, description }
+  function describe(error?: string): void {
+    input.ariaInvalid = String(error !== undefined)
+    description.className = error === undefined ? 'hint' : 'error'
+    setText(description, error ?? hint ?? '')
+  }
+  input.addEventListener('input', () => describe())
+  function showError(error: string): false {
+    describe(error)
+    input.focus()
+    return false
+  }
+  return { field, input, showError }
+}
+
+/** Enter submits the dialog, and Shift+Enter adds a line. */
+export function createSourceField(label: string, value: string) {
+  const id = 'dialog-source'
+  const input = createElement('textarea', { id, value, rows: 3, required: true, dir: 'ltr', spellcheck: false, autocapitalize: 'none' })
+  input.onkeydown = (event) => {
+    if (event.key !== 'Enter' || event.shiftKey || isComposing(event)) return
+    event.preventDefault()
+    input.form?.requestSubmit()
+  }
+  const caption = createElement('label', { htmlFor: id }, label)
+  return { field: createElement('div', { className: 'field' }, caption, input), input }
 }
 
 /** The editor's selection follows co-authors' edits meanwhile, so `apply` and `remove` must read it again. */
 export function openDialog(
-  view: EditorView,
   { title, content, apply, remove }: DialogOptions,
 ): void {
   const { done, cancel, remove: removeLabel } = messages.editorScript
   const close = (): void => {
     dialog.remove()
-    view.focus()
+    body.undoManager.stopCapturing()
+    body.view.focus()
   }
   const buttons = [
     createElement('button', { className: 'strong' }, done),
@@ -68,11 +91,16 @@ export function openDialog(
   }
   const dialog = createElement(
     'dialog',
-    { className: 'editor-dialog', ariaLabel: title, oncancel: close },
+    { className: 'editor-dialog', ariaLabel: title },
     form,
   )
+  dialog.oncancel = ({ target }) => {
+    // A file input's `cancel` event bubbles.
+    if (target === dialog) close()
+  }
   // The page's shortcuts would publish the post without this change.
   dialog.onkeydown = (event) => event.stopPropagation()
+  body.undoManager.stopCapturing()
   document.body.append(dialog)
   dialog.showModal()
 }

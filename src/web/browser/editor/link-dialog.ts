@@ -1,16 +1,11 @@
-/** Adds, edits and removes links, and shows the URL of the link at the caret. */
-
-import { showTooltip, type Command, type EditorView, type TooltipView } from '@codemirror/view'
+/** Adds, edits and removes links, in both modes. */
 
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
-import { applyFormat, isEditingSource, revealed, sourceMode } from '../markdown/editing-state.ts'
-import { findSpans } from '../markdown/inline-model.ts'
-import { isInCodeBlock } from '../markdown/language.ts'
-import { readLink, removeLink, setLink, type Link } from '../markdown/links.ts'
 import { completeUrl, isUrl } from '../markdown/syntax.ts'
-import { createButton, createElement, setText } from '../shared/dom.ts'
+import { createButton, createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { createField, openDialog } from './dialog.ts'
+import { readSelectedLink } from './selected-link.ts'
 
 interface LinkTarget {
   readonly title: string
@@ -19,13 +14,6 @@ interface LinkTarget {
 
 const labels = messages.editorScript
 const searchDelayMs = 200
-
-const readSelectedLink = ({ state }: EditorView): Link => readLink(state, state.selection.main)
-
-function unlink(view: EditorView): void {
-  applyFormat(view, removeLink(view.state, readSelectedLink(view)))
-  view.focus()
-}
 
 /** Lists the posts that match the input. The arrow keys move between the input and the results. */
 function createPostSearch(
@@ -65,13 +53,13 @@ function createPostSearch(
   return results
 }
 
-export const editLink: Command = (view) => {
-  if (isInCodeBlock(view.state)) return true
-  const opened = readSelectedLink(view)
-  const initialUrl = opened.url || (isUrl(opened.text) ? opened.text : '')
+export function openLinkDialog(): void {
+  const opened = readSelectedLink()
+  const initialText = opened.text ?? ''
+  const initialUrl = opened.url || (isUrl(initialText) ? initialText : '')
   const url = createField('url', labels.linkUrl, initialUrl, labels.linkHint)
-  const text = createField('text', labels.linkText, opened.text)
-  text.field.hidden = opened.text.includes('![')
+  const text = createField('text', labels.linkText, initialText)
+  text.field.hidden = opened.text === undefined
   url.input.autocapitalize = 'none'
   url.input.spellcheck = false
   const results = createPostSearch(url.input, ({ title, path }) => {
@@ -79,56 +67,20 @@ export const editLink: Command = (view) => {
     text.input.value ||= title
     url.input.form?.requestSubmit()
   })
-  const showValidity = (isValid: boolean): void => {
-    url.input.ariaInvalid = String(!isValid)
-    url.description.className = isValid ? 'hint' : 'error'
-    setText(url.description, isValid ? labels.linkHint : labels.linkInvalid)
-  }
-  url.input.addEventListener('input', () => showValidity(true))
-  openDialog(view, {
+  openDialog({
     title: labels.link,
     content: [url.field, results, text.field],
     apply() {
       const entered = url.input.value.trim()
       const href = entered === opened.url ? entered : completeUrl(entered)
-      if (!href) {
-        showValidity(false)
-        url.input.focus()
-        return false
-      }
-      const link = readSelectedLink(view)
-      const label = text.input.value === opened.text ? link.text : text.input.value
-      return applyFormat(view, setLink(view.state, link, href, label.trim() ? label : entered))
+      if (!href) return url.showError(labels.linkInvalid)
+      const link = readSelectedLink()
+      const label = text.input.value.trim() ? text.input.value : entered
+      const keepsText = link.text !== '' && (opened.text === undefined || label === opened.text)
+      link.set(href, keepsText ? undefined : label)
+      return true
     },
-    remove: opened.url === '' ? undefined : () => unlink(view),
+    remove: opened.url === '' ? undefined : () => readSelectedLink().remove(),
   })
   url.input.select()
-  return true
 }
-
-function createLinkTooltip(view: EditorView): TooltipView {
-  const anchor = createElement('a', { target: '_blank', rel: 'noreferrer', dir: 'ltr' })
-  const controls = [
-    anchor,
-    createButton(labels.edit, () => editLink(view)),
-    createButton(labels.remove, () => unlink(view)),
-  ]
-  // The keyboard has Ctrl+K.
-  for (const control of controls) control.tabIndex = -1
-  const dom = createElement('div', { className: 'link-tooltip' }, ...controls)
-  dom.onmousedown = (event) => event.preventDefault()
-  const update = (): void => {
-    const { url } = readSelectedLink(view)
-    setText(anchor, url)
-    if (completeUrl(url) === url) anchor.href = url
-    else anchor.removeAttribute('href')
-  }
-  return { dom, mount: update, update, offset: { x: 0, y: 6 } }
-}
-
-export const linkTooltip = showTooltip.compute(['selection', revealed, sourceMode], (state) => {
-  const { main } = state.selection
-  const spans = main.empty && !isEditingSource(state) ? findSpans(state, main) : []
-  const link = spans.find(({ format }) => format.type === 'link')
-  return link ? { pos: link.content.from, create: createLinkTooltip } : null
-})

@@ -1,114 +1,173 @@
-/** Converts pasted rich text to Markdown, and turns the selection into a link when a URL is pasted over it. */
+/**
+ * Handles what is pasted or dropped from other applications, in both modes. Text is inserted as it is, and then replaced
+ * by its formatted version. Undo therefore gives plain text, and nothing depends on the server responding.
+ */
 
-import { EditorView } from '@codemirror/view'
+import { Fragment, Slice, type Node } from 'prosemirror-model'
+import { handlePaste as pasteCells } from 'prosemirror-tables'
 
+import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
+import { fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
-import { findBlockStart } from '../markdown/commands.ts'
-import { applyFormat, isEditingSource } from '../markdown/editing-state.ts'
-import { findSpans } from '../markdown/inline-model.ts'
-import { isInCodeBlock } from '../markdown/language.ts'
-import { readLink, setLink } from '../markdown/links.ts'
-import { continueBlock, convertPlainText } from '../markdown/pasted-text.ts'
-import { insertMarkdown } from '../markdown/rich-input.ts'
 import { completeUrl, isUrl } from '../markdown/syntax.ts'
-import { normaliseLineBreaks } from '../markdown/view.ts'
+import { clearSelection, isOwnHtml } from '../rich-text/content/clipboard.ts'
+import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
+import { parsePastedText } from '../rich-text/content/pasted-text.ts'
+import { parseCells, parsePlainText } from '../rich-text/content/plain-text.ts'
+import { parseMarkdown } from '../rich-text/markdown/parse.ts'
+import { marks, nodes } from '../rich-text/schema.ts'
 import { messages } from '../shared/messages.ts'
-import { createAnchor } from './anchors.ts'
+import { trackRange } from './anchors.ts'
+import type { TextRange } from './body-view.ts'
+import { body } from './body.ts'
+import { extractImages } from './embedded-images.ts'
 import { titleField } from './form.ts'
-import { extractPlaceholders, readImageFiles } from './pasted-images.ts'
+import { editRichText, insertMarkdown, readSelection, readText, replaceSource, replaceWithBlocks } from './insertion.ts'
+import { insertWithImages } from './pasted-images.ts'
+import { readSelectedLink } from './selected-link.ts'
+import { findImages } from './source-images.ts'
 import { showHint } from './status.ts'
-import { importImage, uploadFiles } from './uploads.ts'
+import { delaySaving, showFailure, uploadFiles } from './uploads.ts'
 
-function linkSelection(view: EditorView, url: string): boolean {
-  const { state } = view
-  const { main } = state.selection
-  const link = readLink(state, main)
+const labels = messages.editorScript
+
+function linkSelection(url: string): boolean {
+  const selection = readSelection()
+  const selected = readText(selection).trim()
   const href = completeUrl(url)
-  // In visible source, the selection may be the URL that is to be replaced.
-  const isInSource =
-    isEditingSource(state) && (link.url !== '' || state.sliceDoc(main.from - 2, main.from) === '](')
-  const isLabel = link.text.trim() !== '' && !/^https?:|^www\./.test(link.text.trim())
-  if (main.empty || !href || isInSource || !isLabel) return false
-  return applyFormat(view, setLink(state, link, href))
+  if (selection.from === selection.to || !href || isUrl(selected)) return false
+  const link = readSelectedLink()
+  // In Markdown mode, the selection may be the URL that is to be replaced.
+  const isDestination =
+    !body.view.richText &&
+    (link.url !== '' || readText({ from: selection.from - 2, to: selection.from }) === '](')
+  if (isDestination || selected.includes('\n') || link.text?.trim() === '') return false
+  link.set(href)
+  return true
 }
 
-/** Moves a leading heading to the title, unless the post has a different one. @returns the remaining Markdown. */
-function extractTitle(markdown: string): string {
-  const [heading = '', title] = /^# ([^\n\\*_`[<]+)\n+/.exec(markdown) ?? []
-  if (title === undefined || (titleField.value.trim() || title) !== title) return markdown
+/** Moves a heading at the start of the post to the title, unless that is different. @returns the remaining Markdown. */
+function extractTitle(markdown: string, { from }: TextRange): string {
+  const [heading] = /^# (?!.*\]\().+\n+(?=.)/.exec(markdown) ?? []
+  if (heading === undefined || readText({ from: 0, to: from }).trim() !== '') return markdown
+  const title = parseMarkdown(heading).textContent
+  if ((titleField.value.trim() || title) !== title) return markdown
   titleField.value = title
   titleField.dispatchEvent(new Event('input', { bubbles: true }))
   return markdown.slice(heading.length)
 }
 
-/** @returns where the Markdown starts, or undefined if the plain text has been edited since it was pasted. */
-function replacePlainText(
-  view: EditorView,
-  start: number,
-  plain: string,
-  markdown: string,
-  continuesBlock: boolean,
-): number | undefined {
-  const { state } = view
-  const to = start + plain.length
-  if (state.sliceDoc(start, to) !== plain) return undefined
-  const isBlock = !continuesBlock && /\n|^(?:#{1,6} |[-*>|] |\d+\. |```)/.test(markdown)
-  const { from, separator: before } = isBlock
-    ? findBlockStart(state, start)
-    : { from: start, separator: '' }
-  const after = isBlock && to < state.doc.lineAt(to).to ? '\n\n' : ''
-  const insert = before + markdown + after
-  const { changes = [] } =
-    findSpans(state, { from, to }).length > 0
-      ? insertMarkdown(state, { from, to }, insert)
-      : { changes: { from, to, insert } }
-  if (insert !== plain) applyFormat(view, { changes, scrollIntoView: false })
-  return from + before.length
+/** @returns the range to format. It excludes the spaces around a phrase, which conversion would drop. */
+function insertPlainText(text: string): TextRange {
+  const { from, to } =
+    editRichText((tr) => {
+      const position = clearSelection(tr.scrollIntoView())
+      return insertBlocks(tr, { from: position, to: position }, parsePlainText(text))
+    }) ?? replaceSource(body.selectedRange, text)
+  body.view.scrollToCaret()
+  const isPhrase = !text.includes('\n') && text.trim() !== ''
+  if (!isPhrase) return { from, to }
+  return { from: from + Number(text.startsWith(' ')), to: to - Number(text.endsWith(' ')) }
 }
 
-/** Inserts the plain text immediately, and replaces it when the server has converted the HTML. Undo restores it. */
-async function pasteRichText(
-  view: EditorView,
-  plain: string,
-  html: string,
-  rtf: string,
-): Promise<void> {
-  const { state } = view
-  const { main } = state.selection
-  const inserted = convertPlainText(state, main.from, plain)
-  applyFormat(view, insertMarkdown(state, main, inserted))
-  const anchor = createAnchor(Math.max(0, view.state.selection.main.head - inserted.length))
-  const { markdown } = await postForm<{ markdown?: string }>('/admin/pasted', { html })
-  if (!markdown) return
-  const isAtStart = view.state.sliceDoc(0, anchor.position).trim() === ''
-  const continued = continueBlock(state, main.from, markdown)
-  const { text, images } = extractPlaceholders(
-    continued ?? (isAtStart ? extractTitle(markdown) : markdown),
-  )
-  const start = replacePlainText(view, anchor.position, inserted, text, continued !== undefined)
-  const files = images.length > 0 ? readImageFiles(html, rtf) : []
-  for (const image of images) {
-    const file = files[image.index]
-    if (file === undefined || start === undefined) showHint(messages.editorScript.imagesNotPasted)
-    else uploadFiles(view, [file], createAnchor(start + image.offset), image)
-  }
-  if (start === undefined) return
-  const linked = text.matchAll(/!\[(?:\\.|[^\]\\])*\]\((https?:[^\s()]+)/g)
-  for (const url of new Set(Array.from(linked, (match) => match[1] ?? ''))) {
-    if (!url.startsWith(`${location.origin}/`)) importImage(view, url)
-  }
+function formatText(range: TextRange, text: string): void {
+  if (!body.view.richText) return
+  const blocks: readonly Node[] = parsePastedText(extractTitle(text, range))
+  if (!Fragment.from(blocks).eq(Fragment.from(parsePlainText(text)))) replaceWithBlocks(range, blocks)
 }
 
-export const pasteHandler = EditorView.domEventHandlers({
-  paste({ clipboardData: data }, view) {
-    if (data === null || isInCodeBlock(view.state)) return false
-    const plain = normaliseLineBreaks(data.getData('text/plain'))
-    const html = data.getData('text/html')
-    if (isUrl(plain.trim())) return linkSelection(view, plain.trim())
-    if (plain === '' || html === '' || data.types.includes('vscode-editor-data')) return false
-    // RTF can be very large, so read it only if there are images.
-    const rtf = /<img/i.test(html) ? data.getData('text/rtf') : ''
-    pasteRichText(view, plain, html, rtf).catch(ignoreRequestError)
+function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void {
+  const { html, files } = extractImages(data.getData('text/html'), () => data.getData('text/rtf'))
+  const readRange = trackRange(inserted)
+  const original = readText(inserted)
+
+  async function convert(): Promise<void> {
+    const response = await postForm<{ markdown?: string }>('/admin/pasted', { html }).catch(ignoreRequestError)
+    const range = readRange()
+    const isIntact = readText(range) === original
+    // The paste has been undone.
+    if (!isIntact && range.from === range.to) return
+    const markdown = response?.markdown
+    if (response === undefined) {
+      const retry = (): void => delaySaving(convert())
+      if (files.length > 0) showFailure(labels.pastedWithoutImages, labels.cancel, { retry })
+      else showHint(labels.pastedAsPlainText)
+    } else if (markdown === undefined) {
+      if (isIntact) formatText(range, text)
+      if (files.length > 0) showFailure(labels.imagesNotPasted, labels.done)
+    } else if (isIntact) {
+      insertWithImages(range, extractTitle(markdown, range), files)
+    } else {
+      showHint(labels.pastedAsPlainText)
+      const images = findImages(markdown).map(({ from, to }) => markdown.slice(from, to))
+      insertWithImages({ from: range.to, to: range.to }, images.join('\n\n'), files)
+    }
+  }
+  delaySaving(convert())
+}
+
+/** @returns false to leave the content to the view. */
+function insertData(data: DataTransfer, isPlain: boolean): boolean {
+  const text = data.getData('text/plain').replace(/\r\n?|[\v\f\u2028\u2029]/g, '\n')
+  const html = isPlain ? '' : data.getData('text/html')
+  // Office applications add a screenshot to copied text.
+  if (data.files.length > 0 && (html === '' || text.trim() === '' || isUrl(text))) {
+    uploadFiles(data.files)
     return true
-  },
-})
+  }
+  const view = body.view.richText
+  const $from = view?.state.selection.$from
+  const isInCodeBlock = $from
+    ? $from.parent.type.spec.code
+    : isInside(fencedRanges(`${body.text.toJSON()}\n`, 'indented'), body.selectedRange.from)
+  if (isInCodeBlock || text + html === '') return false
+  if (isUrl(text.trim()) && linkSelection(text.trim())) return true
+  if (isOwnHtml(html)) return false
+
+  const hasImages = /<img/i.test(html)
+  const hasCells = /\S\t/.test(text) || /<table[^]*<\/tr>\s*<tr/i.test(html)
+  if (view && $from?.parent.type === nodes.cell && hasCells && !hasImages) {
+    const table = new Slice(Fragment.from(parseCells(text)), 0, 0)
+    return pasteCells(view, new ClipboardEvent('paste'), table)
+  }
+  const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
+  const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
+  const range = insertPlainText(text)
+  if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n'))))) return true
+  if (html !== '' && language === undefined) formatHtml(range, text, data)
+  else if (/^(?:markdown|plaintext|)$/.test(language ?? '')) formatText(range, text)
+  else if (view && text.trim().includes('\n')) insertMarkdown(range, codeBlock(text.trimEnd(), language ?? ''))
+  return true
+}
+
+/** The listeners capture, because both views ignore an event whose default action has been prevented. */
+export function setUpPaste(): void {
+  function listen<Type extends keyof HTMLElementEventMap>(
+    type: Type,
+    handle: (event: HTMLElementEventMap[Type]) => boolean,
+  ): void {
+    const listener = (event: HTMLElementEventMap[Type]): void => {
+      if (!(event.target instanceof HTMLInputElement) && handle(event)) event.preventDefault()
+    }
+    body.container.addEventListener(type, listener, true)
+  }
+  let isPlain = false
+  let isDraggingWithin = false
+  body.container.onkeydown = ({ shiftKey, code }) => void (isPlain = shiftKey && code === 'KeyV')
+  body.container.onkeyup = () => void (isPlain = false)
+  body.container.ondragstart = () => void (isDraggingWithin = true)
+  body.container.ondragend = () => void (isDraggingWithin = false)
+
+  listen('paste', ({ clipboardData }) => clipboardData !== null && insertData(clipboardData, isPlain))
+  listen('dragover', ({ dataTransfer }) => dataTransfer?.types.includes('Files') === true)
+  listen('drop', ({ dataTransfer, x, y }) => {
+    const isExternal = !isDraggingWithin
+    // There is no `dragend` here if the drop removes the dragged element.
+    isDraggingWithin = false
+    if (!isExternal || !dataTransfer) return false
+    const offset = body.view.findOffset({ x, y })
+    body.view.select({ anchor: offset, head: offset })
+    body.view.focus()
+    return insertData(dataTransfer, false)
+  })
+}

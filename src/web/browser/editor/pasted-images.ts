@@ -1,55 +1,52 @@
-/** Extracts the images that are embedded in pasted rich text. */
+/** Stores the images of a paste in the media library. Until then, they have their original URL or a placeholder. */
 
-import { blockSeparator } from '../markdown/syntax.ts'
+import * as Y from 'yjs'
 
-export interface PastedImage {
-  /** The index among the images in the pasted HTML. */
-  readonly index: number
-  /** Markdown with a placeholder URL, such as `![boat](pasted:0)`. */
-  readonly markdown: string
-  /** The position in the text from which the placeholders were removed. */
-  readonly offset: number
-  readonly isInline: boolean
+import { formatDestination } from '../markdown/syntax.ts'
+import { messages } from '../shared/messages.ts'
+import { randomHex } from '../shared/random-hex.ts'
+import type { TextChange } from '../shared/text-change.ts'
+import type { TextRange } from './body-view.ts'
+import { body } from './body.ts'
+import { insertMarkdown } from './insertion.ts'
+import { findImages, removeImage } from './source-images.ts'
+import { importImage, showFailure, uploadFile } from './uploads.ts'
+
+type UndoStep = Y.UndoManager['undoStack'][number]
+
+/** Adds changes to an earlier undo step, so that Undo never restores a placeholder. */
+function amend(step: UndoStep | undefined, changes: readonly TextChange[]): void {
+  if (changes.length === 0) return
+  body.edit(changes)
+  const { undoStack } = body.undoManager
+  const added = step && undoStack.includes(step) && undoStack.pop()
+  if (!added) return
+  step.insertions = Y.mergeDeleteSets([step.insertions, added.insertions])
+  step.deletions = Y.mergeDeleteSets([step.deletions, added.deletions])
 }
 
-export function extractPlaceholders(source: string): { text: string; images: PastedImage[] } {
-  const images: PastedImage[] = []
-  let text = ''
-  let from = 0
-  const placeholders = /!\[(?:\\.|[^\]\\])*\]\(pasted:(\d+)(?: "(?:\\.|[^"\\])*")?\)/g
-  for (const { 0: markdown, 1: number, index: start } of source.matchAll(placeholders)) {
-    const end = start + markdown.length
-    const isInline =
-      blockSeparator(source.slice(0, start)) !== '' || !/^(?:\n\n|$)/.test(source.slice(end))
-    text += source.slice(from, start)
-    images.push({ index: Number(number), markdown, offset: text.length, isInline })
-    from = isInline ? end : end + 2
+/** @param files - the file for each `pasted:INDEX` URL, if the clipboard has it. */
+export function insertWithImages(range: TextRange, converted: string, files: readonly (File | undefined)[]): void {
+  if (converted === '') return
+  // Another paste may be uploading too.
+  const prefix = `pasted:${randomHex(6)}-`
+  const markdown = converted.replace(/(?<=\]\()pasted:(?=\d)/g, prefix)
+  insertMarkdown(range, markdown)
+  const step = body.undoManager.undoStack.at(-1)
+  let isIncomplete = false
+  for (const url of new Set(findImages(markdown).map((image) => image.url))) {
+    const findCopies = () =>
+      findImages(body.text.toJSON()).filter((image) => formatDestination(image.url) === formatDestination(url))
+    const replace = (stored: { url: string }): void =>
+      amend(step, findCopies().map(({ destination }) => ({ ...destination, insert: stored.url })))
+    const remove = (): void =>
+      amend(step, findCopies().map((image) => removeImage(body.text.toJSON(), image)))
+    if (url.startsWith(prefix)) {
+      const file = files[Number(url.slice(prefix.length))]
+      if (file) uploadFile(file, replace, remove)
+      else remove()
+      isIncomplete ||= !file
+    } else if (!url.startsWith(`${location.origin}/`)) importImage(url, replace)
   }
-  return { text: text + source.slice(from), images }
-}
-
-/** RTF stores PNG and JPEG images as hexadecimal digits. */
-function readRtfImages(rtf: string): Uint8Array<ArrayBuffer>[] {
-  const headers = /\\(?:png|jpeg)blip\b(?:\s|\\[a-z]+-?\d*|\{[^}]*\})*/g
-  return Array.from(rtf.matchAll(headers), ({ 0: header, index }) => {
-    const from = index + header.length
-    const hex = rtf.slice(from, rtf.indexOf('}', from)).replace(/\s+/g, '')
-    return Uint8Array.from({ length: hex.length / 2 }, (_, byte) =>
-      parseInt(hex.slice(2 * byte, 2 * byte + 2), 16),
-    )
-  })
-}
-
-/** Web pages embed images as data URLs. Word and LibreOffice use unreadable `file:` URLs, but also provide RTF. */
-export function readImageFiles(html: string, rtf: string): (File | undefined)[] {
-  const images = [...new DOMParser().parseFromString(html, 'text/html').images]
-  const local = images.filter(({ src }) => src.startsWith('file:'))
-  const fromRtf = local.length > 0 ? readRtfImages(rtf) : []
-  return images.map((image) => {
-    const base64 = /^data:image\/[^,]*;base64,(.*)/s.exec(image.src)?.[1]
-    const bytes = base64
-      ? Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))
-      : fromRtf.length === local.length && fromRtf[local.indexOf(image)]
-    return bytes ? new File([bytes], image.alt.slice(0, 60) || 'picture') : undefined
-  })
+  if (isIncomplete) showFailure(messages.editorScript.imagesNotPasted, messages.editorScript.done)
 }

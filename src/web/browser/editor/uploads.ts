@@ -1,19 +1,15 @@
-/** Uploads files one at a time, inserts them into the body and prompts for alt text and a caption. */
-
-import { EditorView } from '@codemirror/view'
+/** Uploads files one at a time and inserts them into the body. An upload never takes the focus. */
 
 import { formatMessage } from '../admin/format.ts'
 import { postForm, RequestError } from '../admin/post-form.ts'
 import { describeUploadError, isRetryable, isUploaded, upload } from '../admin/upload.ts'
-import { findBlockStart } from '../markdown/commands.ts'
-import { formatImage } from '../markdown/images.ts'
-import { replaceCharacters } from '../markdown/inline-edits.ts'
-import { replaceWithStructure } from '../markdown/replace-range.ts'
 import { escapeLabel } from '../markdown/syntax.ts'
-import { createButton, createElement, isComposing } from '../shared/dom.ts'
+import { nodes } from '../rich-text/schema.ts'
+import { createButton, createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
-import { createAnchor, insertFileEvent, type Anchor } from './anchors.ts'
-import type { PastedImage } from './pasted-images.ts'
+import { trackPosition } from './anchors.ts'
+import { body } from './body.ts'
+import { editRichText, insertMarkdown, readSelection, replaceSource } from './insertion.ts'
 
 interface StoredFile {
   readonly contentType: string
@@ -21,16 +17,85 @@ interface StoredFile {
   readonly url: string
 }
 
-/** Shows progress, errors and alt text prompts. */
+const labels = messages.editorScript
+
+/** Shows progress and errors. */
 export const uploadList = createElement('ul', { className: 'uploads', ariaLive: 'polite' })
 
+const pending = new Set<Promise<void>>()
 let queue = Promise.resolve()
 
-export const waitForUploads = (): Promise<void> => queue
-export const isUploading = (): boolean => uploadList.querySelector('progress') !== null
+export const isUploading = (): boolean => pending.size > 0
+
+export async function waitForUploads(): Promise<void> {
+  // The conversion of a paste can start further uploads.
+  while (isUploading()) await Promise.all(pending)
+}
+
+/** Makes saving wait for work that will change the body. */
+export function delaySaving(work: Promise<void>): void {
+  const settled = work.catch(reportError).finally(() => pending.delete(settled))
+  pending.add(settled)
+}
 
 function addRow(...content: (Node | string)[]): HTMLElement {
   return uploadList.appendChild(createElement('li', {}, ...content))
+}
+
+function enqueue(label: string, send: (progress: HTMLProgressElement) => Promise<void>): void {
+  async function run(): Promise<void> {
+    const progress = createElement('progress', { ariaLabel: label })
+    const row = addRow(createElement('strong', {}, label), ' ', progress)
+    await send(progress).catch(reportError)
+    row.remove()
+  }
+  queue = queue.then(run)
+  delaySaving(queue)
+}
+
+/** The message stays until the user dismisses it or tries again. */
+export function showFailure(
+  message: string,
+  dismissLabel: string,
+  { retry, dismiss }: Partial<Record<'retry' | 'dismiss', (() => void) | undefined>> = {},
+): void {
+  const row = addRow(message)
+  function addButton(label: string, action?: () => void): void {
+    const button = createButton(label, () => {
+      row.remove()
+      body.view.focus()
+      action?.()
+    })
+    row.append(' ', button)
+  }
+  if (retry) addButton(labels.tryAgain, retry)
+  addButton(dismissLabel, dismiss)
+}
+
+export function uploadFile(file: File, onStore: (file: StoredFile) => void, onSkip?: () => void): void {
+  enqueue(file.name, async (progress) => {
+    const response = await upload('/admin/media', file, (fraction) => (progress.value = fraction))
+    if (isUploaded(response)) onStore(response.body as StoredFile)
+    else {
+      showFailure(`${file.name}: ${describeUploadError(response)}`, labels.skipFile, {
+        retry: isRetryable(response) ? () => uploadFile(file, onStore, onSkip) : undefined,
+        dismiss: onSkip,
+      })
+    }
+  })
+}
+
+/** Copies an image from another site into the media library. */
+export function importImage(address: string, onStore: (file: StoredFile) => void): void {
+  const host = address.split('/')[2] ?? address
+  enqueue(formatMessage(labels.imageFrom, { host }), async () => {
+    try {
+      onStore(await postForm<StoredFile>('/admin/pasted/picture', { address }))
+    } catch (error) {
+      const why = (error instanceof RequestError && error.message) || labels.noResponse
+      showFailure(formatMessage(labels.imageCopyFailed, { host, why }), labels.keepExternalImage)
+    }
+  })
 }
 
 function toMarkdown({ contentType, name, url }: StoredFile): string {
@@ -40,129 +105,31 @@ function toMarkdown({ contentType, name, url }: StoredFile): string {
   return `[${escapeLabel(name)}](${url})`
 }
 
-function replaceAll(view: EditorView, search: string, insert: string): void {
-  const text = view.state.sliceDoc()
-  const changes = []
-  for (let from = text.indexOf(search); from !== -1; from = text.indexOf(search, from + 1)) {
-    changes.push({ from, to: from + search.length, insert })
-  }
-  view.dispatch({ changes })
-}
+/** Uploads that start at one position share it, so that they stay in order. */
+let lastTarget: { readPosition: () => number } | undefined
 
-function focusNextPrompt(view: EditorView): void {
-  const next = uploadList.querySelector('input') ?? view
-  next.focus()
-}
-
-function promptForAltText(view: EditorView, { name, url }: StoredFile): void {
-  const { altText, altTextHint, caption, done } = messages.editorScript
-  const altInput = createElement('input', { type: 'text', autocomplete: 'off' })
-  const captionInput = createElement('input', { type: 'text', autocomplete: 'off' })
-  const close = (): void => {
-    row.remove()
-    focusNextPrompt(view)
-  }
-  const row = addRow(
-    createElement('img', { src: url.replace(/[^/]+$/, '240/$&'), alt: '' }),
-    createElement('label', {}, formatMessage(altText, { name }), ' ', altInput),
-    createElement('small', {}, altTextHint),
-    createElement('label', {}, caption, ' ', captionInput),
-    createButton(done, close),
-  )
-  row.className = 'asked'
-  let markdown = `![](${url})`
-  for (const input of [altInput, captionInput]) {
-    // Apply every keystroke, because the next click may be on Publish.
-    input.addEventListener('input', () => {
-      const previous = markdown
-      markdown = formatImage({
-        url,
-        alt: altInput.value.trim(),
-        caption: captionInput.value.trim(),
-      })
-      replaceAll(view, previous, markdown)
-    })
-    input.addEventListener('keydown', (event) => {
-      if (event.key !== 'Enter' || isComposing(event)) return
-      event.preventDefault()
-      close()
+/** @param insert - returns the position after the file. */
+function uploadAtCaret(files: Iterable<File>, insert: (file: StoredFile, position: number) => number): void {
+  const { to } = readSelection()
+  if (lastTarget?.readPosition() !== to) lastTarget = { readPosition: trackPosition(to) }
+  const target = lastTarget
+  for (const file of files) {
+    uploadFile(file, (stored) => {
+      target.readPosition = trackPosition(insert(stored, target.readPosition()))
     })
   }
 }
 
-function insertFile(
-  view: EditorView,
-  file: StoredFile,
-  anchor: Anchor,
-  pasted?: PastedImage,
-): void {
-  const to = anchor.position
-  const { empty, head } = view.state.selection.main
-  const isAtCaret = empty && head === to
-  const markdown = pasted?.markdown.replace(/pasted:\d+/, file.url) ?? toMarkdown(file)
-  const block = findBlockStart(view.state, to)
-  const from = pasted?.isInline ? to : block.from
-  const insert = pasted?.isInline ? markdown : `${block.separator}${markdown}\n\n`
-  const { changes, selection } = replaceCharacters(view.state, [
-    replaceWithStructure(from, to, insert),
-  ])
-  view.dispatch({
-    changes,
-    selection: isAtCaret ? selection : undefined,
-    userEvent: insertFileEvent,
-  })
-  if (!markdown.startsWith('![]')) return
-  promptForAltText(view, file)
-  if (isAtCaret && document.activeElement === view.contentDOM) focusNextPrompt(view)
+export function uploadFiles(files: Iterable<File>): void {
+  uploadAtCaret(files, (file, to) => insertMarkdown({ from: to, to }, `${toMarkdown(file)}\n\n`).to)
 }
 
-export function uploadFiles(
-  view: EditorView,
-  files: Iterable<File>,
-  anchor = createAnchor(view.state.selection.main.from),
-  pasted?: PastedImage,
-): void {
-  async function uploadFile(file: File): Promise<void> {
-    const progress = createElement('progress', { ariaLabel: file.name })
-    const row = addRow(createElement('strong', {}, file.name), ' ', progress)
-    const response = await upload('/admin/media', file, (fraction) => (progress.value = fraction))
-    if (isUploaded(response)) {
-      row.remove()
-      insertFile(view, response.body as StoredFile, anchor, pasted)
-      return
-    }
-    const skip = createButton(messages.editorScript.skipFile, () => row.remove())
-    const retry = createButton(messages.editorScript.tryAgain, () => {
-      row.remove()
-      uploadFiles(view, [file], anchor, pasted)
-    })
-    progress.replaceWith(
-      describeUploadError(response),
-      ' ',
-      isRetryable(response) ? retry : '',
-      ' ',
-      skip,
-    )
-  }
-  for (const file of files) queue = queue.then(() => uploadFile(file)).catch(reportError)
-}
-
-/** Copies an image from another site into the media library, and updates its URL in the body. */
-export function importImage(view: EditorView, address: string): void {
-  const { imageFrom, imageCopyFailed, noResponse, keepExternalImage } = messages.editorScript
-  const { host } = new URL(address)
-  queue = queue.then(async () => {
-    const label = formatMessage(imageFrom, { host })
-    const row = addRow(label, ' ', createElement('progress', { ariaLabel: label }))
-    try {
-      const { url } = await postForm<StoredFile>('/admin/pasted/picture', { address })
-      for (const end of [')', ' ']) replaceAll(view, `](${address}${end}`, `](${url}${end}`)
-      row.remove()
-    } catch (error) {
-      const why = (error instanceof RequestError && error.message) || noResponse
-      const dismiss = createButton(keepExternalImage, () => row.remove())
-      row.replaceChildren(formatMessage(imageCopyFailed, { host, why }), ' ', dismiss)
-    }
+/** Adds images to the paragraph at the caret. */
+export function uploadToGallery(files: Iterable<File>): void {
+  uploadAtCaret(files, (file, to) => {
+    if (!body.view.richText) return replaceSource({ from: to, to }, `\n${toMarkdown(file)}`).to
+    editRichText((tr) => tr.insert(to, nodes.image.create({ src: file.url })))
+    return to + 1
   })
 }
 
@@ -179,17 +146,3 @@ export function createFileInput(
   return input
 }
 
-export const fileHandlers = EditorView.domEventHandlers({
-  dragover: ({ dataTransfer }) => dataTransfer?.types.includes('Files'),
-  drop({ dataTransfer, x, y }, view) {
-    if (!dataTransfer?.files.length) return false
-    uploadFiles(view, dataTransfer.files, createAnchor(view.posAtCoords({ x, y }, false)))
-    return true
-  },
-  paste({ clipboardData }, view) {
-    // Office applications add a screenshot to copied text.
-    if (!clipboardData?.files.length || clipboardData.types.includes('text/plain')) return false
-    uploadFiles(view, clipboardData.files)
-    return true
-  },
-})

@@ -1,0 +1,41 @@
+/** Finds images in Markdown source. */
+
+import { findEmbedCard } from '../../../content/markdown/embeds.ts'
+import { codeRanges, fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
+import { parseDestination } from '../markdown/syntax.ts'
+import type { TextChange } from '../shared/text-change.ts'
+import type { TextRange } from './body-view.ts'
+
+export interface SourceImage extends TextRange {
+  readonly url: string
+  readonly destination: TextRange
+}
+
+const imagePattern =
+  /(?<!\\)(!\[(?:\\.|\[[^[\]]*\]|[^[\]\\])*\]\()(<[^<>\n]*>|(?:\\.|\([^\s()]*\)|[^\s()\\])+)(?:\s+(?:"(?:\\.|[^"\\])*"|'[^']*'))?\)/g
+
+/** Skips code and embeds. The blog uses the first image as the post's cover, wherever it is. */
+export function findImages(markdown: string): SourceImage[] {
+  const code = codeRanges(markdown, fencedRanges(markdown, 'indented'))
+  const images = Array.from(markdown.matchAll(imagePattern), (match) => {
+    const [source, opening = '', destination = ''] = match
+    const start = match.index + opening.length
+    return {
+      from: match.index,
+      to: match.index + source.length,
+      url: parseDestination(destination),
+      destination: { from: start, to: start + destination.length },
+    }
+  })
+  return images.filter(({ from, url }) => !isInside(code, from) && !findEmbedCard(url))
+}
+
+/** Also removes a link around the image, and its paragraph if nothing else is in it. */
+export function removeImage(markdown: string, image: TextRange): TextChange {
+  const linkEnd = markdown[image.from - 1] === '[' && /^\]\([^()]*\)/.exec(markdown.slice(image.to))
+  const from = image.from - (linkEnd ? 1 : 0)
+  const to = image.to + (linkEnd ? linkEnd[0].length : 0)
+  const startsBlock = /^\n*$/.test(markdown.slice(Math.max(0, from - 2), from))
+  const [breaks = ''] = (startsBlock && /^\n+/.exec(markdown.slice(to, to + 2))) || []
+  return { from, to: to + breaks.length, insert: '' }
+}

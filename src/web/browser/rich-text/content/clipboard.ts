@@ -1,0 +1,130 @@
+/** Copies, cuts, pastes and drags the editor's own content. `editor/paste.ts` handles content from elsewhere. */
+
+import { DOMSerializer, Fragment, Slice, type Node } from 'prosemirror-model'
+import { Plugin, Selection, type EditorState, type Transaction } from 'prosemirror-state'
+import { CellSelection } from 'prosemirror-tables'
+import { ReplaceStep } from 'prosemirror-transform'
+
+import { serializeMarkdown } from '../markdown/serialize.ts'
+import { nodes, schema } from '../schema.ts'
+import { insertBlocks } from './insert-blocks.ts'
+import { isMediaSelection } from './media-editing.ts'
+import { isMedia, isMediaParagraph } from './media.ts'
+
+/** Other ProseMirror editors also write `data-pm-slice`, but their HTML needs conversion. */
+export const isOwnHtml = (html: string): boolean => /<[^<>]+ data-ringpost=/.test(html)
+
+class ClipboardSerializer extends DOMSerializer {
+  override serializeFragment(...input: Parameters<DOMSerializer['serializeFragment']>) {
+    const dom = super.serializeFragment(...input)
+    if (dom instanceof DocumentFragment) dom.firstElementChild?.setAttribute('data-ringpost', '')
+    return dom
+  }
+}
+
+/** A partly selected item may lack its first paragraph. */
+function complete(node: Node): Node {
+  if (node.isTextblock || node.isLeaf) return node
+  return node.type.createAndFill(node.attrs, node.children.map(complete)) ?? node
+}
+
+/** Text from within one block becomes a paragraph, without the heading, list or table around it. */
+function toBlocks({ content, openStart, openEnd }: Slice): readonly Node[] {
+  if (content.firstChild?.type === nodes.row) return [nodes.table.create(null, content)]
+  let inner = content
+  for (let depth = Math.min(openStart, openEnd); depth > 0 && inner.childCount === 1; depth--) {
+    if (inner.child(0).type.spec.code) return inner.content
+    inner = inner.child(0).content
+  }
+  if (inner.firstChild?.isInline) return [nodes.paragraph.create(null, inner)]
+  return content.content.map(complete)
+}
+
+const isUnformatted = ({ type, children }: Node): boolean =>
+  type === nodes.paragraph &&
+  children.every((child) => child.marks.length === 0 && (child.isText || child.type === nodes.lineBreak))
+
+/** Formatted content is copied as Markdown. Other text is copied as it is shown, without escapes. */
+export function serializeSlice(slice: Slice): string {
+  const blocks = toBlocks(slice)
+  const isCode = blocks.length === 1 && slice.openStart > 0 && blocks[0]?.type.spec.code
+  if (!isCode && !blocks.every(isUnformatted)) return serializeMarkdown(blocks).trimEnd()
+  return slice.content.textBetween(0, slice.content.size, '\n\n')
+}
+
+/** Whether ProseMirror's own fitting would split a table, mix text with images or duplicate a footnote's label. */
+function needsFitting(parent: Node, blocks: readonly Node[]): boolean {
+  if (parent.type.spec.code) return false
+  if (parent.type === nodes.cell) return blocks.length > 1 || blocks[0]?.type !== nodes.table
+  return [parent, ...blocks].some((node) => isMediaParagraph(node) || node.type === nodes.footnote)
+}
+
+/** Deletes what a paste replaces, which is never a selected image. @returns where to paste. */
+export function clearSelection(tr: Transaction): number {
+  if (!tr.selection.empty && !isMediaSelection(tr.selection)) tr.deleteSelection()
+  return tr.selection instanceof CellSelection ? tr.selection.from : tr.selection.to
+}
+
+/** Removes the heading, list item or quote whose whole text has been cut, or the block that has been dragged away. */
+function removeEmptiedBlock(removal: Transaction, state: EditorState, position: number) {
+  const $at = state.doc.resolve(position)
+  if (!$at.parent.isTextblock || $at.parent.content.size > 0 || $at.parent.type === nodes.cell)
+    return null
+  let { depth } = $at
+  const wrappers = [nodes.item, nodes.list, nodes.quote]
+  while ($at.node(depth - 1).childCount === 1 && wrappers.includes($at.node(depth - 1).type)) depth--
+  const [from, to] = [$at.before(depth), $at.after(depth)]
+  const { tr } = state
+  const { type } = $at.node(depth)
+  if (removal.getMeta('uiEvent') === 'drop') return tr.delete(from, to)
+  // In the middle of a list, the empty item is where the text can be pasted back.
+  if (type === nodes.paragraph || type === nodes.item || type.spec.code) return null
+  tr.replaceWith(from, to, nodes.paragraph.create())
+  return tr.setSelection(Selection.near(tr.doc.resolve(from)))
+}
+
+export const clipboard = new Plugin({
+  props: {
+    clipboardSerializer: new ClipboardSerializer(
+      DOMSerializer.nodesFromSchema(schema),
+      DOMSerializer.marksFromSchema(schema),
+    ),
+    clipboardTextSerializer: serializeSlice,
+    // A dragged image lands between blocks.
+    transformCopied(slice) {
+      const { firstChild } = slice.content
+      if (!firstChild || !isMedia(firstChild)) return slice
+      return new Slice(Fragment.from(nodes.paragraph.create(null, firstChild)), 0, 0)
+    },
+    handlePaste(view, _event, slice) {
+      const { selection, tr } = view.state
+      const blocks = toBlocks(slice)
+      if (!needsFitting(selection.$from.parent, blocks)) return false
+      const position = clearSelection(tr)
+      insertBlocks(tr, { from: position, to: position }, blocks)
+      view.dispatch(tr.scrollIntoView().setMeta('uiEvent', 'paste'))
+      return true
+    },
+    handleDrop(view, { x, y }, slice, isMove) {
+      const { doc, tr } = view.state
+      const target = view.posAtCoords({ left: x, top: y })?.pos
+      if (target === undefined) return false
+      const { parent } = doc.resolve(target)
+      if (parent.type !== nodes.cell && !isMediaParagraph(parent)) return false
+      if (isMove) tr.deleteSelection()
+      const position = tr.mapping.map(target)
+      tr.setSelection(Selection.near(tr.doc.resolve(position)))
+      insertBlocks(tr, { from: position, to: position }, toBlocks(slice))
+      view.dispatch(tr.setMeta('uiEvent', 'drop'))
+      return true
+    },
+  },
+  appendTransaction([first], _oldState, state) {
+    const event: unknown = first?.getMeta('uiEvent')
+    if (first && event === 'cut') return removeEmptiedBlock(first, state, state.selection.from)
+    const [step] = first?.steps ?? []
+    const isMove = event === 'drop' && step instanceof ReplaceStep && step.to > step.from
+    if (!isMove || first?.doc !== state.doc) return null
+    return removeEmptiedBlock(first, state, first.mapping.map(step.from, -1))
+  },
+})

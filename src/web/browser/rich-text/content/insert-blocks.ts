@@ -1,0 +1,137 @@
+/** Fits pasted or uploaded blocks into the paragraph, heading, list or table cell at a position. */
+
+import { Fragment, Slice, type Node, type ResolvedPos } from 'prosemirror-model'
+import { Selection, type Transaction } from 'prosemirror-state'
+import { liftTarget } from 'prosemirror-transform'
+
+import type { TextRange } from '../../editor/body-view.ts'
+import { getAttributes, marks, nodes } from '../schema.ts'
+import { renameFootnotes } from './footnote-labels.ts'
+import { leaveMedia } from './media-editing.ts'
+import { isMediaParagraph, isTextParagraph, readEmbed } from './media.ts'
+import { createLine, joinLines } from './plain-text.ts'
+
+/** The inline content of each line in a block. */
+function readLines(block: Node): Node[][] {
+  if (block.type.spec.code)
+    return block.textContent.split('\n').map((line) => createLine(line, [marks.code.create()]))
+  if (!block.isTextblock) return block.children.flatMap(readLines)
+  const lines: Node[][] = [[]]
+  for (const child of block.children) {
+    if (child.type === nodes.lineBreak) lines.push([])
+    else lines.at(-1)?.push(child)
+  }
+  return lines
+}
+
+/** @returns the range of the inserted text. */
+function replace(tr: Transaction, from: number, to: number, slice: Slice): TextRange {
+  const stepCount = tr.steps.length
+  tr.replace(from, to, slice)
+  const start = Selection.near(tr.doc.resolve(from)).from
+  let end = start
+  tr.mapping.maps[stepCount]?.forEach((_from, _to, newFrom, newTo) => {
+    if (newFrom <= from) end = newTo
+  })
+  const $end = tr.doc.resolve(end)
+  return { from: start, to: (Selection.findFrom($end, -1, true) ?? Selection.near($end)).to }
+}
+
+/** Unformatted text continues the formatting around it, as typed text does. */
+function insertInline(tr: Transaction, $at: ResolvedPos, content: readonly Node[]): TextRange {
+  const inherited = (tr.storedMarks ?? $at.marks()).filter(
+    (mark) => mark.type !== marks.link || mark.isInSet($at.nodeAfter?.marks ?? []),
+  )
+  const marked = content.map((node) =>
+    node.isText && node.marks.length === 0 ? node.mark(inherited) : node,
+  )
+  return replace(tr, $at.pos, $at.pos, new Slice(Fragment.from(marked), 0, 0))
+}
+
+/** Each line becomes an item. */
+function insertItems(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): TextRange {
+  const checked = getAttributes($at.node(-1)).checked === null ? null : false
+  const items = blocks.flatMap((block) => {
+    if (block.type === nodes.list) return block.children
+    return readLines(block).map((line) =>
+      nodes.item.create({ checked }, nodes.paragraph.create(null, line)),
+    )
+  })
+  const [first] = items
+  if (first && $at.parent.content.size === 0 && getAttributes(first).checked !== null)
+    tr.setNodeMarkup($at.before(-1), null, first.attrs)
+  return replace(tr, $at.pos, $at.pos, Slice.maxOpen(Fragment.from(items), false))
+}
+
+/** Splits the block at the position. Paragraphs of text at either end join its two halves. */
+function insertBetween(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): TextRange {
+  const { parent, nodeBefore, nodeAfter } = $at
+  const [first = parent] = blocks
+  const last = blocks.at(-1) ?? first
+  const isAboveHeading = parent.type === nodes.heading && !nodeBefore && nodeAfter !== null
+  const joinsStart = isTextParagraph(first) && !isAboveHeading
+  const joinsEnd = isTextParagraph(last) && !isAboveHeading
+  // Elsewhere than at the end of the post, an unused empty paragraph would be published.
+  const isAtEnd = $at.after() === tr.doc.content.size
+  const endsInText = joinsEnd || [nodes.heading, nodes.list, nodes.quote].includes(last.type)
+  const needsParagraph =
+    !nodeAfter && !endsInText && (isAtEnd || last.isLeaf || readEmbed(last) !== undefined)
+  const content = Fragment.from(needsParagraph ? [...blocks, nodes.paragraph.create()] : blocks)
+  const from = joinsStart || nodeBefore ? $at.pos : $at.before()
+  if (isAboveHeading) return replace(tr, from, from, new Slice(content, 0, 0))
+  const to = joinsEnd || nodeAfter ? $at.pos : $at.after()
+  return replace(tr, from, to, new Slice(content, Number(joinsStart), Number(joinsEnd)))
+}
+
+/** Adds a paragraph if the position is between blocks, in code or beside an image. */
+function findTextPosition(tr: Transaction, position: number): ResolvedPos {
+  const $at = tr.doc.resolve(position)
+  if ($at.parent.isTextblock && !$at.parent.type.spec.code && !readEmbed($at.parent)) {
+    const outside = leaveMedia(tr, position)
+    return tr.doc.resolve(outside)
+  }
+  const boundary = $at.parent.isTextblock ? $at.after() : position
+  tr.insert(boundary, nodes.paragraph.create())
+  return Selection.near(tr.doc.resolve(boundary)).$from
+}
+
+function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): TextRange {
+  const { parent } = $at
+  const [first = parent] = blocks
+  const isEmpty = parent.content.size === 0
+  const lines = blocks.flatMap(readLines)
+  const isPhrase =
+    blocks.length === 1 &&
+    lines.length === 1 &&
+    first.isTextblock &&
+    (isEmpty ? isTextParagraph(first) : !isMediaParagraph(first) && !first.type.spec.code)
+  if (isPhrase || parent.type === nodes.cell) return insertInline(tr, $at, joinLines(lines))
+
+  if ($at.node(-1).type === nodes.item) {
+    if (blocks.every((block) => isTextParagraph(block) || block.type === nodes.list))
+      return insertItems(tr, $at, blocks)
+    // Other blocks replace an empty item.
+    const range = isEmpty && $at.node(-1).childCount === 1 ? $at.blockRange() : null
+    const depth = range && liftTarget(range)
+    if (range && depth !== null) {
+      const position = tr.lift(range, depth).mapping.slice(tr.steps.length - 1).map($at.pos)
+      return insertBetween(tr, tr.doc.resolve(position), blocks)
+    }
+  }
+  const [firstLine, ...otherLines] = readLines(first)
+  if (parent.type === nodes.heading && isTextParagraph(first) && otherLines.length > 0) {
+    const split = [firstLine, joinLines(otherLines)].map((each) => first.copy(Fragment.from(each)))
+    return insertBetween(tr, $at, [...split, ...blocks.slice(1)])
+  }
+  return insertBetween(tr, $at, blocks)
+}
+
+/** Replaces the range. A caret at its end moves to the end of the blocks. @returns the range of the inserted text. */
+export function insertBlocks(tr: Transaction, range: TextRange, blocks: readonly Node[]): TextRange {
+  if (blocks.length === 0) return range
+  const movesCaret = tr.selection.to === range.to
+  tr.delete(range.from, range.to)
+  const inserted = insertAt(tr, findTextPosition(tr, range.from), renameFootnotes(blocks, tr.doc))
+  if (movesCaret) tr.setSelection(Selection.near(tr.doc.resolve(inserted.to)))
+  return inserted
+}

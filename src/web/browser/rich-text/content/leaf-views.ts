@@ -1,0 +1,84 @@
+/** Displays images, players, formulas and inline HTML. */
+
+import type { Node } from 'prosemirror-model'
+import { NodeSelection } from 'prosemirror-state'
+import type { EditorView, NodeViewConstructor } from 'prosemirror-view'
+
+import { findEmbedCard } from '../../../../content/markdown/embeds.ts'
+import { hasPreview } from '../../markdown/syntax.ts'
+import { createButton, createElement, setText } from '../../shared/dom.ts'
+import { messages } from '../../shared/messages.ts'
+import { getAttributes } from '../schema.ts'
+import { editSelectedLeaf, splitFormula } from './commands.ts'
+import { readPlayer } from './media.ts'
+
+const labels = messages.editorScript
+
+function createActions(view: EditorView, getPosition: () => number | undefined) {
+  function select(): void {
+    const { doc, tr } = view.state
+    const position = getPosition()
+    if (position !== undefined) view.dispatch(tr.setSelection(NodeSelection.create(doc, position)))
+  }
+  function edit(): void {
+    select()
+    editSelectedLeaf(view.state)
+  }
+  // The keyboard selects with the arrow keys, and edits with Enter.
+  const button = Object.assign(createButton(labels.edit, edit), { className: 'compact', tabIndex: -1 })
+  return { select, edit, button }
+}
+
+const isOnControl = ({ type, target }: Event): boolean =>
+  type === 'mousedown' && target instanceof Element && target.matches('button, .caption, audio')
+
+export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
+  const { select, edit, button } = createActions(view, getPosition)
+  const { src } = getAttributes(initial)
+  const card = findEmbedCard(src)
+  const image = createElement('img', { referrerPolicy: 'no-referrer', ondblclick: edit })
+  const preview = card || !hasPreview(src) ? createElement('span', { className: 'embed-card' }) : image
+  if (preview === image) image.src = src
+  else preview.dataset['name'] = card?.name ?? labels.image
+  const caption = createElement('span', { className: 'caption', dir: 'auto', hidden: !!card })
+  caption.dataset['placeholder'] = labels.addCaption
+  caption.onclick = () => {
+    edit()
+    document.getElementById('dialog-caption')?.focus()
+  }
+  const dom = createElement('span', { className: 'image' }, preview, button, caption)
+  dom.ondragstart = select
+
+  /** Keeps the loaded image, so that the text below it does not jump. */
+  function update(node: Node): boolean {
+    const { src: current, alt, title } = getAttributes(node)
+    if (current !== src) return false
+    if (preview === image) image.alt = alt
+    else setText(preview, alt || (src.startsWith('pasted:') ? '' : src))
+    const lacksAltText = alt === '' && !card
+    setText(button, lacksAltText ? labels.addAltText : labels.edit)
+    button.classList.toggle('reminder', lacksAltText)
+    setText(caption, title)
+    return true
+  }
+  update(initial)
+  return { dom, update, stopEvent: isOnControl }
+}
+
+export const inlineSourceView: NodeViewConstructor = (node, view, getPosition) => {
+  const { select, edit, button } = createActions(view, getPosition)
+  const { source } = getAttributes(node)
+  const player = readPlayer(node)
+  // The CSP allows only this site's media.
+  if (!player || !/^\/\w/.test(player.src))
+    return { dom: createElement('span', { className: 'source', dir: 'ltr', onclick: edit }, source) }
+  const element = createElement(player.tag, { src: player.src, controls: true, preload: 'metadata', tabIndex: -1 })
+  const dom = createElement('span', { className: 'player', ondragstart: select }, element, button)
+  return { dom, stopEvent: isOnControl }
+}
+
+export const formulaView: NodeViewConstructor = (node, view, getPosition) => {
+  const { edit } = createActions(view, getPosition)
+  const { tex } = splitFormula(getAttributes(node).source)
+  return { dom: createElement('span', { className: 'formula', dir: 'ltr', onclick: edit }, tex) }
+}

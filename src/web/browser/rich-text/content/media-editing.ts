@@ -1,0 +1,110 @@
+/** Keeps text out of paragraphs of images, where it would remove their captions from the page. */
+
+import { chainCommands } from 'prosemirror-commands'
+import { keydownHandler } from 'prosemirror-keymap'
+import {
+  NodeSelection,
+  Plugin,
+  Selection,
+  TextSelection,
+  type Command,
+  type EditorState,
+  type Transaction,
+} from 'prosemirror-state'
+
+import { nodes } from '../schema.ts'
+import { isMedia, isMediaParagraph } from './media.ts'
+
+export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
+  selection instanceof NodeSelection && isMedia(selection.node)
+
+/** @returns the position in an empty paragraph above or below the images, or the same position if it is in text. */
+export function leaveMedia(tr: Transaction, position: number): number {
+  const $position = tr.doc.resolve(position)
+  if (!isMediaParagraph($position.parent)) return position
+  const boundary = $position.parentOffset === 0 ? $position.before() : $position.after()
+  const empty = nodes.paragraph.create()
+  if (!tr.doc.nodeAt(boundary)?.eq(empty)) tr.insert(boundary, empty)
+  return boundary + 1
+}
+
+/** @returns undefined if text can be typed at the selection. */
+function moveCaretToText(state: EditorState): Transaction | undefined {
+  const { selection } = state
+  const isBeside = selection.empty && isMediaParagraph(selection.$to.parent)
+  if (!isBeside && !isMediaSelection(selection)) return undefined
+  const { tr } = state
+  const position = leaveMedia(tr, selection.to)
+  return tr.setSelection(TextSelection.create(tr.doc, position))
+}
+
+/** Deleting towards an image selects it first. Two paragraphs of images still join, which makes a gallery. */
+function selectInsteadOfDeleting(direction: -1 | 1): Command {
+  return (state, dispatch) => {
+    const { $from, empty } = state.selection
+    if (!empty || !$from.parent.isTextblock) return false
+    const { tr } = state
+    let $target = $from
+    if ((direction < 0 ? $from.nodeBefore : $from.nodeAfter) === null) {
+      const $boundary = tr.doc.resolve(direction < 0 ? $from.before() : $from.after())
+      // At the start of a heading, list item or quote, Backspace removes that format.
+      if (direction < 0 && ($from.parent.type !== nodes.paragraph || !$boundary.nodeBefore))
+        return false
+      $target = Selection.findFrom($boundary, direction)?.$from ?? $from
+      if ($target.parent.content.size === 0 || !$target.parent.isTextblock) return false
+      if (isMediaParagraph($target.parent) === isMediaParagraph($from.parent)) return false
+    } else if (!isMediaParagraph($from.parent)) return false
+
+    const next = direction < 0 ? $target.nodeBefore : $target.nodeAfter
+    if (next && isMedia(next))
+      tr.setSelection(NodeSelection.create(tr.doc, $target.pos + Math.min(0, direction)))
+    else if ($target === $from) return false
+    else tr.setSelection(new TextSelection($target))
+    if ($from.parent.content.size === 0) tr.deleteRange($from.before(), $from.after())
+    dispatch?.(tr.scrollIntoView())
+    return true
+  }
+}
+
+/** Also removes its paragraph if nothing else is in it, because that would be published as a blank line. */
+export function deleteLeaf(tr: Transaction, position: number): Transaction {
+  const $position = tr.doc.resolve(position)
+  const { type, content } = $position.parent
+  const isLast = $position.after() === tr.doc.content.size
+  return type === nodes.paragraph && content.size === 1 && !isLast
+    ? tr.delete($position.before(), $position.after())
+    : tr.delete(position, position + 1)
+}
+
+const deleteSelectedMedia: Command = (state, dispatch) => {
+  if (!isMediaSelection(state.selection)) return false
+  dispatch?.(deleteLeaf(state.tr, state.selection.from).scrollIntoView())
+  return true
+}
+
+const deleteTowards = (direction: -1 | 1): Command =>
+  chainCommands(deleteSelectedMedia, selectInsteadOfDeleting(direction))
+
+export const mediaEditing = new Plugin({
+  props: {
+    handleKeyDown: keydownHandler({
+      Backspace: deleteTowards(-1),
+      'Shift-Backspace': deleteTowards(-1),
+      'Mod-Backspace': deleteTowards(-1),
+      Delete: deleteTowards(1),
+      'Mod-Delete': deleteTowards(1),
+    }),
+    handleTextInput(view, _from, _to, text) {
+      const tr = moveCaretToText(view.state)
+      if (tr) view.dispatch(tr.insertText(text.trimStart()).scrollIntoView())
+      return tr !== undefined
+    },
+    handleDOMEvents: {
+      // Moving the text later would end the composition.
+      compositionstart(view) {
+        const tr = moveCaretToText(view.state)
+        if (tr) view.dispatch(tr)
+      },
+    },
+  },
+})
