@@ -83,6 +83,18 @@ class DepthLimitedHandler extends DomHandler {
   }
 }
 
+export function createElement(name: string, children: HtmlNode[] = []): HtmlElement {
+  const tree = new DomHandler()
+  tree.onopentag(name, {})
+  return Object.assign(tree.root.children[0] as HtmlElement, { children })
+}
+
+export function createText(text: string): HtmlNode[] {
+  const tree = new DomHandler()
+  tree.ontext(text)
+  return tree.root.children
+}
+
 export function isElement(node: HtmlNode): node is HtmlElement {
   return 'attribs' in node
 }

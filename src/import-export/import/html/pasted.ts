@@ -7,6 +7,7 @@
  *     <p style="mso-list:l0 level2 …">  ──▶  <li> in a list in a list
  */
 
+import { turnIntoFigure } from './gallery.ts'
 import { nodesToMarkdown } from './html-to-markdown.ts'
 import {
   attribute,
@@ -18,34 +19,36 @@ import {
   parseHtml,
   flattenElements,
   asElement,
+  createElement,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
+import { findImages, simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
+import { joinStanzas, markIndentation, restoreIndentation } from './pasted-lines.ts'
 
 /** HTML from API clients needs no normalisation. */
 export { htmlToMarkdown } from './html-to-markdown.ts'
 
 /**
  * @returns undefined if the HTML has no formatting or comes from a code editor. An image without a public URL gets
- *   `pasted:` plus its index among all images, as in `![boat](pasted:0)`.
+ *   `pasted:` plus its index among all images, as in `![boat](pasted:0)`, unless the editor has already numbered it.
  */
 export function pastedToMarkdown(html: string): string | undefined {
   // Code editors write each line as a `<div>` with preserved whitespace.
-  if (
-    /<(?:div|body)[^>]*\sstyle="[^"]*white-space:\s*pre(?:-wrap)?[;"]/i.test(html.slice(0, 4_000))
-  ) {
-    return undefined
-  }
+  const preservesSpace = /<(?:div|body)[^>]*\sstyle="[^"]*white-space:\s*pre(?:-wrap)?[;"]/i
+  if (preservesSpace.test(html.slice(0, 4_000)) && !/<(?:img|a|h[1-6]|li|table)\b/i.test(html)) return undefined
   const nodes = parseHtml(html)
   if (nodes === undefined) return undefined
   const elements = flattenElements(nodes)
   const hasReviewMarkup = elements.some(isReviewMarkup)
   const images = elements.filter(({ name }) => name === 'img')
   for (const [number, image] of images.entries()) {
-    if (!isPublicUrl(attribute(image, 'src'))) image.attribs['src'] = `pasted:${number}`
+    const src = attribute(image, 'src')
+    if (!isPublicUrl(src) && !/^pasted:\d+$/.test(src)) image.attribs['src'] = `pasted:${number}`
   }
-  const tidy = normalizeNodes(nodes, { isBold: false, heading: '' })
+  const tidy = normalizeNodes(markIndentation(nodes), { isBold: false, heading: '' })
   // The clipboard's plain text can include comments and tracked deletions too.
-  return hasReviewMarkup || hasFormatting(tidy) ? nodesToMarkdown(tidy) : undefined
+  if (!hasReviewMarkup && !hasFormatting(tidy)) return undefined
+  return restoreIndentation(nodesToMarkdown(tidy))
 }
 
 /** Whether the element is a tracked deletion, a comment or a comment's marker in a Word document. */
@@ -72,7 +75,7 @@ interface Ancestors {
 }
 
 const formattingElement =
-  /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|img|h[1-6]|li|table|blockquote|pre|hr|br)$/
+  /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|img|h[1-6]|li|table|blockquote|pre|hr|br|video|audio|math)$/
 
 function hasFormatting(nodes: readonly HtmlNode[]): boolean {
   const all = flattenElements(nodes)
@@ -97,14 +100,11 @@ function normalizeNodes(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlN
     if (level === undefined) {
       if (!/^(?:o:p|meta|link)$/.test(node.name)) lists = []
       output.push(...normalized)
-    } else if (rawText(normalized).trim() !== '' || hasImage(normalized))
+    } else if (rawText(normalized).trim() !== '' || findImages(normalized).length > 0)
       addItem(output, lists, Number(level), list, normalized)
   }
-  return output
+  return joinStanzas(output)
 }
-
-const hasImage = (nodes: readonly HtmlNode[]): boolean =>
-  flattenElements(nodes).some(({ name }) => name === 'img')
 
 function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors): HtmlNode[] {
   const { name } = node
@@ -118,20 +118,30 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
   const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
   if (name === 'img') return [node]
   if (name === 'ins') return inner
-  if (isHeading) return [createElement(name === 'p' ? 'h1' : name, inner)]
-  if (/^(?:td|tr|thead|tbody|table)$/.test(name)) return [normalizeTable(node, inner)]
+  if (isHeading && name !== 'th') return [createElement(name === 'p' ? 'h1' : name, inner)]
+  node.children = isList.test(name) ? withInnerLists(inner) : inner
+  const simplified = simplifyBlock(node)
+  if (simplified) return simplified
   // Drop links within the source document, and a heading's link to itself.
   const href = attribute(node, 'href')
   const isExternal =
     /^(?:https?|mailto|tel):/i.test(href) && !href.endsWith(`#${ancestors.heading}`)
   if ((name === 'a' && !isExternal) || /^(?:time|small|bdi|abbr)$/.test(name)) return inner
-  if (!/^(?:b|strong|i|em|span|font)$/.test(name)) {
-    node.children = isList.test(name) ? withInnerLists(inner) : inner
-    return [node]
-  }
+  // Word processors underline links explicitly.
+  if (name === 'u' && (asElement(node.parent ?? undefined, 'a') || asElement(inner[0], 'a'))) return inner
+  if (!/^(?:b|strong|i|em|span|font)$/.test(name)) return [node]
   const marks = styleToElements(name, style)
   const all = isStrong ? ['strong', ...marks] : marks
   return all.reduce<HtmlNode[]>((content, mark) => [createElement(mark, content)], inner)
+}
+
+/** @returns undefined unless the element could stay HTML in Markdown. */
+function simplifyBlock(node: HtmlElement): HtmlNode[] | undefined {
+  const { name } = node
+  if (name === 'table') return turnIntoFigure(node) ? simplifyFigure(node) : simplifyTable(node)
+  if (name === 'figure' || /\bwp-caption(?!-)/.test(attribute(node, 'class'))) return simplifyFigure(node)
+  if (/^(?:iframe|video|audio|embed|object)$/.test(name)) return simplifyEmbed(node)
+  return name === 'dl' || name === 'details' ? [createElement('div', node.children)] : undefined
 }
 
 const isList = /^[uo]l$/
@@ -166,29 +176,6 @@ function styleToElements(name: string, style: string): readonly string[] {
     ...(/text-decoration[^;]*line-through/i.test(style) ? ['del'] : []),
     ...(raised === undefined ? [] : [raised === 'super' ? 'sup' : 'sub']),
   ]
-}
-
-/** Markdown tables need single-line cells and a header row. */
-function normalizeTable(node: HtmlElement, inner: HtmlNode[]): HtmlElement {
-  node.children = node.name === 'td' ? inner.flatMap(unwrapParagraph) : inner
-  if (node.name !== 'table') return node
-  const cells = flattenElements(inner)
-  const first = cells.find(({ name }) => name === 'tr')
-  if (first !== undefined && !cells.some(({ name }) => name === 'th')) {
-    for (const cell of getChildren(first)) if (isElement(cell)) cell.name = 'th'
-  }
-  return node
-}
-
-function unwrapParagraph(node: HtmlNode): HtmlNode[] {
-  return asElement(node, 'p', 'div') ? [...getChildren(node), createElement('br', [])] : [node]
-}
-
-function createElement(name: string, children: HtmlNode[]): HtmlElement {
-  const output = asElement(parseHtml(`<${name}></${name}>`)?.[0], name)
-  if (output === undefined) throw new Error(`cannot create element: ${name}`)
-  output.children = children
-  return output
 }
 
 /** Word writes the list marker as text: `<span style="mso-list:Ignore">1.</span>`. */

@@ -1,4 +1,4 @@
-/** Copies, cuts, pastes and drags the editor's own content. `editor/paste.ts` handles content from elsewhere. */
+/** Copies, pastes and drags the editor's own content. `editor/paste.ts` handles content from elsewhere. */
 
 import { DOMSerializer, Fragment, Slice, type Node } from 'prosemirror-model'
 import { Plugin, Selection, type EditorState, type Transaction } from 'prosemirror-state'
@@ -65,22 +65,12 @@ export function clearSelection(tr: Transaction): number {
   return tr.selection instanceof CellSelection ? tr.selection.from : tr.selection.to
 }
 
-/** Removes the heading, list item or quote whose whole text has been cut, or the block that has been dragged away. */
-function removeEmptiedBlock(removal: Transaction, state: EditorState, position: number) {
+/** Removes the block whose whole content has been dragged away. */
+function removeEmptiedBlock(state: EditorState, position: number): Transaction | null {
   const $at = state.doc.resolve(position)
-  if (!$at.parent.isTextblock || $at.parent.content.size > 0 || $at.parent.type === nodes.cell)
-    return null
-  let { depth } = $at
-  const wrappers = [nodes.item, nodes.list, nodes.quote]
-  while ($at.node(depth - 1).childCount === 1 && wrappers.includes($at.node(depth - 1).type)) depth--
-  const [from, to] = [$at.before(depth), $at.after(depth)]
-  const { tr } = state
-  const { type } = $at.node(depth)
-  if (removal.getMeta('uiEvent') === 'drop') return tr.delete(from, to)
-  // In the middle of a list, the empty item is where the text can be pasted back.
-  if (type === nodes.paragraph || type === nodes.item || type.spec.code) return null
-  tr.replaceWith(from, to, nodes.paragraph.create())
-  return tr.setSelection(Selection.near(tr.doc.resolve(from)))
+  const { isTextblock, content, type } = $at.parent
+  if (!isTextblock || content.size > 0 || type === nodes.cell) return null
+  return state.tr.deleteRange($at.before(), $at.after())
 }
 
 export const clipboard = new Plugin({
@@ -121,10 +111,9 @@ export const clipboard = new Plugin({
   },
   appendTransaction([first], _oldState, state) {
     const event: unknown = first?.getMeta('uiEvent')
-    if (first && event === 'cut') return removeEmptiedBlock(first, state, state.selection.from)
     const [step] = first?.steps ?? []
     const isMove = event === 'drop' && step instanceof ReplaceStep && step.to > step.from
     if (!isMove || first?.doc !== state.doc) return null
-    return removeEmptiedBlock(first, state, first.mapping.map(step.from, -1))
+    return removeEmptiedBlock(state, first.mapping.map(step.from, -1))
   },
 })
