@@ -3,7 +3,19 @@
  * show that as source.
  */
 
-import { asElement, attribute, blockNames, createElement, createText, flattenElements, getChildren, isElement, rawText, type HtmlElement, type HtmlNode } from './html-tree.ts'
+import {
+  asElement,
+  attribute,
+  blockNames,
+  createElement,
+  createText,
+  flattenElements,
+  getChildren,
+  isElement,
+  rawText,
+  type HtmlElement,
+  type HtmlNode,
+} from './html-tree.ts'
 
 /** These bound the grid that a small table with large spans can produce. */
 const spanMax = 50
@@ -63,7 +75,10 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
   table.children = grid.map((positions, row) => {
     const name = row === 0 ? 'th' : 'td'
     const contents = Array.from(positions, (cell) => flattenBlocks(cell?.children ?? []))
-    return createElement('tr', contents.map((content) => createElement(name, content)))
+    return createElement(
+      'tr',
+      contents.map((content) => createElement(name, content)),
+    )
   })
   return [...caption, table]
 }
@@ -77,9 +92,13 @@ export function simplifyFigure(figure: HtmlElement): HtmlNode[] {
   if (caption === undefined) return [figure]
   const [image, ...others] = findImages(figure.children)
   const hasOtherText = rawText([figure]).trim() !== rawText([caption]).trim()
-  if (others.length > 0 && !hasOtherText && /gallery/.test(attribute(figure, 'class'))) return [figure]
-  if (image === undefined || others.length > 0 || hasOtherText) return [createElement('div', figure.children)]
-  const link = elements.find(({ name, children }) => name === 'a' && findImages(children).length > 0)
+  if (others.length > 0 && !hasOtherText && /gallery/.test(attribute(figure, 'class')))
+    return [figure]
+  if (image === undefined || others.length > 0 || hasOtherText)
+    return [createElement('div', figure.children)]
+  const link = elements.find(
+    ({ name, children }) => name === 'a' && findImages(children).length > 0,
+  )
   if (link) link.children = [image]
   const text = createText(rawText(flattenBlocks(caption.children)))
   const simple = createElement('figure', [link ?? image, createElement('figcaption', text)])

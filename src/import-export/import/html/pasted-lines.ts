@@ -1,6 +1,19 @@
 /** Keeps the stanzas and indentation of pasted verse, which Markdown conversion would treat as insignificant space. */
 
-import { asElement, attribute, blockNames, createElement, createText, flattenElements, hasContent, isElement, isText, rawText, type HtmlElement, type HtmlNode } from './html-tree.ts'
+import {
+  asElement,
+  attribute,
+  blockNames,
+  createElement,
+  createText,
+  flattenElements,
+  hasContent,
+  isElement,
+  isText,
+  rawText,
+  type HtmlElement,
+  type HtmlNode,
+} from './html-tree.ts'
 
 /** A noncharacter that stands for one space of indentation during conversion. */
 const indentPlaceholder = '\ufdd0'
@@ -17,7 +30,9 @@ export function markIndentation(
     if (line.indent === undefined) return createText(text)
     const content = text.trimStart()
     const space = text.slice(0, text.length - content.length)
-    line.indent += (preservesSpace ? space.replaceAll('\t', '    ') : space.replace(/(?<!\u00a0)[^\u00a0]/g, '')).length
+    line.indent += (
+      preservesSpace ? space.replaceAll('\t', '    ') : space.replace(/(?<!\u00a0)[^\u00a0]/g, '')
+    ).length
     if (content === '') return []
     // One space is the edge of a selection.
     const indent = indentPlaceholder.repeat(line.indent > 1 ? line.indent : 0)
@@ -36,7 +51,8 @@ export function markIndentation(
     const style = attribute(node, 'style')
     const breaksLine = node.name === 'br' || blockNames.has(node.name)
     if (breaksLine) line.indent = 0
-    if (/^(?:pre|code|tt|img|math|table)$/.test(node.name) || /mso-list/i.test(style)) line.indent = undefined
+    if (/^(?:pre|code|tt|img|math|table)$/.test(node.name) || /mso-list/i.test(style))
+      line.indent = undefined
     else {
       const isPre = /white-space(?:-collapse)?:\s*(?:pre|break-spaces)/i.test(style)
       node.children = markIndentation(node.children, isPre || (preservesSpace && !breaksLine), line)
@@ -49,13 +65,19 @@ export function markIndentation(
 /** Moves indentation in front of any opening delimiters, and drops it in headings, list items and captions. */
 export function restoreIndentation(markdown: string): string {
   return markdown
-    .replace(/^([> ]*)([*~`[]*)(\ufdd0+)/gm, (_, quote: string, opening: string, indent: string) => quote + '&nbsp;'.repeat(indent.length) + opening)
+    .replace(
+      /^([> ]*)([*~`[]*)(\ufdd0+)/gm,
+      (_, quote: string, opening: string, indent: string) =>
+        quote + '&nbsp;'.repeat(indent.length) + opening,
+    )
     .replaceAll(indentPlaceholder, '')
 }
 
 function asLine(node: HtmlNode): HtmlElement | undefined {
   const line = asElement(node, 'p', 'div', 'br')
-  const isInline = flattenElements(line?.children ?? []).every(({ name }) => name !== 'img' && !blockNames.has(name))
+  const isInline = flattenElements(line?.children ?? []).every(
+    ({ name }) => name !== 'img' && !blockNames.has(name),
+  )
   return isInline ? line : undefined
 }
 

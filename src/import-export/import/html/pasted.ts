@@ -35,7 +35,8 @@ export { htmlToMarkdown } from './html-to-markdown.ts'
 export function pastedToMarkdown(html: string): string | undefined {
   // Code editors write each line as a `<div>` with preserved whitespace.
   const preservesSpace = /<(?:div|body)[^>]*\sstyle="[^"]*white-space:\s*pre(?:-wrap)?[;"]/i
-  if (preservesSpace.test(html.slice(0, 4_000)) && !/<(?:img|a|h[1-6]|li|table)\b/i.test(html)) return undefined
+  if (preservesSpace.test(html.slice(0, 4_000)) && !/<(?:img|a|h[1-6]|li|table)\b/i.test(html))
+    return undefined
   const nodes = parseHtml(html)
   if (nodes === undefined) return undefined
   const elements = flattenElements(nodes)
@@ -128,7 +129,8 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
     /^(?:https?|mailto|tel):/i.test(href) && !href.endsWith(`#${ancestors.heading}`)
   if ((name === 'a' && !isExternal) || /^(?:time|small|bdi|abbr)$/.test(name)) return inner
   // Word processors underline links explicitly.
-  if (name === 'u' && (asElement(node.parent ?? undefined, 'a') || asElement(inner[0], 'a'))) return inner
+  if (name === 'u' && (asElement(node.parent ?? undefined, 'a') || asElement(inner[0], 'a')))
+    return inner
   if (!/^(?:b|strong|i|em|span|font)$/.test(name)) return [node]
   const marks = styleToElements(name, style)
   const all = isStrong ? ['strong', ...marks] : marks
@@ -139,7 +141,8 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
 function simplifyBlock(node: HtmlElement): HtmlNode[] | undefined {
   const { name } = node
   if (name === 'table') return turnIntoFigure(node) ? simplifyFigure(node) : simplifyTable(node)
-  if (name === 'figure' || /\bwp-caption(?!-)/.test(attribute(node, 'class'))) return simplifyFigure(node)
+  if (name === 'figure' || /\bwp-caption(?!-)/.test(attribute(node, 'class')))
+    return simplifyFigure(node)
   if (/^(?:iframe|video|audio|embed|object)$/.test(name)) return simplifyEmbed(node)
   return name === 'dl' || name === 'details' ? [createElement('div', node.children)] : undefined
 }

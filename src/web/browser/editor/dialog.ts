@@ -14,7 +14,13 @@ export interface DialogOptions {
 
 export function createField(name: string, label: string, value: string, hint?: string) {
   const id = `dialog-${name}`
-  const input = createElement('input', { id, type: 'text', defaultValue: value, dir: 'auto', autocomplete: 'off' })
+  const input = createElement('input', {
+    id,
+    type: 'text',
+    defaultValue: value,
+    dir: 'auto',
+    autocomplete: 'off',
+  })
   const field = createElement(
     'div',
     { className: 'field' },
@@ -47,7 +53,15 @@ export function createField(name: string, label: string, value: string, hint?: s
 /** Enter submits the dialog, and Shift+Enter adds a line. */
 export function createSourceField(label: string, value: string) {
   const id = 'dialog-source'
-  const input = createElement('textarea', { id, value, rows: 3, required: true, dir: 'ltr', spellcheck: false, autocapitalize: 'none' })
+  const input = createElement('textarea', {
+    id,
+    value,
+    rows: 3,
+    required: true,
+    dir: 'ltr',
+    spellcheck: false,
+    autocapitalize: 'none',
+  })
   input.onkeydown = (event) => {
     if (event.key !== 'Enter' || event.shiftKey || isComposing(event)) return
     event.preventDefault()
@@ -58,9 +72,7 @@ export function createSourceField(label: string, value: string) {
 }
 
 /** The editor's selection follows co-authors' edits meanwhile, so `apply` and `remove` must read it again. */
-export function openDialog(
-  { title, content, apply, remove }: DialogOptions,
-): void {
+export function openDialog({ title, content, apply, remove }: DialogOptions): void {
   const { done, cancel, remove: removeLabel } = messages.editorScript
   const close = (): void => {
     dialog.remove()
@@ -89,11 +101,7 @@ export function openDialog(
     event.preventDefault()
     if (apply()) close()
   }
-  const dialog = createElement(
-    'dialog',
-    { className: 'editor-dialog', ariaLabel: title },
-    form,
-  )
+  const dialog = createElement('dialog', { className: 'editor-dialog', ariaLabel: title }, form)
   dialog.oncancel = ({ target }) => {
     // A file input's `cancel` event bubbles.
     if (target === dialog) close()

@@ -37,7 +37,10 @@ function readAttribute(tag: string, name: string): string {
  * @param readRtf - called only if needed, because RTF can be very large.
  * @returns an entry in `files` for every image, and HTML that refers to the readable ones as `pasted:INDEX`.
  */
-export function extractImages(source: string, readRtf: () => string): { html: string; files: (File | undefined)[] } {
+export function extractImages(
+  source: string,
+  readRtf: () => string,
+): { html: string; files: (File | undefined)[] } {
   const imageTags = /<img\b(?:"[^"]*"|'[^']*'|[^"'>])*>/gi
   const visible = source.replace(/<!--[^]*?-->/g, '')
   const isLocal = (tag: string): boolean => readAttribute(tag, 'src').startsWith('file:')

@@ -3,13 +3,13 @@
 import type { Node } from 'prosemirror-model'
 import type { Transaction } from 'prosemirror-state'
 
-import { blockSeparator, trailingEmptyItem } from '../markdown/syntax.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
 import { parseMarkdown } from '../rich-text/markdown/parse.ts'
 import type { TextRange } from './body-view.ts'
 import { body } from './body.ts'
 
-export const readSelection = (): TextRange => body.view.richText?.state.selection ?? body.selectedRange
+export const readSelection = (): TextRange =>
+  body.view.richText?.state.selection ?? body.selectedRange
 
 export function readText({ from, to }: TextRange): string {
   const doc = body.view.richText?.state.doc
@@ -44,6 +44,15 @@ export function replaceSource({ from, to }: TextRange, insert: string): TextRang
   return { from, to: end }
 }
 
+/** An empty list item at the end of the text. An inserted block replaces it. */
+const trailingEmptyItem = /(?<![^\n])[ \t]*(?:[-*+]|\d{1,3}[.)])[ \t]+$/
+
+/** Returns the line breaks that are needed to start a new block after `text`. */
+function blockSeparator(text: string): string {
+  if (text === '' || text.endsWith('\n\n')) return ''
+  return text.endsWith('\n') ? '\n' : '\n\n'
+}
+
 /** Blocks are separated from the text around them. */
 export function insertMarkdown(range: TextRange, markdown: string): TextRange {
   if (body.view.richText) return replaceWithBlocks(range, parseMarkdown(markdown).children)
@@ -51,5 +60,8 @@ export function insertMarkdown(range: TextRange, markdown: string): TextRange {
   const text = body.text.toJSON()
   const before = text.slice(0, range.from).replace(trailingEmptyItem, '')
   const after = /^\n?[^\n]/.test(text.slice(range.to)) ? blockSeparator(markdown) : ''
-  return replaceSource({ from: before.length, to: range.to }, blockSeparator(before) + markdown + after)
+  return replaceSource(
+    { from: before.length, to: range.to },
+    blockSeparator(before) + markdown + after,
+  )
 }

@@ -1,11 +1,13 @@
 /** Adds, edits and removes links, in both modes. */
 
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
-import { completeUrl, isUrl } from '../markdown/syntax.ts'
+import { completeUrl, isUrl } from '../shared/urls.ts'
 import { createButton, createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
+import { body } from './body.ts'
 import { createField, openDialog } from './dialog.ts'
 import { readSelectedLink } from './selected-link.ts'
+import { showHint } from './status.ts'
 
 interface LinkTarget {
   readonly title: string
@@ -53,7 +55,11 @@ function createPostSearch(
   return results
 }
 
-export function openLinkDialog(): void {
+export function editLink(): void {
+  if (body.view.richText?.state.selection.$from.parent.type.spec.code) {
+    showHint(labels.formatUnavailable)
+    return
+  }
   const opened = readSelectedLink()
   const initialText = opened.text ?? ''
   const initialUrl = opened.url || (isUrl(initialText) ? initialText : '')

@@ -9,7 +9,7 @@ import { handlePaste as pasteCells } from 'prosemirror-tables'
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
-import { completeUrl, isUrl } from '../markdown/syntax.ts'
+import { completeUrl, isUrl } from '../shared/urls.ts'
 import { clearSelection, isOwnHtml } from '../rich-text/content/clipboard.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
 import { parsePastedText } from '../rich-text/content/pasted-text.ts'
@@ -22,7 +22,14 @@ import type { TextRange } from './body-view.ts'
 import { body } from './body.ts'
 import { extractImages } from './embedded-images.ts'
 import { titleField } from './form.ts'
-import { editRichText, insertMarkdown, readSelection, readText, replaceSource, replaceWithBlocks } from './insertion.ts'
+import {
+  editRichText,
+  insertMarkdown,
+  readSelection,
+  readText,
+  replaceSource,
+  replaceWithBlocks,
+} from './insertion.ts'
 import { insertWithImages } from './pasted-images.ts'
 import { readSelectedLink } from './selected-link.ts'
 import { findImages } from './source-images.ts'
@@ -73,7 +80,8 @@ function insertPlainText(text: string): TextRange {
 function formatText(range: TextRange, text: string): void {
   if (!body.view.richText) return
   const blocks: readonly Node[] = parsePastedText(extractTitle(text, range))
-  if (!Fragment.from(blocks).eq(Fragment.from(parsePlainText(text)))) replaceWithBlocks(range, blocks)
+  if (!Fragment.from(blocks).eq(Fragment.from(parsePlainText(text))))
+    replaceWithBlocks(range, blocks)
 }
 
 function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void {
@@ -82,7 +90,9 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
   const original = readText(inserted)
 
   async function convert(): Promise<void> {
-    const response = await postForm<{ markdown?: string }>('/admin/pasted', { html }).catch(ignoreRequestError)
+    const response = await postForm<{ markdown?: string }>('/admin/pasted', { html }).catch(
+      ignoreRequestError,
+    )
     const range = readRange()
     const isIntact = readText(range) === original
     // The paste has been undone.
@@ -133,10 +143,12 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
   const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
   const range = insertPlainText(text)
-  if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n'))))) return true
+  if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n')))))
+    return true
   if (html !== '' && language === undefined) formatHtml(range, text, data)
   else if (/^(?:markdown|plaintext|)$/.test(language ?? '')) formatText(range, text)
-  else if (view && text.trim().includes('\n')) insertMarkdown(range, codeBlock(text.trimEnd(), language ?? ''))
+  else if (view && text.trim().includes('\n'))
+    insertMarkdown(range, codeBlock(text.trimEnd(), language ?? ''))
   return true
 }
 
@@ -158,7 +170,10 @@ export function setUpPaste(): void {
   body.container.ondragstart = () => void (isDraggingWithin = true)
   body.container.ondragend = () => void (isDraggingWithin = false)
 
-  listen('paste', ({ clipboardData }) => clipboardData !== null && insertData(clipboardData, isPlain))
+  listen(
+    'paste',
+    ({ clipboardData }) => clipboardData !== null && insertData(clipboardData, isPlain),
+  )
   listen('dragover', ({ dataTransfer }) => dataTransfer?.types.includes('Files') === true)
   listen('drop', ({ dataTransfer, x, y }) => {
     const isExternal = !isDraggingWithin

@@ -2,7 +2,7 @@
 
 import * as Y from 'yjs'
 
-import { formatDestination } from '../markdown/syntax.ts'
+import { formatDestination } from '../shared/urls.ts'
 import { messages } from '../shared/messages.ts'
 import { randomHex } from '../shared/random-hex.ts'
 import type { TextChange } from '../shared/text-change.ts'
@@ -26,7 +26,11 @@ function amend(step: UndoStep | undefined, changes: readonly TextChange[]): void
 }
 
 /** @param files - the file for each `pasted:INDEX` URL, if the clipboard has it. */
-export function insertWithImages(range: TextRange, converted: string, files: readonly (File | undefined)[]): void {
+export function insertWithImages(
+  range: TextRange,
+  converted: string,
+  files: readonly (File | undefined)[],
+): void {
   if (converted === '') return
   // Another paste may be uploading too.
   const prefix = `pasted:${randomHex(6)}-`
@@ -36,11 +40,19 @@ export function insertWithImages(range: TextRange, converted: string, files: rea
   let isIncomplete = false
   for (const url of new Set(findImages(markdown).map((image) => image.url))) {
     const findCopies = () =>
-      findImages(body.text.toJSON()).filter((image) => formatDestination(image.url) === formatDestination(url))
+      findImages(body.text.toJSON()).filter(
+        (image) => formatDestination(image.url) === formatDestination(url),
+      )
     const replace = (stored: { url: string }): void =>
-      amend(step, findCopies().map(({ destination }) => ({ ...destination, insert: stored.url })))
+      amend(
+        step,
+        findCopies().map(({ destination }) => ({ ...destination, insert: stored.url })),
+      )
     const remove = (): void =>
-      amend(step, findCopies().map((image) => removeImage(body.text.toJSON(), image)))
+      amend(
+        step,
+        findCopies().map((image) => removeImage(body.text.toJSON(), image)),
+      )
     if (url.startsWith(prefix)) {
       const file = files[Number(url.slice(prefix.length))]
       if (file) uploadFile(file, replace, remove)

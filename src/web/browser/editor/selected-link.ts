@@ -1,6 +1,6 @@
 /** The link at the selection, in either mode. */
 
-import { escapeLabel, formatDestination, parseDestination } from '../markdown/syntax.ts'
+import { escapeLabel, formatDestination, parseDestination } from '../shared/urls.ts'
 import { readLink, removeLink, setLink } from '../rich-text/content/links.ts'
 import { body } from './body.ts'
 

@@ -1,7 +1,7 @@
 /** Adds a cover image picker to the post settings. */
 
 import { imageTypes } from '../admin/upload.ts'
-import { hasPreview } from '../markdown/syntax.ts'
+import { hasPreview } from '../shared/urls.ts'
 import { createButton, createElement, requireElement, setText } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { body } from './body.ts'
@@ -22,23 +22,29 @@ function setCover(url: string, replaced: SourceImage | undefined): void {
   else {
     const insert = `${markdown}\n\n`
     const { anchor, head } = body.view.getSelection()
-    body.edit([{ from: 0, to: 0, insert }], { anchor: anchor + insert.length, head: head + insert.length })
+    body.edit([{ from: 0, to: 0, insert }], {
+      anchor: anchor + insert.length,
+      head: head + insert.length,
+    })
   }
 }
 
 export function setUpCoverPicker(): void {
   let keepsFirstImage = false
-  const input = createFileInput({ accept: imageTypes, ariaLabel: labels.featuredImage }, ([file]) => {
-    if (!file) return
-    const keeps = keepsFirstImage
-    // On a narrow screen, the settings hide the upload's progress.
-    revealField(body.view.element)
-    uploadFile(file, ({ url }) => {
-      const cover = findCover()
-      setCover(url, keeps && cover?.from !== 0 ? undefined : cover)
-      refresh()
-    })
-  })
+  const input = createFileInput(
+    { accept: imageTypes, ariaLabel: labels.featuredImage },
+    ([file]) => {
+      if (!file) return
+      const keeps = keepsFirstImage
+      // On a narrow screen, the settings hide the upload's progress.
+      revealField(body.view.element)
+      uploadFile(file, ({ url }) => {
+        const cover = findCover()
+        setCover(url, keeps && cover?.from !== 0 ? undefined : cover)
+        refresh()
+      })
+    },
+  )
   const chooseFile = (keeps: boolean) => () => {
     keepsFirstImage = keeps
     input.click()

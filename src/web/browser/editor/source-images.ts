@@ -2,7 +2,7 @@
 
 import { findEmbedCard } from '../../../content/markdown/embeds.ts'
 import { codeRanges, fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
-import { parseDestination } from '../markdown/syntax.ts'
+import { parseDestination } from '../shared/urls.ts'
 import type { TextChange } from '../shared/text-change.ts'
 import type { TextRange } from './body-view.ts'
 

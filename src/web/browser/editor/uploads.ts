@@ -3,7 +3,7 @@
 import { formatMessage } from '../admin/format.ts'
 import { postForm, RequestError } from '../admin/post-form.ts'
 import { describeUploadError, isRetryable, isUploaded, upload } from '../admin/upload.ts'
-import { escapeLabel } from '../markdown/syntax.ts'
+import { escapeLabel } from '../shared/urls.ts'
 import { nodes } from '../rich-text/schema.ts'
 import { createButton, createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
@@ -72,7 +72,11 @@ export function showFailure(
   addButton(dismissLabel, dismiss)
 }
 
-export function uploadFile(file: File, onStore: (file: StoredFile) => void, onSkip?: () => void): void {
+export function uploadFile(
+  file: File,
+  onStore: (file: StoredFile) => void,
+  onSkip?: () => void,
+): void {
   enqueue(file.name, async (progress) => {
     const response = await upload('/admin/media', file, (fraction) => (progress.value = fraction))
     if (isUploaded(response)) onStore(response.body as StoredFile)
@@ -109,7 +113,10 @@ function toMarkdown({ contentType, name, url }: StoredFile): string {
 let lastTarget: { readPosition: () => number } | undefined
 
 /** @param insert - returns the position after the file. */
-function uploadAtCaret(files: Iterable<File>, insert: (file: StoredFile, position: number) => number): void {
+function uploadAtCaret(
+  files: Iterable<File>,
+  insert: (file: StoredFile, position: number) => number,
+): void {
   const { to } = readSelection()
   if (lastTarget?.readPosition() !== to) lastTarget = { readPosition: trackPosition(to) }
   const target = lastTarget
@@ -145,4 +152,3 @@ export function createFileInput(
   })
   return input
 }
-

@@ -42,7 +42,9 @@ function toBlocks({ content, openStart, openEnd }: Slice): readonly Node[] {
 
 const isUnformatted = ({ type, children }: Node): boolean =>
   type === nodes.paragraph &&
-  children.every((child) => child.marks.length === 0 && (child.isText || child.type === nodes.lineBreak))
+  children.every(
+    (child) => child.marks.length === 0 && (child.isText || child.type === nodes.lineBreak),
+  )
 
 /** Formatted content is copied as Markdown. Other text is copied as it is shown, without escapes. */
 export function serializeSlice(slice: Slice): string {

@@ -114,7 +114,10 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
     const range = isEmpty && $at.node(-1).childCount === 1 ? $at.blockRange() : null
     const depth = range && liftTarget(range)
     if (range && depth !== null) {
-      const position = tr.lift(range, depth).mapping.slice(tr.steps.length - 1).map($at.pos)
+      const position = tr
+        .lift(range, depth)
+        .mapping.slice(tr.steps.length - 1)
+        .map($at.pos)
       return insertBetween(tr, tr.doc.resolve(position), blocks)
     }
   }
@@ -127,7 +130,11 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
 }
 
 /** Replaces the range. A caret at its end moves to the end of the blocks. @returns the range of the inserted text. */
-export function insertBlocks(tr: Transaction, range: TextRange, blocks: readonly Node[]): TextRange {
+export function insertBlocks(
+  tr: Transaction,
+  range: TextRange,
+  blocks: readonly Node[],
+): TextRange {
   if (blocks.length === 0) return range
   const movesCaret = tr.selection.to === range.to
   tr.delete(range.from, range.to)

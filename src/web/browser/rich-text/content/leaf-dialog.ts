@@ -23,7 +23,10 @@ export function openLeafDialog(
   function findLeaf(doc: Node): { position: number; node: Node | undefined } {
     const { from, to } = readRange()
     const node = doc.nodeAt(from)
-    return { position: from, node: from < to && node?.type === selection.node.type ? node : undefined }
+    return {
+      position: from,
+      node: from < to && node?.type === selection.node.type ? node : undefined,
+    }
   }
   openDialog({
     title,
@@ -39,7 +42,9 @@ export function openLeafDialog(
           tr.setSelection(Selection.near(tr.doc.resolve(position + 1)))
         } else if (!changed.eq(selection.node)) {
           // A co-author has deleted it. Restoring it keeps what was typed here.
-          insertBlocks(tr, { from: position, to: position }, [nodes.paragraph.create(null, changed)])
+          insertBlocks(tr, { from: position, to: position }, [
+            nodes.paragraph.create(null, changed),
+          ])
         }
       })
       return true

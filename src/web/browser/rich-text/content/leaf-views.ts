@@ -5,11 +5,11 @@ import { NodeSelection } from 'prosemirror-state'
 import type { EditorView, NodeViewConstructor } from 'prosemirror-view'
 
 import { findEmbedCard } from '../../../../content/markdown/embeds.ts'
-import { hasPreview } from '../../markdown/syntax.ts'
+import { hasPreview } from '../../shared/urls.ts'
 import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { getAttributes } from '../schema.ts'
-import { editSelectedLeaf, splitFormula } from './commands.ts'
+import { editSelectedLeaf, splitFormula } from './dialogs.ts'
 import { readPlayer } from './media.ts'
 
 const labels = messages.editorScript
@@ -25,7 +25,10 @@ function createActions(view: EditorView, getPosition: () => number | undefined) 
     editSelectedLeaf(view.state)
   }
   // The keyboard selects with the arrow keys, and edits with Enter.
-  const button = Object.assign(createButton(labels.edit, edit), { className: 'compact', tabIndex: -1 })
+  const button = Object.assign(createButton(labels.edit, edit), {
+    className: 'compact',
+    tabIndex: -1,
+  })
   return { select, edit, button }
 }
 
@@ -37,7 +40,8 @@ export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
   const { src } = getAttributes(initial)
   const card = findEmbedCard(src)
   const image = createElement('img', { referrerPolicy: 'no-referrer', ondblclick: edit })
-  const preview = card || !hasPreview(src) ? createElement('span', { className: 'embed-card' }) : image
+  const preview =
+    card || !hasPreview(src) ? createElement('span', { className: 'embed-card' }) : image
   if (preview === image) image.src = src
   else preview.dataset['name'] = card?.name ?? labels.image
   const caption = createElement('span', { className: 'caption', dir: 'auto', hidden: !!card })
@@ -71,8 +75,15 @@ export const inlineSourceView: NodeViewConstructor = (node, view, getPosition) =
   const player = readPlayer(node)
   // The CSP allows only this site's media.
   if (!player || !/^\/\w/.test(player.src))
-    return { dom: createElement('span', { className: 'source', dir: 'ltr', onclick: edit }, source) }
-  const element = createElement(player.tag, { src: player.src, controls: true, preload: 'metadata', tabIndex: -1 })
+    return {
+      dom: createElement('span', { className: 'source', dir: 'ltr', onclick: edit }, source),
+    }
+  const element = createElement(player.tag, {
+    src: player.src,
+    controls: true,
+    preload: 'metadata',
+    tabIndex: -1,
+  })
   const dom = createElement('span', { className: 'player', ondragstart: select }, element, button)
   return { dom, stopEvent: isOnControl }
 }

@@ -3,8 +3,8 @@
 import { Plugin } from 'prosemirror-state'
 
 import { body } from '../../editor/body.ts'
-import { openLinkDialog } from '../../editor/link-dialog.ts'
-import { completeUrl } from '../../markdown/syntax.ts'
+import { editLink } from '../../editor/link-dialog.ts'
+import { completeUrl } from '../../shared/urls.ts'
 import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { readLink, removeLink } from './links.ts'
@@ -15,7 +15,7 @@ export const linkTooltip = new Plugin({
     const anchor = createElement('a', { target: '_blank', rel: 'noreferrer', dir: 'ltr' })
     const controls = [
       anchor,
-      createButton(edit, openLinkDialog),
+      createButton(edit, editLink),
       createButton(remove, () => view.dispatch(removeLink(view.state))),
     ]
     // The keyboard has Ctrl+K.

@@ -45,7 +45,10 @@ export function setLink(state: EditorState, href: string, text?: string): Transa
     const inherited = $from.marksAcross(tr.doc.resolve(link.to)) ?? $from.marks()
     const label = schema.text(text ?? href, mark.addToSet(inherited))
     const from = leaveMedia(tr.delete(link.from, link.to), link.from)
-    end = tr.insert(from, label).mapping.slice(tr.steps.length - 1).map(from)
+    end = tr
+      .insert(from, label)
+      .mapping.slice(tr.steps.length - 1)
+      .map(from)
   }
   tr.setSelection(Selection.near(tr.doc.resolve(end), -1))
   return tr.removeStoredMark(marks.link).scrollIntoView()

@@ -39,7 +39,9 @@ export function parseCells(text: string): Node {
   const createRow = (row: readonly string[]): Node =>
     nodes.row.create(
       null,
-      Array.from({ length }, (_, column) => nodes.cell.create(null, createLines(row[column] ?? ''))),
+      Array.from({ length }, (_, column) =>
+        nodes.cell.create(null, createLines(row[column] ?? '')),
+      ),
     )
   return nodes.table.create(null, rows.map(createRow))
 }

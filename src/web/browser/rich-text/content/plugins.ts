@@ -4,7 +4,7 @@ import { keymap } from 'prosemirror-keymap'
 import type { Plugin } from 'prosemirror-state'
 
 import { clipboard } from './clipboard.ts'
-import { editSelectedLeaf } from './commands.ts'
+import { editSelectedLeaf } from './dialogs.ts'
 import { contentDecorations } from './decorations.ts'
 import { formulaView, imageView, inlineSourceView } from './leaf-views.ts'
 import { linkTooltip } from './link-tooltip.ts'
@@ -19,4 +19,8 @@ export const contentPlugins: Plugin[] = [
   linkTooltip,
 ]
 
-export const contentViews = { image: imageView, formula: formulaView, inlineSource: inlineSourceView }
+export const contentViews = {
+  image: imageView,
+  formula: formulaView,
+  inlineSource: inlineSourceView,
+}

@@ -1,4 +1,4 @@
-/** Opens the dialogs for links, images, embeds, formulas and inline HTML. */
+/** Opens the dialogs for images, embeds, formulas and inline HTML. */
 
 import type { Node } from 'prosemirror-model'
 import { NodeSelection, type Command } from 'prosemirror-state'
@@ -6,8 +6,7 @@ import { NodeSelection, type Command } from 'prosemirror-state'
 import { findEmbedCard } from '../../../../content/markdown/embeds.ts'
 import { createField, createSourceField, openDialog } from '../../editor/dialog.ts'
 import { editRichText } from '../../editor/insertion.ts'
-import { openLinkDialog } from '../../editor/link-dialog.ts'
-import { completeUrl } from '../../markdown/syntax.ts'
+import { completeUrl } from '../../shared/urls.ts'
 import { createElement } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { getAttributes, nodes, schema } from '../schema.ts'
@@ -28,7 +27,9 @@ export function splitFormula(source: string): { open: string; tex: string; close
 function editSource(selection: NodeSelection): void {
   const { source } = getAttributes(selection.node)
   const isFormula = selection.node.type === nodes.formula
-  const { open, tex, close } = isFormula ? splitFormula(source) : { open: '', tex: source, close: '' }
+  const { open, tex, close } = isFormula
+    ? splitFormula(source)
+    : { open: '', tex: source, close: '' }
   const { field, input } = createSourceField(isFormula ? 'LaTeX' : 'HTML', tex)
   openLeafDialog(selection, {
     title: isFormula ? labels.formula : labels.edit,
@@ -46,12 +47,6 @@ export const editSelectedLeaf: Command = ({ selection }) => {
   return true
 }
 
-export const editLink: Command = ({ selection }, dispatch) => {
-  if (selection.$from.parent.type.spec.code) return false
-  if (dispatch) openLinkDialog()
-  return true
-}
-
 function createFormula(tex: string, isDisplay: boolean): Node {
   if (isDisplay) return nodes.codeBlock.create({ info: 'math' }, schema.text(tex))
   const source = `$$${tex.replace(/\s+/g, ' ')}$$`
@@ -64,7 +59,10 @@ export const editFormula: Command = (state, dispatch) => {
   if (selection instanceof NodeSelection && selection.node.type === nodes.formula)
     return editSelectedLeaf(state)
   const { parent } = selection.$from
-  const { field, input } = createSourceField('LaTeX', doc.textBetween(selection.from, selection.to, '\n'))
+  const { field, input } = createSourceField(
+    'LaTeX',
+    doc.textBetween(selection.from, selection.to, '\n'),
+  )
   input.placeholder = 'E = mc^2'
   const display = createElement('input', {
     type: 'checkbox',
@@ -73,7 +71,10 @@ export const editFormula: Command = (state, dispatch) => {
   })
   openDialog({
     title: labels.formula,
-    content: [field, createElement('label', { className: 'option' }, display, labels.displayFormula)],
+    content: [
+      field,
+      createElement('label', { className: 'option' }, display, labels.displayFormula),
+    ],
     apply() {
       const { tex } = splitFormula(input.value.trim())
       if (tex === '') return false
