@@ -56,7 +56,7 @@ function findFirstLetter(node: Node): string | undefined {
 /** Like `dir="auto"`, which would skip the paragraphs inside because they have their own direction. */
 export function setDirection(element: HTMLElement, node: Node): void {
   const letter = findFirstLetter(node)
-  if (letter === undefined) return element.removeAttribute('dir')
-  const direction = rightToLeft.test(letter) ? 'rtl' : 'ltr'
-  if (element.dir !== direction) element.dir = direction
+  const direction = rightToLeft.test(letter ?? '') ? 'rtl' : 'ltr'
+  if (letter === undefined) element.removeAttribute('dir')
+  else if (element.dir !== direction) element.dir = direction
 }
