@@ -55,11 +55,7 @@ function startAlert(tr: Transaction, [source]: RegExpMatchArray): boolean {
   return tr.insert($from.pos, nodes.inlineSource.create({ source })).split($from.pos + 1).docChanged
 }
 
-function startItem(tr: Transaction, [marker, indent = '', number]: RegExpMatchArray): boolean {
-  const { $from } = tr.selection
-  // This may be the middle of the divider `* * *`.
-  if (marker === '* ' && isBesideMarker($from) && $from.depth === 3 && $from.index(-2) === 0)
-    return false
+function startItem(tr: Transaction, [, indent = '', number]: RegExpMatchArray): boolean {
   return applyListMarker(tr, indent.length, number === undefined ? null : Number(number))
 }
 
@@ -80,10 +76,7 @@ export const blockRules: readonly InputRule[] = [
   createMarkerRule(/^\[!(?:note|tip|important|warning|caution)\]$/i, startAlert),
   createMarkerRule(/^```\s$/, (tr) => isOnEmptyLine(tr) && startCodeBlock(tr, '')),
   // Apple's keyboards replace two hyphens with a dash.
-  createMarkerRule(/^(?:---|—-|\* \*)$/, (tr, [marker]) => {
-    if (marker === '* *' && !isBesideMarker(tr.selection.$from)) return false
-    return isOnEmptyLine(tr) && applyCommand(tr, insertDivider)
-  }),
+  createMarkerRule(/^(?:---|—-)$/, (tr) => isOnEmptyLine(tr) && applyCommand(tr, insertDivider)),
   createMarkerRule(
     /^\s\s$/,
     (tr) =>

@@ -56,16 +56,28 @@ const skipAfterRule: Command = (state, dispatch) => {
 /** Unlike `---`, these could also start bold text, so they wait for Enter. */
 const convertDivider: Edit = (tr) => {
   const { $from } = tr.selection
-  if ($from.parent.type !== nodes.paragraph || !/^(?:\*{3,}|_{3,}) *$/.test(readText($from.parent)))
-    return false
+  // The start of `* * *` has already become a list marker.
+  const pattern = isBesideMarker($from) ? /^\*$/ : /^(?:\*{3,}|_{3,}) *$/
+  if ($from.parent.type !== nodes.paragraph || !pattern.test(readText($from.parent))) return false
   return applyCommand(tr.delete($from.start(), $from.end()), insertDivider)
+}
+
+const convertTrailingSpaces: Edit = (tr) => {
+  const { parent, depth, pos } = tr.selection.$from
+  if (depth > 1 || parent.type !== nodes.paragraph || !/\S {2}$/.test(readText(parent)))
+    return false
+  return tr.replaceWith(pos - 2, pos, nodes.lineBreak.create()).docChanged
 }
 
 const convertLine = toCommand((tr) => {
   const { $from, empty } = tr.selection
   if (!empty || !$from.parent.isTextblock || !isAtEdge($from, 1)) return false
   return (
-    convertOpeningFence(tr) || convertHeaderRow(tr) || convertDelimiterRow(tr) || convertDivider(tr)
+    convertOpeningFence(tr) ||
+    convertHeaderRow(tr) ||
+    convertDelimiterRow(tr) ||
+    convertDivider(tr) ||
+    convertTrailingSpaces(tr)
   )
 })
 

@@ -15,6 +15,9 @@ const linkTarget = String.raw`\(((?:[^\s()\ufffc]|\([^\s()\ufffc]*\))+)(?: ["“
 const specialName =
   /^__(?:init|main|name|file|all|str|repr|dict|class|call|future|pycache|proto|tests|[A-Z]+)__$/
 
+/** What is between the asterisks of `(*,*)`, `*.js,*.css` and `(*a)^*`. */
+const notProse = /^\p{P}+$|^\.\w.*[,;|]$|[(^]$/u
+
 const readBefore = ({ input = '', index }: RegExpMatchArray): string => input.slice(0, index)
 
 /** Such a rule does not apply after a backslash, or in code whose closing backtick is still to come. */
@@ -61,7 +64,7 @@ function createEmphasisRule(character: string, count: number, ...types: MarkType
   return createInlineRule(pattern, (tr, match, from) => {
     const [source, opening = '', text = ''] = match
     const isInUrl = /(?::\/\/|\]\()\S*$/.test(readBefore(match))
-    if (isInUrl || specialName.test(source) || /^\p{P}+$|^\.\w|[(^]$/u.test(text)) return false
+    if (isInUrl || specialName.test(source) || notProse.test(text)) return false
     return formatText(
       tr,
       from,
@@ -94,7 +97,8 @@ const convertFormula: RuleEdit = (tr, [typed], from, to) => {
   const [formula] = findFormulas(typed, true)
   if (formula?.start !== 0 || formula.end !== typed.length) return false
   const isUnambiguous = containsTex(typed) || typed.startsWith('$$')
-  if (!isUnambiguous && /\p{L}{3}/u.test(typed)) return false
+  // The second sign may belong to a variable or a currency: `$foo$bar`, `$5, US$7`.
+  if (!isUnambiguous && /\p{L}{3}|\d.*[A-Z]\$$/u.test(typed)) return false
   // `$2n$` would not turn on the Math setting, but `$$2n$$` does not need it.
   const source = isUnambiguous ? typed : `$$${formula.tex}$$`
   return tr.replaceWith(

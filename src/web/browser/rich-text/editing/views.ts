@@ -1,5 +1,6 @@
 /** The node views and plugins for structure that need a DOM. */
 
+import { dropCursor } from 'prosemirror-dropcursor'
 import { keydownHandler } from 'prosemirror-keymap'
 import { Plugin, type Command, type EditorState } from 'prosemirror-state'
 import {
@@ -57,6 +58,7 @@ function handleClickBelow(view: EditorView, event: MouseEvent): boolean {
 
 export const structurePlugins: Plugin[] = [
   footnoteNumbering,
+  dropCursor({ color: 'var(--link)', width: 2 }),
   new Plugin({
     props: {
       decorations: markCurrentBlock,

@@ -1,204 +1,323 @@
-/** What keys and commands do to the Markdown source. */
+/** What keys, input rules and commands do to the Markdown source. */
 
+import type { Command } from 'prosemirror-state'
 import { describe, expect, test } from 'vitest'
 
-import { setSourceMode } from '../../../../../../src/web/browser/markdown/editing-state.ts'
-import { findCover, formatImage } from '../../../../../../src/web/browser/markdown/images.ts'
-import { readLink, removeLink, setLink } from '../../../../../../src/web/browser/markdown/links.ts'
-import { copySelection } from '../../../../../../src/web/browser/markdown/rich-input.ts'
-import { completeUrl } from '../../../../../../src/web/browser/markdown/syntax.ts'
 import { renderPostMarkdown } from '../../../../../../src/content/markdown/markdown.ts'
+import {
+  insertCodeBlock,
+  insertDivider,
+  insertFootnote,
+  insertSource,
+  insertTable,
+  readActiveFormats,
+} from '../../../../../../src/web/browser/rich-text/editing/commands.ts'
+import { goToEnd } from '../../../../../../src/web/browser/rich-text/editing/navigation.ts'
+import {
+  alignColumn,
+  insertColumn,
+  insertRow,
+  removeColumn,
+  removeRow,
+  removeTable,
+} from '../../../../../../src/web/browser/rich-text/editing/tables.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
 
+const [bullets, numbers, tasks, quote] = [
+  '⟨Mod-Shift-8⟩',
+  '⟨Mod-Shift-7⟩',
+  '⟨Mod-Shift-9⟩',
+  '⟨Mod-Shift-.⟩',
+]
 const image = '![Loaf](/media/a.jpg "Fresh")'
 const render = (source: string): string => renderPostMarkdown(source, { math: true })
+const fence = (code: string, info = ''): string => `\`\`\`${info}\n${code}\n\`\`\``
+const cut: Command = ({ tr }, dispatch) => {
+  dispatch?.(tr.deleteSelection().setMeta('uiEvent', 'cut'))
+  return true
+}
+
+/** Commas separate the cells of each row. */
+function table(header: string, ...rows: string[]): string {
+  const delimiters = header.split(',').fill('---').join()
+  return [header, delimiters, ...rows].map((row) => `| ${row.replaceAll(',', ' | ')} |`).join('\n')
+}
+
+function expectMarkdown(_title: string, source: string, keys: string, expected: string): void {
+  expect(new HeadlessEditor(source).type(keys).markdown).toBe(expected)
+}
+
+describe('paragraphs and headings', () => {
+  test.each([
+    ['Enter starts a paragraph', '', 'a\nb', 'a\n\nb'],
+    ['two Enters leave an empty line between stanzas', '', 'a\n\nb', 'a\n\n&nbsp;\n\nb'],
+    ['Enter after a price starts a paragraph', '', '$5\n⟨Mod-b⟩$6', '$5\n\n**$6**'],
+    ['Enter splits bold text and drops the space', '**a‸ b**', '\n', '**a**\n\n**b**'],
+    ['Enter before a heading keeps the heading', '## ‸a', '\n', '&nbsp;\n\n## a'],
+    ['Enter after a heading starts a paragraph', '## a', '\nb', '## a\n\nb'],
+    ['Enter replaces a line break', 'a‸  \nb', '\n', 'a\n\nb'],
+    ['Enter replaces everything selected', '## a\n\n- b', '⟨Mod-a⟩\nc', '&nbsp;\n\nc'],
+    ['Shift+Enter breaks the line', '', 'a⟨Shift-Enter⟩b', 'a\\\nb'],
+    ['Shift+Enter adds a line between two lines', 'a‸  \nc', '⟨Shift-Enter⟩b', 'a  \nb\\\nc'],
+    ['retyping a line keeps it a line', 'a  \nb‸  \nc', '⟨Backspace⟩x', 'a  \nx\\\nc'],
+    ['leading spaces indent a paragraph', '', '    a', `${'&nbsp;'.repeat(4)}a`],
+    ['Tab indents a line of a poem', 'a', '⟨Shift-Enter⟩⟨Tab⟩b', `a\\\n${'&nbsp;'.repeat(4)}b`],
+    ['Backspace undoes Shift+Enter', 'a', '⟨Shift-Enter⟩⟨Backspace⟩b', 'ab'],
+    ['Backspace undoes Enter', 'a‸\n\nc', '\n⟨Backspace⟩b', 'ab\n\nc'],
+    ['Backspace joins paragraphs', 'a\n\n**‸b**', '⟨Backspace⟩', 'a**b**'],
+    ['Backspace turns a heading into a paragraph', '## ‸a', '⟨Backspace⟩', 'a'],
+    ['Backspace removes an empty line above a heading', '## ‸a', '\n⟨Backspace⟩', '## a'],
+    ['Backspace removes a divider', 'a\n\n---\n\n‸b', '⟨Backspace⟩', 'a\n\nb'],
+    ['three hyphens below text make a divider', 'a', '\n---\nb', 'a\n\n---\n\nb'],
+    ['deleting a heading’s text removes the heading', '## ‸a‸', '⟨Delete⟩b', 'b'],
+    ['typing over a heading keeps the heading', '## ‸a‸', 'b', '## b'],
+    ['a wrapped paragraph becomes one heading', 'a\nb', '⟨Mod-Alt-2⟩', '## a b'],
+    ['only the current line becomes a heading', 'a‸  \nb', '⟨Mod-Alt-2⟩', '## a\n\nb'],
+    ['a heading changes its level', '## a', '⟨Mod-Alt-3⟩', '### a'],
+    ['a list item becomes a heading', '- a\n- b', '⟨Mod-Alt-2⟩', '- a\n\n## b'],
+  ])('%s', expectMarkdown)
+})
+
+describe('inline formats', () => {
+  test.each([
+    ['bold excludes a trailing space', '', '⟨Mod-b⟩Tip: ⟨Mod-b⟩wait', '**Tip:** wait'],
+    ['bold continues across spaces', '', '⟨Mod-b⟩a b c', '**a b c**'],
+    ['bold without text leaves no delimiters', 'a', '⟨Mod-b⟩', 'a'],
+    ['bold uses HTML where Markdown cannot', '‸Tip:‸wait', '⟨Mod-b⟩', '<strong>Tip:</strong>wait'],
+    ['bold works in a table cell', table('a', '‸'), '⟨Mod-b⟩b c', table('a', '**b c**')],
+    ['bold continues after Enter', '', '⟨Mod-b⟩a\nb⟨Mod-b⟩ c', '**a**\n\n**b** c'],
+    ['italic continues after Shift+Enter', '', '⟨Mod-i⟩a⟨Shift-Enter⟩b', '*a*\\\n*b*'],
+    ['italic after bold keeps the bold', '‸a‸', '⟨Mod-b⟩⟨Mod-i⟩', '***a***'],
+    ['formatting keeps other notation', '__a__ x _b_ ‸c‸', '⟨Mod-b⟩', '__a__ x _b_ **c**'],
+    ['removing code escapes its text', '`‸*a*‸`', '⟨Mod-e⟩', '\\*a\\*'],
+    ['deleting the last bold character removes the delimiters', 'a **b**', '⟨Backspace⟩', 'a '],
+    ['Backspace after a link shortens its text', '[ab](/x)', '⟨Backspace⟩', '[a](/x)'],
+    ['an exclamation mark before a link makes no image', 'a‸[b](/x)', '!', 'a\\![b](/x)'],
+    ['Backspace undoes a typed link', '', '[a](/x)⟨Backspace⟩⟨Backspace⟩y)', '[a](/xy)'],
+    ['a space ends a link', '[a](/x)', 'b c', '[ab](/x) c'],
+    ['typing before a link does not extend it', '‸[b](/x)', 'a ', 'a [b](/x)'],
+    ['the right arrow leaves inline code', '`a`', 'b⟨ArrowRight⟩ c', '`ab` c'],
+    ['the left arrow leaves inline code', '`‸b`', '⟨ArrowLeft⟩a ', 'a `b`'],
+    ['a backtick leaves inline code', 'a ', '⟨Mod-e⟩b` c', 'a `b` c'],
+    ['Enter ends inline code', '`a`', '\nb', '`a`\n\nb'],
+    ['Backspace removes a superscript with its tags', 'm<sup>2</sup>', '⟨Backspace⟩', 'm'],
+    ['Enter splits underlined text', '<u>a‸b</u>', '\n', '<u>a</u>\n\n<u>b</u>'],
+  ])('%s', expectMarkdown)
+
+  test.each([
+    ['> 1. **a‸**', ['strong', 'quote', 'numbers']],
+    ['### ‸***a*** *b*‸', ['em', 'heading', 'heading3']],
+    [fence('a‸'), ['code']],
+  ])('reports the active formats in %j', (source, formats) => {
+    expect([...readActiveFormats(new HeadlessEditor(source).state)]).toEqual(formats)
+  })
+})
+
+describe('lists and quotes', () => {
+  test.each([
+    ['Enter splits a list item', '1. a‸b', '\n', '1. a\n2. b'],
+    ['Enter in an empty item ends the list', '- a‸\n- c', '\n\nb', '- a\n\nb\n\n- c'],
+    ['Enter continues and ends a task list', '- [x] a', '\nb\n\nc', '- [x] a\n- [ ] b\n\nc'],
+    ['Enter continues and ends a quote', '', `${quote}a\nb\n\nc`, '> a\n>\n> b\n\nc'],
+    ['Alt+Enter completes a task', '- [ ] a', '⟨Alt-Enter⟩', '- [x] a'],
+    ['Shift+Enter stays in a list item', '- a', '⟨Shift-Enter⟩b\nc', '- a\\\n  b\n- c'],
+    ['a list is made from lines and paragraphs', '‸a  \nb\n\nc‸', numbers, '1. a\n2. b\n3. c'],
+    ['a list is made from everything selected', '## a\n\n1. b', `⟨Mod-a⟩${bullets}`, '- a\n- b'],
+    ['a list changes its type', '1. a\n2. b', tasks, '- [ ] a\n- [ ] b'],
+    ['a paragraph joins the lists around it', '- a\n\nb‸\n\n- c', bullets, '- a\n- b\n- c'],
+    ['spaces before an item nest it', '1. a\n2. ‸b', '  ', '1. a\n   1. b'],
+    ['an empty item can be nested', '- a', '\n⟨Mod-]⟩b\nc', '- a\n  - b\n  - c'],
+    ['Tab and Shift+Tab change the level', '- a', '\n⟨Tab⟩b\n⟨Shift-Tab⟩c', '- a\n  - b\n- c'],
+    ['Enter in an empty nested item moves it out', '- a\n  - b', '\n\nc', '- a\n  - b\n- c'],
+    ['Backspace moves a nested item out', '- a\n  - ‸b\n    c', '⟨Backspace⟩', '- a\n- b\n    c'],
+    ['Backspace joins a paragraph to a list', '- a\n\n‸b', '⟨Backspace⟩', '- ab'],
+    [
+      'Backspace twice removes an empty item',
+      '1. a‸\n2. b',
+      '\n⟨Backspace⟩⟨Backspace⟩',
+      '1. a\n2. b',
+    ],
+    ['Backspace removes a quote', '- a\n\n> ‸b', '⟨Backspace⟩', '- a\n\nb'],
+    ['Delete joins items', '- a‸\n- b', '⟨Delete⟩', '- ab'],
+    ['removing a list leaves paragraphs', '‸- a\n  - b\n- c‸', bullets, 'a\n\nb\n\nc'],
+    ['a list can be quoted and unquoted', '- a\n- b', `${quote}c${quote}`, '- a\n- bc'],
+    ['a typed number replaces the added one', '', `${numbers}a\n2. b`, '1. a\n2. b'],
+    ['a typed bullet changes a nested list', '1. a', '\n⟨Tab⟩- b', '1. a\n   - b'],
+    ['a typed quote marker replaces the added one', '', '> a\n> b', '> a\n>\n> b'],
+    ['deleting a list leaves no marker', '- ‸a\n- b‸', '⟨Backspace⟩c', 'c'],
+    ['an item can be deleted and retyped', '- a\n- ‸b‸', '⟨Backspace⟩c', '- a\n- c'],
+  ])('%s', expectMarkdown)
+})
+
+describe('code blocks', () => {
+  test.each([
+    ['Backspace removes an empty block', '', '⟨Mod-e⟩⟨Backspace⟩a', 'a'],
+    [
+      'Backspace does not move text into code',
+      `${fence('a')}\n\n‸b`,
+      '⟨Backspace⟩',
+      `${fence('a')}\n\nb`,
+    ],
+    [
+      'Delete does not move code into text',
+      `a‸\n\n${fence('b')}`,
+      '⟨Delete⟩',
+      `a\n\n${fence('b')}`,
+    ],
+    ['the down arrow leaves the last block', '', '⟨Mod-e⟩a⟨ArrowDown⟩b', `${fence('a')}\n\nb`],
+    ['the up arrow leaves the first block', fence('b‸'), '⟨ArrowUp⟩a', `a\n\n${fence('b')}`],
+    [
+      'Escape stops between two blocks',
+      `${fence('a‸')}\n\n${fence('c')}`,
+      '⟨Escape⟩b',
+      `${fence('a')}\n\nb\n\n${fence('c')}`,
+    ],
+    ['three Enters leave the block', fence('  a‸'), '\n\n\nb', `${fence('  a')}\n\nb`],
+    ['Python keeps two empty lines', fence('a‸', 'py'), '\n\n\nb', fence('a\n\n\nb', 'py')],
+    [
+      'Enter keeps the indentation',
+      fence('a‸'),
+      '\n⟨Tab⟩b\nc\n⟨Shift-Tab⟩d',
+      fence('a\n  b\n  c\nd'),
+    ],
+    ['Tab indents the selected lines', fence('‸a\nb\n‸c'), '⟨Tab⟩', fence('  a\n  b\nc')],
+    ['several lines become one block', '‸a  \n**b**\n\nc‸', '⟨Mod-e⟩', fence('a\nb\nc')],
+    ['a block becomes lines of text', fence('a\nb‸'), '⟨Mod-e⟩', 'a\\\nb'],
+    [
+      'a fence in a list belongs to the item above',
+      '- a',
+      '\n```\nb\n```\n\nc',
+      '- a\n\n  ```\n  b\n  ```\n- c',
+    ],
+  ])('%s', expectMarkdown)
+})
+
+describe('tables', () => {
+  test.each([
+    ['Tab in the last cell adds a row', table('a,b', 'c,d‸'), '⟨Tab⟩e', table('a,b', 'c,d', 'e,')],
+    ['Tab selects the next cell', table('a‸,b'), '⟨Tab⟩c', table('a,c')],
+    ['Enter does not split a cell', table('a‸b,c', 'd,e'), '\nf', table('ab,c', 'df,e')],
+    ['Enter in an empty last row leaves', table('a', 'b‸'), '\n\nc', `${table('a', 'b')}\n\nc`],
+    ['a pipe stays in its cell', table('a‸,c'), '|b', table('a\\|b,c')],
+    ['Shift+Enter breaks a line in a cell', table('a‸'), '⟨Shift-Enter⟩b', table('a<br>b')],
+    [
+      'the down arrow stays in the column',
+      table('a,b‸', 'c,d'),
+      '⟨ArrowDown⟩e',
+      table('a,b', 'c,de'),
+    ],
+    ['Backspace does not join cells', table('a,‸b'), '⟨Backspace⟩', table('a,b')],
+    ['Delete does not join cells', table('a‸,b'), '⟨Delete⟩', table('a,b')],
+    ['Backspace removes an empty row', table('a,b‸'), '\n⟨Backspace⟩c', table('a,bc')],
+    ['deleting several cells empties them', table('a,‸b', 'c,d‸'), '⟨Delete⟩', table('a,', 'c,')],
+    ['deleting all cells removes the table', table('‸a,b', 'c,d‸'), '⟨Delete⟩e', 'e'],
+    [
+      'deleting into a table keeps its columns',
+      `x‸y\n\n${table('a,b‸c,d', 'e,f,g')}`,
+      '⟨Delete⟩',
+      `xc\n\n${table(',,d', 'e,f,g')}`,
+    ],
+    [
+      'deleting out of a table keeps its columns',
+      `${table('a,b', 'c‸d,e')}\n\nx‸y`,
+      '⟨Delete⟩',
+      table('a,b', 'cy,'),
+    ],
+  ])('%s', expectMarkdown)
+
+  test.each([
+    ['inserts a row above', insertRow('top'), table('a,b', 'x,', 'c,d')],
+    ['inserts a row below', insertRow('bottom'), table('a,b', 'c,d', 'x,')],
+    ['inserts a column before', insertColumn('left'), table('a,x,b', 'c,,d')],
+    ['inserts a column after', insertColumn('right'), table('a,b,x', 'c,d,')],
+    ['deletes a row', removeRow, table('a,bx')],
+    ['deletes a column', removeColumn, table('a', 'cx')],
+    ['deletes the table', removeTable, 'x'],
+    ['aligns a column', alignColumn('right'), '| a | b |\n| --- | --: |\n| c | dx |'],
+  ])('%s and places the caret', (_, command, expected) => {
+    expect(new HeadlessEditor(table('a,b', 'c,d‸')).run(command).type('x').markdown).toBe(expected)
+  })
+})
 
 test.each([
-  ['Enter starts a paragraph', '', 'a\nb', 'a\n\nb'],
-  ['two Enters start one paragraph', '', 'a\n\nb', 'a\n\nb'],
-  ['Enter after a price starts a paragraph', '', '$5\n⟨strong⟩$6', '$5\n\n**$6**'],
-  ['Enter splits bold text', '**a‸ b**', '\n', '**a**\n\n**b**'],
-  ['Enter splits a list item', '1. a‸b', '\n', '1. a\n2. b'],
-  ['Enter before a heading keeps the heading', '## ‸a', '\n', '\n\n## a'],
-  ['Enter in an empty item ends the list', '- a‸\n- c', '\n\nb', '- a\n\nb\n\n- c'],
-  ['Enter continues and ends a task list', '- [x] a', '\nb\n\nc', '- [x] a\n- [ ] b\n\nc'],
-  ['Enter continues and ends a quote', '', '⟨quote⟩a\nb\n\nc', '> a\n>\n> b\n\nc'],
-  ['Shift+Enter breaks the line', '', 'a⟨ShiftEnter⟩b', 'a  \nb'],
-  ['Shift+Enter stays in a list item', '- a', '⟨ShiftEnter⟩b\nc', '- a  \n  b\n- c'],
-  ['Shift+Enter adds a line between two lines', 'a‸  \nc', '⟨ShiftEnter⟩b', 'a  \nb  \nc'],
-  ['retyping a line keeps it a line', 'a  \nb‸  \nc', '⟨Backspace⟩x', 'a  \nx  \nc'],
-  ['Backspace undoes Shift+Enter', 'a', '⟨ShiftEnter⟩⟨Backspace⟩b', 'ab'],
-  ['Backspace undoes Enter', 'a‸\n\nc', '\n⟨Backspace⟩b', 'ab\n\nc'],
-  ['typing between paragraphs adds a paragraph', 'a\n‸\nc', 'b', 'a\n\nb\n\nc'],
-  ['typing over a triple click keeps the paragraph', '‸a\n‸\nc', 'b', 'b\n\nc'],
-  ['Backspace between paragraphs keeps them apart', 'a\n‸\nb', '⟨Backspace⟩', 'a\n\nb'],
-  ['Backspace joins paragraphs', 'a\n\n**‸b**', '⟨Backspace⟩', 'a**b**'],
-  ['Backspace turns a heading into a paragraph', '## ‸a', '⟨Backspace⟩', 'a'],
-  ['Backspace leaves a code fence alone', '```\na\n```\n\n‸b', '⟨Backspace⟩', '```\na\n```\n\nb'],
-  ['bold excludes a trailing space', '', '⟨strong⟩Tip: ⟨strong⟩wait', '**Tip:** wait'],
-  ['bold continues across spaces', '', '⟨strong⟩a b c', '**a b c**'],
-  ['bold without text leaves no delimiters', 'a', '⟨strong⟩', 'a'],
-  ['bold uses HTML where Markdown cannot', '‸Tip:‸wait', '⟨strong⟩', '<strong>Tip:</strong>wait'],
-  ['bold works in a table cell', '| a |\n| - |\n| ‸ |', '⟨strong⟩b c', '| a |\n| - |\n| **b c** |'],
-  ['italic after bold keeps the bold', '‸a‸', '⟨strong⟩⟨em⟩', '***a***'],
-  ['formatting keeps other notation', '__a__ x _b_ ‸c‸', '⟨strong⟩', '__a__ x _b_ **c**'],
-  ['removing code escapes its text', '`‸*a*‸`', '⟨code⟩', '\\*a\\*'],
-  ['deleting the last bold character removes the delimiters', 'a **b**', '⟨Backspace⟩', 'a '],
-  ['Backspace after a link shortens its text', '[ab](/x)', '⟨Backspace⟩', '[a](/x)'],
-  ['an exclamation mark before a link makes no image', 'a‸[b](/x)', '!', 'a\\![b](/x)'],
-  ['Backspace corrects Markdown that was just typed', '', '[a](/x)⟨Backspace⟩y)', '[a](/xy)'],
-  ['Backspace removes a whole image', `a\n\n${image}`, '⟨Backspace⟩', 'a\n\n'],
-  ['Delete removes a whole image', `a ‸${image}b`, '⟨Delete⟩', 'a b'],
-  ['Backspace below an image first selects it', `${image}\n\n‸a`, '⟨Backspace⟩', `${image}\n\na`],
-  ['typing before an image starts a paragraph', `‸${image}`, 'ab', `ab\n\n${image}`],
-  ['typing after an image starts a paragraph', image, 'ab', `${image}\n\nab`],
-  ['a list is made from lines and paragraphs', '‸a  \nb\n\nc‸', '⟨numbers⟩', '1. a\n2. b\n3. c'],
-  ['spaces before an item nest it', '1. a\n2. ‸b', '  ', '1. a\n   1. b'],
-  ['an empty item can be nested', '- a', '\n⟨indent⟩b\nc', '- a\n  - b\n  - c'],
-  ['Enter in an empty nested item moves it out', '- a\n  - b', '\n\nc', '- a\n  - b\n- c'],
-  ['Backspace moves a nested item out', '- a\n  - ‸b\n    c', '⟨Backspace⟩', '- a\n- b\n  c'],
-  ['removing a list leaves paragraphs', '‸- a\n- b‸', '⟨list⟩', 'a\n\nb'],
-  ['a wrapped paragraph becomes one heading', 'a\nb', '⟨heading⟩', '## a b'],
-  ['a typed number replaces the added one', '', '⟨numbers⟩a\n2. b', '1. a\n2. b'],
-  ['a typed quote marker replaces the added one', '', '> a\n> b', '> a\n>\n> b'],
-  ['indenting a new paragraph starts no code block', '', '    a\n    b', 'a\n\nb'],
-  ['indenting an existing paragraph starts no code block', 'a\n\n‸b', '    ', 'a\n\nb'],
+  ['fills a new table by Tab and Enter', '', insertTable, 'a⟨Tab⟩b\nc⟨Tab⟩d', table('a,b', 'c,d')],
+  ['removes a new table by Backspace', '', insertTable, '⟨Backspace⟩a', 'a'],
+  ['inserts a table below a list', '- a', insertTable, 'b', `- a\n\n${table('b,', ',')}`],
+  ['inserts a divider', 'a', insertDivider, 'b', 'a\n\n---\n\nb'],
+  ['inserts a code block', 'a', insertCodeBlock('js'), 'b', `a\n\n${fence('b', 'js')}`],
+  ['inserts HTML', 'a', insertSource, '<div>\nb\n</div>⟨Escape⟩c', 'a\n\n<div>\nb\n</div>\n\nc'],
+  ['inserts a definition list as source', '', insertSource, 'a\n: b', 'a\n: b'],
+  ['returns from a footnote by Escape', 'a', insertFootnote, 'b⟨Escape⟩ c', 'a[^1] c\n\n[^1]: b'],
+  ['returns from a footnote by two Enters', 'a', insertFootnote, 'b\n\n c', 'a[^1] c\n\n[^1]: b'],
   [
-    'Enter after a price rating starts a paragraph',
-    '',
-    'Price: $$\na\n$$$\nb',
-    'Price: $$\n\na\n\n$$$\n\nb',
+    'goes to a footnote by Alt+Enter',
+    'a',
+    insertFootnote,
+    'b⟨Escape⟩⟨Alt-Enter⟩c',
+    'a[^1]\n\n[^1]: bc',
   ],
-  ['bold continues after Enter', '', '⟨strong⟩a\nb⟨strong⟩ c', '**a**\n\n**b** c'],
-  ['italic continues after Shift+Enter', '', '⟨em⟩a⟨ShiftEnter⟩b', '*a*  \n*b*'],
-  ['Backspace removes a superscript with its tags', 'm<sup>2</sup>', '⟨Backspace⟩', 'm'],
-  ['Enter splits underlined text', '<u>a‸b</u>', '\n', '<u>a</u>\n\n<u>b</u>'],
-  ['headings cycle through two levels', 'a', '⟨heading⟩⟨heading⟩', '### a'],
-])('%s', (_, source, keys, expected) => {
-  expect(new HeadlessEditor(source).type(keys).text).toBe(expected)
+  ['deletes an empty footnote with its reference', 'a‸c', insertFootnote, '⟨Backspace⟩b', 'abc'],
+  ['continues above the footnotes', '- a[^1]\n\n[^1]: c', goToEnd, 'b', '- a[^1]\n\nb\n\n[^1]: c'],
+  ['cuts a list without leaving a marker', 'a\n\n- ‸b\n- c‸\n\nd', cut, '', 'a\n\nd'],
+  ['cuts an item without leaving a marker', '- a\n- ‸b‸\n- c', cut, '', '- a\n- c'],
+  ['cuts a heading without leaving an empty one', '## ‸a‸\n\nb', cut, 'x', 'x\n\nb'],
+  ['cuts a quote without leaving an empty one', '> ‸a‸\n\nb', cut, 'x', 'x\n\nb'],
+])('%s', (_, source, command, keys, expected) => {
+  expect(new HeadlessEditor(source).run(command).type(keys).markdown).toBe(expected)
 })
 
-test.each(['2*3*4*5', '$5 for 2*3 or 4*5', 'd**n it, d**n it, d**n', 'don`t, won`t, can`t'])(
-  'delimiters inside words are published as typed: %j',
-  (text) => {
-    expect(render(new HeadlessEditor().type(text).text)).toBe(`<p>${text}</p>\n`)
-  },
-)
+describe('typed Markdown', () => {
+  test.each([
+    '2*3*4*5',
+    '2 * 3 * 4, 2**3**4',
+    '$5 for 2*3 or 4*5',
+    '$5-$10, US$7 or 8$',
+    '$HOME/$USER:$PATH',
+    'Price: $$',
+    '$$$',
+    'd**n it, d**n it, d**n',
+    'don`t, won`t, can`t',
+    'snake_case_name, _private_name and __init__',
+    'width*height*depth',
+    'src/**/*.ts, *.js,*.css',
+    'handlers[0](event) and [^a-z]',
+    '[Update]: fixed',
+    '#1 and -5',
+    '1.5 cups',
+    'a | b',
+    '```js is a fence',
+  ])('is not recognised in %j', (text) => {
+    expect(new HeadlessEditor().type(`${text}\nend`).html).toBe(`<p>${text}</p>\n<p>end</p>\n`)
+  })
 
-const markdown = [
-  '| a | b |\n|---|---|\n| 1 | 2 |\n| | 4 |\n\nafter',
-  '- a\n- b\n  - c\n  - d\n- e\n\n1. f\n2. g\n\nafter',
-  '- [ ] a\n- [x] b\n\n* * *',
-  'un*believ*able `2*3*4` [a](/2*3*4) m<sup>2</sup> 是**第 1 名** $2*3*4$',
-  '$$ a = b\nc $$',
-  '# A\ntext\n\n**b** *c* ***d*** `e` ~~f~~ **g *h* i** _j_, [k](/l "m") \\* <kbd>n</kbd>',
-  '``a ` b`` and [**c**](/d_(e)) and **f**g and *a* *b*',
-  '```js\nlet a\n\nlet b\n```\nafter',
-  'code:\n\n    a\n    b\n\nafter',
-  '$$\na*b*c \\\\\n+ d\n$$\n\n$x_1*y*z_2$',
-  '\\[\na\n\\]\n\n\\begin{align}\na \\\\\nb\n\\end{align}',
-  'a | b\n--- | ---\n1 | 2\n3 | 4\n\nafter',
-  'Title\n===\n\nPart\n---\n\n---\n\nafter',
-  'Term\n: One\n: Two',
-  '**a**  \nb\\\nc',
-  '<div>\na\nb\n</div>',
-  'a[^1][^2]\n\n[^1]: One note\n[^2]: Another note',
-  `${image}\n${image}\n\n${image} beside`,
-]
-
-test.each(markdown)('typed Markdown renders as its source does: %j', (source) => {
-  expect(render(new HeadlessEditor().type(source).text)).toBe(render(source))
-})
-
-test('source mode edits single characters', () => {
-  const editor = new HeadlessEditor('**a**').apply({ effects: setSourceMode.of(true) })
-  expect(editor.type('⟨Backspace⟩\nb').paste('\nc\nd').text).toBe('**a*\nb\nc\nd')
-})
-
-describe('the clipboard', () => {
-  test.each([...markdown, '- a\n  b\n- c', 'some *wrapped*\ntext'])(
-    'pastes Markdown unchanged: %j',
-    (source) => {
-      expect(new HeadlessEditor('x\n\n').paste(source).text).toBe(`x\n\n${source}`)
+  test.each(['## ', '- ', '7. ', '> ', '[ ] ', '---', '**a**', '`a`', '$x^2$', 'a[^1]', image])(
+    'is restored as text by Backspace: %j',
+    (text) => {
+      const { doc } = new HeadlessEditor('- x').type(`\n\n${text}⟨Backspace⟩`).state
+      expect(doc.lastChild?.toString()).toBe(`paragraph(${JSON.stringify(text)})`)
     },
   )
 
   test.each([
-    ['', 'a\nb\n\nc', 'a  \nb\n\nc'],
-    ['', 'Buy:\n- a\n- b\nc\nd', 'Buy:\n- a\n- b\n\nc  \nd'],
-    ['- ', 'a\nb', '- a\n- b'],
-    ['> ', 'a\nb', '> a  \n> b'],
-    ['```\n', 'a\nb', '```\na\nb'],
-  ])('keeps plain lines apart after %j: %j', (source, text, expected) => {
-    expect(new HeadlessEditor(source).paste(text).text).toBe(expected)
+    '| a | b |\n|:-:|--:|\n| **1** | `x` |\n| | 4 |\n\nafter',
+    '- a\n- b\n  - c\n  - d\n- e\n\n7. f\n8. g\n\nafter',
+    '- [ ] a\n- [x] b\n\n* * *\nafter',
+    '***\nafter',
+    'un**believ**able `2*3*4` [a](/2*3*4) m<sup>2</sup> 是**第 1 名** $2*3*4$',
+    '# A\n**b** *c* ***d*** `e` ~~f~~ **g *h* i** _j_, [k](/l "m") <kbd>n</kbd>',
+    '``a ` b`` and [**c**](/d_(e)) and **f**g and *a* *b*',
+    '**a `b` c** `d *e* f` (*g*) [`h`](/i) **.env**',
+    '```js title="a.js"\nlet a\n\nlet b\n```\nafter',
+    '$$\na*b*c \\\\\n+ d\n$$',
+    '$x_1*y*z_2$ and \\(a_i\\)',
+    '\\[\na\n\\]',
+    '\\begin{align}\na \\\\\nb\n\\end{align}',
+    '$$x^2$$',
+    '> [!NOTE]\n> a\n\nafter',
+    'a[^1][^2]\n[^1]: One note\n[^2]: Another note',
+    '**a**  \nb',
+    image,
+  ])('renders as its source does: %j', (source) => {
+    expect(render(new HeadlessEditor().type(source).markdown)).toBe(render(source))
   })
-
-  test.each([
-    [
-      'indented prose as paragraphs',
-      '',
-      '\tIt rained.\n\n    We left\nearly',
-      'It rained.\n\nWe left  \nearly',
-    ],
-    ['indented code as code', '', 'Run\n\n    npm ci', 'Run\n\n    npm ci'],
-    ['a product with its asterisks', '', '2*3*4', '2\\*3\\*4'],
-    ['a product into code unchanged', '`a‸b`', '2*3', '`a2*3b`'],
-    ['a URL with asterisks unchanged', '', 'https://a.example/2*3', 'https://a.example/2*3'],
-    ['paragraphs into a list as items', '- ', '• a\n\n• b\n', '- a\n- b'],
-    ['a list into a list', '1. ', '- **a**\n  - b\n- c', '1. **a**\n   - b\n1. c'],
-    ['words into a list item with their spaces', '- a‸c', ' - b ', '- a - b c'],
-    ['over a whole list without its markers', '‸- x‸', 'a\nb', 'a  \nb'],
-  ])('pastes %s', (_, source, text, expected) => {
-    expect(new HeadlessEditor(source).paste(text).text).toBe(expected)
-  })
-
-  test('copies part of a span with both delimiters', () => {
-    expect(copySelection('b** c', new HeadlessEditor('**a‸b** c‸').state)).toBe('**b** c')
-  })
-
-  test('moves part of a span by drag and drop', () => {
-    const changes = [
-      { from: 3, to: 6 },
-      { from: 9, insert: '**b**' },
-    ]
-    expect(new HeadlessEditor('**a‸b**‸ c ').apply({ changes, userEvent: 'move.drop' }).text).toBe(
-      '**a** c **b**',
-    )
-  })
-})
-
-describe('links', () => {
-  test.each([
-    ['www.example.org', 'https://www.example.org'],
-    [' example.org/a?b ', 'https://example.org/a?b'],
-    ['https://https://example.org', 'https://example.org'],
-    ['ann@example.org', 'mailto:ann@example.org'],
-    ['/posts/a', '/posts/a'],
-    ['https://', undefined],
-    ['rye bread', undefined],
-    ['javascript:alert(1)', undefined],
-  ])('completes %j to %j', (input, url) => {
-    expect(completeUrl(input)).toBe(url)
-  })
-
-  test('changes or removes the link at the caret, and keeps its title and formatting', () => {
-    const { state } = new HeadlessEditor('[a‸ **b**](/old "T")')
-    const link = readLink(state, state.selection.main)
-    const edits = [
-      setLink(state, link, '/a (b)'),
-      setLink(state, link, '/x', '*c]'),
-      removeLink(state, link),
-    ]
-    expect(edits.map((edit) => state.update(edit).state.sliceDoc())).toEqual([
-      '[a **b**](/a%20%28b%29 "T")',
-      '[\\*c\\]](/x "T")',
-      'a **b**',
-    ])
-  })
-})
-
-test('the cover is the first image outside code, also after typing above it', () => {
-  const fields = { url: '/a.jpg', alt: 'A [b]', caption: 'The "best"' }
-  const editor = new HeadlessEditor(`‸${formatImage(fields)}`).type('See `![](/b.jpg)`')
-  expect(findCover(editor.state)).toMatchObject(fields)
 })
