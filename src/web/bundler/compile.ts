@@ -51,6 +51,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'editor',
     'editor-modes',
     'editor-text',
+    'math',
     'editor-content',
     'editor-dialogs',
     'tag-field',

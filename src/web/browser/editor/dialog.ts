@@ -21,6 +21,7 @@ export function createField(name: string, label: string, value: string, hint?: s
     dir: 'auto',
     autocomplete: 'off',
   })
+  input.setSelectionRange(value.length, value.length)
   const field = createElement(
     'div',
     { className: 'field' },

@@ -55,8 +55,9 @@ function blockSeparator(text: string): string {
 
 /** Blocks are separated from the text around them. */
 export function insertMarkdown(range: TextRange, markdown: string): TextRange {
-  if (body.view.richText) return replaceWithBlocks(range, parseMarkdown(markdown).children)
-  if (!/\n|^(?:#{1,6} |[-*>|] |\d+\. |!\[)/.test(markdown)) return replaceSource(range, markdown)
+  if (body.view.richText)
+    return replaceWithBlocks(range, parseMarkdown(markdown.trimEnd()).children)
+  if (!/\n|^(?:#{1,6} |[-*>|] |\d+\. |\[?!\[)/.test(markdown)) return replaceSource(range, markdown)
   const text = body.text.toJSON()
   const before = text.slice(0, range.from).replace(trailingEmptyItem, '')
   const after = /^\n?[^\n]/.test(text.slice(range.to)) ? blockSeparator(markdown) : ''

@@ -9,7 +9,7 @@ import { serializeMarkdown } from '../markdown/serialize.ts'
 import { nodes, schema } from '../schema.ts'
 import { insertBlocks } from './insert-blocks.ts'
 import { isMediaSelection } from './media-editing.ts'
-import { isMedia, isMediaParagraph } from './media.ts'
+import { isMediaParagraph } from './media.ts'
 
 /** Other ProseMirror editors also write `data-pm-slice`, but their HTML needs conversion. */
 export const isOwnHtml = (html: string): boolean => /<[^<>]+ data-ringpost=/.test(html)
@@ -67,12 +67,25 @@ export function clearSelection(tr: Transaction): number {
   return tr.selection instanceof CellSelection ? tr.selection.from : tr.selection.to
 }
 
-/** Removes the block whose whole content has been dragged away. */
+/** Removes the block whose whole content has been moved away. */
 function removeEmptiedBlock(state: EditorState, position: number): Transaction | null {
   const $at = state.doc.resolve(position)
   const { isTextblock, content, type } = $at.parent
   if (!isTextblock || content.size > 0 || type === nodes.cell) return null
   return state.tr.deleteRange($at.before(), $at.after())
+}
+
+/** A copied image is a block of its own, and a few words do not take their heading, list or table along. */
+function removeContext(slice: Slice, selection: Selection): Slice {
+  const { $from, $to } = selection
+  const { parent } = $from
+  if (selection instanceof CellSelection || !$from.sameParent($to) || selection.empty) return slice
+  if (!parent.isTextblock || parent.type.spec.code) return slice
+  const content = parent.content.cut($from.parentOffset, $to.parentOffset)
+  const paragraph = Fragment.from(nodes.paragraph.create(null, content))
+  if (isMediaParagraph(parent)) return new Slice(paragraph, 0, 0)
+  const isWholeBlock = content.size === parent.content.size && parent.type !== nodes.cell
+  return isWholeBlock ? slice : new Slice(paragraph, 1, 1)
 }
 
 export const clipboard = new Plugin({
@@ -82,12 +95,7 @@ export const clipboard = new Plugin({
       DOMSerializer.marksFromSchema(schema),
     ),
     clipboardTextSerializer: serializeSlice,
-    // A dragged image lands between blocks.
-    transformCopied(slice) {
-      const { firstChild } = slice.content
-      if (!firstChild || !isMedia(firstChild)) return slice
-      return new Slice(Fragment.from(nodes.paragraph.create(null, firstChild)), 0, 0)
-    },
+    transformCopied: (slice, { state }) => removeContext(slice, state.selection),
     handlePaste(view, _event, slice) {
       const { selection, tr } = view.state
       const blocks = toBlocks(slice)
@@ -111,8 +119,10 @@ export const clipboard = new Plugin({
       return true
     },
   },
-  appendTransaction([first], _oldState, state) {
+  appendTransaction([first], { selection }, state) {
     const event: unknown = first?.getMeta('uiEvent')
+    if (event === 'cut' && isMediaSelection(selection))
+      return removeEmptiedBlock(state, state.selection.from)
     const [step] = first?.steps ?? []
     const isMove = event === 'drop' && step instanceof ReplaceStep && step.to > step.from
     if (!isMove || first?.doc !== state.doc) return null

@@ -11,6 +11,7 @@ import { createElement } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { getAttributes, nodes, schema } from '../schema.ts'
 import { clearSelection } from './clipboard.ts'
+import { createFormulaPreview } from './formula-preview.ts'
 import { editImage } from './image-dialog.ts'
 import { insertBlocks } from './insert-blocks.ts'
 import { openLeafDialog } from './leaf-dialog.ts'
@@ -24,13 +25,23 @@ export function splitFormula(source: string): { open: string; tex: string; close
   return { open, tex, close }
 }
 
+function createFormulaField(tex: string) {
+  const { field, input } = createSourceField('LaTeX', tex)
+  const preview = createFormulaPreview()
+  input.placeholder = 'E = mc^2'
+  input.oninput = () => preview.update(splitFormula(input.value.trim()).tex)
+  preview.update(tex)
+  field.append(preview.element)
+  return { field, input }
+}
+
 function editSource(selection: NodeSelection): void {
   const { source } = getAttributes(selection.node)
   const isFormula = selection.node.type === nodes.formula
   const { open, tex, close } = isFormula
     ? splitFormula(source)
     : { open: '', tex: source, close: '' }
-  const { field, input } = createSourceField(isFormula ? 'LaTeX' : 'HTML', tex)
+  const { field, input } = isFormula ? createFormulaField(tex) : createSourceField('HTML', source)
   openLeafDialog(selection, {
     title: isFormula ? labels.formula : labels.edit,
     content: [field],
@@ -59,11 +70,7 @@ export const editFormula: Command = (state, dispatch) => {
   if (selection instanceof NodeSelection && selection.node.type === nodes.formula)
     return editSelectedLeaf(state)
   const { parent } = selection.$from
-  const { field, input } = createSourceField(
-    'LaTeX',
-    doc.textBetween(selection.from, selection.to, '\n'),
-  )
-  input.placeholder = 'E = mc^2'
+  const { field, input } = createFormulaField(doc.textBetween(selection.from, selection.to, '\n'))
   const display = createElement('input', {
     type: 'checkbox',
     checked: parent.type === nodes.paragraph && parent.content.size === 0,

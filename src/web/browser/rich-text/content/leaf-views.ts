@@ -10,6 +10,7 @@ import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { getAttributes } from '../schema.ts'
 import { editSelectedLeaf, splitFormula } from './dialogs.ts'
+import { showFormula } from './formula-preview.ts'
 import { readPlayer } from './media.ts'
 
 const labels = messages.editorScript
@@ -90,6 +91,10 @@ export const inlineSourceView: NodeViewConstructor = (node, view, getPosition) =
 
 export const formulaView: NodeViewConstructor = (node, view, getPosition) => {
   const { edit } = createActions(view, getPosition)
-  const { tex } = splitFormula(getAttributes(node).source)
-  return { dom: createElement('span', { className: 'formula', dir: 'ltr', onclick: edit }, tex) }
+  const { source } = getAttributes(node)
+  const { tex } = splitFormula(source)
+  const dom = createElement('span', { className: 'formula', dir: 'ltr', onclick: edit }, tex)
+  // The surrounding words keep `$$…$$` inline, unless it has several lines.
+  showFormula(dom, `a ${source} b`, tex)
+  return { dom }
 }

@@ -109,6 +109,6 @@ function parseParagraph(text: string): readonly Node[] {
 
 export function parsePastedText(text: string): readonly Node[] {
   if (markdownSigns.some((sign) => sign.test(text)) || containsTex(text))
-    return parseMarkdown(preserveLines(escapeHiddenText(text))).children
+    return parseMarkdown(preserveLines(escapeHiddenText(text.trimEnd()))).children
   return text.includes('\n') ? splitParagraphs(text).flatMap(parseParagraph) : parsePlainText(text)
 }

@@ -4,6 +4,7 @@ import type { EditorView, NodeViewConstructor } from 'prosemirror-view'
 
 import { createElement, isComposing } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
+import { createFormulaPreview } from '../content/formula-preview.ts'
 import { getAttributes } from '../schema.ts'
 import { placeCaret, setAttributes } from './edits.ts'
 import { createControls, createNodeView } from './node-view.ts'
@@ -53,7 +54,8 @@ function createLanguageField(
 export const createCodeView: NodeViewConstructor = (node, view, getPosition, decorations) => {
   const block = createBlock('code-block', `${labels.codeLanguageKey} ${labels.leaveBlockKey}`)
   const field = createLanguageField(view, getPosition)
-  const controls = createControls(field)
+  const preview = createFormulaPreview()
+  const controls = createControls(field, preview.element)
   block.dom.append(controls)
   return createNodeView(node, decorations, {
     ...block,
@@ -61,6 +63,7 @@ export const createCodeView: NodeViewConstructor = (node, view, getPosition, dec
     render(code) {
       const { info } = getAttributes(code)
       if (field.value.trim() !== info) field.value = info
+      preview.update(info === 'math' ? code.textContent : undefined)
     },
   })
 }

@@ -105,3 +105,60 @@ test.each([
 test('keeps the strikethrough text of a web page', () => {
   expect(pastedToMarkdown('<p>Now <del>ten</del> five</p>')?.trim()).toBe('Now ~~ten~~ five')
 })
+
+const boat = '<img alt="Boat" src="data:image/png;base64,AA==">'
+const docsLine = (text: string): string =>
+  `<p><span style="white-space:pre-wrap">${text}</span></p>`
+
+test.each([
+  [
+    'a figure with a formatted caption',
+    `<figure><div><picture>${boat}</picture></div><figcaption>By <a href="https://a.example">Jo</a></figcaption></figure>`,
+    '![Boat](pasted:0 "By Jo")',
+  ],
+  [
+    'a linked image with a WordPress caption',
+    `<div class="wp-caption"><a href="https://a.example">${boat}</a><p class="wp-caption-text">May</p></div>`,
+    '[![Boat](pasted:0 "May")](https://a.example)',
+  ],
+  [
+    'a figure with text',
+    `<figure>${boat}<p>Credit</p><figcaption>May</figcaption></figure>`,
+    '![Boat](pasted:0)\n\nCredit\n\nMay',
+  ],
+  [
+    'merged cells',
+    '<table><tr><th colspan=2>a</th><th>b</th></tr><tr><td rowspan=2>c</td><td>d</td><td>e</td></tr><tr><td>f</td><td>g</td></tr></table>',
+    '| a |  | b |\n| --- | --- | --- |\n| c | d | e |\n|  | f | g |',
+  ],
+  [
+    'a table with a caption and blocks in its cells',
+    `<table><caption>Gear</caption><tr><td><ul><li>a</li><li>b</li></ul></td><td><p>${boat}</p></td></tr></table>`,
+    'Gear\n\n| a<br>b | ![Boat](pasted:0) |\n| --- | --- |',
+  ],
+  ['a layout table', '<table><tr><td><h2>a</h2><p>b</p></td></tr></table>', '## a\n\nb'],
+  [
+    'a table with huge spans',
+    '<table><tr><td colspan=99999>a</td><td>b</td></tr></table>',
+    'a\n\nb',
+  ],
+  [
+    'a collapsed section',
+    `<details><summary>a</summary>${boat}</details>`,
+    'a\n\n![Boat](pasted:0)',
+  ],
+  [
+    'a frame',
+    '<p>a</p><iframe src="//player.vimeo.com/video/1"></iframe>',
+    'a\n\nhttps://player.vimeo.com/video/1',
+  ],
+  ['an image that the editor has numbered', '<img src="pasted:3">', '![](pasted:3)'],
+  [
+    'a poem from a word processor',
+    `${docsLine('a')}${docsLine('  b')}<br>${docsLine('c')}${docsLine('d')}`,
+    'a\\\n&nbsp;&nbsp;b\n\nc\\\nd',
+  ],
+  ['a poem from a web page', '<p>\n  <i>&nbsp; a</i><br>\n  b</p>', '&nbsp;&nbsp;*a*\\\nb'],
+])('converts %s to Markdown without HTML blocks', (_name, html, markdown) => {
+  expect(pastedToMarkdown(html)).toBe(markdown)
+})
