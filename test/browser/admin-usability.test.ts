@@ -121,7 +121,8 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
       page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(image)
-    await page.getByLabel('Alt text for pier.png').fill('A pier')
+    await page.getByRole('button', { name: 'Add alt text' }).click()
+    await page.keyboard.type('A pier\n')
     expect(await readBody(page)).toMatch(
       /^The boat came back\.\n\n!\[A pier\]\(\/media\/pier-\w+\.png\)\n\n$/,
     )

@@ -1,7 +1,5 @@
 /** The post editor: preview, autosave, saving and merging concurrent edits. */
 
-import { setTimeout } from 'node:timers/promises'
-
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 
@@ -25,8 +23,6 @@ import {
 import { placeCaretAfter, readBody } from './editor-body.ts'
 
 const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
-const pixelPng =
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
 const text = `${lines.join('\n\n')}\n`
 
 /** Evaluates to the labels of links and buttons that overlap the page heading. */
@@ -267,93 +263,6 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect((await fixture.readPost(post.id)).body).toBe('All newer.\n')
   })
 
-  test('inserts pasted, dropped and chosen images at the caret and prompts for alt text', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const post = await fixture.post({ title: 'Pictures', body: text })
-    const page = await edit(ann, post.id)
-    const pixel = {
-      name: 'pixel.png',
-      mimeType: 'image/png',
-      buffer: Buffer.from(pixelPng, 'base64'),
-    }
-    await placeCaretAfter(page, 'First paragraph.')
-    const [chooser] = await Promise.all([
-      page.waitForEvent('filechooser'),
-      page.getByRole('button', { name: 'Image', exact: true }).click(),
-    ])
-    await chooser.setFiles(pixel)
-    await until('the image is inserted', 30_000, async () =>
-      (await readBody(page)).includes('/media/'),
-    )
-    await page.keyboard.type('One [pixel]')
-    await page.keyboard.press('Backspace')
-    await page.keyboard.press('Control+s')
-    await waitForSaveStatus(page, 'Saved')
-    expect((await fixture.readPost(post.id)).body).toContain('![One \\[pixel](/media/')
-    await page.getByLabel('Alt text for pixel.png').fill('One pixel')
-    await page.keyboard.press('Enter')
-    await page.keyboard.type('Below.')
-    expect(await readBody(page)).toMatch(
-      /^First paragraph\.\n\n!\[One pixel\]\(\/media\/pixel-[0-9a-v]{12}\.png\)\n\nBelow\.\n\nSecond/,
-    )
-    const paste = (type: string, bytes: string, event: string): Promise<void> =>
-      page.evaluate(`{
-        const data = new DataTransfer()
-        const bytes = Uint8Array.from(atob('${bytes}'), (c) => c.charCodeAt(0))
-        data.items.add(new File([bytes], 'a [file].${type.split('/')[1]}', { type: '${type}' }))
-        const how = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data }
-        const body = document.querySelector('#body')
-        body.dispatchEvent(${event})
-      }`)
-    await placeCaretAfter(page, 'Third paragraph.\n')
-    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
-    await until(
-      'both images are inserted',
-      30_000,
-      async () => (await readBody(page)).split('/media/').length === 3,
-    )
-    await page.keyboard.press('Enter')
-    await paste('image/png', btoa('<script>alert(1)</script>'), "new DragEvent('drop', how)")
-    const rejected = page.locator('.uploads li')
-    await rejected.getByText('Unsupported file type. Choose an image').waitFor()
-    await rejected.getByRole('button', { name: 'Skip this file' }).click()
-    expect(await rejected.count()).toBe(0)
-    await page.click('#preview')
-    await page.frameLocator('iframe').locator('img[alt="One pixel"][width="1"]').waitFor()
-    // A save during a slow upload includes the image.
-    let finishUpload = (): void => undefined
-    const upload = new Promise<void>((resolve) => (finishUpload = resolve))
-    await page.route('**/admin/media', async (route) => {
-      await upload
-      await setTimeout(1_000)
-      await route.continue()
-    })
-    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
-    await page.keyboard.press('Control+s')
-    for (let polls = 0; polls < 2; polls++) await page.waitForResponse('**/sync')
-    expect(await page.locator('#kept').textContent()).toBe('Saving…')
-    finishUpload()
-    await waitForSaveStatus(page, 'Saved')
-    expect((await fixture.readPost(post.id)).body.split('/media/')).toHaveLength(4)
-    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
-    const altPrompts = page.getByLabel('Alt text for')
-    await altPrompts.nth(1).waitFor({ state: 'attached' })
-    expect(
-      await page.locator('.asked:visible').count(),
-      'only one alt text prompt is visible',
-    ).toBe(1)
-    await altPrompts.first().press('Enter')
-    expect(
-      await page.locator('.asked input:focus').count(),
-      'the focus moves to the next prompt',
-    ).toBe(1)
-    await placeCaretAfter(page, 'Second paragraph.\n')
-    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
-    await page.keyboard.type('Who writes on', { delay: 150 })
-    await page.keyboard.type(' goes on.')
-    expect(await readBody(page)).toContain('Who writes on goes on.')
-  })
-
   test('drops an empty trailing list item on save but keeps one with content', async () => {
     ann = await fixture.signedInContext(browser, 'ann')
     const { id } = await fixture.post({ title: 'Packed', body: '' })
@@ -411,68 +320,6 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect([saved.relations, saved.body.includes('One word.')]).toEqual([relations, true])
   })
 
-  test('generates Markdown for lists, tables, links and pasted HTML, with undo', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await edit(ann, (await fixture.post({ title: 'No signs', body: '' })).id)
-    const keys = page.keyboard
-    const press = (name: string): Promise<void> =>
-      page.getByRole('button', { name, exact: true }).click()
-    const paste = (data: Readonly<Record<string, string>>): Promise<void> =>
-      page.evaluate(`{
-        const clipboardData = new DataTransfer()
-        for (const [type, text] of Object.entries(${JSON.stringify(data)})) clipboardData.setData(type, text)
-        const how = { bubbles: true, cancelable: true, clipboardData }
-        document.querySelector('#body').dispatchEvent(new ClipboardEvent('paste', how))
-      }`)
-    await page.locator('#title').press('Tab')
-    await press('List')
-    for (const each of ['rope', 'Enter', 'sail', 'Enter']) {
-      await (each === 'Enter' ? keys.press(each) : keys.type(each))
-    }
-    // The table replaces the empty list item.
-    await press('Table')
-    for (const each of ['Day', 'Wind', 'Monday', '4']) {
-      await keys.type(each)
-      if (each !== '4') await keys.press('Tab')
-    }
-    await keys.press('Enter')
-    await keys.press('Enter')
-    const listAndTable = '- rope\n- sail\n\n| Day | Wind |\n| --- | --- |\n| Monday | 4 |\n\n\n'
-    expect(await readBody(page)).toBe(listAndTable)
-    await keys.type('the tide')
-    await keys.press('Shift+Home')
-    await paste({ 'text/plain': 'https://tides.example/a' })
-    await keys.press('Enter')
-    const linked = `${listAndTable.trimEnd()}\n\n[the tide](https://tides.example/a)\n\n\n`
-    expect(await readBody(page)).toBe(linked)
-    await paste({ 'text/plain': 'Way\nWe left', 'text/html': '<h2>Way</h2><p>We <b>left</b></p>' })
-    await until('the paste is converted to Markdown', 30_000, async () =>
-      (await readBody(page)).includes('## Way'),
-    )
-    await keys.type('.')
-    expect(await readBody(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left.**\n`)
-    await keys.press('Control+z')
-    await keys.press('Control+z')
-    expect(await readBody(page)).toContain('Way  \nWe left')
-    // Word and LibreOffice paste `file:` image URLs that the page cannot read. The heading becomes the title.
-    await page.locator('#title').fill('')
-    await page.locator('#body').focus()
-    await keys.press('Control+a')
-    const digits = Buffer.from(pixelPng, 'base64').toString('hex')
-    const file = 'src="file:///C:/Temp/clip_image001.png"'
-    await paste({
-      'text/plain': 'At sea Harbour Boats Home',
-      'text/html': `<h1>At sea</h1><p>Harbour</p><p><img ${file} alt="The pier"></p><ul><li>Boats <img src="data:image/png;base64,${pixelPng}"></li></ul><p>Home</p><p><img ${file}></p>`,
-      'text/rtf': `{\\rtf1 ${`{\\*\\shppict{\\pict\\picw1\\pngblip\\bliptag7{\\*\\blipuid 5b7e}\n${digits}}}{\\nonshppict{\\pict\\wmetafile8 01}}`.repeat(2)}}`,
-    })
-    await until('all images are inserted', 30_000, async () =>
-      /^Harbour\n\n!\[The pier\]\(\/media\/.*\)\n\n- Boats !\[\]\(\/media\/.*\)\n\nHome\n\n!\[\]\(\/media\/.*\)\n/.test(
-        await readBody(page),
-      ),
-    )
-    expect(await page.locator('#title').inputValue()).toBe('At sea')
-  })
-
   test('styles Markdown in the theme’s typeface without violating the CSP', async () => {
     const { look } = await fixture.blog.settings()
     await fixture.blog.changeSettings({ look: { ...look, fonts: 'book' } }, 'ann')
@@ -497,24 +344,6 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     ])
     expect(problems).toEqual({ errors: [], foreign: [] })
     await fixture.blog.changeSettings({ look }, 'ann')
-  })
-
-  test('adds a cover image from the settings, previews it inline and removes it', async () => {
-    ann = await fixture.signedInContext(browser, 'ann')
-    const page = await edit(ann, (await fixture.post({ title: 'Cover', body: text })).id)
-    const buffer = Buffer.from(pixelPng, 'base64')
-    await page.setInputFiles('#settings [type=file]', {
-      name: 'pixel.png',
-      mimeType: 'image/png',
-      buffer,
-    })
-    await page.waitForFunction(
-      () => document.querySelector<HTMLImageElement>('.md-image img')?.naturalWidth === 1,
-    )
-    expect(await readBody(page)).toMatch(/^!\[\]\(\/media\/\S+\)\n\nFirst/)
-    await page.getByRole('button', { name: 'Remove' }).click()
-    expect(await readBody(page)).toBe(text)
-    expect(await page.textContent('.words')).toBe('6 words')
   })
 
   test('opens a very long post as Markdown, renders only part of it, and finds text in the rest', async () => {

@@ -37,7 +37,11 @@ export function showFormula(element: Element, markdown: string, fallback = ''): 
 }
 
 export function createFormulaPreview() {
-  const element = createElement('div', { className: 'formula-preview', hidden: true })
+  const element = createElement('div', {
+    className: 'formula-preview',
+    contentEditable: 'false',
+    hidden: true,
+  })
   /** @param tex - undefined hides the preview. */
   function update(tex: string | undefined): void {
     element.hidden = tex === undefined

@@ -59,11 +59,13 @@ function preserveLines(text: string): string {
       const isCode = isVerbatim(offset - 1)
       const newline = index === 0 ? '' : '\n'
       offset += line.length + 1
-      isInList ||= listMarker.test(line)
+      const content = line.replace(/^[> ]+/, '')
+      isInList ||= listMarker.test(content)
       const isDivider = divider.test(line)
-      const isProse = !isCode && !isInList && !isDivider && !blockSyntax.test(line)
+      const isProse =
+        !isCode && !isInList && !isDivider && content !== '' && !blockSyntax.test(content)
       const continues = followsProse
-      followsProse = isProse && !line.endsWith('\\') && line.trim() !== ''
+      followsProse = isProse && !line.endsWith('\\')
       if (continues && isDivider && !isCode && !hasUnderlinedHeadings) return `\n\n${line}`
       if (!continues || !isProse || isWrapped) return newline + line
       return `  \n${expandTabs(line).replace(/^ +(?=[^\s>])/, ({ length }) => '&nbsp;'.repeat(length))}`

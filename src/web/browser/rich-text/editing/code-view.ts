@@ -55,8 +55,8 @@ export const createCodeView: NodeViewConstructor = (node, view, getPosition, dec
   const block = createBlock('code-block', `${labels.codeLanguageKey} ${labels.leaveBlockKey}`)
   const field = createLanguageField(view, getPosition)
   const preview = createFormulaPreview()
-  const controls = createControls(field, preview.element)
-  block.dom.append(controls)
+  const controls = createControls(field)
+  block.dom.append(preview.element, controls)
   return createNodeView(node, decorations, {
     ...block,
     controls,

@@ -36,7 +36,9 @@ export function createNodeView(
       return true
     },
     stopEvent: ({ target }) => isInControls(target),
-    ignoreMutation: ({ target, type }) => type === 'attributes' || isInControls(target),
+    ignoreMutation: ({ target, type }) =>
+      type === 'attributes' ||
+      (target !== dom && !target.contains(contentDOM) && !contentDOM.contains(target)),
   }
 }
 

@@ -1,0 +1,225 @@
+/** What is pasted, dropped, uploaded or edited in a dialog, in both modes of the editor. */
+
+import type { Browser, Page, Route } from 'playwright-core'
+import sharp from 'sharp'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+
+import {
+  closeContext,
+  startBlogFixture,
+  waitForSaveStatus,
+  type BlogFixture,
+} from './blog-fixture.ts'
+import { axeViolations, collectPageProblems, hasBrowser, openBrowser } from './chromium.ts'
+import {
+  dropFile,
+  placeCaretAfter,
+  readBody,
+  selectText,
+  switchMode,
+  useTool,
+} from './editor-body.ts'
+
+async function createImage(background: string) {
+  const image = sharp({ create: { width: 300, height: 100, channels: 3, background } })
+  return { name: `${background}.png`, mimeType: 'image/png', buffer: await image.png().toBuffer() }
+}
+
+const [red, blue] = await Promise.all([createImage('red'), createImage('blue')])
+const dataUrl = `data:image/png;base64,${red.buffer.toString('base64')}`
+const modes = ['rich text', 'Markdown']
+
+function paste(page: Page, data: Record<string, string> | typeof red): Promise<void> {
+  const additions = Buffer.isBuffer(data.buffer)
+    ? [`new File([new Uint8Array([${data.buffer.join()}])], '${data.name}')`]
+    : Object.entries(data).map(([type, text]) => `${JSON.stringify(text)}, 'text/${type}'`)
+  return page.evaluate(`{
+    const clipboardData = new DataTransfer()
+    ${additions.map((each) => `clipboardData.items.add(${each})`).join(';')}
+    document.querySelector('#body').dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData }))
+  }`)
+}
+
+/** Shortens `/media/red-HASH.png` to `red`. */
+const shorten = (body: string): string =>
+  body.replace(/\/media\/(\w+)-[0-9a-v]{12}\.png/g, '$1').trimEnd()
+
+async function expectBody(page: Page, expected: string): Promise<void> {
+  await expect.poll(async () => shorten(await readBody(page)), { timeout: 20_000 }).toBe(expected)
+}
+
+/** Holds the next request until the returned function is called. */
+async function holdRequest(page: Page, path: string): Promise<() => Promise<void>> {
+  let hold: (route: Route) => void
+  const held = new Promise<Route>((resolve) => (hold = resolve))
+  await page.route(`**${path}`, (route) => hold(route), { times: 1 })
+  return async () => (await held).continue()
+}
+
+describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+
+  async function edit(body: string, mode?: string) {
+    const post = await fixture.post({ title: 'Trip', body })
+    const context = await fixture.signedInContext(browser, 'ann')
+    onTestFinished(() => closeContext(context))
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${post.id}`)
+    if (mode === 'Markdown') await switchMode(page)
+    await placeCaretAfter(page, body)
+    return { page, post, keys: page.keyboard }
+  }
+
+  test.each(modes)('uploads files and covers without taking the focus, in %s', async (mode) => {
+    const { page, post, keys } = await edit('One.\n\nTwo.', mode)
+    for (const file of [red, blue]) await page.setInputFiles('#settings [type=file]', file)
+    await expectBody(page, '![](blue)\n\nOne.\n\nTwo.')
+    await page.getByRole('button', { name: 'Remove' }).click()
+    expect(await readBody(page)).toBe(post.body)
+
+    await placeCaretAfter(page, 'One.')
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), useTool(page, 'Image')])
+    await chooser.setFiles([red, blue])
+    await expect.poll(() => readBody(page), { timeout: 20_000 }).toContain('blue')
+    await keys.type('Below.')
+    const start = 'One.\n\n![](red)\n\n![](blue)\n\nBelow.\n\nTwo.'
+    await expectBody(page, start)
+
+    await dropFile(page, 'Two.', 'a.png', Buffer.from('<script>alert(1)</script>'))
+    await page.locator('.uploads').getByText('Unsupported file type. Choose an image').waitFor()
+    await page.getByRole('button', { name: 'Skip this file' }).click()
+    expect(await page.locator('.uploads li').count()).toBe(0)
+
+    // A save waits for a slow upload, which follows a co-author's edit.
+    const finishUpload = await holdRequest(page, '/admin/media')
+    await paste(page, red)
+    await keys.type('Later.')
+    await keys.press('Control+s')
+    await fixture.change(post, { body: `Day ${post.body}` }, 'ben')
+    await page.locator('#body').getByText('Day One.').waitFor()
+    expect(await page.textContent('#kept')).toBe('Saving…')
+    await finishUpload()
+    await waitForSaveStatus(page, 'Saved')
+    expect(shorten((await fixture.readPost(post.id)).body)).toBe(
+      `Day ${start}\n\n![](red)\n\nLater.`,
+    )
+  })
+
+  test.each(modes)('converts pasted HTML and uploads its images, in %s', async (mode) => {
+    const { page, keys } = await edit('Start.\n\n', mode)
+    const problems = collectPageProblems(page, fixture.url)
+    const finishConversion = await holdRequest(page, '/admin/pasted')
+    await paste(page, { plain: 'We left', html: 'We <span style="font-weight:700">left</span>' })
+    await keys.type(' at')
+    await finishConversion()
+    await expectBody(page, 'Start.\n\nWe **left** at')
+    await keys.type(' noon\n- rope')
+    expect(await readBody(page)).toContain('** at noon')
+
+    // Word pastes `file:` URLs that the page cannot read. The heading becomes the title.
+    await page.fill('#title', '')
+    await page.locator('#body').press('Control+a')
+    await paste(page, {
+      plain: 'At sea\n\nBoats',
+      html: `<h1>At sea</h1><p><img src="file:///C:/a.png" alt="blue"></p><ul><li>Boats <img alt="red" src="${dataUrl}"></li></ul>`,
+      rtf: `{\\rtf1 {\\*\\shppict{\\pict\\picw1\\pngblip\\bliptag7{\\*\\blipuid 5b7e}\n${blue.buffer.toString('hex')}}}{\\nonshppict{\\pict\\wmetafile8 01}}}`,
+    })
+    await expectBody(page, '![blue](blue)\n\n- Boats ![red](red)')
+    expect(await page.inputValue('#title')).toBe('At sea')
+    await keys.press('Control+z')
+    await expectBody(page, 'At sea\n\nBoats')
+    expect(problems.errors).toEqual([])
+  })
+
+  test('pastes plain text while offline, converts it on retry, and reports an unreadable image', async () => {
+    const { page } = await edit('')
+    await page.route('**/admin/pasted', (route) => route.abort(), { times: 1 })
+    const html = `<figure><img alt="red" src="${dataUrl}"><figcaption>By <i>Jo</i></figcaption></figure><img src="file:///a.png">`
+    await paste(page, { plain: 'By Jo', html })
+    await expectBody(page, 'By Jo')
+    await page.getByRole('button', { name: 'Try again' }).click()
+    await expectBody(page, '![red](red "By Jo")')
+    await page.getByText('Some images could not be pasted').waitFor()
+  })
+
+  test('pastes paragraphs into a list as items, and cells into a table', async () => {
+    const { page, keys } = await edit('- a')
+    await keys.press('Enter')
+    await paste(page, { plain: 'b [1]\n\nm2', html: '<p><b>b</b> [1]</p><p>m<sup>2</sup></p>' })
+    await page.locator('#body sup').waitFor()
+    expect(await page.locator('#body li').allTextContents()).toEqual(['a', 'b [1]', 'm2'])
+    await keys.press('Enter')
+    // The table replaces the empty item.
+    await useTool(page, 'Insert', 'Table')
+    await paste(page, { plain: 'Day\tWind\tSky\nMon\t4\tClear\n' })
+    expect(await readBody(page)).toContain(
+      '</sup>\n\n| Day | Wind | Sky |\n| --- | --- | --- |\n| Mon | 4 | Clear |',
+    )
+  })
+
+  test.each(modes)('edits a link while a co-author changes the text, in %s', async (mode) => {
+    const { page, post, keys } = await edit('Start.\n\nSee [the mill](/old).', mode)
+    await placeCaretAfter(page, 'the m')
+    if (mode === 'Markdown') await keys.press('Control+k')
+    else await page.locator('.link-tooltip', { hasText: '/old' }).getByText('Edit').click()
+    await keys.type('no such\n')
+    await page.getByText('Must be a URL').waitFor()
+    await fixture.change(post, { body: `A new ${post.body}` }, 'ben')
+    await page.locator('#body').getByText('A new').waitFor()
+    await keys.press('Control+a')
+    await keys.type('example.org\n')
+    expect(await readBody(page)).toBe('A new Start.\n\nSee [the mill](https://example.org).')
+    for (const key of ['Control+k', 'Escape', 'Control+k']) await keys.press(key)
+    await page.getByRole('dialog').getByText('Remove').click()
+    await selectText(page, 'mill')
+    await paste(page, { plain: 'https://example.org/b' })
+    expect(await readBody(page)).toContain('See the [mill](https://example.org/b).')
+  })
+
+  test('edits an image together with a co-author, restores it with Undo, and moves it', async () => {
+    const { page, post, keys } = await edit('![Loaf](/media/a.png)\n\nText')
+    await page.locator('.caption').click()
+    await keys.type('Fresh')
+    await fixture.change(post, { body: post.body.replace('Loaf', 'Rye') }, 'ben')
+    await page.locator('#body [alt=Rye]').waitFor()
+    await keys.press('Enter')
+    const image = '![Rye](/media/a.png "Fresh")'
+    await placeCaretAfter(page, '\n\n')
+    for (const key of ['Backspace', 'Backspace']) await keys.press(key)
+    await expectBody(page, 'Text')
+    await keys.press('Control+z')
+    await expectBody(page, `${image}\n\nText`)
+    await placeCaretAfter(page, '\n\n')
+    for (const key of ['Backspace', 'Control+x']) await keys.press(key)
+    await placeCaretAfter(page, 'Text')
+    await keys.press('Control+v')
+    await expectBody(page, `Text\n\n${image}`)
+  })
+
+  test('adds, typesets and edits formulas, and adds an embed card', async () => {
+    const { page, keys } = await edit('')
+    await useTool(page, 'Insert', 'Formula')
+    await keys.type('a^2\nSo ')
+    await useTool(page, 'Insert', 'Formula')
+    await keys.type('x\n')
+    await page.locator('#body .formula-preview msup').waitFor()
+    await page.locator('.formula math').click()
+    await keys.type('_1\n')
+    await useTool(page, 'Insert', 'Embed')
+    await keys.type('vimeo.com\n')
+    await page.getByText('cannot be embedded').waitFor()
+    await keys.type('/1\nEnd')
+    await page.locator('.embed-card[data-name="Video on Vimeo"]').waitFor()
+    await expectBody(page, '```math\na^2\n```\n\nSo $$x_1$$\n\nhttps://vimeo.com/1\n\nEnd')
+    expect(await axeViolations(page)).toEqual([])
+  })
+})
