@@ -12,8 +12,11 @@ function moveFocus(
 ): void {
   const visible = listVisible(items)
   const current = visible.findIndex((item) => item === event.target)
-  const index = { [previous]: current - 1, [next]: current + 1, Home: 0, End: -1 }[event.key]
-  if (current === -1 || index === undefined) return
+  if (current === -1 && event.target !== event.currentTarget) return
+  const index = { [previous]: Math.max(current, 0) - 1, [next]: current + 1, Home: 0, End: -1 }[
+    event.key
+  ]
+  if (index === undefined) return
   event.preventDefault()
   visible.at(index % visible.length)?.focus()
 }
@@ -42,7 +45,11 @@ export function attachMenu(
   items: readonly HTMLElement[],
   onCancel: () => void,
 ): HTMLElement {
-  const menu = createElement('div', { role: 'menu', ariaLabel: button.ariaLabel }, ...items)
+  const menu = createElement(
+    'div',
+    { role: 'menu', tabIndex: -1, ariaLabel: button.ariaLabel },
+    ...items,
+  )
   const wrapper = createElement('div', { className: 'tool-menu' }, button, menu)
   const setOpen = (isOpen: boolean): void => {
     menu.hidden = !isOpen
@@ -52,7 +59,12 @@ export function attachMenu(
   setOpen(false)
   for (const item of items) item.tabIndex = -1
   button.ariaHasPopup = 'menu'
-  button.addEventListener('click', () => (menu.hidden ? setOpen(true) : onCancel()))
+  button.addEventListener('click', ({ detail }) => {
+    if (menu.hidden) setOpen(true)
+    else onCancel()
+    // A pointer preselects no item.
+    if (detail > 0) menu.focus({ preventScroll: true })
+  })
   button.addEventListener('keydown', (event) => {
     if (event.key !== 'ArrowDown') return
     event.preventDefault()

@@ -108,11 +108,10 @@ export async function toggleMode(): Promise<void> {
   const toMarkdown = body.view.richText !== undefined
   showHint('')
   if (toMarkdown && markdownBundle === undefined) await loadMarkdownBundle()
-  // At the top of the page, the title and the toolbar stay in place instead.
-  const restoreCaret = scrollY > 0 ? saveCaretPosition() : undefined
+  const restoreCaret = saveCaretPosition()
   const hasSwitched = toMarkdown ? showMarkdown() : showRichText()
   if (hasSwitched) storeValues('localStorage', storageKey, { isOn: String(toMarkdown) })
-  restoreCaret?.()
+  restoreCaret()
 }
 
 /** The Math setting decides whether dollar signs delimit formulas. */

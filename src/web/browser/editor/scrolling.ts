@@ -1,5 +1,6 @@
 /** Keeps the caret's line steady, and clear of the sticky bars. */
 
+import { requireElement } from '../shared/dom.ts'
 import { body } from './body.ts'
 
 export function measureStickyBars(): number {
@@ -11,7 +12,9 @@ export function measureStickyBars(): number {
 
 /** @returns a function that scrolls a visible caret back to where it is now on the screen, or else just below the bars. */
 export function saveCaretPosition(): () => void {
-  const before = body.view.measureCaretTop()
+  // Until the top bar sticks, scrolling would move its buttons.
+  const isStuck = requireElement('.writing-bar', Element).getBoundingClientRect().top < 1
+  const before = isStuck ? body.view.measureCaretTop() : undefined
   return () => {
     if (!body.hasFocus || before === undefined || before < 0 || before > innerHeight) return
     if (body.view.measureCaretTop() === undefined) body.view.scrollToCaret()
