@@ -8,7 +8,7 @@ import {
   type Transaction,
 } from 'prosemirror-state'
 import { Mapping, ReplaceStep } from 'prosemirror-transform'
-import type * as Y from 'yjs'
+import * as Y from 'yjs'
 
 import type { TextChange } from '../shared/text-change.ts'
 import { columnAlignment } from './column-alignment.ts'
@@ -25,7 +25,7 @@ import {
   type SourceMap,
 } from './markdown/source-map.ts'
 import { writeEdit } from './markdown/write-edit.ts'
-import { patchDocument } from './patch.ts'
+import { keepTypingFormat, patchDocument } from './patch.ts'
 
 interface Options {
   readonly text: Y.Text
@@ -72,6 +72,7 @@ function isTyping(transaction: Transaction, { selection }: EditorState): boolean
 export class RichTextBinding {
   state: EditorState
   readonly #options: Options
+  readonly #undoSelections = new WeakMap<object, readonly Y.RelativePosition[]>()
   #map: SourceMap
   #held: HeldChanges | undefined
   #isFollowing = false
@@ -149,14 +150,14 @@ export class RichTextBinding {
   }
 
   #write(transaction: Transaction, state: EditorState, mapping: Mapping): void {
-    const { text, onReject } = this.#options
+    const { text, undoManager, onReject } = this.#options
     const written = writeEdit(this.#map, { before: this.state.doc, after: state.doc, mapping })
     if (written === undefined) {
       onReject()
       return
     }
     const { changes, map, isExact } = written
-    this.#groupUndoSteps(transaction)
+    const selection = this.#groupUndoSteps(transaction) ? this.#anchorSelection() : undefined
     this.state = state
     this.#map = map
     if (!isExact) {
@@ -173,17 +174,41 @@ export class RichTextBinding {
         text.insert(from, insert)
       }
     }, this)
+    const step = undoManager.undoStack.at(-1)
+    if (step && selection && changes.length > 0) this.#undoSelections.set(step, selection)
   }
 
-  /** Makes each command and paste a separate undo step, and a composition a single one however long it takes. */
-  #groupUndoSteps(transaction: Transaction): void {
+  /**
+   * Makes each command and paste a separate undo step, and a composition a single one however long it takes.
+   *
+   * @returns whether the transaction starts a step.
+   */
+  #groupUndoSteps(transaction: Transaction): boolean {
     const { undoManager } = this.#options
+    const last = this.#lastEdit
     const composition: unknown = transaction.getMeta('composition')
-    const edit = { isTyping: isTyping(transaction, this.state), composition }
-    if (composition !== undefined && composition === this.#lastEdit?.composition)
+    this.#lastEdit = { isTyping: isTyping(transaction, this.state), composition }
+    if (composition !== undefined && composition === last?.composition)
       undoManager.lastChange = Infinity
-    else if (!edit.isTyping || !this.#lastEdit?.isTyping) undoManager.stopCapturing()
-    this.#lastEdit = edit
+    else if (!this.#lastEdit.isTyping || !last?.isTyping) undoManager.stopCapturing()
+    return undoManager.lastChange === 0
+  }
+
+  #anchorSelection(): Y.RelativePosition[] {
+    const { anchor, head } = this.state.selection
+    return [anchor, head].map((position) =>
+      Y.createRelativePositionFromTypeIndex(this.#options.text, this.toOffset(position), -1),
+    )
+  }
+
+  /** The selection before the step that is being undone, or else the end of its changes. */
+  #findUndoSelection(changes: Changes): Offsets {
+    const { currStackItem, doc } = this.#options.undoManager
+    const stored = (currStackItem && this.#undoSelections.get(currStackItem)) ?? []
+    const [anchor = findChangesEnd(changes), head = anchor] = stored.map(
+      (position) => Y.createAbsolutePositionFromRelativePosition(position, doc)?.index,
+    )
+    return [anchor, head]
   }
 
   readonly #observe = (event: Y.YTextEvent, { origin }: Y.Transaction): void => {
@@ -222,12 +247,8 @@ export class RichTextBinding {
         : undefined
     this.#map = readChanges({ ...this.#map, pin: this.#map.pin ?? blankLine }, changes)
     const patch = this.#createPatch()
-    if (isUndo) patch.scrollIntoView()
-    // Undoing a format keeps the selection.
-    if (isUndo && patch.doc.content.size !== patch.before.content.size) {
-      const end = findChangesEnd(changes)
-      this.#select(patch, [end, end])
-    } else this.#restoreSelection(patch, offsets)
+    if (isUndo) this.#select(patch.scrollIntoView(), this.#findUndoSelection(changes))
+    else this.#restoreSelection(patch, offsets)
     this.#follow(patch)
   }
 
@@ -271,13 +292,7 @@ export class RichTextBinding {
   }
 
   #follow(patch: Transaction): void {
-    const { storedMarks, selection } = this.state
-    // The Markdown does not record that the space before the caret is bold.
-    const { nodeBefore } = selection.$head
-    const spaceMarks =
-      nodeBefore?.text?.endsWith(' ') && nodeBefore.marks.length > 0 ? nodeBefore.marks : null
-    if (storedMarks) patch.setStoredMarks(storedMarks)
-    else if (spaceMarks && selection.empty) patch.ensureMarks(spaceMarks)
+    keepTypingFormat(patch, this.state)
     this.#isFollowing = true
     try {
       this.state = this.state.apply(patch)

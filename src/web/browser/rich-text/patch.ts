@@ -2,6 +2,7 @@
 
 import { diffArrays } from 'diff'
 import type { Node } from 'prosemirror-model'
+import type { EditorState, Transaction } from 'prosemirror-state'
 import type { Transform } from 'prosemirror-transform'
 
 import { getMarkupKey, isEquivalent, listInlineKeys } from './markdown/compare.ts'
@@ -75,4 +76,19 @@ export function patchDocument(transform: Transform, target: Node): void {
   // ProseMirror adds blocks if an intermediate step would be invalid, such as a list item without its paragraph.
   if (!isEquivalent(transform.doc, target))
     transform.replaceWith(0, transform.doc.content.size, target.content)
+}
+
+/** The Markdown records neither a format that was just turned on, nor that the space after a bold word is bold too. */
+export function keepTypingFormat(
+  patch: Transaction,
+  { selection, storedMarks }: EditorState,
+): void {
+  const { $head, head } = patch.selection
+  const space = selection.$head.nodeBefore
+  if (space?.text?.endsWith(' ') && $head.nodeBefore?.text === ' ') {
+    const wordMarks = patch.doc.resolve(head - 1).nodeBefore?.marks ?? []
+    for (const mark of wordMarks)
+      if (mark.type.isInSet(space.marks)) patch.addMark(head - 1, head, mark)
+  }
+  if (storedMarks) patch.setStoredMarks(storedMarks)
 }

@@ -72,6 +72,11 @@ function defineEmphasis(tag: string, alias: string): MarkSpec {
   }
 }
 
+/** A format that Markdown can express only as HTML. It has no command that ends it, so typing does not extend it. */
+function defineElement(tag: string): MarkSpec {
+  return { inclusive: false, toDOM: () => [tag, 0], parseDOM: [{ tag: `${tag}:not([class])` }] }
+}
+
 export const schema = new Schema({
   nodes: {
     doc: { content: '(block | source | footnote)+' },
@@ -218,6 +223,12 @@ export const schema = new Schema({
     strong: defineEmphasis('strong', 'b'),
     em: defineEmphasis('em', 'i'),
     del: defineEmphasis('del', 's'),
+    sup: defineElement('sup'),
+    sub: defineElement('sub'),
+    u: defineElement('u'),
+    kbd: defineElement('kbd'),
+    mark: defineElement('mark'),
+    small: defineElement('small'),
     code: { code: true, toDOM: () => ['code', 0], parseDOM: [{ tag: 'code' }] },
   },
 })

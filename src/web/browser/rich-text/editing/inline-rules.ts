@@ -5,7 +5,7 @@ import type { Mark, MarkType } from 'prosemirror-model'
 import type { Transaction } from 'prosemirror-state'
 
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
-import { marks, nodes } from '../schema.ts'
+import { marks, nodes, schema } from '../schema.ts'
 import { addReference } from './footnotes.ts'
 import { createRule, type RuleEdit } from './rule.ts'
 
@@ -110,9 +110,8 @@ const convertFormula: RuleEdit = (tr, [typed], from, to) => {
 
 const convertTags: RuleEdit = (tr, [, name = ''], from, to) => {
   const [opening, closing] = [`<${name}>`, `</${name}>`]
-  tr.replaceWith(to - closing.length, to, nodes.inlineSource.create({ source: closing }))
-  tr.replaceWith(from, from + opening.length, nodes.inlineSource.create({ source: opening }))
-  return true
+  tr.addMark(from, to, schema.mark(name))
+  return tr.delete(to - closing.length, to).delete(from, from + opening.length).docChanged
 }
 
 export const inlineRules: readonly InputRule[] = [

@@ -95,7 +95,7 @@ export function parseRange(
   }
   addUnreadLines(source.length)
   const isEmptyPost = range.from === 0 && blocks.length === 0
-  if (range.to === text.length && (isEmptyPost || source.endsWith('\n\n')))
+  if (range.to === text.length && (isEmptyPost || (source || text).endsWith('\n\n')))
     blocks.push(createEmptyParagraph(source.length))
   return { blocks: blocks.map((block) => moveBlock(block, range.from)), definitions }
 }

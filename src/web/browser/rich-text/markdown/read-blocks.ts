@@ -34,7 +34,7 @@ function readTextBlock(
   else if (text !== '') {
     // The lexer drops the space that an author has just typed. In a cell, most spaces are padding.
     content.push(...readInline(scanner, tokens))
-    const raw = scanner.peek(type === nodes.cell ? / (?= \|)/y : / +(?=\n|$)/y)
+    const raw = scanner.peek(type === nodes.cell ? / (?= \|)/y : /[^\S\n]+(?=\n|$)/y)
     content.push(...readInline(scanner, [{ type: 'text', raw }]))
   }
   scanner.addUnit()

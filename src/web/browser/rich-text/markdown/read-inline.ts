@@ -18,6 +18,12 @@ const tagMarks: Partial<Record<string, MarkType>> = {
   '<del>': marks.del,
   '<s>': marks.del,
   '<code>': marks.code,
+  '<sup>': marks.sup,
+  '<sub>': marks.sub,
+  '<u>': marks.u,
+  '<kbd>': marks.kbd,
+  '<mark>': marks.mark,
+  '<small>': marks.small,
 }
 
 export const toClosingTag = (tag: string): string => tag.replace('<', '</')

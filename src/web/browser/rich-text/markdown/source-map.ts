@@ -71,7 +71,9 @@ function mapPin(pin: Pin | undefined, changes: Changes, text: string): Pin | und
   const from = mapOffset(pin.from, changes, true)
   const lines = expandToLines(text, { from, to: Math.max(from, mapOffset(pin.to, changes)) })
   const isReplaced = changes.some((change) => change.from < pin.from && change.to >= pin.to)
-  return isReplaced || (!pin.isSource && lines.from < lines.to) ? undefined : { ...pin, ...lines }
+  const isBlank = lines.from === lines.to
+  const wasBlank = pin.from === pin.to
+  return isReplaced || isBlank !== wasBlank ? undefined : { ...pin, ...lines }
 }
 
 /** Includes a neighbour on each side, because a change can join blocks. */

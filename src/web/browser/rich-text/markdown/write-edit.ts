@@ -60,8 +60,9 @@ function findEditedTextBlock(
   return old.sameMarkup(edited) ? findEditedTextBlock(old, edited, position + 1) : undefined
 }
 
+/** Punctuation alone, or white space at the start, can mean something else after a list marker. */
 const isProse = (node: Node): boolean =>
-  node.type === nodes.paragraph && /[\p{L}\d]/u.test(node.textContent)
+  node.type === nodes.paragraph && /^(?!\s)[^]*[\p{L}\d]/u.test(node.textContent)
 
 /**
  * Writes an edit within one source block or paragraph, without reading its surroundings. A list is a single top-level

@@ -108,6 +108,7 @@ class InlineWriter {
 
   /** Emphasis cannot start or end with white space, and code cannot contain other marks. */
   #findLongestSpan(from: number, limit: number, open: Marks): Span | undefined {
+    if (this.#fixedSpaces.has(from)) return undefined
     let longest: Span | undefined
     for (const mark of this.#listUnopened(from, open)) {
       for (let at = from; at < limit; at++) {
@@ -134,6 +135,7 @@ class InlineWriter {
       const padding = /^`|`$|^ .*\S.* $/.test(code) ? ' ' : ''
       return [fence + padding, padding + fence]
     }
+    if (!isEmphasis(mark)) return tags
     const { spelling } = getAttributes(mark)
     if (spelling?.startsWith('<')) return [spelling, toClosingTag(spelling)]
     const canFlank = this.#canFlank(from, from - 1, open) && this.#canFlank(to - 1, to, open)
@@ -176,8 +178,8 @@ class InlineWriter {
     if (node.type !== nodes.lineBreak) return this.#escapePipes(node.textContent)
     if (this.#block !== 'paragraph' || this.#style >= styles.html || at >= this.#contentEnd)
       return '<br>'
-    // After a bare URL, the backslash would become part of it.
-    const canUseSpaces = this.#style === styles.escaped && /\S/.test(this.#text.charAt(at - 1))
+    // More Markdown dialects support two spaces than a backslash, but they work only directly after text.
+    const canUseSpaces = this.#style === styles.plain && /\S/.test(this.#text.charAt(at - 1))
     return `${canUseSpaces ? '  ' : '\\'}\n${this.#prefix}`
   }
 
@@ -194,6 +196,8 @@ class InlineWriter {
       const isTrimmed = isTrailing && (character !== ' ' || isPadding || usesReferences)
       return isTrimmed || this.#fixedSpaces.has(at) ? '&nbsp;' : character
     }
+    // The lexer trims other white space too, such as an ideographic space.
+    if (at >= this.#contentEnd) return toReference(character)
     if (usesReferences) {
       // A letter or digit next to `$x$` would make it a variable or a price.
       const touchesLeaf = text[at - 1] === leafCharacter || text[at + 1] === leafCharacter
