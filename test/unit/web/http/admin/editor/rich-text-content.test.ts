@@ -63,9 +63,9 @@ describe('pasted text', () => {
   })
 
   test.each([
-    ['keeps lines and stanzas', '', 'a\nb\n\nc', 'a\\\nb\n\nc'],
-    ['keeps indentation', '', 'a\n  b\n\n\tc', `a\\\n&nbsp;&nbsp;b\n\n${'&nbsp;'.repeat(4)}c`],
-    ['keeps the lines of verse with emphasis', '', 'a *b*\n  c', 'a *b*\\\n&nbsp;&nbsp;c'],
+    ['keeps lines and stanzas', '', 'a\nb\n\nc', 'a  \nb\n\nc'],
+    ['keeps indentation', '', 'a\n  b\n\n\tc', `a  \n&nbsp;&nbsp;b\n\n${'&nbsp;'.repeat(4)}c`],
+    ['keeps the lines of verse with emphasis', '', 'a *b*\n  c', 'a *b*  \n&nbsp;&nbsp;c'],
     ['keeps tags and labels visible', '', '<div>\n\n[Note]: x', '\\<div>\n\n\\[Note]: x'],
     [
       'keeps tags and labels visible in Markdown',
@@ -75,14 +75,14 @@ describe('pasted text', () => {
     ],
     ['has a divider below a line', '', 'a\n---\nb', 'a\n\n---\n\nb'],
     ['has a divider below a line of Markdown', '', '*a*\n---\nb', '*a*\n\n---\n\nb'],
-    ['has a list between lines', '', 'Buy:\n- a\n- b\nc\nd', 'Buy:\n\n- a\n- b\n\nc\\\nd'],
+    ['has a list between lines', '', 'Buy:\n- a\n- b\nc\nd', 'Buy:\n\n- a\n- b\n\nc  \nd'],
     ['has indented code', '', 'Run\n\n    npm ci', 'Run\n\n```\nnpm ci\n```'],
     ['has tab-separated cells', '', 'a\tb\nc\td\n', table('c')],
     ['keeps the asterisks of a product', '', '2*3*4', '2\\*3\\*4'],
     ['keeps the asterisks of a URL', '', 'https://a.example/2*3', 'https://a.example/2*3'],
     ['continues inline code', '`a‸b`', '2*3', '`a2*3b`'],
     ['does not continue a link', '[a](/x)', ' b', '[a](/x) b'],
-    ['stays in a quote', '> x', 'a\nb', '> xa\\\n> b'],
+    ['stays in a quote', '> x', 'a\nb', '> xa  \n> b'],
     ['adds only its first line to a heading', '## x', 'a\nb', '## xa\n\nb'],
     ['goes above a heading', '## ‸x', 'a\n\nb', 'a\n\nb\n\n## x'],
     ['stays in a cell', table('‸'), '- 1|\n- 2', table('1\\|<br>2')],

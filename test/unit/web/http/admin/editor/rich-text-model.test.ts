@@ -1,241 +1,297 @@
-/** Applies random edits to the editor and to a simple rich-text model, and compares the published HTML with the model. */
+/** Random edits in the rich-text editor, compared with the published page. */
 
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { toggleMark } from 'prosemirror-commands'
+import { Slice, type Node } from 'prosemirror-model'
+import { Plugin, type Command } from 'prosemirror-state'
+import {
+  addColumnAfter,
+  addRowBefore,
+  deleteColumn,
+  deleteRow,
+  setCellAttr,
+} from 'prosemirror-tables'
+import { describe, expect, it } from 'vitest'
 
-import { readLink, setLink } from '../../../../../../src/web/browser/markdown/links.ts'
-import { renderPostMarkdown } from '../../../../../../src/content/markdown/markdown.ts'
+import { isRemote } from '../../../../../../src/web/browser/rich-text/binding.ts'
+import {
+  insertCodeBlock,
+  insertDivider,
+  insertFootnote,
+  insertTable,
+} from '../../../../../../src/web/browser/rich-text/editing/commands.ts'
+import { isEquivalent } from '../../../../../../src/web/browser/rich-text/markdown/compare.ts'
+import {
+  parseMarkdown,
+  parseRange,
+} from '../../../../../../src/web/browser/rich-text/markdown/parse.ts'
+import { marks, nodes } from '../../../../../../src/web/browser/rich-text/schema.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+import { outlineDocument, outlinePage } from './outlines.ts'
 
-/** A character with its formats, a line break (`↵`), or the start of a block (`¶`) with the block's type. */
-interface Cell {
-  text: string
-  formats: string[]
-}
+const sourceBlocks = ['<!-- a remark -->', '[guide]: /guide']
 
-/** The editor never writes these as syntax, so the nth in the model is the nth in the source. */
-const visible = /[A-Z,?!é字😀]/gu
-const isVisible = (cell?: Cell): boolean => cell?.text.match(visible) != null
-const isBoundary = (cell?: Cell): boolean => cell === undefined || '¶↵'.includes(cell.text)
-const isEmphasis = (format: string): boolean => format === 'strong' || format === 'em'
-const toCells = (text: string, formats: string[]): Cell[] =>
-  Array.from(text, (each) => ({ text: each, formats }))
-const toggle = (formats: string[], format: string, isOn = !formats.includes(format)): string[] => [
-  ...formats.filter((each) => each !== format),
-  ...(isOn ? [format] : []),
+const blocks = [
+  'Plain words here.',
+  'Soft\nwrapped &amp; \\*escaped\\* text',
+  'With **bold words**, _slanted_, ~~gone~~, `some code` and [a link](/to "Title").',
+  '***Both*** and __strong *inner* text__',
+  'First line\\\n&nbsp;&nbsp;second line  \nthird',
+  'H<sub>2</sub>O and <kbd>Esc</kbd>',
+  '## A heading',
+  'Underlined\n---',
+  '- tea\n- milk\n  - oat\n  - soy',
+  '* loose\n\n* items\n\n  with more',
+  '3. three\n4. four',
+  '- [ ] open\n- [x] done',
+  '> Quoted\n> lines\n>\n> - and a list',
+  '```js\nlet a\n\n\tb()\n```',
+  '1) Run:\n\n   ~~~\n   make\n   ~~~',
+  'Code:\n\n    indented',
+  '| Flour | Price |\n|:--|--:|\n| rye | a\\|b |',
+  'a | b\n-|-\n1 | 2',
+  '***',
+  '![A boat](/boat.jpg "In May")',
+  'See https://example.com/a_b today',
+  'Area $$r^2$$ holds',
+  'A claim[^n].\n\n[^n]: Its note',
+  'Read the [guide].\n\n[guide]: /guide',
+  '<!-- a remark -->',
+  '日本語の**文章。**です',
 ]
 
-/** Ignores what a reader cannot see: repeated spaces, and the formats of spaces. */
-function print(cells: readonly Cell[]): string {
-  return cells
-    .map(({ text, formats }) =>
-      ' ↵'.includes(text) ? text : `${text}(${formats.toSorted().join()})`,
-    )
-    .join('')
-    .replace(/ +/g, ' ')
-    .replace(/ ?(¶\(\w+\)|↵|$) ?/g, '$1')
-}
+const texts = [
+  ...['a', 'word', ' ', ' ', '   ', 'two words ', '日本', '\u3000', 'שלום', '.', '1'],
+  ...Array.from('*_`~\\[]()<>&#|$!-+=:{}"'),
+  ...['## ', '- ', '1. ', '> ', '---', '```\n', '[ ] ', '**b**', '`c`', '[t](/u)'],
+  ...[
+    '<div>',
+    '[Update]: fixed',
+    '&amp;',
+    '$5 or $6',
+    'www.example.com',
+    "import a from 'b'",
+    '{: .x}',
+    '[guide]',
+  ],
+]
 
-function parseHtml(html: string): Cell[] {
-  const containers: Record<string, string> = { ul: 'list', ol: 'numbers', blockquote: 'quote' }
-  const cells: Cell[] = []
-  const open: string[] = []
-  const formats: string[] = []
-  for (const [text, slash, tag, rest = ''] of html
-    .replace(/<li>\s*<p>/g, '<li>')
-    .matchAll(/<(\/?)(\w+)([^>]*)>|[^]/gu)) {
-    const stack = tag && tag in containers ? open : formats
-    if (tag === undefined)
-      cells.push({
-        text: text.trim() || ' ',
-        formats: formats.filter((each) => each !== 'a' && each !== 'span'),
-      })
-    else if (tag === 'br') cells.push({ text: '↵', formats: [] })
-    else if (/^(?:p|li|h\d)$/.test(tag)) {
-      if (!slash)
-        cells.push({ text: '¶', formats: [open.join('_') || (tag === 'p' ? 'p' : 'heading')] })
-    } else if (slash) stack.pop()
-    else stack.push(containers[tag] ?? /href="(\/\w+)"/.exec(rest)?.[1] ?? tag)
-  }
-  return cells
-}
+const formatKeys = [
+  'Mod-b',
+  'Mod-i',
+  'Mod-e',
+  'Mod-Shift-x',
+  'Mod-Shift-7',
+  'Mod-Shift-8',
+  'Mod-Shift-9',
+  'Mod-Shift-.',
+  'Mod-Alt-2',
+  'Mod-]',
+  'Mod-[',
+]
+const keys = [
+  'Enter',
+  'Enter',
+  'Shift-Enter',
+  'Backspace',
+  'Backspace',
+  'Delete',
+  'Tab',
+  'Shift-Tab',
+  'Home',
+  'End',
+  'ArrowDown',
+  'ArrowUp',
+  'Escape',
+]
 
-class Session {
-  readonly editor = new HeadlessEditor('AB CD, EF\n\nGH IJ')
-  readonly cells = toCells('¶AB CD, EF¶GH IJ', []).map((cell) =>
-    cell.text === '¶' ? { ...cell, formats: ['p'] } : cell,
-  )
-  #from = 0
-  #to = 0
+const commands = {
+  link: toggleMark(marks.link, { href: '/a (b)' }),
+  code: insertCodeBlock('sh'),
+  align: setCellAttr('align', 'center'),
+  ...{
+    insertTable,
+    insertDivider,
+    insertFootnote,
+    addColumnAfter,
+    addRowBefore,
+    deleteColumn,
+    deleteRow,
+  },
+} satisfies Record<string, Command>
 
-  /** Selects `length` visible characters, or puts the caret after one. `slides` moves it past hidden delimiters. */
-  select(start: number, length: number, slides: boolean): void {
-    const { text } = this.editor
-    const indexes = this.cells.flatMap((cell, at) => (isVisible(cell) ? [at] : []))
-    const matches = [...text.matchAll(new RegExp(`\\\\?${visible.source}`, 'gu'))]
-    const first = start % indexes.length
-    const last = Math.min(first + Math.max(0, length - 1), indexes.length - 1)
-    let head = matches[last]!.index + matches[last]![0].length
-    if (slides) head += /^(?:[*`]|<\/\w+>|\]\(\/\w+\))*/.exec(text.slice(head))![0].length
-    this.#to = indexes[last]! + 1
-    this.#from = length === 0 ? this.#to : indexes[first]!
-    this.editor.apply({ selection: { anchor: 0 } })
-    this.editor.apply({
-      selection: { anchor: length === 0 ? head : matches[first]!.index, head },
-      userEvent: 'select',
-    })
-  }
+const anyPost = fc
+  .uniqueArray(fc.constantFrom(...blocks), { maxLength: 4 })
+  .map((chosen) => chosen.join('\n\n'))
+const anySelection = fc.record({
+  at: fc.noBias(fc.nat(300)),
+  length: fc.constantFrom(0, 0, 0, 1, 4, 12, 40),
+})
+const anyFormat = fc.record({ press: fc.constantFrom(...formatKeys) })
+const anyStep = fc.oneof(
+  { weight: 3, arbitrary: anySelection },
+  { weight: 4, arbitrary: fc.record({ type: fc.noBias(fc.constantFrom(...texts)) }) },
+  { weight: 3, arbitrary: fc.record({ press: fc.constantFrom(...keys) }) },
+  { weight: 2, arbitrary: anyFormat },
+  fc.record({ run: fc.constantFrom(...(Object.keys(commands) as (keyof typeof commands)[])) }),
+  fc.record({ edit: fc.constantFrom('cut', 'paste', 'undo', 'redo') }),
+  fc.record({ paste: fc.constantFrom(...blocks) }),
+)
 
-  #block(at = this.#from): string {
-    return this.cells.slice(0, at).findLast(({ text }) => text === '¶')!.formats[0]!
-  }
+type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never
 
-  #selected(): Cell[] {
-    return this.cells.slice(this.#from, this.#to).filter(isVisible)
-  }
-
-  #replace(cells: Cell[]): void {
-    this.cells.splice(this.#from, this.#to - this.#from, ...cells)
-    this.#to = this.#from += cells.length
-    // A heading has one line.
-    for (const [at, cell] of this.cells.entries())
-      if (cell.text === '↵' && this.#block(at) === 'heading') cell.text = ' '
-  }
-
-  /** Whether a link or code is involved. The model does not say if text that is typed at its edge belongs to it. */
-  #isAtEdge(): boolean {
-    const isCaret = this.#from === this.#to
-    const around = this.cells.slice(this.#from - Number(isCaret), this.#to + Number(isCaret))
-    return (
-      !around[0]!.formats.every(isEmphasis) &&
-      around.some(({ text }) => text === ' ' || isBoundary({ text, formats: [] }))
-    )
-  }
-
-  type(keys: readonly string[]): void {
-    if (this.#isAtEdge()) return
-    const { from, to } = this.editor.state.selection.main
-    if (to - from === this.editor.text.length) return
-    const around =
-      this.#from < this.#to
-        ? this.#selected()
-        : [this.cells[this.#from - 1], this.cells[this.#from]]
-    let formats = around[0]!.formats.filter(
-      (format) => isEmphasis(format) || around.every((cell) => cell?.formats.includes(format)),
-    )
-    for (const key of keys) {
-      const isCommand = /^[a-z]+$/.test(key)
-      this.editor.type(isCommand ? `⟨${key}⟩` : key)
-      if (isCommand) formats = toggle(formats, key)
-      else this.#replace(toCells(key, formats))
-    }
-  }
-
-  format(format: string): void {
-    const selected = this.#selected()
-    const isOn = !selected.every(({ formats }) => formats.includes(format))
-    for (const cell of selected) cell.formats = toggle(cell.formats, format, isOn)
-    this.editor.type(`⟨${format}⟩`)
-  }
-
-  link(url: string): void {
-    const { state } = this.editor
-    const link = readLink(state, state.selection.main)
-    if (link.url !== '' || this.#from === this.#to) return
-    for (const cell of this.#selected())
-      cell.formats = [...cell.formats.filter((each) => !each.startsWith('/')), url]
-    this.editor.apply(setLink(state, link, url))
-  }
-
-  /** The nearest cell that is not a space. */
-  #skipSpaces(at: number, step: number): Cell | undefined {
-    return this.cells[at]?.text === ' ' ? this.#skipSpaces(at + step, step) : this.cells[at]
-  }
-
-  delete(key: string): void {
-    if (this.#from === this.#to) {
-      if (key === 'Backspace') this.#from--
-      // The model does not count spaces.
-      else if (this.cells[this.#to]?.text === ' ') return
-      else this.#to++
-    }
-    const emptiesLine =
-      isBoundary(this.#skipSpaces(this.#from - 1, -1)) && isBoundary(this.#skipSpaces(this.#to, 1))
-    if (
-      emptiesLine ||
-      (isBoundary(this.cells[this.#from - 1]) && this.cells[this.#to]?.text === ' ')
-    )
-      return
-    this.#replace([])
-    this.editor.type(`⟨${key}⟩`)
-  }
-
-  enter(key: string): void {
-    if (this.#from < this.#to) return
-    const [block, next] = [this.#block(), this.#skipSpaces(this.#to, 1)]
-    const isBreak = key === 'ShiftEnter' && block !== 'heading'
-    while (this.cells[this.#to]?.text === ' ') this.#to++
-    this.#replace(isBreak ? toCells('↵', []) : toCells('¶', [block === 'heading' ? 'p' : block]))
-    this.editor.type(`⟨${key}⟩`)
-    if (!isBoundary(next)) return
-    this.#replace(toCells('N', []))
-    this.editor.type('N')
-  }
-
-  formatBlocks(format: string): void {
-    const starts = this.cells.flatMap((cell, at) => (isBoundary(cell) ? [at] : []))
-    const first = starts.findLast((at) => at < this.#from)!
-    const lines = starts.filter((at) => at >= first && at < this.#to)
-    const next = starts.find((at) => at >= this.#to)
-    const type = lines.every((at) => this.#block(at + 1) === format) ? 'p' : format
-    if (next !== undefined) this.cells[next] = { text: '¶', formats: [this.#block(next + 1)] }
-    for (const at of lines) {
-      const keepsBreak = at > first && this.cells[at]!.text === '↵' && ['p', 'quote'].includes(type)
-      if (!keepsBreak) this.cells[at] = { text: '¶', formats: [type] }
-    }
-    // The first press on a heading only changes its level.
-    this.editor.type(`⟨${format}⟩`.repeat(format === 'heading' && type === 'p' ? 2 : 1))
-  }
-}
-
-const word = fc.constantFrom('X', 'YZ', 'Q ', 'K L', ',', '? ', '!', 'é', '字', '😀')
-const inlineFormat = fc.constantFrom('strong', 'em', 'strong', 'em', 'code')
-const step = fc.record({
-  start: fc.nat(60),
-  length: fc.oneof(fc.constant(0), fc.nat(7)),
-  slides: fc.boolean(),
-  action: fc.oneof(
-    fc.record({ first: word, keys: fc.array(fc.oneof(word, inlineFormat), { maxLength: 4 }) }),
-    fc.record({ formats: fc.array(inlineFormat, { minLength: 1, maxLength: 2 }) }),
-    fc.record({ link: fc.constantFrom('/a', '/b') }),
-    fc.record({ delete: fc.constantFrom('Backspace', 'Delete') }),
-    fc.record({ enter: fc.constantFrom('Enter', 'ShiftEnter') }),
-    fc.record({ block: fc.constantFrom('heading', 'list', 'numbers', 'quote') }),
-  ),
+/** Remembers the document that the last local edit asked for, before the binding could alter it. */
+const intent = new Plugin<Node | undefined>({
+  state: {
+    init: () => undefined,
+    apply: (tr, last) => (tr.docChanged && !isRemote(tr) ? tr.doc : last),
+  },
 })
 
-test(
-  'random typing, selections and commands publish what a rich-text model predicts',
-  { timeout: 60_000 },
-  () => {
-    fc.assert(
-      fc.property(fc.array(step, { maxLength: 20, size: 'max' }), (steps) => {
-        const session = new Session()
-        for (const { start, length, slides, action } of steps) {
-          session.select(start, length, slides)
-          const { text, state } = session.editor
-          if ('keys' in action) session.type([action.first, ...action.keys])
-          else if ('formats' in action) action.formats.forEach((each) => session.format(each))
-          else if ('link' in action) session.link(action.link)
-          else if ('delete' in action) session.delete(action.delete)
-          else if ('enter' in action) session.enter(action.enter)
-          else session.formatBlocks(action.block)
-          const page = parseHtml(renderPostMarkdown(session.editor.text))
-          const trace = JSON.stringify([text, state.selection.main, action, session.editor.text])
-          expect(print(page), trace).toBe(print(session.cells))
-        }
-      }),
-      { seed: 84, numRuns: 150 },
+class Author extends HeadlessEditor {
+  #clipboard = Slice.empty
+
+  perform(step: Step): void {
+    const { tr, doc, selection } = this.state
+    if ('at' in step) {
+      const from = step.at % doc.content.size
+      this.selectPositions(from, Math.min(doc.content.size, from + step.length))
+    } else if ('type' in step) this.type(step.type)
+    else if ('press' in step) this.press(step.press)
+    else if ('run' in step) this.run(commands[step.run])
+    else if ('paste' in step) this.#paste(Slice.maxOpen(parseMarkdown(step.paste).content, false))
+    else if (step.edit === 'paste') this.#paste(this.#clipboard)
+    else if (step.edit === 'cut') {
+      this.#clipboard = selection.content()
+      this.dispatch(tr.deleteSelection().setMeta('uiEvent', 'cut'))
+    } else this.binding[step.edit]()
+  }
+
+  #paste(slice: Slice): void {
+    this.dispatch(this.state.tr.replaceSelection(slice).setMeta('uiEvent', 'paste'))
+  }
+}
+
+/** What such source means is up to the author, so the editor promises nothing about the page. */
+function hasEditedSource(node: Node): boolean {
+  if (node.type === nodes.source) return !sourceBlocks.includes(node.textContent)
+  return node.type === nodes.inlineSource || node.children.some(hasEditedSource)
+}
+
+/** Deleting a definition turns its uses into text. */
+function listDefinitions({ children }: Node): string {
+  return children
+    .map((node) =>
+      node.type === nodes.source ? node.textContent : String(node.attrs['label'] ?? ''),
     )
-  },
-)
+    .join('')
+}
+
+const readText = (doc: Node): string => doc.textContent.replace(/\s/g, '')
+
+describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
+  it('keep every typed character, and give the page the text and structure of the editor', () => {
+    const property = fc.property(
+      anyPost,
+      fc.array(anyStep, { maxLength: 25, size: 'max' }),
+      (post, steps) => {
+        const author = new Author(post, [intent])
+        expect(author.markdown).toBe(post)
+        for (const step of steps) {
+          const before = author.state
+          author.perform(step)
+          const { state, markdown } = author
+          if (state.doc === before.doc) continue
+          state.doc.check()
+          const intended = intent.getState(state)!
+          if (hasEditedSource(intended)) return
+          if (
+            intended !== intent.getState(before) &&
+            listDefinitions(intended) === listDefinitions(before.doc)
+          )
+            expect(readText(state.doc), markdown).toBe(readText(intended))
+          if (
+            listDefinitions(intended) !== listDefinitions(before.doc) &&
+            hasEditedSource(state.doc)
+          )
+            return
+          expect(outlinePage(author.html), markdown).toEqual(outlineDocument(state.doc))
+          expect(isEquivalent(parseMarkdown(markdown), state.doc), markdown).toBe(true)
+        }
+        expect(author.rejections).toBe(0)
+      },
+    )
+    fc.assert(property, { numRuns: 150 })
+  })
+
+  it('converge without losing a word while a co-author changes the syntax', () => {
+    const anySyntaxChange = fc.oneof(
+      anyFormat,
+      fc.record({ run: fc.constantFrom('link', 'addColumnAfter', 'addRowBefore', 'insertTable') }),
+    )
+    const anyTurn = fc.tuple(anySelection, anySyntaxChange, fc.noBias(fc.nat(300)))
+    const property = fc.property(
+      anyPost,
+      fc.array(fc.tuple(anyTurn, anyTurn), { maxLength: 4 }),
+      (post, rounds) => {
+        const first = new Author(post)
+        const second = new Author(first)
+        // Each word is one ideograph, so that the other author cannot type inside it.
+        const words: string[] = []
+        for (const turns of rounds) {
+          turns.forEach(([selection, change, at], index) => {
+            const word = String.fromCodePoint(0x4e00 + words.length)
+            words.push(word)
+            for (const step of [selection, change, { at, length: 0 }, { type: word }])
+              [first, second][index]!.perform(step)
+          })
+          first.receive(second)
+          second.receive(first)
+          expect(first.markdown).toBe(second.markdown)
+        }
+        for (const author of [first, second]) {
+          // A source block is reparsed once the caret has left it.
+          author.selectPositions(0).selectPositions(author.state.doc.content.size)
+          const { doc, selection } = author.state
+          const isInSource = selection.$head.parent.type === nodes.source
+          expect(
+            isInSource || isEquivalent(doc, parseMarkdown(author.markdown)),
+            author.markdown,
+          ).toBe(true)
+          for (const word of words) expect(JSON.stringify(doc), author.markdown).toContain(word)
+        }
+      },
+    )
+    fc.assert(property, { numRuns: 150 })
+  })
+})
+
+describe('parsing random Markdown', () => {
+  it('gives a valid document whose blocks cover the text, with ordered spans', () => {
+    const anyPart = fc.oneof(
+      fc.constantFrom(...blocks),
+      fc.constantFrom(...texts),
+      fc.constantFrom('\n', '\n\n', '\n> ', '\n  ', '\t', '\r\n', '😀'),
+    )
+    const property = fc.property(
+      fc.array(fc.noBias(anyPart), { maxLength: 12, size: 'max' }),
+      (parts) => {
+        const text = parts.join('')
+        let end = 0
+        for (const { from, to, node, spans } of parseRange(
+          text,
+          { from: 0, to: text.length },
+          'auto',
+        ).blocks) {
+          node.check()
+          const offsets = [end, from, ...spans.map((offset) => from + offset), to]
+          expect(offsets).toEqual(offsets.toSorted((a, b) => a - b))
+          expect(text.slice(end, from).trim()).toBe('')
+          end = to
+        }
+        expect(text.slice(end).trim()).toBe('')
+      },
+    )
+    fc.assert(property, { numRuns: 500 })
+  })
+})
