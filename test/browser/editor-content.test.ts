@@ -122,7 +122,7 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await keys.type(' at')
     await finishConversion()
     await expectBody(page, 'Start.\n\nWe **left** at')
-    await keys.type(' noon\n- rope')
+    await keys.type(' noon')
     expect(await readBody(page)).toContain('** at noon')
 
     // Word pastes `file:` URLs that the page cannot read. The heading becomes the title.

@@ -25,6 +25,23 @@ function amend(step: UndoStep | undefined, changes: readonly TextChange[]): void
   step.deletions = Y.mergeDeleteSets([step.deletions, added.deletions])
 }
 
+const findCopies = (url: string) =>
+  findImages(body.text.toJSON()).filter(
+    (image) => formatDestination(image.url) === formatDestination(url),
+  )
+
+function replaceUrl(step: UndoStep | undefined, url: string, insert: string): void {
+  const findChanges = () => findCopies(url).map(({ destination }) => ({ ...destination, insert }))
+  const changes = findChanges()
+  amend(step, changes)
+  if (changes.length > 0) return
+  // The image was cut or undone during its upload, and may come back.
+  body.onChange((event) => {
+    if (event?.delta.some((part) => typeof part.insert === 'string' && part.insert.includes(url)))
+      queueMicrotask(() => amend(body.undoManager.undoStack.at(-1), findChanges()))
+  })
+}
+
 /** @param files - the file for each `pasted:INDEX` URL, if the clipboard has it. */
 export function insertWithImages(
   range: TextRange,
@@ -39,19 +56,11 @@ export function insertWithImages(
   const step = body.undoManager.undoStack.at(-1)
   let isIncomplete = false
   for (const url of new Set(findImages(markdown).map((image) => image.url))) {
-    const findCopies = () =>
-      findImages(body.text.toJSON()).filter(
-        (image) => formatDestination(image.url) === formatDestination(url),
-      )
-    const replace = (stored: { url: string }): void =>
-      amend(
-        step,
-        findCopies().map(({ destination }) => ({ ...destination, insert: stored.url })),
-      )
+    const replace = (stored: { url: string }): void => replaceUrl(step, url, stored.url)
     const remove = (): void =>
       amend(
         step,
-        findCopies().map((image) => removeImage(body.text.toJSON(), image)),
+        findCopies(url).map((image) => removeImage(body.text.toJSON(), image)),
       )
     if (url.startsWith(prefix)) {
       const file = files[Number(url.slice(prefix.length))]
