@@ -109,7 +109,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     expect(await readCaretTop()).toBeCloseTo(top, -1)
 
     for (const mode of ['.ProseMirror', '.cm-content']) {
-      expect(await page.textContent(`${mode} .overlap`)).toMatch(/^It costs [67]+$/)
+      expect(await page.textContent(`${mode} .overlap`)).toMatch(/^It costs (6 7|7 6)$/)
       await switchMode(page)
     }
 
