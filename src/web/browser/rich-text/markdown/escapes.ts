@@ -24,12 +24,13 @@ const likelyInline = [
   /\[(?=[!^]|[ xX]\]|[^[\]]*\][(:[])/u,
   /<(?=[a-zA-Z/!?])|&(?=#?\w+;)|\{(?=[:#.])/u,
 ]
-const possibleInline = [/[\\`*_~[<${]|&(?=#?\w+;)|(?<=\ufffc)[:(]/u]
+const possibleInline = /[\\`*_~[<${]|&(?=#?\w+;)|(?<=\ufffc)[:(]/u
 
-const likelyLineStart = [
-  /^(?:[-+:](?= |$)|>|#(?=#*(?: |$))|[-=|:](?=[-=|: ]*$))|(?<=^\d{1,9})[.)](?= |$)/u,
-]
-const possibleLineStart = [/^[-+:>#=|]|(?<=^\d{1,9})[.)]|['"](?<=^import\s[^'"]*.)/u]
+const likelyLineStart =
+  /^(?:[-+:](?= |$)|>|#(?=#*(?: |$))|[-=|:](?=[-=|: ]*$))|(?<=^\d{1,9})[.)](?= |$)/u
+const possibleLineStart = /^[-+:>#=|]|(?<=^\d{1,9})[.)]/u
+/** The page omits the import statements of MDX. */
+const importQuote = /['"](?<=^import\s(?:.*\sfrom)?\s*.)/u
 const closingHashes = /(?<=^| )#(?=#* *$)/u
 
 const combine = (...patterns: readonly RegExp[]): RegExp =>
@@ -37,11 +38,11 @@ const combine = (...patterns: readonly RegExp[]): RegExp =>
 
 const patterns = {
   paragraph: [
-    combine(...likelyInline, ...likelyLineStart),
-    combine(...possibleInline, ...possibleLineStart),
+    combine(...likelyInline, likelyLineStart, importQuote),
+    combine(possibleInline, possibleLineStart, importQuote),
   ],
-  heading: [combine(...likelyInline, closingHashes), combine(...possibleInline, closingHashes)],
-  cell: [combine(...likelyInline), combine(...possibleInline)],
+  heading: [combine(...likelyInline, closingHashes), combine(possibleInline, closingHashes)],
+  cell: [combine(...likelyInline), combine(possibleInline)],
 } as const
 
 export type TextBlockName = keyof typeof patterns

@@ -114,7 +114,7 @@ function describeHtmlBlock(node: HtmlNode): string {
 /** Removes the empty blocks that the page omits: headings, header rows, sole paragraphs and trailing ones. */
 function removeEmptyBlocks(outline: string): string {
   return outline
-    .replaceAll(/heading«⏎*»/g, '')
+    .replaceAll(/heading«[⏎† ]*»/g, '')
     .replaceAll(/(?<=table⟦)(?:row⟦(?:cell«»)+⟧)+|(?<=⟦)paragraph«»(?=⟧)|(?:paragraph«»)+$/g, '')
 }
 

@@ -43,6 +43,11 @@ describe('writing an edit as Markdown', () => {
     expect(editor.placeAfter('Tip:').type(' ').markdown).toBe('*a* **Tip:** wait')
   })
 
+  it('publishes a line of a list item that looks like an MDX import', () => {
+    const { html } = new HeadlessEditor('- Add:').type("⟨Shift-Enter⟩import a from 'b'")
+    expect(html).toContain("import a from 'b'")
+  })
+
   it('rejects formatting that Markdown cannot express, and changes nothing', () => {
     const editor = new HeadlessEditor('1. one')
     const { doc, tr } = editor.state
