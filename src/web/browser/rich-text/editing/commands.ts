@@ -13,6 +13,8 @@ import {
 } from 'prosemirror-state'
 import { liftTarget } from 'prosemirror-transform'
 
+import { leaveMedia } from '../content/media-editing.ts'
+import { isMediaParagraph } from '../content/media.ts'
 import { getAttributes, marks, nodes, schema } from '../schema.ts'
 import { startCodeBlock } from './code-blocks.ts'
 import {
@@ -43,6 +45,7 @@ function toBlockCommand(edit: Edit): Command {
   return toCommand((tr) => {
     const { $from, $to } = tr.selection
     if (tr.selection instanceof GapCursor) insertParagraph(tr, $from.pos)
+    else if (tr.selection.empty && $to.depth === 1) placeCaret(tr, leaveMedia(tr, $to.pos))
     else if (tr.selection instanceof AllSelection)
       tr.setSelection(TextSelection.between($from, $to))
     else if (!$from.sameParent($to) && isAtEdge($to, -1))
@@ -176,7 +179,10 @@ export const toggleCode: Command = (state, dispatch) => {
   const { $from, from, to, empty } = state.selection
   const { parent } = $from
   if (parent.type === nodes.codeBlock) return convertToParagraph(state, dispatch)
-  const isOnEmptyLine = !parent.isTextblock || (isEmptyParagraph(parent) && !isBesideMarker($from))
+  const isOnEmptyLine =
+    !parent.isTextblock ||
+    isMediaParagraph(parent) ||
+    (isEmptyParagraph(parent) && !isBesideMarker($from))
   if (empty && isOnEmptyLine) return insertCodeBlock('')(state, dispatch)
   const hasLines = state.doc.textBetween(from, to, '\n').includes('\n')
   return (hasLines && convertToCode(state, dispatch)) || toggleInline(marks.code)(state, dispatch)

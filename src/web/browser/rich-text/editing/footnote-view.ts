@@ -4,7 +4,7 @@ import type { Node } from 'prosemirror-model'
 import { Plugin, type Transaction } from 'prosemirror-state'
 import { Decoration, DecorationSet, type NodeViewConstructor } from 'prosemirror-view'
 
-import { createButton, createElement } from '../../shared/dom.ts'
+import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { nodes } from '../schema.ts'
 import { toCommand, type Located } from './edits.ts'
@@ -20,7 +20,7 @@ function numberFootnotes(doc: Node): DecorationSet {
     const number = order.indexOf(readLabel(node)) + 1
     const attributes =
       number > 0 ? { 'data-number': String(number) } : { 'data-unused': labels.footnoteUnused }
-    return Decoration.node(from, to, attributes)
+    return Decoration.node(from, to, attributes, { number })
   }
   return DecorationSet.create(doc, [...references, ...findAll(doc, nodes.footnote)].map(decorate))
 }
@@ -53,9 +53,20 @@ export const footnoteNumbering: Plugin<DecorationSet> = new Plugin({
   },
 })
 
-export const createReferenceView: NodeViewConstructor = () => ({
-  dom: createElement('sup', { className: 'footnote-reference', title: labels.footnote }),
-})
+export const createReferenceView: NodeViewConstructor = (
+  node,
+  _view,
+  _getPosition,
+  decorations,
+) => {
+  const dom = createElement('sup', { className: 'footnote-reference', title: labels.footnote })
+  const update = (_: Node, current: readonly Decoration[]): true => {
+    setText(dom, current.map(({ spec }) => (spec as { number?: number }).number).join(''))
+    return true
+  }
+  update(node, decorations)
+  return { dom, update }
+}
 
 export const createFootnoteView: NodeViewConstructor = (node, view, _, decorations) => {
   let label = ''

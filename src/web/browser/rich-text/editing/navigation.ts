@@ -11,6 +11,7 @@ import {
   type Transaction,
 } from 'prosemirror-state'
 
+import { isTextParagraph } from '../content/media.ts'
 import { marks, nodes } from '../schema.ts'
 import {
   findAncestor,
@@ -64,6 +65,18 @@ export function moveVertically(direction: Direction): Command {
   }
 }
 
+/** Steps into or out of a cell. Firefox's own caret skips a scrolling table, or returns to its start. */
+export const crossCellBoundary = (direction: Direction): Command =>
+  toCommand((tr) => {
+    const { $head, empty } = tr.selection
+    if (!empty || !$head.parent.isTextblock || !isAtEdge($head, direction)) return false
+    const table = findAncestor($head, nodes.table)
+    const next = Selection.findFrom(tr.doc.resolve($head.pos + direction), direction)
+    const nextTable = next && findAncestor(next.$head, nodes.table)
+    if (table && table.from !== nextTable?.from) return moveOut(tr, table, direction)
+    return nextTable ? placeCaret(tr, next.head) : false
+  })
+
 /** The active mark of this type, if the caret is at its start or end. */
 function findMarkAtEdge({ selection, storedMarks }: EditorState, type: MarkType): Mark | undefined {
   const { $from, empty } = selection
@@ -105,10 +118,24 @@ export const markEnding: Plugin = new Plugin({
   },
 })
 
+/** The arrow keys stop on a divider. Typing there continues below it instead of replacing it. */
+export const typingOnDivider: Plugin = new Plugin({
+  props: {
+    handleTextInput(view, _from, to, text) {
+      const { selection, tr } = view.state
+      if (!(selection instanceof NodeSelection) || selection.node.type !== nodes.divider)
+        return false
+      insertParagraph(tr, to)
+      view.dispatch(tr.insertText(text).scrollIntoView())
+      return true
+    },
+  },
+})
+
 /** Continues the post after its last block, in a new paragraph unless it ends with one that can take text. */
 export const goToEnd: Command = toCommand((tr) => {
   const end = findBodyEnd(tr.doc)
   const last = tr.doc.resolve(end).nodeBefore
-  const isText = last?.type === nodes.paragraph && last.lastChild?.type !== nodes.image
+  const isText = last !== null && isTextParagraph(last)
   return isText ? placeCaret(tr, end, -1) : insertParagraph(tr, end)
 })

@@ -14,7 +14,7 @@ import { createCodeView, createSourceView } from './code-view.ts'
 import { createItemView, createListView, createQuoteView } from './container-views.ts'
 import { createFootnoteView, createReferenceView, footnoteNumbering } from './footnote-view.ts'
 import { findBodyEnd } from './footnotes.ts'
-import { findEnclosedBlock, goToEnd } from './navigation.ts'
+import { crossCellBoundary, findEnclosedBlock, goToEnd } from './navigation.ts'
 import { createTableView } from './table-view.ts'
 
 export const structureViews: Record<string, NodeViewConstructor> = {
@@ -45,6 +45,18 @@ const focusControls: Command = (_state, _dispatch, view) => {
   return Boolean(control)
 }
 
+/** @param forwardIn - the text direction in which the key moves forward. */
+function moveSideways(forwardIn: 'ltr' | 'rtl'): Command {
+  return (state, dispatch, view) => {
+    const block = view?.domAtPos(state.selection.$head.start()).node
+    if (!(block instanceof Element)) return false
+    return crossCellBoundary(getComputedStyle(block).direction === forwardIn ? 1 : -1)(
+      state,
+      dispatch,
+    )
+  }
+}
+
 function handleClickBelow(view: EditorView, event: MouseEvent): boolean {
   if (event.target !== view.dom || !getSelection()?.isCollapsed) return false
   const { doc } = view.state
@@ -62,7 +74,11 @@ export const structurePlugins: Plugin[] = [
   new Plugin({
     props: {
       decorations: markCurrentBlock,
-      handleKeyDown: keydownHandler({ 'Alt-Enter': focusControls }),
+      handleKeyDown: keydownHandler({
+        'Alt-Enter': focusControls,
+        ArrowLeft: moveSideways('rtl'),
+        ArrowRight: moveSideways('ltr'),
+      }),
       // `handleClick` would come too late: the gap cursor takes such a click first.
       handleDOMEvents: { click: handleClickBelow },
     },
