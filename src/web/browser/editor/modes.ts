@@ -17,6 +17,13 @@ const labels = messages.editorScript
 const storageKey = 'ringpost source mode'
 /** ProseMirror renders the whole post, and CodeMirror only the visible part. */
 const richTextCharsMax = 200_000
+/** A keystroke reparses its paragraph, table or HTML block, which takes up to 50 ms at this length. */
+const blockCharsMax = 20_000
+
+function isTooLong(markdown: string): boolean {
+  const blocks = markdown.split(/\n[ \t>]*(?:\n|[-*+] |\d+[.)] )/)
+  return markdown.length > richTextCharsMax || blocks.some(({ length }) => length > blockCharsMax)
+}
 
 const viewOptions = {
   placeholder: labels.placeholder,
@@ -93,7 +100,7 @@ async function showText(text: Y.Text, asMarkdown: boolean): Promise<boolean> {
 /** @returns false if the body could not be opened. */
 export async function openBody(text: Y.Text): Promise<boolean> {
   const prefersMarkdown = loadValues('localStorage', storageKey)['isOn'] === 'true'
-  const isLong = text.length > richTextCharsMax
+  const isLong = isTooLong(text.toJSON())
   if (isLong && !prefersMarkdown) showHint(labels.longPost)
   if (isLong || prefersMarkdown) await loadMarkdownBundle()
   return showText(text, isLong || prefersMarkdown)

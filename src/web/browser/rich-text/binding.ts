@@ -10,7 +10,7 @@ import {
 import { Mapping, ReplaceStep } from 'prosemirror-transform'
 import * as Y from 'yjs'
 
-import type { TextChange } from '../shared/text-change.ts'
+import { readDelta, writeChanges } from '../shared/text-change.ts'
 import { columnAlignment } from './column-alignment.ts'
 import { HeldChanges } from './held-changes.ts'
 import { findChangesEnd, mapOffset, type Changes } from './markdown/changes.ts'
@@ -44,21 +44,6 @@ type Offsets = readonly [anchor: number, head: number]
 /** Whether a transaction makes the document follow the Markdown, for example after a co-author's edit or an undo. */
 export const isRemote = (transaction: Transaction): boolean =>
   transaction.getMeta('remote') === true
-
-function readDelta({ delta }: Y.YTextEvent): Changes {
-  const changes: TextChange[] = []
-  let offset = 0
-  for (const { retain = 0, insert, delete: deleted = 0 } of delta) {
-    if (retain === 0)
-      changes.push({
-        from: offset,
-        to: offset + deleted,
-        insert: typeof insert === 'string' ? insert : '',
-      })
-    offset += retain + deleted
-  }
-  return changes
-}
 
 /** Whether a transaction types text or deletes a character, as opposed to running a command. */
 function isTyping(transaction: Transaction, { selection }: EditorState): boolean {
@@ -167,13 +152,7 @@ export class RichTextBinding {
         this.#select(patch, [end, end])
       this.#follow(patch)
     }
-    const shared = this.#held?.rebase(changes) ?? changes
-    text.doc?.transact(() => {
-      for (const { from, to, insert } of [...shared].reverse()) {
-        text.delete(from, to - from)
-        text.insert(from, insert)
-      }
-    }, this)
+    writeChanges(text, this.#held?.rebase(changes) ?? changes, this)
     const step = undoManager.undoStack.at(-1)
     if (step && selection && changes.length > 0) this.#undoSelections.set(step, selection)
   }
@@ -214,7 +193,7 @@ export class RichTextBinding {
   readonly #observe = (event: Y.YTextEvent, { origin }: Y.Transaction): void => {
     if (origin === this) return
     const { isComposing, undoManager, onUpdate } = this.#options
-    const changes = readDelta(event)
+    const changes = readDelta(event.delta)
     if (changes.length === 0) return
     const isUndo = origin === undoManager
     const block = this.#findCaretBlock()

@@ -1,4 +1,4 @@
-import type { YTextEvent } from 'yjs'
+import type { Text, YTextEvent } from 'yjs'
 
 export interface TextChange {
   readonly from: number
@@ -32,4 +32,14 @@ export function readDelta(delta: YTextEvent['delta']): TextChange[] {
     from += retain + deleted
   }
   return changes
+}
+
+/** Applies changes as one Yjs transaction. @param changes - in ascending order, with offsets in the current text. */
+export function writeChanges(text: Text, changes: readonly TextChange[], origin: object): void {
+  text.doc?.transact(() => {
+    for (const { from, to, insert } of changes.toReversed()) {
+      text.delete(from, to - from)
+      text.insert(from, insert)
+    }
+  }, origin)
 }

@@ -5,7 +5,7 @@ import type * as Y from 'yjs'
 import { getResolvedOverlaps } from '../../../common/collaboration/document.ts'
 import type { BodyView, TextRange, TextSelection, ViewContext } from '../editor/body-view.ts'
 import { createElement } from '../shared/dom.ts'
-import type { TextChange } from '../shared/text-change.ts'
+import { writeChanges, type TextChange } from '../shared/text-change.ts'
 import { encodeCaret, readAnnotations, type RemoteCaret } from './annotations.ts'
 import { DeduplicatingUndoManager } from './undo.ts'
 
@@ -123,12 +123,7 @@ export class Body {
   edit(changes: readonly TextChange[], selection?: TextSelection): void {
     const { text, undoManager } = this
     undoManager.stopCapturing()
-    undoManager.doc.transact(() => {
-      for (const { from, to, insert } of [...changes].reverse()) {
-        text.delete(from, to - from)
-        text.insert(from, insert)
-      }
-    }, this)
+    writeChanges(text, changes, this)
     undoManager.stopCapturing()
     if (selection) this.view.select(selection)
   }

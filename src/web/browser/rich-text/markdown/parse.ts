@@ -37,7 +37,8 @@ function ifSupported<T>(read: () => T): T | undefined {
   try {
     return read()
   } catch (error) {
-    if (error instanceof UnsupportedSyntax) return undefined
+    // Thousands of nested quotes overflow the stack.
+    if (error instanceof UnsupportedSyntax || error instanceof RangeError) return undefined
     throw error
   }
 }
@@ -67,7 +68,7 @@ export function parseRange(
 ): { readonly blocks: Block[]; readonly definitions: Definitions } {
   const source = text.slice(range.from, range.to)
   const masked = maskFormulas(text, range, math)
-  const { tokens, definitions } = lex(masked, known)
+  const { tokens, definitions } = ifSupported(() => lex(masked, known)) ?? lex('', known)
   const blocks: Block[] = []
 
   function addUnreadLines(end: number): void {
