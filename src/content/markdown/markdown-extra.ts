@@ -2,7 +2,7 @@
 
 import type { MarkedExtension, Parser, Token, Tokens } from 'marked'
 
-import { escapeHtml } from '../../common/text.ts'
+import { escapeHtml, unescapeHtml } from '../../common/text.ts'
 import { lineStart } from './extensions.ts'
 
 // Footnotes: `[^name]` in the text, `[^name]: the note` on a line of its own.
@@ -215,7 +215,7 @@ export function abbreviations(): MarkedExtension {
       text(token: Tokens.Text | Tokens.Escape) {
         if (meanings.size === 0 || 'tokens' in token) return false
         pattern ??= buildWordPattern(meanings.keys())
-        return token.text
+        return unescapeHtml(token.text)
           .split(pattern)
           .map((part, at) => {
             const html = escapeHtml(part)

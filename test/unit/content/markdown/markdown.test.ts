@@ -481,6 +481,11 @@ describe('Markdown extensions', () => {
     )
   })
 
+  test('decodes character references in a post with abbreviations', () => {
+    const text = '&nbsp;a &lt;b&gt; \\&amp; &copy;'
+    expect(renderPostMarkdown(`${text}\n\n*[UN]: United Nations`)).toBe(renderPostMarkdown(text))
+  })
+
   test('omits a table’s attribute line and empty header', () => {
     const html = renderPostMarkdown('|  |  |\n|---|---|\n| a | b |\n{: .wide}\n\nEnd')
     expect(html.match(/<tr>/g)).toHaveLength(1)
