@@ -1,5 +1,6 @@
 /** The rich-text editor's state, keys and input rules, without a browser. */
 
+import type { Slice } from 'prosemirror-model'
 import {
   NodeSelection,
   TextSelection,
@@ -130,6 +131,15 @@ export class HeadlessEditor {
       plugin.props.handleKeyDown?.call(plugin, this.#view, event),
     )
     if (!isHandled) this.#runDefaultAction(name)
+    return this
+  }
+
+  /** Pastes content that was copied in an editor. */
+  paste(slice: Slice): this {
+    const isHandled = this.state.plugins.some((plugin) =>
+      plugin.props.handlePaste?.call(plugin, this.#view, {} as ClipboardEvent, slice),
+    )
+    if (!isHandled) this.dispatch(this.state.tr.replaceSelection(slice).setMeta('uiEvent', 'paste'))
     return this
   }
 

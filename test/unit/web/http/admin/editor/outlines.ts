@@ -63,7 +63,9 @@ function describeHtmlInline(nodes: readonly HtmlNode[], formats: readonly string
     if (name === 'figcaption' || attribs['class'] === 'task' || attribs['class'] === 'fn-back')
       return ''
     // The tests link only to paths. Other links are bare URLs and heading anchors.
-    const added = attribs['href']?.startsWith('/') ? 'link' : formatTags.find((tag) => tag === name)
+    const added = /^(?!#|https?:)./.test(attribs['href'] ?? '')
+      ? 'link'
+      : formatTags.find((tag) => tag === name)
     return describeHtmlInline(children, added ? [...formats, added] : formats)
   })
   return parts.join('')

@@ -15,6 +15,13 @@ import { describe, expect, it } from 'vitest'
 
 import { isRemote } from '../../../../../../src/web/browser/rich-text/binding.ts'
 import {
+  clearSelection,
+  clipboard,
+} from '../../../../../../src/web/browser/rich-text/content/clipboard.ts'
+import { insertBlocks } from '../../../../../../src/web/browser/rich-text/content/insert-blocks.ts'
+import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
+import { parsePastedText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
+import {
   insertCodeBlock,
   insertDivider,
   insertFootnote,
@@ -159,16 +166,23 @@ class Author extends HeadlessEditor {
     } else if ('type' in step) this.type(step.type)
     else if ('press' in step) this.press(step.press)
     else if ('run' in step) this.run(commands[step.run])
-    else if ('paste' in step) this.#paste(Slice.maxOpen(parseMarkdown(step.paste).content, false))
-    else if (step.edit === 'paste') this.#paste(this.#clipboard)
+    else if ('paste' in step) this.#pasteText(step.paste)
+    else if (step.edit === 'paste') this.paste(this.#clipboard)
     else if (step.edit === 'cut') {
       this.#clipboard = selection.content()
       this.dispatch(tr.deleteSelection().setMeta('uiEvent', 'cut'))
     } else this.binding[step.edit]()
   }
 
-  #paste(slice: Slice): void {
-    this.dispatch(this.state.tr.replaceSelection(slice).setMeta('uiEvent', 'paste'))
+  #pasteText(text: string): void {
+    const { tr } = this.state
+    const position = clearSelection(tr)
+    const pasted = parsePastedText(text)
+    insertBlocks(tr, { from: position, to: position }, pasted)
+    // A pasted footnote may get another label.
+    for (const word of pasted.flatMap(({ textContent }) => textContent.match(/[a-z]{3}/g) ?? []))
+      expect(readText(tr.doc), this.markdown).toContain(word)
+    this.dispatch(tr)
   }
 }
 
@@ -195,7 +209,7 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
       anyPost,
       fc.array(anyStep, { maxLength: 25, size: 'max' }),
       (post, steps) => {
-        const author = new Author(post, [intent])
+        const author = new Author(post, [intent, clipboard, mediaEditing])
         expect(author.markdown).toBe(post)
         for (const step of steps) {
           const before = author.state

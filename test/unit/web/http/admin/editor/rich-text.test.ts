@@ -75,7 +75,7 @@ describe('paragraphs and headings', () => {
     ['only the current line becomes a heading', 'a‸  \nb', '⟨Mod-Alt-2⟩', '## a\n\nb'],
     ['a heading changes its level', '## a', '⟨Mod-Alt-3⟩', '### a'],
     ['a heading starts below an image', image, '⟨Mod-Alt-2⟩a', `${image}\n\n## a`],
-['a list item becomes a heading', '- a\n- b', '⟨Mod-Alt-2⟩', '- a\n\n## b'],
+    ['a list item becomes a heading', '- a\n- b', '⟨Mod-Alt-2⟩', '- a\n\n## b'],
   ])('%s', expectMarkdown)
 })
 
