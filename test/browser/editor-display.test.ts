@@ -1,4 +1,4 @@
-/** Hidden Markdown marks and the tag field. */
+/** How the editor displays text, how the caret moves through it, and the tag field. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -6,15 +6,15 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { PostInput } from '../../src/store/blog/blog.ts'
 import { closeContext, startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 import { axeViolations, hasBrowser, openBrowser } from './chromium.ts'
-import { evaluateInEditor, placeCaretAfter, readBody } from './editor-body.ts'
+import { evaluateInEditor, placeCaretAfter, readBody, switchMode } from './editor-body.ts'
 
 const link = '[the map](https://example.org/map)'
 const body = `Start.\n\n## Route\n\nTake **two** boats and ${link}\n\n> Quote\n\n$a*b*c$ and [](/empty)\n\nEnd.`
 
 const readShown = async (page: Page): Promise<string> =>
-  (await page.locator('.cm-line').allTextContents()).join('\n')
+  (await page.locator('#body > *').allTextContents()).join('\n')
 const readSelection = (page: Page): Promise<string> =>
-  evaluateInEditor(page, 'text.slice(view.state.selection.main.from, view.state.selection.main.to)')
+  evaluateInEditor(page, 'text.slice(body.selectedRange.from, body.selectedRange.to)')
 const readChips = (page: Page): Promise<string[]> => page.locator('.chips bdi').allTextContents()
 
 describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
@@ -45,7 +45,7 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     const { page } = await edit({ body })
     await placeCaretAfter(page, 'the m')
     expect(await readShown(page)).toBe(
-      'Start.\n\nRoute\n\nTake two boats and the map\n\nQuote\n\n$a*b*c$ and [](/empty)\n\nEnd.',
+      'Start.\nRoute\nTake two boats and the map\nQuote\n$abc$ and [](/empty)\nEnd.',
     )
     await page.keyboard.press('Control+a')
     await page.keyboard.press('Control+c')
@@ -54,7 +54,7 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
 
   test('shows the complete source in Markdown mode, and remembers that mode', async () => {
     const { page } = await edit({ body })
-    await page.getByRole('button', { name: 'Markdown' }).click()
+    await switchMode(page)
     await page.reload()
     await page.getByRole('button', { name: 'Markdown', pressed: true }).waitFor()
     expect(await readShown(page)).toBe(body)
@@ -69,26 +69,21 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     expect(await readBody(page)).toBe('a1***b***c\n- [d](/x)e2')
   })
 
-  test('moves the caret through lines with hidden marks, and to their ends', async () => {
+  test('moves the caret through formatted lines, and to their ends', async () => {
     const { page } = await edit({ body })
-    const lines = []
-    for (let step = 0; step < 6; step++) {
+    for (let block = 1; block <= 5; block++) {
       await page.keyboard.press('ArrowDown')
-      lines.push(
-        await evaluateInEditor(
-          page,
-          'view.state.doc.lineAt(view.state.selection.main.head).number',
-        ),
-      )
+      await expect
+        .poll(() => evaluateInEditor(page, 'view.richText.state.selection.$head.index(0)'))
+        .toBe(block)
     }
-    expect(lines).toEqual([2, 3, 4, 5, 6, 7])
     await placeCaretAfter(page, 'Take')
     await page.keyboard.press('End')
     await page.keyboard.type('!')
     expect(await readBody(page)).toContain(`${link}!`)
     await page.keyboard.press('Backspace')
     await placeCaretAfter(page, 'Start')
-    const line = page.locator('.cm-line', { hasText: 'Take' })
+    const line = page.locator('#body p', { hasText: 'Take' })
     await line.click({ position: { x: (await line.boundingBox())!.width - 5, y: 12 } })
     await page.keyboard.type('?')
     expect(await readBody(page)).toContain(`${link}?`)
@@ -99,26 +94,39 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     const locate = (word: string): Promise<{ left: number; top: number }> =>
       evaluateInEditor(
         page,
-        `JSON.parse(JSON.stringify(view.coordsAtPos(text.indexOf('${word}'))))`,
+        `JSON.parse(JSON.stringify(view.richText.coordsAtPos(view.toPosition(text.indexOf('${word}')))))`,
       )
     const [from, to] = [await locate('ake'), await locate(' and [the')]
     await page.mouse.move(from.left, from.top + 8)
     await page.mouse.down()
     await page.mouse.move(to.left, to.top + 8, { steps: 8 })
     await page.mouse.up()
-    expect(await readSelection(page)).toBe('ake **two** boats')
+    await expect.poll(() => readSelection(page)).toBe('ake **two** boats')
   })
 
   test('selects the double-clicked word in formatted text', async () => {
     const { page } = await edit({ body: 'Start.\n\nWe ***go on a*** trip.' })
     const { left, top } = await evaluateInEditor<{ left: number; top: number }>(
       page,
-      "JSON.parse(JSON.stringify(view.coordsAtPos(text.indexOf('n a'))))",
+      "JSON.parse(JSON.stringify(view.richText.coordsAtPos(view.toPosition(text.indexOf('n a')))))",
     )
     await page.mouse.click(left, top + 8)
     await page.mouse.down({ clickCount: 2 })
     await page.mouse.up({ clickCount: 2 })
-    expect(await readSelection(page)).toBe('on')
+    await expect.poll(() => readSelection(page)).toBe('on')
+  })
+
+  test('lays out lists, quotes and tables in the direction of their text', async () => {
+    const { page } = await edit({ body: '- a\n\n1. שלום\n\n> مرحبا\n\n| א | ב |\n| - | - |' })
+    expect(await page.locator('#body > :dir(rtl)').allTextContents()).toEqual([
+      'שלום',
+      'مرحبا',
+      'אב',
+    ])
+    await placeCaretAfter(page, 'א')
+    await page.keyboard.press('ArrowLeft')
+    await page.keyboard.type('ג')
+    expect(await readBody(page)).toContain('| א | גב |')
   })
 
   test('adds a tag for each pasted line or spreadsheet cell', async () => {

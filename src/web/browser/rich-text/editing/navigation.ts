@@ -90,7 +90,8 @@ function findMarkAtEdge({ selection, storedMarks }: EditorState, type: MarkType)
 /** At the edge of a block, there is no unformatted text to move to, so an arrow key first leaves code or a link. */
 export function leaveMark(side: 'left' | 'right'): Command {
   return (state, dispatch, view) => {
-    const mark = findMarkAtEdge(state, marks.code) ?? findMarkAtEdge(state, marks.link)
+    const link = isAtEdge(state.selection.$from, -1) ? undefined : findMarkAtEdge(state, marks.link)
+    const mark = findMarkAtEdge(state, marks.code) ?? link
     const isBeforeBreak =
       side === 'right' && state.selection.$from.nodeAfter?.type === nodes.lineBreak
     if (!mark || !(isBeforeBreak || view?.endOfTextblock(side))) return false
