@@ -112,8 +112,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       for (const field of ['title', 'body']) {
         await placeCaretAfter(page, '寺')
         await page.focus(`#${field}`)
-        // ProseMirror tracks the composition itself, and has its own workaround for Safari's order of events.
-        if (field === 'body')
+        if (field === 'body' && eventInit === 'isComposing: true')
           await input.send('Input.imeSetComposition', {
             text: 'て',
             selectionStart: 1,
@@ -281,7 +280,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect((await fixture.readPost(id)).body).toBe('- rope\n- **sail**')
     await page.locator('#body').press('Control+End')
     await keys.press('Enter')
-    // Leaving the field with Tab also removes the empty item.
+    // Leaving the field also removes the empty item. Tab alone would indent it.
+    await keys.press('Escape')
     await keys.press('Tab')
     expect(await readBody(page)).toBe('- rope\n- **sail**')
     await page.locator('#body').press('Control+End')

@@ -7,6 +7,7 @@ import { Plugin, TextSelection, type EditorState } from 'prosemirror-state'
 import { Decoration, DecorationSet, EditorView } from 'prosemirror-view'
 
 import type { BodyView, ViewOptions } from '../editor/body-view.ts'
+import { isComposing } from '../shared/dom.ts'
 import { annotationPlugin, showAnnotations } from './annotations.ts'
 import { RichTextBinding } from './binding.ts'
 import { contentPlugins, contentViews } from './content/plugins.ts'
@@ -64,6 +65,11 @@ function bindHistory(binding: RichTextBinding): Plugin {
   })
 }
 
+/** ProseMirror would split the paragraph. On Android, where every word is composed, Enter is meant to do that. */
+function confirmsComposition(event: KeyboardEvent): boolean {
+  return event.key === 'Enter' && isComposing(event) && !navigator.userAgent.includes('Android')
+}
+
 /** Polls, because ProseMirror also ends a composition without an event, for example after a pause on Android. */
 function refreshAfterComposition(view: EditorView, binding: RichTextBinding): void {
   const poll = (): void => {
@@ -82,6 +88,7 @@ function createEditorView(binding: RichTextBinding, options: RichTextViewOptions
     plugins: [bindHistory(binding)],
     nodeViews: { ...structureViews, ...contentViews },
     attributes,
+    handleDOMEvents: { keydown: (_view, event) => confirmsComposition(event) },
     scrollMargin: margins,
     scrollThreshold: margins,
     handleScrollToSelection() {
