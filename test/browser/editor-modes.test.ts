@@ -1,5 +1,6 @@
 /** Opening the editor, switching between rich text and Markdown, and the bars above the text. */
 
+import { decodeHTMLStrict } from 'entities/decode'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
@@ -35,8 +36,8 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
     return context.newPage()
   }
 
-  async function createPost(): Promise<string> {
-    const { id } = await fixture.post({ title: 'Trip', body: text, status: 'published' })
+  async function createPost(body = text): Promise<string> {
+    const { id } = await fixture.post({ title: 'Trip', body, status: 'published' })
     return `${fixture.url}/admin/posts/${id}`
   }
 
@@ -65,6 +66,13 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
     await page.keyboard.type('\nRow')
     expect(await readBody(page)).toBe('## Route\n\n- Take **two** boats and*x*.\n- Row')
     expect(problems).toEqual({ errors: [], foreign: [] })
+  })
+
+  test('decodes character references as the server does', async () => {
+    const references = '&eacute; &#x1F600; &#150; &semi; &amp;lt; &notes; &copy &#12x; &nvlt;'
+    const page = await openPage()
+    await page.goto(await createPost(references))
+    expect(await page.textContent('#body p')).toBe(decodeHTMLStrict(references))
   })
 
   test('stays in rich text and says so while Markdown mode cannot be loaded', async () => {

@@ -82,6 +82,7 @@ export function compileBundle(esbuild: Esbuild, root: string, name: string): str
   const { outputFiles } = esbuild.buildSync({
     ...bundle(root),
     absWorkingDir: root,
+    alias: { 'entities/decode': './src/web/browser/shared/entities.ts' },
     bundle: true,
     minify: true,
     target: 'es2022',
