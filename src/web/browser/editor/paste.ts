@@ -10,9 +10,9 @@ import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
 import { completeUrl, isUrl } from '../shared/urls.ts'
-import { clearSelection, isOwnHtml } from '../rich-text/content/clipboard.ts'
+import { clearSelection, isOwnHtml, isUnformatted } from '../rich-text/content/clipboard.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
-import { parsePastedText } from '../rich-text/content/pasted-text.ts'
+import { isMarkdown, parsePastedText } from '../rich-text/content/pasted-text.ts'
 import { parseCells, parsePlainText } from '../rich-text/content/plain-text.ts'
 import { parseMarkdown } from '../rich-text/markdown/parse.ts'
 import { marks, nodes } from '../rich-text/schema.ts'
@@ -84,6 +84,13 @@ function formatText(range: TextRange, text: string): void {
     replaceWithBlocks(range, blocks)
 }
 
+/** Note-taking and email applications provide HTML even for Markdown that was typed there as text. */
+function readMarkdownSource(converted: string): string | undefined {
+  const { children, content } = parseMarkdown(converted)
+  const text = content.textBetween(0, content.size, '\n\n')
+  return children.every(isUnformatted) && isMarkdown(text) ? text : undefined
+}
+
 function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void {
   const { html, files } = extractImages(data.getData('text/html'), () => data.getData('text/rtf'))
   const readRange = trackRange(inserted)
@@ -106,7 +113,11 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
       if (isIntact) formatText(range, text)
       if (files.length > 0) showFailure(labels.imagesNotPasted, labels.done)
     } else if (isIntact) {
-      insertWithImages(range, extractTitle(markdown, range), files)
+      const source = readMarkdownSource(markdown)
+      if (source === undefined) insertWithImages(range, extractTitle(markdown, range), files)
+      else if (body.view.richText)
+        replaceWithBlocks(range, parsePastedText(extractTitle(source, range)))
+      else replaceSource(range, source)
     } else {
       showHint(labels.pastedAsPlainText)
       const images = findImages(markdown).map(({ from, to }) => markdown.slice(from, to))

@@ -1,6 +1,6 @@
 /** Copies, pastes and drags the editor's own content. `editor/paste.ts` handles content from elsewhere. */
 
-import { DOMSerializer, Fragment, Slice, type Node } from 'prosemirror-model'
+import { DOMSerializer, Fragment, Slice, type Node, type ResolvedPos } from 'prosemirror-model'
 import { Plugin, Selection, type EditorState, type Transaction } from 'prosemirror-state'
 import { CellSelection } from 'prosemirror-tables'
 import { ReplaceStep } from 'prosemirror-transform'
@@ -40,7 +40,7 @@ function toBlocks({ content, openStart, openEnd }: Slice): readonly Node[] {
   return content.content.map(complete)
 }
 
-const isUnformatted = ({ type, children }: Node): boolean =>
+export const isUnformatted = ({ type, children }: Node): boolean =>
   type === nodes.paragraph &&
   children.every(
     (child) => child.marks.length === 0 && (child.isText || child.type === nodes.lineBreak),
@@ -54,10 +54,13 @@ export function serializeSlice(slice: Slice): string {
   return slice.content.textBetween(0, slice.content.size, '\n\n')
 }
 
-/** Whether ProseMirror's own fitting would split a table, mix text with images or duplicate a footnote's label. */
-function needsFitting(parent: Node, blocks: readonly Node[]): boolean {
+/** Whether ProseMirror's own fitting would mishandle a table, list, image or footnote label. */
+function needsFitting($at: ResolvedPos, blocks: readonly Node[]): boolean {
+  const { parent } = $at
   if (parent.type.spec.code) return false
   if (parent.type === nodes.cell) return blocks.length > 1 || blocks[0]?.type !== nodes.table
+  const isInList = $at.depth > 1 && $at.node(-1).type === nodes.item
+  if (isInList && blocks.length > 1) return true
   return [parent, ...blocks].some((node) => isMediaParagraph(node) || node.type === nodes.footnote)
 }
 
@@ -99,7 +102,7 @@ export const clipboard = new Plugin({
     handlePaste(view, _event, slice) {
       const { selection, tr } = view.state
       const blocks = toBlocks(slice)
-      if (!needsFitting(selection.$from.parent, blocks)) return false
+      if (!needsFitting(selection.$from, blocks)) return false
       const position = clearSelection(tr)
       insertBlocks(tr, { from: position, to: position }, blocks)
       view.dispatch(tr.scrollIntoView().setMeta('uiEvent', 'paste'))

@@ -27,7 +27,9 @@ export function readLink({ selection, doc }: EditorState): Link {
     else if (mark) runs.push({ from, to: from + child.nodeSize, mark })
   })
   const run = runs.find(({ from, to }) => from <= selection.from && selection.to <= to)
-  const { from, to } = run ?? selection
+  // On Windows, a double click also selects the space after a word.
+  const endsInSpace = !selection.empty && selection.$to.nodeBefore?.text?.endsWith(' ') === true
+  const { from, to } = run ?? { from: selection.from, to: selection.to - Number(endsInSpace) }
   const isText = doc.slice(from, to).content.content.every((node) => node.isText)
   const { href = '', title = '' } = run ? getAttributes(run.mark) : {}
   return { from, to, text: isText ? doc.textBetween(from, to) : undefined, url: href, title }

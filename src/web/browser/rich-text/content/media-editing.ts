@@ -13,7 +13,7 @@ import {
 } from 'prosemirror-state'
 
 import { nodes } from '../schema.ts'
-import { isMedia, isMediaParagraph } from './media.ts'
+import { isMedia, isMediaParagraph, readEmbed } from './media.ts'
 
 export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
   selection instanceof NodeSelection && isMedia(selection.node)
@@ -35,10 +35,10 @@ function moveCaretToText(state: EditorState): Transaction | undefined {
   if (!isBeside && !isMediaSelection(selection)) return undefined
   const { tr } = state
   const position = leaveMedia(tr, selection.to)
-  return tr.setSelection(TextSelection.create(tr.doc, position))
+  return tr.setSelection(TextSelection.create(tr.doc, position)).setStoredMarks(state.storedMarks)
 }
 
-/** Deleting towards an image selects it first. Two paragraphs of images still join, which makes a gallery. */
+/** Deleting towards an image or embed selects it first. Two paragraphs of images still join, which makes a gallery. */
 function selectInsteadOfDeleting(direction: -1 | 1): Command {
   return (state, dispatch) => {
     const { $from, empty } = state.selection
@@ -52,13 +52,17 @@ function selectInsteadOfDeleting(direction: -1 | 1): Command {
         return false
       $target = Selection.findFrom($boundary, direction)?.$from ?? $from
       if ($target.parent.content.size === 0 || !$target.parent.isTextblock) return false
-      if (isMediaParagraph($target.parent) === isMediaParagraph($from.parent)) return false
+      const hasEmbed = readEmbed($target.parent) ?? readEmbed($from.parent)
+      if (!hasEmbed && isMediaParagraph($target.parent) === isMediaParagraph($from.parent))
+        return false
     } else if (!isMediaParagraph($from.parent)) return false
 
     const next = direction < 0 ? $target.nodeBefore : $target.nodeAfter
     if (next && isMedia(next))
       tr.setSelection(NodeSelection.create(tr.doc, $target.pos + Math.min(0, direction)))
     else if ($target === $from) return false
+    else if (readEmbed($target.parent))
+      tr.setSelection(TextSelection.create(tr.doc, $target.start(), $target.end()))
     else tr.setSelection(new TextSelection($target))
     if ($from.parent.content.size === 0) tr.deleteRange($from.before(), $from.after())
     dispatch?.(tr.scrollIntoView())
@@ -85,7 +89,37 @@ const deleteSelectedMedia: Command = (state, dispatch) => {
 const deleteTowards = (direction: -1 | 1): Command =>
   chainCommands(deleteSelectedMedia, selectInsteadOfDeleting(direction))
 
+/** Separates images from the text that deleting a selection has joined to them. */
+function splitJoinedMedia(
+  [edit]: readonly Transaction[],
+  { selection }: EditorState,
+  state: EditorState,
+): Transaction | null {
+  const { $from, $to } = selection
+  if (!edit?.docChanged || edit.doc !== state.doc || $from.sameParent($to)) return null
+  const { tr } = state
+  for (const [$edge, side] of [
+    [$to, 1],
+    [$from, -1],
+  ] as const) {
+    if (!isMediaParagraph($edge.parent)) continue
+    const $join = tr.doc.resolve(edit.mapping.map($edge.pos, side))
+    const { parent, nodeBefore, nodeAfter } = $join
+    if (
+      nodeBefore &&
+      nodeAfter &&
+      isMedia(side > 0 ? nodeAfter : nodeBefore) &&
+      !isMediaParagraph(parent)
+    ) {
+      tr.split($join.pos, 1, [{ type: nodes.paragraph }])
+      if (side > 0) tr.setSelection(TextSelection.create(tr.doc, $join.pos))
+    }
+  }
+  return tr.docChanged ? tr : null
+}
+
 export const mediaEditing = new Plugin({
+  appendTransaction: splitJoinedMedia,
   props: {
     handleKeyDown: keydownHandler({
       Backspace: deleteTowards(-1),

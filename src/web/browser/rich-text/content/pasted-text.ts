@@ -21,6 +21,8 @@ const listMarker = /^\s*(?:[-*+•·]|\d{1,3}[.)])[ \t]+(?:\[[ xX]\] )?/
 const divider = /^ {0,3}([-*_])(?: *\1){2,} *$/
 const blockSyntax = /^\s*(?:#{1,6} |[<|]|```|~~~|: |\*?\[[^\]]+\]:|={3,}|\{:)| \| /
 const codeSigns = /[={}_\\]|\w\(|^\s*(?:\$|npm|npx|git|sudo|cd|pip|curl|docker) /
+const statement =
+  /\{$|^\s*\}|\w\((?!s\))[^()]*\)[;:]?$|^\s*(?:(?:const|let|var) )?[a-z_][\w.]* = |^import |^\s+return\b/
 /** A longer line was probably wrapped by a text editor, and is not a line of verse. */
 const verseCharsMax = 60
 
@@ -44,12 +46,18 @@ function escapeHiddenText(text: string): string {
   })
 }
 
+const keepIndentation = (line: string): string =>
+  expandTabs(line).replace(/^ +(?=[^\s>])/, ({ length }) => '&nbsp;'.repeat(length))
+
 /** Markdown would join short lines, drop their indentation, and turn the text above a divider into a heading. */
 function preserveLines(text: string): string {
   const isVerbatim = findVerbatim(text)
   const hasUnderlinedHeadings = /^={3,}$/m.test(text)
+  // With none of these, an indented block is a stanza rather than code or the continuation of an item.
+  const mayBeVerse = text.includes('\n') && !/^(?:#|[-*+:] |\d+[.)] |\[\^|<)|:\n\n/m.test(text)
   return text.replace(/[^\n]+(?:\n[^\n]+)*/g, (block, start: number) => {
-    if (/^(?: {4}|\t|<)/.test(block)) return block
+    const isVerse = mayBeVerse && !isVerbatim(start) && !codeSigns.test(block)
+    if (!isVerse && /^(?: {4}|\t|<)/.test(block)) return block
     const lines = block.split('\n')
     const isWrapped = lines.slice(0, -1).every(({ length }) => length > verseCharsMax)
     let offset = start
@@ -67,8 +75,9 @@ function preserveLines(text: string): string {
       const continues = followsProse
       followsProse = isProse && !line.endsWith('\\')
       if (continues && isDivider && !isCode && !hasUnderlinedHeadings) return `\n\n${line}`
+      if (index === 0 && isVerse && isProse) return keepIndentation(line)
       if (!continues || !isProse || isWrapped) return newline + line
-      return `  \n${expandTabs(line).replace(/^ +(?=[^\s>])/, ({ length }) => '&nbsp;'.repeat(length))}`
+      return `  \n${keepIndentation(line)}`
     })
     return preserved.join('')
   })
@@ -109,8 +118,21 @@ function parseParagraph(text: string): readonly Node[] {
   })
 }
 
+export const isMarkdown = (text: string): boolean =>
+  markdownSigns.some((sign) => sign.test(text)) || containsTex(text)
+
+/** As Markdown, its comments would become headings. */
+function isProgram(text: string): boolean {
+  const lines = text.split('\n').filter((line) => !/^\s*(?:#|\/\/|$)/.test(line))
+  const statements = lines.filter((line) => statement.test(line))
+  return (
+    statements.length > Math.max(1, lines.length / 2) && !/```|~~~|\$\$|\\begin|^\\\[/m.test(text)
+  )
+}
+
 export function parsePastedText(text: string): readonly Node[] {
-  if (markdownSigns.some((sign) => sign.test(text)) || containsTex(text))
+  if (isProgram(text)) return [nodes.codeBlock.create(null, schema.text(text.trimEnd()))]
+  if (isMarkdown(text))
     return parseMarkdown(preserveLines(escapeHiddenText(text.trimEnd()))).children
   return text.includes('\n') ? splitParagraphs(text).flatMap(parseParagraph) : parsePlainText(text)
 }

@@ -106,6 +106,10 @@ test('keeps the strikethrough text of a web page', () => {
   expect(pastedToMarkdown('<p>Now <del>ten</del> five</p>')?.trim()).toBe('Now ~~ten~~ five')
 })
 
+test('does not turn pasted brackets into a formula', () => {
+  expect(pastedToMarkdown('<b>Mice</b> [k=3] [1]')).toBe('**Mice** &#91;k=3\\] \\[1\\]')
+})
+
 const boat = '<img alt="Boat" src="data:image/png;base64,AA==">'
 const docsLine = (text: string): string =>
   `<p><span style="white-space:pre-wrap">${text}</span></p>`

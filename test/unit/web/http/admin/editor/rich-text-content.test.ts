@@ -76,6 +76,13 @@ describe('pasted text', () => {
     ['has a divider below a line', '', 'a\n---\nb', 'a\n\n---\n\nb'],
     ['has a divider below a line of Markdown', '', '*a*\n---\nb', '*a*\n\n---\n\nb'],
     ['has a list between lines', '', 'Buy:\n- a\n- b\nc\nd', 'Buy:\n\n- a\n- b\n\nc  \nd'],
+    [
+      'keeps an indented stanza after emphasis',
+      '',
+      '*a*\n\n    b',
+      `*a*\n\n${'&nbsp;'.repeat(4)}b`,
+    ],
+    ['becomes code if it is a program', '', '# a\nb = 1\nf(b)', '```\n# a\nb = 1\nf(b)\n```'],
     ['has indented code', '', 'Run\n\n    npm ci', 'Run\n\n```\nnpm ci\n```'],
     ['has tab-separated cells', '', 'a\tb\nc\td\n', table('c')],
     ['keeps the asterisks of a product', '', '2*3*4', '2\\*3\\*4'],
@@ -124,6 +131,24 @@ test.each([
   ['Delete above an image first selects it', `a‸\n\n${image}`, '⟨Delete⟩', `a\n\n${image}`],
   ['Backspace does not join an image to text', `a\n\n‸${image}`, '⟨Backspace⟩b', `ab\n\n${image}`],
   ['Backspace joins images into a gallery', `${image}\n\n‸${image}`, '⟨Backspace⟩', image + image],
+  [
+    'a deleted selection does not join text to an image',
+    `${image}‸\n\na‸b`,
+    '⟨Delete⟩',
+    `${image}\n\nb`,
+  ],
+  [
+    'a replaced selection does not join an image to text',
+    `a‸b\n\n‸${image}`,
+    'cd',
+    `acd\n\n${image}`,
+  ],
+  [
+    'Backspace does not join text to an embed',
+    'https://vimeo.com/1\n\n‸a',
+    '⟨Backspace⟩',
+    'https://vimeo.com/1\n\na',
+  ],
   ['Delete removes an image within text', `a ‸${image}b`, '⟨Delete⟩', 'a b'],
 ])('%s', (_, source, keys, expected) => {
   expect(open(source).type(keys).markdown).toBe(expected)
