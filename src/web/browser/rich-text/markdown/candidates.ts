@@ -68,6 +68,17 @@ function splitAtUnits({ text, spans }: MappedText, units: readonly number[]): st
   return segments
 }
 
+/**
+ * New blocks go between the two newlines of a blank line. At the start of the next block, they could separate it from
+ * what a co-author is typing there.
+ */
+function diffSegment(old: string, segment: string): TextChange {
+  const at = old.indexOf('\n\n') + 1
+  const insert = segment.slice(at, at + segment.length - old.length)
+  const isBetweenBlocks = at > 0 && segment === old.slice(0, at) + insert + old.slice(at)
+  return isBetweenBlocks ? { from: at, to: at, insert } : findChange(old, segment)
+}
+
 /** Yields alternatives, from the smallest and plainest to the most cautious. */
 export function* proposeChanges(edit: NodeEdit): Generator<TextChange[], undefined> {
   const { oldUnits, newUnits } = matchUnits(edit)
@@ -88,7 +99,7 @@ export function* proposeChanges(edit: NodeEdit): Generator<TextChange[], undefin
       const segment = wanted[index] ?? ''
       const isRewritten = margin === 0 ? differs(segment, index) : index >= first && index <= last
       if (isRewritten && segment !== old) {
-        const { from, to, insert } = findChange(old, segment)
+        const { from, to, insert } = diffSegment(old, segment)
         changes.push({ from: offset + from, to: offset + to, insert })
       }
       offset += old.length

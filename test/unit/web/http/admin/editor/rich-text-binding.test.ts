@@ -3,7 +3,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { insertSource } from '../../../../../../src/web/browser/rich-text/editing/commands.ts'
+import {
+  insertDivider,
+  insertSource,
+} from '../../../../../../src/web/browser/rich-text/editing/commands.ts'
 import { HeldChanges } from '../../../../../../src/web/browser/rich-text/held-changes.ts'
 import { applyChanges } from '../../../../../../src/web/browser/rich-text/markdown/changes.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
@@ -107,7 +110,14 @@ describe("a co-author's edit", () => {
     )
   })
 
-  it('is not undone with the own edits', () => {
+  it('stays in its paragraph when blocks are inserted next to it', () => {
+    const coauthor = new HeadlessEditor('one\n\n‸three')
+    const editor = new HeadlessEditor(coauthor).placeAfter('one').run(insertDivider).type('two')
+    coauthor.type('and ').placeAfter('one').type('!')
+    expect(editor.receive(coauthor).markdown).toBe('one!\n\n---\n\ntwo\n\nand three')
+  })
+
+  it("is not undone with the author's own edits", () => {
     const editor = new HeadlessEditor('one')
     const coauthor = new HeadlessEditor(editor).type('⟨Home⟩zero ')
     editor.type(' two').receive(coauthor).binding.undo()
