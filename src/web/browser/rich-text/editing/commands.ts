@@ -146,6 +146,7 @@ export const insertSource: Command = (state, dispatch, view) => {
 
 export const insertCodeBlock = (info: string): Command =>
   toBlockCommand((tr) => {
+    if (info === '' && !tr.selection.empty && applyCommand(tr, convertToCode)) return true
     if (!tr.selection.empty || !isEmptyParagraph(tr.selection.$from.parent)) prepareBlock(tr)
     return startCodeBlock(tr, info)
   })

@@ -23,6 +23,7 @@ import {
   isEmpty,
   isEmptyParagraph,
   placeCaret,
+  readText,
   toCommand,
   type Direction,
 } from './edits.ts'
@@ -110,6 +111,14 @@ const joinAdjacent = (direction: Direction): Command =>
     else if (direction < 0 && findIsolated($from) === undefined) tr.setSelection(adjacent)
     return true
   })
+
+/** A formula or another inline leaf counts as a word. Firefox would also delete the word before it. */
+export const deleteLeafAsWord: Command = toCommand((tr) => {
+  const { $from, from, empty } = tr.selection
+  if (!empty || !$from.parent.isTextblock) return false
+  const [word] = /\ufffc *$/.exec(readText($from.parent).slice(0, $from.parentOffset)) ?? []
+  return word !== undefined && tr.delete(from - word.length, from).docChanged
+})
 
 export const deleteBackward: Command = chainCommands(
   deleteSelected,

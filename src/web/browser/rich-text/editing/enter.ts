@@ -17,6 +17,7 @@ import { convertOpeningFence, insertCodeLine } from './code-blocks.ts'
 import { insertDivider } from './commands.ts'
 import {
   applyCommand,
+  insertParagraph,
   isAtEdge,
   isEmptyParagraph,
   placeCaret,
@@ -24,8 +25,9 @@ import {
   toCommand,
   type Edit,
 } from './edits.ts'
-import { followReference, leaveFootnote } from './footnotes.ts'
+import { followReference } from './footnotes.ts'
 import { isBesideMarker, isTask, outdentItem } from './lists.ts'
+import { goToEnd } from './navigation.ts'
 import { convertDelimiterRow, convertHeaderRow } from './pipe-tables.ts'
 import { goToNextRow } from './tables.ts'
 
@@ -89,8 +91,11 @@ const leaveContainer = toCommand((tr) => {
   const { type } = $from.node(-1)
   if (type === nodes.item) return tr.split($from.before()).docChanged
   if (type !== nodes.footnote) return applyCommand(tr, lift)
-  if ($from.index(-1) > 0) placeCaret(tr.delete($from.before(), $from.after()), $from.before(), -1)
-  return applyCommand(tr, leaveFootnote)
+  if ($from.index(-1) > 0) tr.delete($from.before(), $from.after())
+  applyCommand(tr, goToEnd)
+  return (
+    isEmptyParagraph(tr.selection.$from.parent) || insertParagraph(tr, tr.selection.$from.after())
+  )
 })
 
 function splitItem(tr: Transaction): boolean {

@@ -8,14 +8,21 @@ import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
 import { nodes } from '../schema.ts'
 import { toCommand, type Located } from './edits.ts'
-import { findAll, goToFootnote, goToReference, readLabel, removeFootnote } from './footnotes.ts'
+import {
+  findAll,
+  goToFootnote,
+  goToReference,
+  listReferencedLabels,
+  readLabel,
+  removeFootnote,
+} from './footnotes.ts'
 import { createControls, createNodeView, keepFocus, setDirection } from './node-view.ts'
 
 const labels = messages.editorScript
 
 function numberFootnotes(doc: Node): DecorationSet {
   const references = findAll(doc, nodes.footnoteReference)
-  const order = [...new Set(references.map(({ node }) => readLabel(node)))]
+  const order = listReferencedLabels(doc)
   const decorate = ({ node, from, to }: Located): Decoration => {
     const number = order.indexOf(readLabel(node)) + 1
     const attributes =

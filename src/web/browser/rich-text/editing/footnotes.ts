@@ -30,11 +30,26 @@ export function findBodyEnd(doc: Node): number {
   return doc.resolve(0).posAtIndex(last + 1)
 }
 
+/** The labels in the order in which the page numbers them. */
+export function listReferencedLabels(doc: Node): string[] {
+  return [...new Set(findAll(doc, nodes.footnoteReference).map(({ node }) => readLabel(node)))]
+}
+
+function findFootnotePosition(doc: Node, label: string): number {
+  const order = listReferencedLabels(doc)
+  const later = order.slice(order.indexOf(label) + 1)
+  const next = findAll(doc, nodes.footnote).find(({ node }) => later.includes(readLabel(node)))
+  return next?.from ?? doc.content.size
+}
+
 /** Replaces the range with a reference, and adds its footnote if there is none. */
 export function addReference(tr: Transaction, from: number, to: number, label: string): true {
   tr.replaceWith(from, to, nodes.footnoteReference.create({ label }))
   if (findAll(tr.doc, nodes.footnote, label).length === 0)
-    tr.insert(tr.doc.content.size, nodes.footnote.create({ label }, nodes.paragraph.create()))
+    tr.insert(
+      findFootnotePosition(tr.doc, label),
+      nodes.footnote.create({ label }, nodes.paragraph.create()),
+    )
   return true
 }
 

@@ -1,6 +1,6 @@
 /** The keyboard shortcuts for text and structure. */
 
-import { baseKeymap, chainCommands } from 'prosemirror-commands'
+import { baseKeymap, chainCommands, macBaseKeymap } from 'prosemirror-commands'
 import { undoInputRule } from 'prosemirror-inputrules'
 import { keydownHandler } from 'prosemirror-keymap'
 import { Plugin, type Command } from 'prosemirror-state'
@@ -10,7 +10,7 @@ import type { EditorView } from 'prosemirror-view'
 import { marks, nodes } from '../schema.ts'
 import { indentCode } from './code-blocks.ts'
 import { toggleCode, toggleHeading, toggleInline, toggleList, toggleQuote } from './commands.ts'
-import { deleteBackward, deleteForward } from './deletion.ts'
+import { deleteBackward, deleteForward, deleteLeafAsWord } from './deletion.ts'
 import { readText, toCommand } from './edits.ts'
 import { breakLine, startBlock } from './enter.ts'
 import { followReference, leaveFootnote } from './footnotes.ts'
@@ -45,12 +45,15 @@ const baseBindings = Object.entries(baseKeymap)
   .filter(([key]) => key !== 'Mod-Enter')
   .map(([key, command]) => [key, replaceDeletion(command)] as const)
 
+const deleteWordKey = baseKeymap === macBaseKeymap ? 'Alt-Backspace' : 'Mod-Backspace'
+
 const handleKey = keydownHandler({
   ...Object.fromEntries(baseBindings),
   Enter: startBlock,
   'Shift-Enter': breakLine,
   'Alt-Enter': chainCommands(followReference, toggleTask, leaveFootnote),
   Backspace: chainCommands(undoInputRule, deleteBackward),
+  [deleteWordKey]: chainCommands(deleteLeafAsWord, deleteBackward),
   Tab: chainCommands(goToNextCell(1), goToNextRow, indentCode(1), indentItem, isInList, indentLine),
   'Shift-Tab': chainCommands(goToNextCell(-1), isInTable, indentCode(-1), outdentNestedItem),
   Escape: chainCommands(leaveBlock, leaveFootnote),

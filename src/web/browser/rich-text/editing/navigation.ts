@@ -3,6 +3,7 @@
 import { GapCursor } from 'prosemirror-gapcursor'
 import type { Mark, MarkType } from 'prosemirror-model'
 import {
+  AllSelection,
   NodeSelection,
   Plugin,
   Selection,
@@ -65,8 +66,8 @@ export function moveVertically(direction: Direction): Command {
   }
 }
 
-/** Steps into or out of a cell. Firefox's own caret skips a scrolling table, or returns to its start. */
-export const crossCellBoundary = (direction: Direction): Command =>
+/** Steps to the adjacent block where Firefox's own caret would skip a table, or an inline leaf at the block's edge. */
+export const crossBlockBoundary = (direction: Direction): Command =>
   toCommand((tr) => {
     const { $head, empty } = tr.selection
     if (!empty || !$head.parent.isTextblock || !isAtEdge($head, direction)) return false
@@ -74,7 +75,9 @@ export const crossCellBoundary = (direction: Direction): Command =>
     const next = Selection.findFrom(tr.doc.resolve($head.pos + direction), direction)
     const nextTable = next && findAncestor(next.$head, nodes.table)
     if (table && table.from !== nextTable?.from) return moveOut(tr, table, direction)
-    return nextTable ? placeCaret(tr, next.head) : false
+    if (!next?.empty) return false
+    const first = direction < 0 ? next.$head.nodeBefore : next.$head.nodeAfter
+    return (Boolean(nextTable) || first?.isText === false) && placeCaret(tr, next.head)
   })
 
 /** The active mark of this type, if the caret is at its start or end. */
@@ -120,15 +123,22 @@ export const markEnding: Plugin = new Plugin({
 })
 
 /** The arrow keys stop on a divider. Typing there continues below it instead of replacing it. */
-export const typingOnDivider: Plugin = new Plugin({
+const leaveDivider = toCommand((tr) => {
+  const { selection } = tr
+  const isOnDivider = selection instanceof NodeSelection && selection.node.type === nodes.divider
+  return isOnDivider && insertParagraph(tr, selection.to)
+})
+
+/** Provides a paragraph for typing when whole blocks are selected. */
+export const typingOnBlocks: Plugin = new Plugin({
   props: {
-    handleTextInput(view, _from, to, text) {
-      const { selection, tr } = view.state
-      if (!(selection instanceof NodeSelection) || selection.node.type !== nodes.divider)
-        return false
-      insertParagraph(tr, to)
-      view.dispatch(tr.insertText(text).scrollIntoView())
-      return true
+    handleTextInput: (view, _from, _to, text) =>
+      leaveDivider(view.state, (tr) => view.dispatch(tr.insertText(text))),
+    handleDOMEvents: {
+      compositionstart({ state, dispatch }) {
+        if (state.selection instanceof AllSelection) dispatch(state.tr.deleteSelection())
+        else leaveDivider(state, dispatch)
+      },
     },
   },
 })

@@ -10,7 +10,7 @@ import { cutCleanup } from './deletion.ts'
 import { inlineRules } from './inline-rules.ts'
 import { editingKeymap } from './keymap.ts'
 import { listJoining } from './lists.ts'
-import { markEnding, typingOnDivider } from './navigation.ts'
+import { markEnding, typingOnBlocks } from './navigation.ts'
 import { cellSelecting } from './tables.ts'
 
 const markdownRules = inputRules({ rules: [...blockRules, ...inlineRules] })
@@ -30,7 +30,7 @@ export const editingPlugins: Plugin[] = [
   identifierRestoring,
   markdownRules,
   markEnding,
-  typingOnDivider,
+  typingOnBlocks,
   editingKeymap,
   cutCleanup,
   listJoining,

@@ -14,7 +14,7 @@ import { createCodeView, createSourceView } from './code-view.ts'
 import { createItemView, createListView, createQuoteView } from './container-views.ts'
 import { createFootnoteView, createReferenceView, footnoteNumbering } from './footnote-view.ts'
 import { findBodyEnd } from './footnotes.ts'
-import { crossCellBoundary, findEnclosedBlock, goToEnd } from './navigation.ts'
+import { crossBlockBoundary, findEnclosedBlock, goToEnd } from './navigation.ts'
 import { createTableView } from './table-view.ts'
 
 export const structureViews: Record<string, NodeViewConstructor> = {
@@ -50,7 +50,7 @@ function moveSideways(forwardIn: 'ltr' | 'rtl'): Command {
   return (state, dispatch, view) => {
     const block = view?.domAtPos(state.selection.$head.start()).node
     if (!(block instanceof Element)) return false
-    return crossCellBoundary(getComputedStyle(block).direction === forwardIn ? 1 : -1)(
+    return crossBlockBoundary(getComputedStyle(block).direction === forwardIn ? 1 : -1)(
       state,
       dispatch,
     )

@@ -1,5 +1,6 @@
 /** What keys, input rules and commands do to the Markdown source. */
 
+import { selectNodeBackward } from 'prosemirror-commands'
 import type { Command } from 'prosemirror-state'
 import { describe, expect, test } from 'vitest'
 
@@ -249,7 +250,16 @@ test.each([
   ['inserts HTML', 'a', insertSource, '<div>\nb\n</div>⟨Escape⟩c', 'a\n\n<div>\nb\n</div>\n\nc'],
   ['inserts a definition list as source', '', insertSource, 'a\n: b', 'a\n: b'],
   ['returns from a footnote by Escape', 'a', insertFootnote, 'b⟨Escape⟩ c', 'a[^1] c\n\n[^1]: b'],
-  ['returns from a footnote by two Enters', 'a', insertFootnote, 'b\n\n c', 'a[^1] c\n\n[^1]: b'],
+  ['leaves a footnote by two Enters', 'a', insertFootnote, 'b\n\nc', 'a[^1]\n\nc\n\n[^1]: b'],
+  [
+    'adds footnotes in the order of their references',
+    'a‸ b[^1]\n\n[^1]: d',
+    insertFootnote,
+    'c',
+    'a[^2] b[^1]\n\n[^2]: c\n\n[^1]: d',
+  ],
+  ['turns selected paragraphs into code', '‸a\n\nb‸', insertCodeBlock(''), '', fence('a\nb')],
+  ['keeps a selected divider when typing', '---\n\n‸b', selectNodeBackward, 'a', '---\n\na\n\nb'],
   [
     'goes to a footnote by Alt+Enter',
     'a',
