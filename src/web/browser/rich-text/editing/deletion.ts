@@ -27,7 +27,7 @@ import {
   toCommand,
   type Direction,
 } from './edits.ts'
-import { readLabel, removeFootnote } from './footnotes.ts'
+import { removeFootnote } from './footnotes.ts'
 import { isBesideMarker, outdentItem } from './lists.ts'
 import { removeIfEmpty, removeTable } from './tables.ts'
 
@@ -83,7 +83,7 @@ const removeFormat = toCommand((tr) => {
   if ($from.depth === 1 || $from.index(-1) > 0) return false
   const container = $from.node(-1)
   if (container.type === nodes.footnote)
-    return isEmpty(container) && removeFootnote(tr, readLabel(container))
+    return isEmpty(container) && removeFootnote(tr, $from.before(-1))
   return applyCommand(tr, isBesideMarker($from) ? outdentItem : lift)
 })
 

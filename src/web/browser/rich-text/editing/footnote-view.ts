@@ -23,13 +23,17 @@ const labels = messages.editorScript
 function numberFootnotes(doc: Node): DecorationSet {
   const references = findAll(doc, nodes.footnoteReference)
   const order = listReferencedLabels(doc)
+  const footnotes = findAll(doc, nodes.footnote)
+  // The page shows only the first footnote with each label.
+  const published = new Map(footnotes.toReversed().map(({ node, from }) => [readLabel(node), from]))
   const decorate = ({ node, from, to }: Located): Decoration => {
-    const number = order.indexOf(readLabel(node)) + 1
+    const isRepeated = node.type === nodes.footnote && published.get(readLabel(node)) !== from
+    const number = isRepeated ? 0 : order.indexOf(readLabel(node)) + 1
     const attributes =
       number > 0 ? { 'data-number': String(number) } : { 'data-unused': labels.footnoteUnused }
     return Decoration.node(from, to, attributes, { number })
   }
-  return DecorationSet.create(doc, [...references, ...findAll(doc, nodes.footnote)].map(decorate))
+  return DecorationSet.create(doc, [...references, ...footnotes].map(decorate))
 }
 
 function addsFootnotes(tr: Transaction): boolean {
@@ -75,16 +79,17 @@ export const createReferenceView: NodeViewConstructor = (
   return { dom, update }
 }
 
-export const createFootnoteView: NodeViewConstructor = (node, view, _, decorations) => {
+export const createFootnoteView: NodeViewConstructor = (node, view, getPosition, decorations) => {
   let label = ''
   const createAction = (
     name: string,
     className: string,
-    edit: typeof goToReference,
+    edit: typeof removeFootnote,
   ): HTMLElement => {
     const button = createButton('', () => {
       view.focus()
-      toCommand((tr) => edit(tr, label))(view.state, view.dispatch)
+      const position = getPosition()
+      if (position !== undefined) toCommand((tr) => edit(tr, position))(view.state, view.dispatch)
     })
     return Object.assign(button, {
       className,
@@ -95,7 +100,7 @@ export const createFootnoteView: NodeViewConstructor = (node, view, _, decoratio
     })
   }
   const controls = createControls(
-    createAction(labels.footnoteBack, 'footnote-back', goToReference),
+    createAction(labels.footnoteBack, 'footnote-back', (tr) => goToReference(tr, label)),
     createAction(labels.deleteFootnote, 'footnote-delete', removeFootnote),
   )
   const contentDOM = createElement('div')

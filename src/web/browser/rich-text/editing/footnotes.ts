@@ -1,6 +1,6 @@
 /** Adds and deletes footnotes, and moves between a footnote and its reference. */
 
-import type { Node, NodeType } from 'prosemirror-model'
+import type { Node, NodeType, ResolvedPos } from 'prosemirror-model'
 import { NodeSelection, type Command, type Transaction } from 'prosemirror-state'
 
 import { getAttributes, nodes } from '../schema.ts'
@@ -8,6 +8,7 @@ import {
   findAncestor,
   openParagraph,
   placeCaret,
+  readText,
   toCommand,
   type Edit,
   type Located,
@@ -63,22 +64,35 @@ export function goToReference(tr: Transaction, label: string): true {
   return reference ? placeCaret(tr, reference.to) : openParagraph(tr, findBodyEnd(tr.doc))
 }
 
-export function removeFootnote(tr: Transaction, label: string): true {
-  for (const type of [nodes.footnote, nodes.footnoteReference]) {
-    for (const { from, to } of findAll(tr.doc, type, label).toReversed())
-      placeCaret(tr.delete(from, to), from, -1)
-  }
+/** Also deletes its references, unless another footnote has the same label. */
+export function removeFootnote(tr: Transaction, position: number): true {
+  const footnote = tr.doc.resolve(position + 1).parent
+  const label = readLabel(footnote)
+  placeCaret(tr.delete(position, position + footnote.nodeSize), position, -1)
+  if (findAll(tr.doc, nodes.footnote, label).length > 0) return true
+  for (const { from, to } of findAll(tr.doc, nodes.footnoteReference, label).toReversed())
+    placeCaret(tr.delete(from, to), from)
   return true
+}
+
+/** Uses the preceding word, because co-authors who cannot see each other's footnotes would choose the same number. */
+function createLabel({ doc, parent, parentOffset }: ResolvedPos): string {
+  const words = readText(parent)
+    .slice(0, parentOffset)
+    .match(/[\p{L}\p{M}\p{N}]{1,20}/gu)
+  const word = words?.at(-1)?.toLowerCase() ?? 'note'
+  const used = new Set(findAll(doc, nodes.footnote).map(({ node }) => readLabel(node)))
+  let label = word
+  for (let number = 2; used.has(label); number++) label = `${word}-${number}`
+  return label
 }
 
 export const addFootnote: Edit = (tr) => {
   const { $to, to } = tr.selection
   if (!$to.parent.isTextblock || $to.parent.type.spec.code) return false
-  const labels = new Set(findAll(tr.doc, nodes.footnote).map(({ node }) => readLabel(node)))
-  let number = 1
-  while (labels.has(String(number))) number++
-  addReference(tr, to, to, String(number))
-  return goToFootnote(tr, String(number))
+  const label = createLabel($to)
+  addReference(tr, to, to, label)
+  return goToFootnote(tr, label)
 }
 
 /** Goes to the footnote of the reference that is selected or next to the caret. */

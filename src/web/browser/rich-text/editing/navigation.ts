@@ -12,6 +12,7 @@ import {
   type Transaction,
 } from 'prosemirror-state'
 
+import { isComposing } from '../../shared/dom.ts'
 import { isTextParagraph } from '../content/media.ts'
 import { marks, nodes } from '../schema.ts'
 import {
@@ -135,7 +136,9 @@ export const typingOnBlocks: Plugin = new Plugin({
     handleTextInput: (view, _from, _to, text) =>
       leaveDivider(view.state, (tr) => view.dispatch(tr.insertText(text))),
     handleDOMEvents: {
-      compositionstart({ state, dispatch }) {
+      // Changing the document once a composition has started would end it.
+      keydown({ state, dispatch }, event) {
+        if (event.key !== 'Dead' && !isComposing(event)) return
         if (state.selection instanceof AllSelection) dispatch(state.tr.deleteSelection())
         else leaveDivider(state, dispatch)
       },

@@ -249,14 +249,14 @@ test.each([
   ['inserts a code block', 'a', insertCodeBlock('js'), 'b', `a\n\n${fence('b', 'js')}`],
   ['inserts HTML', 'a', insertSource, '<div>\nb\n</div>⟨Escape⟩c', 'a\n\n<div>\nb\n</div>\n\nc'],
   ['inserts a definition list as source', '', insertSource, 'a\n: b', 'a\n: b'],
-  ['returns from a footnote by Escape', 'a', insertFootnote, 'b⟨Escape⟩ c', 'a[^1] c\n\n[^1]: b'],
-  ['leaves a footnote by two Enters', 'a', insertFootnote, 'b\n\nc', 'a[^1]\n\nc\n\n[^1]: b'],
+  ['returns from a footnote by Escape', 'a', insertFootnote, 'b⟨Escape⟩ c', 'a[^a] c\n\n[^a]: b'],
+  ['leaves a footnote by two Enters', 'a', insertFootnote, 'b\n\nc', 'a[^a]\n\nc\n\n[^a]: b'],
   [
     'adds footnotes in the order of their references',
     'a‸ b[^1]\n\n[^1]: d',
     insertFootnote,
     'c',
-    'a[^2] b[^1]\n\n[^2]: c\n\n[^1]: d',
+    'a[^a] b[^1]\n\n[^a]: c\n\n[^1]: d',
   ],
   ['turns selected paragraphs into code', '‸a\n\nb‸', insertCodeBlock(''), '', fence('a\nb')],
   ['keeps a selected divider when typing', '---\n\n‸b', selectNodeBackward, 'a', '---\n\na\n\nb'],
@@ -265,7 +265,7 @@ test.each([
     'a',
     insertFootnote,
     'b⟨Escape⟩⟨Alt-Enter⟩c',
-    'a[^1]\n\n[^1]: bc',
+    'a[^a]\n\n[^a]: bc',
   ],
   ['deletes an empty footnote with its reference', 'a‸c', insertFootnote, '⟨Backspace⟩b', 'abc'],
   ['continues above the footnotes', '- a[^1]\n\n[^1]: c', goToEnd, 'b', '- a[^1]\n\nb\n\n[^1]: c'],
@@ -275,6 +275,14 @@ test.each([
   ['cuts a quote without leaving an empty one', '> ‸a‸\n\nb', cut, 'x', 'x\n\nb'],
 ])('%s', (_, source, command, keys, expected) => {
   expect(new HeadlessEditor(source).run(command).type(keys).markdown).toBe(expected)
+})
+
+test('publishes both footnotes that two authors add concurrently', () => {
+  const ann = new HeadlessEditor('One claim.\n\nSome proof.\n\nEnd.')
+  const ben = new HeadlessEditor(ann)
+  ann.placeAfter('claim.').run(insertFootnote).type('First')
+  ben.placeAfter('proof.').run(insertFootnote).type('Second')
+  expect(ann.receive(ben).html).toMatch(/id="fn-1"><p>First.*id="fn-2"><p>Second/s)
 })
 
 describe('typed Markdown', () => {
