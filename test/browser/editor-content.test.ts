@@ -205,6 +205,19 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await expectBody(page, `Text\n\n${image}`)
   })
 
+  test.each([
+    ['beside an image', 'End'],
+    ['on a selected image', 'ArrowLeft'],
+  ])('moves text that is composed %s below it', async (_, key) => {
+    const { page, post, keys } = await edit('![Loaf](/media/a.png "Fresh")')
+    await keys.press(key)
+    const devtools = await page.context().newCDPSession(page)
+    for (const text of ['n', 'に'])
+      await devtools.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 })
+    await keys.insertText('日本')
+    await expectBody(page, `${post.body}\n\n日本`)
+  })
+
   test('adds, typesets and edits formulas, and adds an embed card', async () => {
     const { page, keys } = await edit('')
     await useTool(page, 'Insert', 'Formula')

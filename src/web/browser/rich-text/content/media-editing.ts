@@ -11,9 +11,12 @@ import {
   type EditorState,
   type Transaction,
 } from 'prosemirror-state'
+import type { EditorView } from 'prosemirror-view'
 
 import { nodes } from '../schema.ts'
-import { isMedia, isMediaParagraph, readEmbed } from './media.ts'
+import { isGap, isMedia, isMediaParagraph, readEmbed } from './media.ts'
+
+const compositionPollMs = 60
 
 export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
   selection instanceof NodeSelection && isMedia(selection.node)
@@ -89,6 +92,22 @@ const deleteSelectedMedia: Command = (state, dispatch) => {
 const deleteTowards = (direction: -1 | 1): Command =>
   chainCommands(deleteSelectedMedia, selectInsteadOfDeleting(direction))
 
+/** Splits the caret's block wherever images meet text. The caret stays with the text. */
+function separateText(tr: Transaction): Transaction {
+  const { $head } = tr.selection
+  if ($head.parent.type === nodes.cell) return tr
+  let previous: boolean | undefined
+  $head.parent.forEach((child, offset) => {
+    if (isGap(child)) return
+    if (previous === !isMedia(child))
+      tr.split(tr.mapping.map($head.start() + offset), 1, [{ type: nodes.paragraph }])
+    previous = isMedia(child)
+  })
+  if (!tr.docChanged) return tr
+  const caret = tr.mapping.map($head.pos, $head.nodeBefore?.isText ? -1 : 1)
+  return tr.setSelection(TextSelection.create(tr.doc, caret))
+}
+
 /** Separates images from the text that deleting a selection has joined to them. */
 function splitJoinedMedia(
   [edit]: readonly Transaction[],
@@ -96,26 +115,22 @@ function splitJoinedMedia(
   state: EditorState,
 ): Transaction | null {
   const { $from, $to } = selection
-  if (!edit?.docChanged || edit.doc !== state.doc || $from.sameParent($to)) return null
-  const { tr } = state
-  for (const [$edge, side] of [
-    [$to, 1],
-    [$from, -1],
-  ] as const) {
-    if (!isMediaParagraph($edge.parent)) continue
-    const $join = tr.doc.resolve(edit.mapping.map($edge.pos, side))
-    const { parent, nodeBefore, nodeAfter } = $join
-    if (
-      nodeBefore &&
-      nodeAfter &&
-      isMedia(side > 0 ? nodeAfter : nodeBefore) &&
-      !isMediaParagraph(parent)
-    ) {
-      tr.split($join.pos, 1, [{ type: nodes.paragraph }])
-      if (side > 0) tr.setSelection(TextSelection.create(tr.doc, $join.pos))
-    }
-  }
+  if (!edit?.docChanged || !state.selection.empty || $from.sameParent($to)) return null
+  if (!isMediaParagraph($from.parent) && !isMediaParagraph($to.parent)) return null
+  const tr = separateText(state.tr)
   return tr.docChanged ? tr : null
+}
+
+/** Adding a paragraph would interrupt the composition, so its text moves to one afterwards. */
+function composeBesideMedia(view: EditorView): void {
+  const { selection, tr } = view.state
+  if (isMediaSelection(selection)) view.dispatch(tr.setSelection(new TextSelection(selection.$to)))
+  if (!isMediaParagraph(selection.$to.parent)) return
+  const timer = setInterval(() => {
+    if (!view.isDestroyed && view.composing) return
+    clearInterval(timer)
+    if (!view.isDestroyed) view.dispatch(separateText(view.state.tr))
+  }, compositionPollMs)
 }
 
 export const mediaEditing = new Plugin({
@@ -129,16 +144,10 @@ export const mediaEditing = new Plugin({
       'Mod-Delete': deleteTowards(1),
     }),
     handleTextInput(view, _from, _to, text) {
-      const tr = moveCaretToText(view.state)
+      const tr = view.composing ? undefined : moveCaretToText(view.state)
       if (tr) view.dispatch(tr.insertText(text.trimStart()).scrollIntoView())
       return tr !== undefined
     },
-    handleDOMEvents: {
-      // Moving the text later would end the composition.
-      compositionstart(view) {
-        const tr = moveCaretToText(view.state)
-        if (tr) view.dispatch(tr)
-      },
-    },
+    handleDOMEvents: { compositionstart: composeBesideMedia },
   },
 })

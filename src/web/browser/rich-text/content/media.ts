@@ -17,7 +17,7 @@ export const isMedia = (node: Node): boolean =>
   node.type === nodes.image || readPlayer(node) !== undefined
 
 /** Whitespace, or an attribute list such as `{: .wide}`. */
-function isGap(node: Node): boolean {
+export function isGap(node: Node): boolean {
   if (node.type === nodes.inlineSource) return getAttributes(node).source.startsWith('{')
   return node.type === nodes.lineBreak || node.text?.trim() === ''
 }
