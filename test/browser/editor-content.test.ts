@@ -212,6 +212,11 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     const { page, post, keys } = await edit('![Loaf](/media/a.png "Fresh")')
     await keys.press(key)
     const devtools = await page.context().newCDPSession(page)
+    await devtools.send('Input.dispatchKeyEvent', {
+      type: 'rawKeyDown',
+      code: 'KeyN',
+      windowsVirtualKeyCode: 229,
+    })
     for (const text of ['n', 'に'])
       await devtools.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 })
     await keys.insertText('日本')

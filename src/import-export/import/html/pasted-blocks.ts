@@ -83,7 +83,7 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
   return [...caption, table]
 }
 
-/** A caption is plain text in Markdown, so it loses its formatting and links. */
+/** A caption is plain text in Markdown, so its links, such as a photo credit, follow in a paragraph. */
 export function simplifyFigure(figure: HtmlElement): HtmlNode[] {
   const elements = flattenElements(figure.children)
   const caption = elements.find(
@@ -102,8 +102,14 @@ export function simplifyFigure(figure: HtmlElement): HtmlNode[] {
   if (link) link.children = [image]
   const text = createText(rawText(flattenBlocks(caption.children)))
   const simple = createElement('figure', [link ?? image, createElement('figcaption', text)])
+  const credits = flattenElements(caption.children)
+    .filter(({ name }) => name === 'a')
+    .flatMap((credit, index) => (index === 0 ? [credit] : [...createText(', '), credit]))
   // Unlike a figure, a gallery item is converted to Markdown even if it is linked.
-  return [Object.assign(createElement('div', [simple]), { attribs: { class: 'gallery' } })]
+  return [
+    Object.assign(createElement('div', [simple]), { attribs: { class: 'gallery' } }),
+    createElement('p', credits),
+  ]
 }
 
 /** A frame becomes its URL, which the page shows as an embed card or a link. */

@@ -24,6 +24,7 @@ import {
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { findImages, simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
+import { markFootnotes, restoreFootnotes } from './pasted-footnotes.ts'
 import { joinStanzas, markIndentation, restoreIndentation } from './pasted-lines.ts'
 
 /** HTML from API clients needs no normalisation. */
@@ -47,10 +48,11 @@ export function pastedToMarkdown(html: string): string | undefined {
     const src = attribute(image, 'src')
     if (!isPublicUrl(src) && !/^pasted:\d+$/.test(src)) image.attribs['src'] = `pasted:${number}`
   }
+  markFootnotes(elements)
   const tidy = normalizeNodes(markIndentation(nodes), { isBold: false, heading: '' })
   // The clipboard's plain text can include comments and tracked deletions too.
   if (!hasReviewMarkup && !hasFormatting(tidy)) return undefined
-  return protectBrackets(restoreIndentation(nodesToMarkdown(tidy)))
+  return protectBrackets(restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy))))
 }
 
 /** The escaped form of `[n=24]` would be a display formula. */
@@ -126,6 +128,9 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
   const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
   if (name === 'img') return [node]
   if (name === 'ins') return inner
+  // Word draws a rule above its footnotes.
+  if (/mso-element:\s*(?:foot|end)note-list/.test(style))
+    return inner.filter((child) => !asElement(child, 'hr'))
   if (isHeading && name !== 'th') return [createElement(name === 'p' ? 'h1' : name, inner)]
   node.children = isList.test(name) ? withInnerLists(inner) : inner
   const simplified = simplifyBlock(node)

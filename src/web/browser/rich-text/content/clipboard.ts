@@ -7,6 +7,7 @@ import { ReplaceStep } from 'prosemirror-transform'
 
 import { serializeMarkdown } from '../markdown/serialize.ts'
 import { nodes, schema } from '../schema.ts'
+import { includeFootnotes, isFootnote } from './copied-footnotes.ts'
 import { insertBlocks } from './insert-blocks.ts'
 import { isMediaSelection } from './media-editing.ts'
 import { isMediaParagraph } from './media.ts'
@@ -61,7 +62,7 @@ function needsFitting($at: ResolvedPos, blocks: readonly Node[]): boolean {
   if (parent.type === nodes.cell) return blocks.length > 1 || blocks[0]?.type !== nodes.table
   const isInList = $at.depth > 1 && $at.node(-1).type === nodes.item
   if (isInList && blocks.length > 1) return true
-  return [parent, ...blocks].some((node) => isMediaParagraph(node) || node.type === nodes.footnote)
+  return [parent, ...blocks].some((node) => isMediaParagraph(node) || isFootnote(node))
 }
 
 /** Deletes what a paste replaces, which is never a selected image. @returns where to paste. */
@@ -98,7 +99,8 @@ export const clipboard = new Plugin({
       DOMSerializer.marksFromSchema(schema),
     ),
     clipboardTextSerializer: serializeSlice,
-    transformCopied: (slice, { state }) => removeContext(slice, state.selection),
+    transformCopied: (slice, { state }) =>
+      includeFootnotes(removeContext(slice, state.selection), state.doc),
     handlePaste(view, _event, slice) {
       const { selection, tr } = view.state
       const blocks = toBlocks(slice)
@@ -113,7 +115,8 @@ export const clipboard = new Plugin({
       const target = view.posAtCoords({ left: x, top: y })?.pos
       if (target === undefined) return false
       const { parent } = doc.resolve(target)
-      if (parent.type !== nodes.cell && !isMediaParagraph(parent)) return false
+      const hasFootnotes = slice.content.content.some(isFootnote)
+      if (parent.type !== nodes.cell && !isMediaParagraph(parent) && !hasFootnotes) return false
       if (isMove) tr.deleteSelection()
       const position = tr.mapping.map(target)
       tr.setSelection(Selection.near(tr.doc.resolve(position)))

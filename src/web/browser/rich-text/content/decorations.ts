@@ -4,8 +4,8 @@ import type { Node } from 'prosemirror-model'
 import { Plugin } from 'prosemirror-state'
 import { Decoration, DecorationSet } from 'prosemirror-view'
 
-import { getAttributes, marks, nodes } from '../schema.ts'
-import { isMediaParagraph, readEmbed } from './media.ts'
+import { marks, nodes } from '../schema.ts'
+import { isDisplayFormula, isMediaParagraph, readEmbed } from './media.ts'
 
 const bareUrl = /\b(?:https?:\/\/|www\.)[^\s<>“”—]*[\p{L}\p{N}/=#]/gu
 
@@ -20,9 +20,7 @@ function decorateBlock(block: Node, position: number): Decoration[] {
     const isGallery = block.children.filter(({ type }) => type === nodes.image).length > 1
     return [Decoration.node(position, end, { class: isGallery ? 'figure image-row' : 'figure' })]
   }
-  const only = block.type === nodes.paragraph && block.childCount === 1 ? block.child(0) : undefined
-  if (only?.type === nodes.formula && /^(?:\$\$|\\+[[b])/.test(getAttributes(only).source))
-    return [Decoration.node(position, end, { class: 'display-formula' })]
+  if (isDisplayFormula(block)) return [Decoration.node(position, end, { class: 'display-formula' })]
   const urls: Decoration[] = []
   block.forEach((child, offset) => {
     if (marks.code.isInSet(child.marks) || marks.link.isInSet(child.marks)) return

@@ -6,7 +6,7 @@ import { liftTarget } from 'prosemirror-transform'
 
 import type { TextRange } from '../../editor/body-view.ts'
 import { getAttributes, marks, nodes } from '../schema.ts'
-import { renameFootnotes } from './footnote-labels.ts'
+import { storeFootnotes } from './copied-footnotes.ts'
 import { leaveMedia } from './media-editing.ts'
 import { isMediaParagraph, isTextParagraph, readEmbed } from './media.ts'
 import { createLine, joinLines } from './plain-text.ts'
@@ -138,7 +138,8 @@ export function insertBlocks(
   if (blocks.length === 0) return range
   const movesCaret = tr.selection.to === range.to
   tr.delete(range.from, range.to)
-  const inserted = insertAt(tr, findTextPosition(tr, range.from), renameFootnotes(blocks, tr.doc))
+  const content = storeFootnotes(tr, blocks)
+  const inserted = insertAt(tr, findTextPosition(tr, range.from), content)
   if (movesCaret) tr.setSelection(Selection.near(tr.doc.resolve(inserted.to)))
   return inserted
 }

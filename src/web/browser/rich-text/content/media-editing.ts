@@ -2,6 +2,7 @@
 
 import { chainCommands } from 'prosemirror-commands'
 import { keydownHandler } from 'prosemirror-keymap'
+import type { Node } from 'prosemirror-model'
 import {
   NodeSelection,
   Plugin,
@@ -13,10 +14,9 @@ import {
 } from 'prosemirror-state'
 import type { EditorView } from 'prosemirror-view'
 
+import { isComposing } from '../../shared/dom.ts'
 import { nodes } from '../schema.ts'
-import { isGap, isMedia, isMediaParagraph, readEmbed } from './media.ts'
-
-const compositionPollMs = 60
+import { isDisplayFormula, isGap, isMedia, isMediaParagraph, readEmbed } from './media.ts'
 
 export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
   selection instanceof NodeSelection && isMedia(selection.node)
@@ -35,7 +35,8 @@ export function leaveMedia(tr: Transaction, position: number): number {
 function moveCaretToText(state: EditorState): Transaction | undefined {
   const { selection } = state
   const isBeside = selection.empty && isMediaParagraph(selection.$to.parent)
-  if (!isBeside && !isMediaSelection(selection)) return undefined
+  const isOnFormula = selection instanceof NodeSelection && isDisplayFormula(selection.$to.parent)
+  if (!isBeside && !isOnFormula && !isMediaSelection(selection)) return undefined
   const { tr } = state
   const position = leaveMedia(tr, selection.to)
   return tr.setSelection(TextSelection.create(tr.doc, position)).setStoredMarks(state.storedMarks)
@@ -121,22 +122,39 @@ function splitJoinedMedia(
   return tr.docChanged ? tr : null
 }
 
-/** Adding a paragraph would interrupt the composition, so its text moves to one afterwards. */
-function composeBesideMedia(view: EditorView): void {
-  const { selection, tr } = view.state
-  if (isMediaSelection(selection)) view.dispatch(tr.setSelection(new TextSelection(selection.$to)))
-  if (!isMediaParagraph(selection.$to.parent)) return
-  const timer = setInterval(() => {
-    if (!view.isDestroyed && view.composing) return
-    clearInterval(timer)
-    if (!view.isDestroyed) view.dispatch(separateText(view.state.tr))
-  }, compositionPollMs)
+/** Up and Down stop on an image or a display formula, as they do on a divider. */
+function selectVertically(direction: -1 | 1): Command {
+  const isObject = (block: Node): boolean => isMediaParagraph(block) || isDisplayFormula(block)
+  return ({ selection, doc, tr }, dispatch, view) => {
+    const { $from } = selection
+    const isCaret = selection.empty || selection instanceof NodeSelection
+    if (!isCaret || !$from.parent.isTextblock || $from.parent.type === nodes.cell) return false
+    const boundary = direction < 0 ? $from.before() : $from.after()
+    const next = Selection.findFrom(doc.resolve(boundary), direction)
+    const entersObject = next !== null && isObject(next.$from.parent)
+    const isAtEdge = () => view?.endOfTextblock(direction < 0 ? 'up' : 'down')
+    if (!next || !(isObject($from.parent) || (entersObject && isAtEdge()))) return false
+    const isSelectable = entersObject && NodeSelection.isSelectable(next.$from.parent.child(0))
+    dispatch?.(
+      tr
+        .setSelection(isSelectable ? NodeSelection.create(doc, next.$from.start()) : next)
+        .scrollIntoView(),
+    )
+    return true
+  }
+}
+
+function prepareComposition(view: EditorView): void {
+  const tr = moveCaretToText(view.state)
+  if (tr) view.dispatch(tr)
 }
 
 export const mediaEditing = new Plugin({
   appendTransaction: splitJoinedMedia,
   props: {
     handleKeyDown: keydownHandler({
+      ArrowUp: selectVertically(-1),
+      ArrowDown: selectVertically(1),
       Backspace: deleteTowards(-1),
       'Shift-Backspace': deleteTowards(-1),
       'Mod-Backspace': deleteTowards(-1),
@@ -144,10 +162,17 @@ export const mediaEditing = new Plugin({
       'Mod-Delete': deleteTowards(1),
     }),
     handleTextInput(view, _from, _to, text) {
-      const tr = view.composing ? undefined : moveCaretToText(view.state)
+      const tr = moveCaretToText(view.state)
       if (tr) view.dispatch(tr.insertText(text.trimStart()).scrollIntoView())
       return tr !== undefined
     },
-    handleDOMEvents: { compositionstart: composeBesideMedia },
+    handleDOMEvents: {
+      // Chromium commits the first character if the caret moves any later. On-screen keyboards send no `code`.
+      keydown(view, event) {
+        if (event.key === 'Dead' || (isComposing(event) && event.code !== ''))
+          prepareComposition(view)
+      },
+      compositionstart: prepareComposition,
+    },
   },
 })

@@ -31,6 +31,12 @@ export function isMediaParagraph({ type, children }: Node): boolean {
   )
 }
 
+export function isDisplayFormula({ type, childCount, firstChild }: Node): boolean {
+  if (type !== nodes.paragraph || childCount !== 1 || firstChild?.type !== nodes.formula)
+    return false
+  return /^(?:\$\$|\\+[[b])/.test(getAttributes(firstChild).source)
+}
+
 /** The card for a paragraph that contains only a URL. */
 export function readEmbed({ type, childCount, firstChild }: Node): EmbedCard | undefined {
   if (type !== nodes.paragraph || childCount !== 1 || !firstChild?.text) return undefined

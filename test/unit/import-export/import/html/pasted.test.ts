@@ -118,7 +118,7 @@ test.each([
   [
     'a figure with a formatted caption',
     `<figure><div><picture>${boat}</picture></div><figcaption>By <a href="https://a.example">Jo</a></figcaption></figure>`,
-    '![Boat](pasted:0 "By Jo")',
+    '![Boat](pasted:0 "By Jo")\n\n[Jo](https://a.example)',
   ],
   [
     'a linked image with a WordPress caption',
@@ -139,6 +139,11 @@ test.each([
     'a table with a caption and blocks in its cells',
     `<table><caption>Gear</caption><tr><td><ul><li>a</li><li>b</li></ul></td><td><p>${boat}</p></td></tr></table>`,
     'Gear\n\n| a<br>b | ![Boat](pasted:0) |\n| --- | --- |',
+  ],
+  [
+    'a Word footnote',
+    `<p>a<a href="#_ftn4" name="_ftnref4">[4]</a></p><div style='mso-element:footnote-list'><br><hr><div><p><a href="#_ftnref4" name="_ftn4">[4]</a> b</p></div></div>`,
+    'a[^1]\n\n[^1]: b',
   ],
   ['a layout table', '<table><tr><td><h2>a</h2><p>b</p></td></tr></table>', '## a\n\nb'],
   [

@@ -8,6 +8,7 @@ import {
   clearSelection,
   serializeSlice,
 } from '../../../../../../src/web/browser/rich-text/content/clipboard.ts'
+import { includeFootnotes } from '../../../../../../src/web/browser/rich-text/content/copied-footnotes.ts'
 import { insertBlocks } from '../../../../../../src/web/browser/rich-text/content/insert-blocks.ts'
 import { removeLink, setLink } from '../../../../../../src/web/browser/rich-text/content/links.ts'
 import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
@@ -99,13 +100,19 @@ describe('pasted text', () => {
     ['joins a list', '1. ‸x‸\n\nz', '- **a**\n  - b\n- c', '1. **a**\n   - b\n2. c\n\nz'],
     ['keeps its spaces in a list item', '- a‸c', ' - b ', '- a - b c'],
     ['splits a paragraph with a list', 'x‸y', '- a\n- b', 'x\n\n- a\n- b\n\ny'],
+    [
+      'reuses an identical footnote',
+      'a[^1]‸\n\n[^1]: x',
+      'b[^1]\n\n[^1]: x',
+      'a[^1]b[^1]\n\n[^1]: x',
+    ],
     ['goes below an image', image, 'a', `${image}\n\na`],
     ['leaves no blank line below an image', 'a‸\n\nb', image, `a\n\n${image}\n\nb`],
     [
       'renames a footnote whose label is in use',
       'a[^1]‸\n\n[^1]: x',
       'b[^1]\n\n[^1]: y',
-      'a[^1]b[^2]\n\n[^2]: y\n\n[^1]: x',
+      'a[^1]b[^2]\n\n[^1]: x\n\n[^2]: y',
     ],
   ])('%s', (_, source, text, expected) => {
     expect(paste(source, text).markdown.trimEnd()).toBe(expected)
@@ -117,9 +124,11 @@ test.each([
   ['unformatted text without escapes', '‸2\\*3\\*4\\\nb‸', '2*3*4\nb'],
   ['code without its fence', '```\n‸a\nb‸\n```', 'a\nb'],
   ['a word without its list marker', '- a ‸b‸', 'b'],
+  ['a reference with its footnote', '‸a[^1]‸ b\n\n[^1]: c', 'a[^1]\n\n[^1]: c'],
   ['list items as a list', '- ‸a\n- b‸', '- a\n- b'],
 ])('copies %s', (_, source, expected) => {
-  expect(serializeSlice(open(source).state.selection.content())).toBe(expected)
+  const { selection, doc } = open(source).state
+  expect(serializeSlice(includeFootnotes(selection.content(), doc))).toBe(expected)
 })
 
 test.each([
@@ -148,6 +157,13 @@ test.each([
     'https://vimeo.com/1\n\n‸a',
     '⟨Backspace⟩',
     'https://vimeo.com/1\n\na',
+  ],
+  ['Up selects an image', `${image}\n\na`, '⟨ArrowUp⟩⟨Delete⟩', 'a'],
+  [
+    'Down passes a selected image',
+    `a‸\n\n${image}\n\nc`,
+    '⟨ArrowDown⟩⟨ArrowDown⟩b',
+    `a\n\n${image}\n\nbc`,
   ],
   ['Delete removes an image within text', `a ‸${image}b`, '⟨Delete⟩', 'a b'],
 ])('%s', (_, source, keys, expected) => {
