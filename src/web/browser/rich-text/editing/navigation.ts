@@ -136,9 +136,9 @@ export const typingOnBlocks: Plugin = new Plugin({
     handleTextInput: (view, _from, _to, text) =>
       leaveDivider(view.state, (tr) => view.dispatch(tr.insertText(text))),
     handleDOMEvents: {
-      // Changing the document once a composition has started would end it.
+      // Changing the document once a composition has started would end it. On-screen keyboards send no `code`.
       keydown({ state, dispatch }, event) {
-        if (event.key !== 'Dead' && !isComposing(event)) return
+        if (event.key !== 'Dead' && !(isComposing(event) && event.code !== '')) return
         if (state.selection instanceof AllSelection) dispatch(state.tr.deleteSelection())
         else leaveDivider(state, dispatch)
       },

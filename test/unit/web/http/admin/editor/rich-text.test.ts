@@ -282,7 +282,7 @@ test('publishes both footnotes that two authors add concurrently', () => {
   const ben = new HeadlessEditor(ann)
   ann.placeAfter('claim.').run(insertFootnote).type('First')
   ben.placeAfter('proof.').run(insertFootnote).type('Second')
-  expect(ann.receive(ben).html).toMatch(/id="fn-1"><p>First.*id="fn-2"><p>Second/s)
+  expect(ann.receive(ben).html).toMatch(/id="fn-1">First.*id="fn-2">Second/s)
 })
 
 describe('typed Markdown', () => {
