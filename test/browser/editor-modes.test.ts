@@ -144,6 +144,17 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
     expect(await page.getByRole('menu').count()).toBe(0)
   })
 
+  test('does not move the toolbar at the first autosave of a new post', async () => {
+    await fixture.post({ title: 'Earlier' })
+    const page = await openPage()
+    await page.goto(`${fixture.url}/admin/posts/new`)
+    await page.getByText('Or continue where you left off').waitFor()
+    await page.locator('#title').press('A')
+    const before = await page.getByRole('toolbar').boundingBox()
+    await waitForSaveStatus(page, 'Saved')
+    expect(await page.getByRole('toolbar').boundingBox()).toEqual(before)
+  })
+
   test('keeps Update in place at every width when a co-author joins and the status changes', async () => {
     const displayName = 'Maximiliane Wolfeschlegelsteinhausenbergerdorff-Featherstonehaugh'
     await fixture.blog.authors.add({ name: 'max', role: 'editor', password, displayName }, 'tests')

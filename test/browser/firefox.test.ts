@@ -57,7 +57,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await pressWithControl('b')
     await page.keyboard.type('bold')
     await pressWithControl('b')
-    await page.keyboard.type('\n\n- one\ntwo')
+    await page.keyboard.type('\n- one\ntwo')
     const written = 'Some **bold**\n\n- one\n- two'
     expect(await body()).toBe(written)
     await page.click('#preview')

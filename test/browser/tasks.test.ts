@@ -109,7 +109,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.goto(`${fixture.url}/pages/now`)
     await press('Edit')
     await press(page.getByRole('switch', { name: 'Show in menu' }))
-    await page.locator('[aria-checked=true]').waitFor()
+    await page.locator('#in-menu[aria-checked=true]').waitFor()
     await page.goto(fixture.url)
     await page.getByRole('navigation', { name: 'Site' }).getByText('Now').waitFor()
   },

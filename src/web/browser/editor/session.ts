@@ -145,6 +145,7 @@ export class Session {
   }
 
   #handleEdit(): void {
+    form.toggleAttribute('data-edited', true)
     this.#editedAtMs = performance.now()
     this.#outcome = { ...this.#outcome, status: text.saved }
     if (this.#backupTimer === undefined) this.#restartBackupTimer()

@@ -191,7 +191,7 @@ export function UnfinishedPosts({ texts }: { texts: readonly Unfinished[] }): Ch
   if (texts.length === 0) return <></>
 
   return (
-    <div class="notice ask">
+    <div class="notice ask" id="unfinished">
       <p>{fillWith(useAdminMessages().autosaves.unfinished, { posts: linkTo(postsPath) })}</p>
       <ul>
         {texts.map(({ postId, title, at }) => (
