@@ -208,6 +208,16 @@ test.each([
   expect(await readVersions()).toHaveLength(count)
 })
 
+test('a first keystroke that splits concurrently formatted words is an overlap', async () => {
+  await servers.start(1, { title: 'Bread', body: 'one two three' })
+  const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben')]
+  for (const offset of ['one two'.length, 0]) ann.body.insert(offset, '**')
+  ben.body.insert('one '.length, '\n\n')
+  await ann.sync()
+  await ben.sync({ mayDefer: true })
+  expect(await readVersions()).toEqual([['**one two** three', 'one \n\ntwo three']])
+})
+
 test.each([
   ['It ends.', 'It ends. So', 'It ends. Do', 0],
   [price(5), price(6), price(7), 1],

@@ -94,7 +94,15 @@ function findRepeats(segments: readonly Segment[], merged: string): readonly Seg
   })
 }
 
-/** Whether neither side has deleted or replaced anything, and the join has left every word whole. */
+/** Typing inserts at one place. Formatting inserts at two, and a paragraph break between them would expose its delimiters. */
+function insertsAtOnePlace(segments: readonly Segment[], side: 0 | 1): boolean {
+  const isOwn = (segment: Segment): boolean => isInsertion(segment) && segment.sides[side] !== ''
+  return segments
+    .slice(segments.findIndex(isOwn), segments.findLastIndex(isOwn))
+    .every(({ base }) => base === '')
+}
+
+/** Whether each side has only typed at one place, and the join has left every word whole. */
 function onlyAddsWords(segments: readonly Segment[]): boolean {
   const { base, sides, joined } = readTexts(segments)
   const replaces = segments.some(
@@ -106,6 +114,7 @@ function onlyAddsWords(segments: readonly Segment[]): boolean {
   return (
     !replaces &&
     kept === base &&
+    mapSides((side) => insertsAtOnePlace(segments, side)).every(Boolean) &&
     splitWords(joined).every((word) => word.trim() === '' || words.has(word))
   )
 }
