@@ -13,7 +13,7 @@ import * as Y from 'yjs'
 import { readDelta, writeChanges } from '../shared/text-change.ts'
 import { columnAlignment } from './column-alignment.ts'
 import { HeldChanges } from './held-changes.ts'
-import { findChangesEnd, mapOffset, type Changes } from './markdown/changes.ts'
+import { findChangesEnd, mapOffset, touches, type Changes } from './markdown/changes.ts'
 import type { MathSetting } from './markdown/lex.ts'
 import type { Block } from './markdown/parse.ts'
 import {
@@ -22,6 +22,7 @@ import {
   toDocument,
   toOffset,
   toPosition,
+  type Pin,
   type SourceMap,
 } from './markdown/source-map.ts'
 import { writeEdit } from './markdown/write-edit.ts'
@@ -197,9 +198,7 @@ export class RichTextBinding {
     if (changes.length === 0) return
     const isUndo = origin === undoManager
     const block = this.#findCaretBlock()
-    const touchesCaret =
-      block && changes.some(({ from, to }) => from <= block.to && to >= block.from)
-    if (touchesCaret && !isUndo && isComposing())
+    if (block && touches(changes, block) && !isUndo && isComposing())
       this.#held ??= new HeldChanges(this.#map.text.length)
     if (this.#held) {
       this.#held.hold(changes)
@@ -218,17 +217,21 @@ export class RichTextBinding {
 
   #read(changes: Changes, isUndo: boolean): void {
     const offsets = this.#mapSelection(changes)
-    const block = this.#findCaretBlock()
-    // The empty last paragraph is only a blank line, which would disappear if a co-author added text below it.
-    const blankLine =
-      block && block.from === block.to && !isUndo
-        ? { from: block.from, to: block.to, isSource: false }
-        : undefined
-    this.#map = readChanges({ ...this.#map, pin: this.#map.pin ?? blankLine }, changes)
+    const pin = isUndo ? this.#map.pin : this.#choosePin(changes)
+    this.#map = readChanges({ ...this.#map, pin }, changes)
     const patch = this.#createPatch()
     if (isUndo) this.#select(patch.scrollIntoView(), this.#findUndoSelection(changes))
     else this.#restoreSelection(patch, offsets)
     this.#follow(patch)
+  }
+
+  #choosePin(changes: Changes): Pin | undefined {
+    const { pin } = this.#map
+    // The co-author may have closed a fence that had turned this author's paragraph into source.
+    if (pin?.isSource) return touches(changes, pin) ? undefined : pin
+    // The empty last paragraph is only a blank line, which would disappear if a co-author added text below it.
+    const { from, to } = this.#findCaretBlock() ?? {}
+    return from !== undefined && from === to ? { from, to, isSource: false } : undefined
   }
 
   #reparse(): void {

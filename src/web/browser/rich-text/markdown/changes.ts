@@ -1,6 +1,7 @@
 /** Lists of text changes. They are in text order, and all refer to offsets in the old text. */
 
 import { applyEdits } from '../../../../content/syntax/fences.ts'
+import type { TextRange } from '../../editor/body-view.ts'
 import type { TextChange } from '../../shared/text-change.ts'
 
 export type Changes = readonly TextChange[]
@@ -10,6 +11,10 @@ export function applyChanges(text: string, changes: Changes): string {
     text,
     changes.map(({ from, to, insert }) => [from, to, insert]),
   )
+}
+
+export function touches(changes: Changes, range: TextRange): boolean {
+  return changes.some(({ from, to }) => from <= range.to && to >= range.from)
 }
 
 /** @param isBlockStart - the offset then moves past blocks that are inserted exactly there. */

@@ -7,13 +7,9 @@ import { postSyntax } from '../../../../content/markdown/post-syntax.ts'
 import { findFormulaEscapes } from '../../../../content/syntax/escape-formulas.ts'
 import { applyEdits, type Edit } from '../../../../content/syntax/fences.ts'
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
+import type { TextRange } from '../../editor/body-view.ts'
 
 export type MathSetting = boolean | 'auto'
-
-export interface Range {
-  readonly from: number
-  readonly to: number
-}
 
 /** The link and footnote definitions, which apply to the whole post. */
 export interface Definitions {
@@ -39,7 +35,7 @@ const createMask = (start: number, end: number, mask: string): Edit => [
  * Returns a range of a post, with masks for what the page keeps from the lexer: formulas, and TeX that is shown as
  * typed. A formula can span paragraphs, so the whole post is searched.
  */
-export function maskFormulas(text: string, { from, to }: Range, math: MathSetting): string {
+export function maskFormulas(text: string, { from, to }: TextRange, math: MathSetting): string {
   const part = text.slice(from, to).replaceAll('\r', ' ')
   if (!mayContainFormula(part)) return part
   const formulas = findFormulas(text, isMathOn(text, math))

@@ -3,19 +3,20 @@
 import type { Token } from 'marked'
 import type { Node } from 'prosemirror-model'
 
+import type { TextRange } from '../../editor/body-view.ts'
 import { nodes } from '../schema.ts'
-import { lex, maskFormulas, type Definitions, type MathSetting, type Range } from './lex.ts'
+import { lex, maskFormulas, type Definitions, type MathSetting } from './lex.ts'
 import { readBlock, readVerbatim } from './read-blocks.ts'
 import { Scanner, UnsupportedSyntax } from './scanner.ts'
 import type { Spans } from './units.ts'
 
-export interface Block extends Range {
+export interface Block extends TextRange {
   readonly node: Node
   /** Relative to `from`. */
   readonly spans: Spans
 }
 
-export function createSourceBlock(text: string, { from, to }: Range): Block {
+export function createSourceBlock(text: string, { from, to }: TextRange): Block {
   const scanner = new Scanner(text.slice(from, to))
   const node = readVerbatim(scanner, nodes.source, null, scanner.source)
   return { from, to, node, spans: scanner.spans }
@@ -25,7 +26,7 @@ export function createEmptyParagraph(offset: number): Block {
   return { from: offset, to: offset, node: nodes.paragraph.create(), spans: [0, 0, 0, 0] }
 }
 
-export function expandToLines(text: string, { from, to }: Range): Range {
+export function expandToLines(text: string, { from, to }: TextRange): TextRange {
   const end = text.indexOf('\n', to)
   return {
     from: from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1,
@@ -44,7 +45,7 @@ function ifSupported<T>(read: () => T): T | undefined {
 }
 
 /** Finds a token's lines. marked omits repeated definitions, and sometimes alters the white space in `raw`. */
-function locateToken(masked: string, offset: number, token: Token): Range | undefined {
+function locateToken(masked: string, offset: number, token: Token): TextRange | undefined {
   const raw = token.raw.replace(/^[ \t\n]+|(?<![ \t\n])[ \t\n]+$/g, '')
   const from = masked.indexOf(/[^\t\n]*/.exec(raw)?.[0] ?? '', offset)
   if (raw === '' || from < 0) return undefined
@@ -62,7 +63,7 @@ function locateToken(masked: string, offset: number, token: Token): Range | unde
  */
 export function parseRange(
   text: string,
-  range: Range,
+  range: TextRange,
   math: MathSetting,
   known?: Definitions,
 ): { readonly blocks: Block[]; readonly definitions: Definitions } {

@@ -2,16 +2,11 @@
 
 import type { Node } from 'prosemirror-model'
 
+import type { TextRange } from '../../editor/body-view.ts'
 import { getAttributes, nodes } from '../schema.ts'
 import { applyChanges, mapOffset, type Changes } from './changes.ts'
 import { isEquivalent } from './compare.ts'
-import {
-  isMathOn,
-  mayContainFormula,
-  type Definitions,
-  type MathSetting,
-  type Range,
-} from './lex.ts'
+import { isMathOn, mayContainFormula, type Definitions, type MathSetting } from './lex.ts'
 import {
   createEmptyParagraph,
   createSourceBlock,
@@ -27,7 +22,7 @@ import { getUnitEnd, listUnitPositions, sumSizes } from './units.ts'
  * Lines that are exempt from parsing while the caret is in them: a source block, which may be invalid halfway through
  * an edit, or a blank line that stands for an empty paragraph.
  */
-export interface Pin extends Range {
+export interface Pin extends TextRange {
   readonly isSource: boolean
 }
 
@@ -41,7 +36,7 @@ export interface SourceMap {
 }
 
 /** Consecutive blocks, from index `first` up to `end`, and their text. */
-export interface Region extends Range {
+export interface Region extends TextRange {
   readonly first: number
   readonly end: number
 }
@@ -54,7 +49,7 @@ export function createSourceMap(text: string, math: MathSetting, pin?: Pin): Sou
 
 export const toDocument = ({ blocks }: SourceMap): Node => nodes.doc.create(null, listNodes(blocks))
 
-function parseAroundPin({ text, math, definitions, pin }: SourceMap, range: Range): Block[] {
+function parseAroundPin({ text, math, definitions, pin }: SourceMap, range: TextRange): Block[] {
   const parse = (from: number, to: number): Block[] =>
     parseRange(text, { from, to }, math, definitions).blocks
   if (pin === undefined || pin.from < range.from || pin.to > range.to)
@@ -93,7 +88,11 @@ export interface ParsedRegion {
   readonly blocks: readonly Block[]
 }
 
-export function reparseRange(map: SourceMap, { from, to }: Range, changes: Changes): ParsedRegion {
+export function reparseRange(
+  map: SourceMap,
+  { from, to }: TextRange,
+  changes: Changes,
+): ParsedRegion {
   const text = applyChanges(map.text, changes)
   const pin = mapPin(map.pin, changes, text)
   const range = { from, to: to + text.length - map.text.length }
@@ -119,7 +118,7 @@ function listDefinitions(blocks: readonly Block[]): string[] {
 }
 
 /** Whether a change within the range turns the Automatic math setting on or off. */
-export function togglesMath(map: SourceMap, { from, to }: Range, text: string): boolean {
+export function togglesMath(map: SourceMap, { from, to }: TextRange, text: string): boolean {
   const both = map.text.slice(from, to) + text.slice(from, to + text.length - map.text.length)
   return mayContainFormula(both) && isMathOn(text, map.math) !== map.hasMath
 }

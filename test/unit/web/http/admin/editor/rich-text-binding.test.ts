@@ -110,6 +110,12 @@ describe("a co-author's edit", () => {
     )
   })
 
+  it('restores the paragraph that an unclosed fence had turned into source', () => {
+    const editor = new HeadlessEditor('```\ncode\n\ntext').type('!')
+    editor.text.insert('```\ncode'.length, '\n```')
+    expect(listTypes(editor)).toEqual(['codeBlock', 'paragraph'])
+  })
+
   it('stays in its paragraph when blocks are inserted next to it', () => {
     const coauthor = new HeadlessEditor('one\n\n‸three')
     const editor = new HeadlessEditor(coauthor).placeAfter('one').run(insertDivider).type('two')
