@@ -35,6 +35,8 @@ export function setUpPanels(): void {
   for (const [name, button] of toggles) {
     Object.assign(button, { type: 'button', ariaLabel: null })
     button.addEventListener('click', () => {
+      // Safari does not focus a clicked button, and the text stays visible while it has the focus.
+      button.focus({ preventScroll: true })
       const isOpen = form.dataset['panel'] === name
       if (name === 'settings' && !narrowScreen.matches) {
         storeValues('localStorage', storageKey, { panel: isOpen ? 'none' : name })
