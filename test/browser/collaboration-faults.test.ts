@@ -25,7 +25,7 @@ import {
   type Headers,
 } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
-import { evaluateInEditor, readBody, selectRange } from './editor-body.ts'
+import { evaluateInEditor, readBody, selectRange, switchMode } from './editor-body.ts'
 
 const seed = Number(process.env['SEED'] ?? Date.now() % 1_000_000)
 const stepsOfPhase = Number(process.env['STEPS'] ?? 150)
@@ -127,7 +127,7 @@ describe.runIf(hasBrowser && isFullRun)(
       const pages = await Promise.all(contexts.map((author) => openEditor(author, id)))
       for (const page of pages) await page.locator('#others', { hasText: 'also editing' }).waitFor()
       // These tests count every character, and typing between two paragraphs would otherwise add line breaks.
-      for (const page of pages) await page.getByRole('button', { name: 'Markdown' }).click()
+      for (const page of pages) await switchMode(page)
       onTestFinished(async () => {
         for (const { context } of contexts) await context.close()
       })
