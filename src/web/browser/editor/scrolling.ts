@@ -4,7 +4,9 @@ import { requireElement } from '../shared/dom.ts'
 import { body } from './body.ts'
 
 export function measureStickyBars(): number {
-  const bars = [...document.querySelectorAll<HTMLElement>('.writing-bar, .formatting')]
+  const bars = ['.writing-bar', '.formatting'].flatMap(
+    (selector) => document.querySelector<HTMLElement>(selector) ?? [],
+  )
   return bars
     .filter((bar) => getComputedStyle(bar).position === 'sticky')
     .reduce((height, bar) => height + bar.offsetHeight, 0)
