@@ -52,7 +52,13 @@ async function expectBody(page: Page, expected: string): Promise<void> {
 async function holdRequest(page: Page, path: string): Promise<() => Promise<void>> {
   let hold: (route: Route) => void
   const held = new Promise<Route>((resolve) => (hold = resolve))
-  await page.route(`**${path}`, (route) => hold(route), { times: 1 })
+  await page.route(
+    `**${path}`,
+    (route) => {
+      hold(route)
+    },
+    { times: 1 },
+  )
   return async () => (await held).continue()
 }
 
@@ -93,6 +99,8 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await keys.type('Below.')
     const start = 'One.\n\n![](red)\n\n![](blue)\n\nBelow.\n\nTwo.'
     await expectBody(page, start)
+    await page.getByText('Add an image at the top').waitFor()
+    expect(await page.locator('.cover-picker button').count(), 'cannot remove a body image').toBe(1)
 
     await dropFile(page, 'Two.', 'a.png', Buffer.from('<script>alert(1)</script>'))
     await page.locator('.uploads').getByText('Unsupported file type. Choose an image').waitFor()
@@ -221,6 +229,17 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
       await devtools.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 })
     await keys.insertText('日本')
     await expectBody(page, `${post.body}\n\n日本`)
+  })
+
+  test('moves selected text with a fast drag', async () => {
+    const { page } = await edit('one two **three**')
+    await selectText(page, 'three')
+    const { x, y } = (await page.locator('#body p').boundingBox())!
+    await page.locator('#body strong').hover()
+    await page.mouse.down()
+    await page.mouse.move(x + 1, y + 12, { steps: 4 })
+    await page.mouse.up()
+    await expectBody(page, '**three**one two')
   })
 
   test('adds, typesets and edits formulas, and adds an embed card', async () => {

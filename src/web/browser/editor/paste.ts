@@ -163,6 +163,21 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   return true
 }
 
+async function uploadClipboardImages(): Promise<void> {
+  for (const item of await navigator.clipboard.read()) {
+    const type = item.types.find((each) => each.startsWith('image/'))
+    if (type) uploadFiles([new File([await item.getType(type)], 'image', { type })])
+  }
+}
+
+function paste(data: DataTransfer, isPlain: boolean): boolean {
+  // WebKitGTK omits an image from the event, and would insert a `blob:` URL. Chromium would prompt for permission.
+  const mayHideImage = data.types.length === 0 && !/Chrome|Firefox/.test(navigator.userAgent)
+  if (!mayHideImage) return insertData(data, isPlain)
+  uploadClipboardImages().catch(() => showFailure(labels.imagesNotPasted, labels.done))
+  return true
+}
+
 /** The listeners capture, because both views ignore an event whose default action has been prevented. */
 export function setUpPaste(): void {
   function listen<Type extends keyof HTMLElementEventMap>(
@@ -181,10 +196,7 @@ export function setUpPaste(): void {
   body.container.ondragstart = () => void (isDraggingWithin = true)
   body.container.ondragend = () => void (isDraggingWithin = false)
 
-  listen(
-    'paste',
-    ({ clipboardData }) => clipboardData !== null && insertData(clipboardData, isPlain),
-  )
+  listen('paste', ({ clipboardData }) => clipboardData !== null && paste(clipboardData, isPlain))
   listen('dragover', ({ dataTransfer }) => dataTransfer?.types.includes('Files') === true)
   listen('drop', ({ dataTransfer, x, y }) => {
     const isExternal = !isDraggingWithin

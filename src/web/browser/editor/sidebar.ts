@@ -13,10 +13,16 @@ const labels = messages.editorScript
 /** Finding the cover reads the whole post, which is too slow for every keystroke. */
 const refreshDelayMs = 250
 
-const findCover = (): SourceImage | undefined => findImages(body.text.toJSON())[0]
+/** An image further down belongs to the text, so the settings never change it. */
+function findLeadingImage(): SourceImage | undefined {
+  const markdown = body.text.toJSON()
+  const [first] = findImages(markdown)
+  return first && /^(?:\s|&nbsp;)*\[?$/.test(markdown.slice(0, first.from)) ? first : undefined
+}
 
 /** The alt text and caption of a replaced image go too, because they describe that image. */
-function setCover(url: string, replaced: SourceImage | undefined): void {
+function setCover(url: string): void {
+  const replaced = findLeadingImage()
   const markdown = `![](${url})`
   if (replaced) body.edit([{ ...replaced, insert: markdown }])
   else {
@@ -30,30 +36,23 @@ function setCover(url: string, replaced: SourceImage | undefined): void {
 }
 
 export function setUpCoverPicker(): void {
-  let keepsFirstImage = false
   const input = createFileInput(
     { accept: imageTypes, ariaLabel: labels.featuredImage },
     ([file]) => {
       if (!file) return
-      const keeps = keepsFirstImage
       // On a narrow screen, the settings hide the upload's progress.
       revealField(body.view.element)
       uploadFile(file, ({ url }) => {
-        const cover = findCover()
-        setCover(url, keeps && cover?.from !== 0 ? undefined : cover)
+        setCover(url)
         refresh()
       })
     },
   )
-  const chooseFile = (keeps: boolean) => () => {
-    keepsFirstImage = keeps
-    input.click()
-  }
-  const add = createButton(labels.featuredImage, chooseFile(true))
+  const add = createButton(labels.featuredImage, () => input.click())
   Object.assign(add, { className: 'add-cover', title: labels.featuredImageHint })
-  const replace = createButton(labels.replace, chooseFile(false))
+  const replace = createButton(labels.replace, () => input.click())
   const remove = createButton(labels.remove, () => {
-    const cover = findCover()
+    const cover = findLeadingImage()
     if (cover) body.edit([removeImage(body.text.toJSON(), cover)])
     refresh()
     const next = add.isConnected ? add : replace
@@ -66,16 +65,15 @@ export function setUpCoverPicker(): void {
 
   let shown = ''
   function refresh(): void {
-    const cover = findCover()
-    const isAtTop = cover?.from === 0
+    const [cover] = findImages(body.text.toJSON())
+    const isAtTop = findLeadingImage() !== undefined
     const key = cover ? `${isAtTop} ${cover.url}` : ''
     if (key === shown) return
     shown = key
     if (cover && hasPreview(cover.url)) image.src = cover.url
     else image.removeAttribute('src')
-    // An image further down may belong to the text, so another can be added above it.
     setText(add, cover ? labels.addImageAtTop : labels.featuredImage)
-    picker.replaceChildren(...(cover ? [actions, image] : []), ...(isAtTop ? [] : [add]))
+    picker.replaceChildren(...(cover ? [image] : []), isAtTop ? actions : add)
   }
   let timer: number | undefined
   body.onChange(() => {

@@ -92,8 +92,19 @@ function removeContext(slice: Slice, selection: Selection): Slice {
   return isWholeBlock ? slice : new Slice(paragraph, 1, 1)
 }
 
+let lastMouseDown: MouseEvent | undefined
+
 export const clipboard = new Plugin({
   props: {
+    // ProseMirror leaves a press on the selection to the browser, but starts a new selection if the pointer moves 8 px
+    // before `dragstart`. The drop would then delete the wrong text.
+    handleDOMEvents: {
+      mousedown: (_view, event) => void (lastMouseDown = event),
+      mousemove(_view, event) {
+        if (event.buttons === 1 && lastMouseDown?.defaultPrevented === false)
+          event.stopPropagation()
+      },
+    },
     clipboardSerializer: new ClipboardSerializer(
       DOMSerializer.nodesFromSchema(schema),
       DOMSerializer.marksFromSchema(schema),
