@@ -97,7 +97,7 @@ let lastMouseDown: MouseEvent | undefined
 export const clipboard = new Plugin({
   props: {
     // ProseMirror leaves a press on the selection to the browser, but starts a new selection if the pointer moves 8 px
-    // before `dragstart`. The drop would then delete the wrong text.
+    // before `dragstart`.
     handleDOMEvents: {
       mousedown: (_view, event) => void (lastMouseDown = event),
       mousemove(_view, event) {
@@ -105,6 +105,9 @@ export const clipboard = new Plugin({
           event.stopPropagation()
       },
     },
+    // In WebKit, the selection shrinks during a drag, so the drop would delete only part of the text.
+    createSelectionBetween: ({ dragging, state }, $anchor) =>
+      dragging && $anchor.doc === state.doc ? state.selection : null,
     clipboardSerializer: new ClipboardSerializer(
       DOMSerializer.nodesFromSchema(schema),
       DOMSerializer.marksFromSchema(schema),
