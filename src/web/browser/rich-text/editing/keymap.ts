@@ -85,6 +85,12 @@ export const editingKeymap: Plugin = new Plugin({
       if (event.key !== 'Shift') lastKeys.set(view, event.key)
       return !isLeaving && handleKey(view, event)
     },
+    // In WebKit, ProseMirror ignores `keydown` just after a composition. On touch devices, it replays Enter itself.
+    handleKeyPress: (view, event) =>
+      event.key === 'Enter' &&
+      !view.composing &&
+      navigator.maxTouchPoints === 0 &&
+      handleKey(view, event),
     handleClick: (view) => void lastKeys.delete(view),
   },
 })

@@ -123,24 +123,24 @@ export const markEnding: Plugin = new Plugin({
   },
 })
 
-/** The arrow keys stop on a divider. Typing there continues below it instead of replacing it. */
-const leaveDivider = toCommand((tr) => {
+/** The arrow keys stop on a divider or between blocks. Typing there starts a paragraph and replaces nothing. */
+const moveToParagraph = toCommand((tr) => {
   const { selection } = tr
   const isOnDivider = selection instanceof NodeSelection && selection.node.type === nodes.divider
-  return isOnDivider && insertParagraph(tr, selection.to)
+  return (isOnDivider || selection instanceof GapCursor) && insertParagraph(tr, selection.to)
 })
 
 /** Provides a paragraph for typing when whole blocks are selected. */
 export const typingOnBlocks: Plugin = new Plugin({
   props: {
     handleTextInput: (view, _from, _to, text) =>
-      leaveDivider(view.state, (tr) => view.dispatch(tr.insertText(text))),
+      moveToParagraph(view.state, (tr) => view.dispatch(tr.insertText(text))),
     handleDOMEvents: {
       // Changing the document once a composition has started would end it. On-screen keyboards send no `code`.
       keydown({ state, dispatch }, event) {
         if (event.key !== 'Dead' && !(isComposing(event) && event.code !== '')) return
         if (state.selection instanceof AllSelection) dispatch(state.tr.deleteSelection())
-        else leaveDivider(state, dispatch)
+        else moveToParagraph(state, dispatch)
       },
     },
   },
