@@ -3,10 +3,11 @@
 import { baseKeymap, chainCommands, macBaseKeymap } from 'prosemirror-commands'
 import { undoInputRule } from 'prosemirror-inputrules'
 import { keydownHandler } from 'prosemirror-keymap'
-import { Plugin, type Command } from 'prosemirror-state'
+import { Plugin, type Command, type PluginView } from 'prosemirror-state'
 import { goToNextCell, isInTable } from 'prosemirror-tables'
 import type { EditorView } from 'prosemirror-view'
 
+import { isComposing } from '../../shared/dom.ts'
 import { marks, nodes } from '../schema.ts'
 import { indentCode } from './code-blocks.ts'
 import { toggleCode, toggleHeading, toggleInline, toggleList, toggleQuote } from './commands.ts'
@@ -77,7 +78,19 @@ const handleKey = keydownHandler({
 
 const lastKeys = new WeakMap<EditorView, string>()
 
+/** In WebKit, ProseMirror hides Enter from plugins for 200 ms after a composition, even if it confirms nothing. */
+function handleMissedEnter(view: EditorView): PluginView {
+  const listener = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || event.target !== view.dom || isComposing(event)) return
+    // On touch devices, ProseMirror lets the browser act first and then replays Enter itself.
+    if (navigator.maxTouchPoints === 0 && handleKey(view, event)) event.preventDefault()
+  }
+  view.dom.addEventListener('keypress', listener)
+  return { destroy: () => view.dom.removeEventListener('keypress', listener) }
+}
+
 export const editingKeymap: Plugin = new Plugin({
+  view: handleMissedEnter,
   props: {
     handleKeyDown(view, event) {
       // After Escape, Tab always moves the focus, so that the editor is no keyboard trap.
@@ -85,12 +98,6 @@ export const editingKeymap: Plugin = new Plugin({
       if (event.key !== 'Shift') lastKeys.set(view, event.key)
       return !isLeaving && handleKey(view, event)
     },
-    // In WebKit, ProseMirror ignores `keydown` just after a composition. On touch devices, it replays Enter itself.
-    handleKeyPress: (view, event) =>
-      event.key === 'Enter' &&
-      !view.composing &&
-      navigator.maxTouchPoints === 0 &&
-      handleKey(view, event),
     handleClick: (view) => void lastKeys.delete(view),
   },
 })
