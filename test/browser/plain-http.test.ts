@@ -15,6 +15,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { png } from '../support/files.ts'
 import { freshFolder, serve, until, type RunningServer } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
+import { switchMode } from './editor-body.ts'
 
 const password = 'seven quiet herons at dawn'
 const names = ['blog.test', 'pictures.test', 'elsewhere.test']
@@ -114,6 +115,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
     await page.goto(`${blog}/admin/posts/new`)
     await page.fill('#title', 'The pier at low tide')
     const externalUrl = `http://pictures.test:${thirdParty.port}/red.png`
+    await switchMode(page)
     await page.fill('#body', `Ropes.\n\n${markdown}\n\nAnd a buoy.\n\n![a buoy](${externalUrl})\n`)
     await page.locator('#do-publish').click()
     await page.locator('#confirm').click()
