@@ -122,6 +122,19 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     )
   })
 
+  test('can redo typing that was undone during an upload', async () => {
+    const { page, keys } = await edit('One.\n\nTwo.')
+    await keys.insertText(' Three.')
+    await placeCaretAfter(page, 'One.')
+    const finishUpload = await holdRequest(page, '/admin/media')
+    await paste(page, red)
+    await keys.press('Control+z')
+    await finishUpload()
+    await expectBody(page, 'One.\n\n![](red)\n\nTwo.')
+    await keys.press('Control+y')
+    await expectBody(page, 'One.\n\n![](red)\n\nTwo. Three.')
+  })
+
   test.each(modes)('converts pasted HTML and uploads its images, in %s', async (mode) => {
     const { page, keys } = await edit('Start.\n\n', mode)
     const problems = collectPageProblems(page, fixture.url)

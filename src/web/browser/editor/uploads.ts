@@ -72,6 +72,14 @@ export function showFailure(
   addButton(dismissLabel, dismiss)
 }
 
+/** An upload finishes by itself, so unlike the author's own edits, it must not clear what they can redo. */
+function keepingRedo(edit: () => void): void {
+  const { undoManager } = body
+  const steps = undoManager.redoStack.splice(0)
+  edit()
+  undoManager.redoStack = steps
+}
+
 export function uploadFile(
   file: File,
   onStore: (file: StoredFile) => void,
@@ -79,7 +87,7 @@ export function uploadFile(
 ): void {
   enqueue(file.name, async (progress) => {
     const response = await upload('/admin/media', file, (fraction) => (progress.value = fraction))
-    if (isUploaded(response)) onStore(response.body as StoredFile)
+    if (isUploaded(response)) keepingRedo(() => onStore(response.body as StoredFile))
     else {
       showFailure(`${file.name}: ${describeUploadError(response)}`, labels.skipFile, {
         retry: isRetryable(response) ? () => uploadFile(file, onStore, onSkip) : undefined,
@@ -94,7 +102,8 @@ export function importImage(address: string, onStore: (file: StoredFile) => void
   const host = address.split('/')[2] ?? address
   enqueue(formatMessage(labels.imageFrom, { host }), async () => {
     try {
-      onStore(await postForm<StoredFile>('/admin/pasted/picture', { address }))
+      const stored = await postForm<StoredFile>('/admin/pasted/picture', { address })
+      keepingRedo(() => onStore(stored))
     } catch (error) {
       const why = (error instanceof RequestError && error.message) || labels.noResponse
       showFailure(formatMessage(labels.imageCopyFailed, { host, why }), labels.keepExternalImage)

@@ -14,6 +14,8 @@ import { showFormula } from './formula-preview.ts'
 import { readPlayer } from './media.ts'
 
 const labels = messages.editorScript
+/** From an image to the start of the next paragraph. */
+const nextBlockDistance = 3
 
 function createActions(view: EditorView, getPosition: () => number | undefined) {
   function select(): void {
@@ -53,6 +55,13 @@ export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
   }
   const dom = createElement('span', { className: 'image' }, preview, button, caption)
   dom.ondragstart = select
+  // An image has no height until it has loaded, and can then push the caret out of the window.
+  image.onload = () => {
+    const { selection, tr } = view.state
+    const distance = selection.head - (getPosition() ?? Infinity)
+    if (view.hasFocus() && distance > 0 && distance <= nextBlockDistance)
+      view.dispatch(tr.scrollIntoView())
+  }
 
   /** Keeps the loaded image, so that the text below it does not jump. */
   function update(node: Node): boolean {
