@@ -11,7 +11,6 @@ import { Mapping, ReplaceStep } from 'prosemirror-transform'
 import * as Y from 'yjs'
 
 import { readDelta, writeChanges } from '../shared/text-change.ts'
-import { columnAlignment } from './column-alignment.ts'
 import { HeldChanges } from './held-changes.ts'
 import { findChangesEnd, mapOffset, touches, type Changes } from './markdown/changes.ts'
 import type { MathSetting } from './markdown/lex.ts'
@@ -26,6 +25,7 @@ import {
   type SourceMap,
 } from './markdown/source-map.ts'
 import { writeEdit } from './markdown/write-edit.ts'
+import { normalisation } from './normalisation.ts'
 import { keepTypingFormat, patchDocument } from './patch.ts'
 
 interface Options {
@@ -75,7 +75,7 @@ export class RichTextBinding {
     })
     this.state = EditorState.create({
       doc: toDocument(this.#map),
-      plugins: [...plugins, columnAlignment, followOnly],
+      plugins: [...plugins, normalisation, followOnly],
     })
     undoManager.addTrackedOrigin(this)
     text.observe(this.#observe)

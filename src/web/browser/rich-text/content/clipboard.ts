@@ -50,8 +50,8 @@ export const isUnformatted = ({ type, children }: Node): boolean =>
 /** Formatted content is copied as Markdown. Other text is copied as it is shown, without escapes. */
 export function serializeSlice(slice: Slice): string {
   const blocks = toBlocks(slice)
-  const isCode = blocks.length === 1 && slice.openStart > 0 && blocks[0]?.type.spec.code
-  if (!isCode && !blocks.every(isUnformatted)) return serializeMarkdown(blocks).trimEnd()
+  const startsInCode = slice.openStart > 0 && blocks[0]?.type.spec.code
+  if (!startsInCode && !blocks.every(isUnformatted)) return serializeMarkdown(blocks).trimEnd()
   return slice.content.textBetween(0, slice.content.size, '\n\n')
 }
 

@@ -36,7 +36,7 @@ function describeInline(block: Node): string {
       .filter((name) => text !== undefined || name !== 'code')
     return type.name === 'footnoteReference' ? '†' : format(text ?? symbols[type.name]!, names)
   })
-  return parts.join('')
+  return parts.join('').replaceAll('\n', '⏎')
 }
 
 function describeNode(node: Node): string {

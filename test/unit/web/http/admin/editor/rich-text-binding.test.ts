@@ -51,6 +51,12 @@ describe('writing an edit as Markdown', () => {
     expect(html).toContain("import a from 'b'")
   })
 
+  it('keeps the lines of code that is joined to a paragraph', () => {
+    const editor = new HeadlessEditor('Keep ‸this\n\n```\n‸a\n b\n```')
+    editor.dispatch(editor.state.tr.deleteSelection())
+    expect(editor.markdown).toBe('Keep a  \n&nbsp;b')
+  })
+
   it('rejects formatting that Markdown cannot express, and changes nothing', () => {
     const editor = new HeadlessEditor('1. one')
     const { doc, tr } = editor.state

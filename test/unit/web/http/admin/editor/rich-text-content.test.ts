@@ -123,6 +123,7 @@ test.each([
   ['part of a span with both delimiters', '**a‸b** c‸', '**b** c'],
   ['unformatted text without escapes', '‸2\\*3\\*4\\\nb‸', '2*3*4\nb'],
   ['code without its fence', '```\n‸a\nb‸\n```', 'a\nb'],
+  ['the end of a code block and the next block without a fence', '```\na‸b\n```\n\nc‸', 'b\n\nc'],
   ['a word without its list marker', '- a ‸b‸', 'b'],
   ['a reference with its footnote', '‸a[^1]‸ b\n\n[^1]: c', 'a[^1]\n\n[^1]: c'],
   ['list items as a list', '- ‸a\n- b‸', '- a\n- b'],
