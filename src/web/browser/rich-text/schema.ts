@@ -200,6 +200,7 @@ export const schema = new Schema({
     },
     footnoteReference: {
       ...inlineLeaf,
+      selectable: false,
       attrs: withDefaults({ label: '' }),
       leafText: (node) => `[^${getAttributes(node).label}]`,
       toDOM: (node) => ['sup', { class: 'footnote-reference' }, getAttributes(node).label],

@@ -57,6 +57,10 @@ function removeEmptied(tr: Transaction, deleted: Selection, isCut: boolean): voi
 const deleteSelected = toCommand((tr) => {
   const { selection } = tr
   if (selection.empty && !(selection instanceof CellSelection)) return false
+  const { $from, $to, from, to } = selection
+  // The rest of a partly selected code block stays code.
+  if ($to.parent.type.spec.code && !$from.parent.type.spec.code && !isAtEdge($to, 1))
+    return placeCaret(tr.delete($to.start(), to).delete(from, $to.before()), from)
   removeEmptied(tr.deleteSelection(), selection, false)
   return true
 })

@@ -25,7 +25,6 @@ import {
   toCommand,
   type Edit,
 } from './edits.ts'
-import { followReference } from './footnotes.ts'
 import { isBesideMarker, isTask, outdentItem } from './lists.ts'
 import { goToEnd } from './navigation.ts'
 import { convertDelimiterRow, convertHeaderRow } from './pipe-tables.ts'
@@ -122,7 +121,6 @@ const splitParagraph = toCommand((tr) => {
 })
 
 export const startBlock: Command = chainCommands(
-  (state, dispatch) => !state.selection.empty && followReference(state, dispatch),
   skipAfterRule,
   convertLine,
   goToNextRow,

@@ -1,7 +1,7 @@
 /** Adds and deletes footnotes, and moves between a footnote and its reference. */
 
 import type { Node, NodeType, ResolvedPos } from 'prosemirror-model'
-import { NodeSelection, type Command, type Transaction } from 'prosemirror-state'
+import type { Command, Transaction } from 'prosemirror-state'
 
 import { getAttributes, nodes } from '../schema.ts'
 import {
@@ -95,11 +95,11 @@ export const addFootnote: Edit = (tr) => {
   return goToFootnote(tr, label)
 }
 
-/** Goes to the footnote of the reference that is selected or next to the caret. */
+/** Goes to the footnote of the reference next to the caret. */
 export const followReference: Command = toCommand((tr) => {
   const { $from, empty } = tr.selection
-  if (!empty && !(tr.selection instanceof NodeSelection)) return false
-  const candidates = empty ? [$from.nodeBefore, $from.nodeAfter] : [$from.nodeAfter]
+  if (!empty) return false
+  const candidates = [$from.nodeBefore, $from.nodeAfter]
   const reference = candidates.find((node) => node?.type === nodes.footnoteReference)
   return reference ? goToFootnote(tr, readLabel(reference)) : false
 })

@@ -16,7 +16,7 @@ import { readText, toCommand } from './edits.ts'
 import { breakLine, startBlock } from './enter.ts'
 import { followReference, leaveFootnote } from './footnotes.ts'
 import { countLevels, indentItem, outdentItem, toggleTask } from './lists.ts'
-import { leaveBlock, leaveMark, moveVertically } from './navigation.ts'
+import { leaveBlock, leaveEmptyLastLine, leaveMark, moveVertically } from './navigation.ts'
 import { goToNextRow } from './tables.ts'
 
 /** Prevents the browser's own action, such as going back a page, even if no command applies. */
@@ -58,7 +58,7 @@ const handleKey = keydownHandler({
   Tab: chainCommands(goToNextCell(1), goToNextRow, indentCode(1), indentItem, isInList, indentLine),
   'Shift-Tab': chainCommands(goToNextCell(-1), isInTable, indentCode(-1), outdentNestedItem),
   Escape: chainCommands(leaveBlock, leaveFootnote),
-  ArrowUp: moveVertically(-1),
+  ArrowUp: chainCommands(leaveEmptyLastLine, moveVertically(-1)),
   ArrowDown: moveVertically(1),
   ArrowLeft: leaveMark('left'),
   ArrowRight: leaveMark('right'),

@@ -20,6 +20,7 @@ import {
   insertParagraph,
   isAtEdge,
   placeCaret,
+  readText,
   toCommand,
   type Direction,
   type Located,
@@ -66,6 +67,13 @@ export function moveVertically(direction: Direction): Command {
     )
   }
 }
+
+/** From an empty last line, Firefox's own caret would skip the line above. */
+export const leaveEmptyLastLine: Command = toCommand((tr) => {
+  const { $head, empty } = tr.selection
+  if (!empty || $head.nodeBefore?.type !== nodes.lineBreak || !isAtEdge($head, 1)) return false
+  return placeCaret(tr, $head.start() + readText($head.parent).slice(0, -1).lastIndexOf('\n') + 1)
+})
 
 /** Steps to the adjacent block where Firefox's own caret would skip a table, or an inline leaf at the block's edge. */
 export const crossBlockBoundary = (direction: Direction): Command =>

@@ -2,7 +2,7 @@
 
 import { chainCommands } from 'prosemirror-commands'
 import type { Node } from 'prosemirror-model'
-import { Plugin, TextSelection, type Command, type Transaction } from 'prosemirror-state'
+import { Plugin, Selection, TextSelection, type Command, type Transaction } from 'prosemirror-state'
 import {
   addColumn,
   cellAround,
@@ -118,7 +118,16 @@ export const cellSelecting: Plugin = new Plugin({
     const { $anchor, $head } = selection
     if (!(selection instanceof TextSelection) || $anchor.sameParent($head)) return null
     const [$first, $last] = [cellAround($anchor), cellAround($head)]
-    if (!$first || !$last || !inSameTable($first, $last)) return null
-    return tr.setSelection(new CellSelection($first, $last))
+    if ($first && $last && inSameTable($first, $last))
+      return tr.setSelection(new CellSelection($first, $last))
+    if ((!$first && !$last) || selection.$to.parentOffset > 0) return null
+    // prosemirror-tables would take this for a triple click, and select all of the first block instead.
+    let { $to } = selection
+    while ($to.parentOffset === 0 && $to.pos > selection.from)
+      $to = Selection.findFrom(tr.doc.resolve($to.before()), -1, true)?.$to ?? selection.$from
+    const isForward = $anchor.pos < $head.pos
+    return tr.setSelection(
+      isForward ? new TextSelection($anchor, $to) : new TextSelection($to, $head),
+    )
   },
 })

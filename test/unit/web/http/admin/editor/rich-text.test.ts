@@ -64,6 +64,18 @@ describe('paragraphs and headings', () => {
     ['leading spaces indent a paragraph', '', '    a', `${'&nbsp;'.repeat(4)}a`],
     ['Tab indents a line of a poem', 'a', '⟨Shift-Enter⟩⟨Tab⟩b', `a  \n${'&nbsp;'.repeat(4)}b`],
     ['Backspace undoes Shift+Enter', 'a', '⟨Shift-Enter⟩⟨Backspace⟩b', 'ab'],
+    [
+      'the up arrow leaves an empty last line',
+      'a  \nb',
+      '⟨Shift-Enter⟩⟨ArrowUp⟩x⟨End⟩c',
+      'a  \nxb  \nc',
+    ],
+    [
+      'the left arrow steps over a footnote reference',
+      'a[^1]‸.\n\n[^1]: c',
+      '⟨ArrowLeft⟩b',
+      'ab[^1].\n\n[^1]: c',
+    ],
     ['Backspace undoes Enter', 'a‸\n\nc', '\n⟨Backspace⟩b', 'ab\n\nc'],
     ['Backspace joins paragraphs', 'a\n\n**‸b**', '⟨Backspace⟩', 'a**b**'],
     ['Backspace turns a heading into a paragraph', '## ‸a', '⟨Backspace⟩', 'a'],
@@ -174,6 +186,12 @@ describe('code blocks', () => {
       '⟨Escape⟩b',
       `${fence('a')}\n\nb\n\n${fence('c')}`,
     ],
+    [
+      'deleting into a block keeps the rest as code',
+      `x‸y\n\n${fence('a‸b\nc')}`,
+      '⟨Delete⟩z',
+      `xz\n\n${fence('b\nc')}`,
+    ],
     ['three Enters leave the block', fence('  a‸'), '\n\n\nb', `${fence('  a')}\n\nb`],
     ['Python keeps two empty lines', fence('a‸', 'py'), '\n\n\nb', fence('a\n\n\nb', 'py')],
     [
@@ -197,6 +215,12 @@ describe('code blocks', () => {
 describe('tables', () => {
   test.each([
     ['Tab in the last cell adds a row', table('a,b', 'c,d‸'), '⟨Tab⟩e', table('a,b', 'c,d', 'e,')],
+    [
+      'deleting up to a table deletes only the selected text',
+      `x‸y\n\n${table('‸a,b')}`,
+      '⟨Delete⟩',
+      `x\n\n${table('a,b')}`,
+    ],
     ['Tab selects the next cell', table('a‸,b'), '⟨Tab⟩c', table('a,c')],
     ['Enter does not split a cell', table('a‸b,c', 'd,e'), '\nf', table('ab,c', 'df,e')],
     ['Enter in an empty last row leaves', table('a', 'b‸'), '\n\nc', `${table('a', 'b')}\n\nc`],
