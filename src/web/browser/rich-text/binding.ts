@@ -227,7 +227,7 @@ export class RichTextBinding {
 
   #choosePin(changes: Changes): Pin | undefined {
     const { pin } = this.#map
-    // The co-author may have closed a fence that had turned this author's paragraph into source.
+    // The co-author may have closed an HTML comment that had turned this author's paragraph into source.
     if (pin?.isSource) return touches(changes, pin) ? undefined : pin
     // The empty last paragraph is only a blank line, which would disappear if a co-author added text below it.
     const { from, to } = this.#findCaretBlock() ?? {}

@@ -76,7 +76,16 @@ function diffSegment(old: string, segment: string): TextChange {
   const at = old.indexOf('\n\n') + 1
   const insert = segment.slice(at, at + segment.length - old.length)
   const isBetweenBlocks = at > 0 && segment === old.slice(0, at) + insert + old.slice(at)
-  return isBetweenBlocks ? { from: at, to: at, insert } : findChange(old, segment)
+  return isBetweenBlocks ? { from: at, to: at, insert } : findWordChange(old, segment)
+}
+
+/** Typing "n" over "dawn" must not reuse the old "n", which a co-author may be deleting. */
+function findWordChange(old: string, segment: string): TextChange {
+  const isInWord = (offset: number): boolean => /[\p{L}\d]/u.test(old.charAt(offset))
+  let { from, to } = findChange(old, segment)
+  while (isInWord(from - 1)) from--
+  while (isInWord(to)) to++
+  return { from, to, insert: segment.slice(from, to + segment.length - old.length) }
 }
 
 /** Yields alternatives, from the smallest and plainest to the most cautious. */

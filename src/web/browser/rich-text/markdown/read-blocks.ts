@@ -106,14 +106,16 @@ function readCode(scanner: Scanner, { raw, text, lang = '', codeBlockStyle }: To
       text.replace(/\n+$/, ''),
     )
   }
-  const attributes = { info: lang, spelling: scanner.read(/`+|~+/y) }
+  if (hasMask(lang)) throw new UnsupportedSyntax()
+  const fence = scanner.read(/`+|~+/y)
+  const lines = raw.trim().split('\n').slice(1)
+  const isClosed = new RegExp(`^ {0,3}${fence}[\`~]*$`).test(lines.at(-1) ?? '')
   scanner.read(restOfLine)
-  const hasLines = raw.trim().split('\n', 3).length > 2
-  if (hasLines) scanner.skip('\n')
+  if (lines.length > Number(isClosed)) scanner.skip('\n')
   // marked adds a newline to code that ends in a blank line.
-  const block = readVerbatim(scanner, nodes.codeBlock, attributes, text.replace(/\n$/, ''))
-  if (hasMask(lang) || scanner.read(/\n[ \t>]*(?:```|~~~)[^\n]*/y) === '')
-    throw new UnsupportedSyntax()
+  const code = text.replace(isClosed ? /\n$/ : /\n\s*$/, '')
+  const block = readVerbatim(scanner, nodes.codeBlock, { info: lang, spelling: fence }, code)
+  if (isClosed && scanner.read(/\n[ \t>]*(?:```|~~~)[^\n]*/y) === '') throw new UnsupportedSyntax()
   return block
 }
 

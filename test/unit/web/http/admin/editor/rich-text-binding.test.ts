@@ -57,6 +57,11 @@ describe('writing an edit as Markdown', () => {
     expect(editor.markdown).toBe('Keep a  \n&nbsp;b')
   })
 
+  it.each(['', '\n', '\n\n'])('closes an unclosed fence before %j when text follows it', (end) => {
+    const editor = new HeadlessEditor(`~~~\ncode‸${end}`).type('⟨Escape⟩text')
+    expect(editor.markdown.trimEnd()).toBe('~~~\ncode\n~~~\n\ntext')
+  })
+
   it('rejects formatting that Markdown cannot express, and changes nothing', () => {
     const editor = new HeadlessEditor('1. one')
     const { doc, tr } = editor.state
@@ -116,10 +121,16 @@ describe("a co-author's edit", () => {
     )
   })
 
-  it('restores the paragraph that an unclosed fence had turned into source', () => {
-    const editor = new HeadlessEditor('```\ncode\n\ntext').type('!')
-    editor.text.insert('```\ncode'.length, '\n```')
-    expect(listTypes(editor)).toEqual(['codeBlock', 'paragraph'])
+  it('restores the paragraph that an unclosed comment had turned into source', () => {
+    const editor = new HeadlessEditor('<!-- a\n\ntext').type('!')
+    editor.text.insert('<!-- a'.length, ' -->')
+    expect(listTypes(editor)).toEqual(['source', 'paragraph'])
+  })
+
+  it('deletes no letter of a word that was typed over the same text', () => {
+    const editor = new HeadlessEditor('at ‸dawn‸.')
+    const coauthor = new HeadlessEditor(editor).select('dawn').press('Backspace')
+    expect(editor.type('noon').receive(coauthor).markdown).toBe('at noon.')
   })
 
   it('stays in its paragraph when blocks are inserted next to it', () => {
