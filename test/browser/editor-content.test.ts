@@ -85,6 +85,19 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     return { page, post, keys: page.keyboard }
   }
 
+  test('stops publishing if the upload that it waits for fails', async () => {
+    const { page } = await edit('One.')
+    await page.route('**/admin/media', async (route) => {
+      await page.click('#do-publish')
+      await route.abort()
+    })
+    await paste(page, red)
+    await page.locator('#trouble', { hasText: 'Publishing failed' }).waitFor()
+    await page.getByRole('button', { name: 'Skip this file' }).click()
+    await page.click('#do-publish')
+    await page.locator('#confirm').waitFor()
+  })
+
   test.each(modes)('uploads files and covers without taking the focus, in %s', async (mode) => {
     const { page, post, keys } = await edit('One.\n\nTwo.', mode)
     for (const file of [red, blue]) await page.setInputFiles('#settings [type=file]', file)

@@ -121,7 +121,7 @@ async function pressButton(session: Session, { name, value }: HTMLButtonElement)
   const isPublishing = name === 'do' && (value === 'publish' || value === 'keep')
   const pressedAtMs = performance.now()
   showStatus(text.saving)
-  await waitForUploads()
+  const hasAllFiles = await waitForUploads()
   const audience = readField('audience')
   const content = { ...session.client.capture(), ...(audience && { audience }), [name]: value }
   // Ignore the second half of a double click.
@@ -132,7 +132,8 @@ async function pressButton(session: Session, { name, value }: HTMLButtonElement)
     return { status: text.saved, error: text.publishFailed }
   }
   const send = async (): Promise<Outcome> => {
-    if (isPublishing && performance.now() - pressedAtMs > publishDelayMsMax) return abandon()
+    const isLate = performance.now() - pressedAtMs > publishDelayMsMax
+    if (isPublishing && (isLate || !hasAllFiles)) return abandon()
     const outcome = await submit(session, content)
     pending.delete(content)
     return outcome

@@ -24,12 +24,16 @@ export const uploadList = createElement('ul', { className: 'uploads', ariaLive: 
 
 const pending = new Set<Promise<void>>()
 let queue = Promise.resolve()
+let failures = 0
 
 export const isUploading = (): boolean => pending.size > 0
 
-export async function waitForUploads(): Promise<void> {
+/** @returns false if one of them has failed meanwhile. */
+export async function waitForUploads(): Promise<boolean> {
+  const failuresBefore = failures
   // The conversion of a paste can start further uploads.
   while (isUploading()) await Promise.all(pending)
+  return failures === failuresBefore
 }
 
 /** Makes saving wait for work that will change the body. */
@@ -59,6 +63,7 @@ export function showFailure(
   dismissLabel: string,
   { retry, dismiss }: Partial<Record<'retry' | 'dismiss', (() => void) | undefined>> = {},
 ): void {
+  failures++
   const row = addRow(message)
   function addButton(label: string, action?: () => void): void {
     const button = createButton(label, () => {
