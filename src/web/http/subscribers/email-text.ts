@@ -10,6 +10,9 @@ const delimiters: Readonly<Record<string, readonly [open: string, close: string]
   sub: ['_(', ')'],
 }
 
+/** Keeps no-break spaces, which indent verse. */
+const trimStart = (text: string): string => text.replace(/^[ \t\n]+/, '')
+
 /** Preserves paragraphs, lists and code. Links are followed by their URL, and images become their alt text. */
 export function toEmailText(html: string): string {
   const paragraph = /^(?:p|h\d|pre|blockquote|ul|ol|dl|table|div|hr|figure|figcaption|summary)$/
@@ -45,14 +48,19 @@ export function toEmailText(html: string): string {
     ontext(text) {
       const isLineBegun = !/[\n ]$/.test((buffers.at(-1) ?? '').slice(-1) || '\n')
       const content = text.replace(/[ \t\n]+/g, ' ')
-      write(isCode ? text : isLineBegun ? content : content.trimStart())
+      write(isCode ? text : isLineBegun ? content : trimStart(content))
     },
     onclosetag(name) {
       if (name === 'a') {
         const [content, url] = [buffers.pop() ?? '', urls.pop() ?? '']
         write(url === '' || content === url ? content : `${content} <${url}>`.trimStart())
       }
-      if (name === 'blockquote') write((buffers.pop() ?? '').trim().replace(/^/gm, '> '))
+      if (name === 'blockquote')
+        write(
+          trimStart(buffers.pop() ?? '')
+            .trimEnd()
+            .replace(/^/gm, '> '),
+        )
       write(delimiters[name]?.[1] ?? '')
       if (name === 'td' || name === 'th') write('\t')
       if (name === 'pre') isCode = false
@@ -60,5 +68,5 @@ export function toEmailText(html: string): string {
       if (paragraph.test(name)) endLine('\n\n')
     },
   }).end(html)
-  return buffers.join('').trim()
+  return trimStart(buffers.join('')).trimEnd()
 }

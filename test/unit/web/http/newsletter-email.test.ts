@@ -82,6 +82,11 @@ describe('a newsletter email', () => {
     expect((await render('a|b\n-|-\n1|2')).html).not.toContain('class="label"')
   })
 
+  test('keeps the indentation of verse in plain text', async () => {
+    const { text } = await render('One  \n&nbsp;&nbsp;two\n\n&nbsp;\n\n&nbsp;three')
+    expect(text).toContain('One\n\u00a0\u00a0two\n\n\u00a0three')
+  })
+
   test('marks strikethrough and superscript in plain text', async () => {
     expect((await render('~~20~~ 10 euros, 10<sup>3</sup> m')).text).toContain(
       '~~20~~ 10 euros, 10^(3) m',
