@@ -218,7 +218,7 @@ export class RichTextBinding {
   #read(changes: Changes, isUndo: boolean): void {
     const offsets = this.#mapSelection(changes)
     const pin = isUndo ? this.#map.pin : this.#choosePin(changes)
-    this.#map = readChanges({ ...this.#map, pin }, changes)
+    this.#map = readChanges(this.#map, changes, pin)
     const patch = this.#createPatch()
     if (isUndo) this.#select(patch.scrollIntoView(), this.#findUndoSelection(changes))
     else this.#restoreSelection(patch, offsets)

@@ -127,8 +127,10 @@ export function togglesMath(map: SourceMap, { from, to }: TextRange, text: strin
 export function isLocalChange(
   map: SourceMap,
   region: Region,
-  { text, blocks }: ParsedRegion,
+  { text, blocks, pin }: ParsedRegion,
 ): boolean {
+  // The edits of a pinned source block have not been parsed yet.
+  if (map.pin?.isSource && !pin?.isSource) return false
   const old = map.blocks.slice(region.first, region.end)
   const isUnchanged = (index: number): boolean => {
     const [before, after] = [old.at(index), blocks.at(index)]
@@ -142,14 +144,14 @@ export function isLocalChange(
   )
 }
 
-export function readChanges(map: SourceMap, changes: Changes): SourceMap {
+export function readChanges(map: SourceMap, changes: Changes, pin: Pin | undefined): SourceMap {
   const [start = 0, stop = 0] = [changes[0]?.from, changes.at(-1)?.to]
   const region = findRegion(
     map,
     map.blocks.findLastIndex(({ from }) => from <= start),
     map.blocks.findIndex(({ to }) => to >= stop) + 1 || map.blocks.length,
   )
-  const parsed = reparseRange(map, region, changes)
+  const parsed = reparseRange({ ...map, pin }, region, changes)
   return isLocalChange(map, region, parsed)
     ? replaceBlocks(map, region.first, region.end, parsed)
     : createSourceMap(parsed.text, map.math, parsed.pin)

@@ -192,8 +192,7 @@ function writeBlocks(current: SourceMap, documents: DocumentEdit): WrittenEdit |
     const parsed = reparseRange(map, region, changes)
     const result = listNodes(parsed.blocks)
     if (areEquivalent(result, edit.newNodes)) {
-      const releasesSource = current.pin?.isSource === true && parsed.pin === undefined
-      if (releasesSource || !isLocalChange(map, region, parsed)) return reparseAll(changes)
+      if (!isLocalChange(current, region, parsed)) return reparseAll(changes)
       return { changes, map: replaceBlocks(map, region.first, region.end, parsed), isExact: true }
     }
     plainest ??= changes

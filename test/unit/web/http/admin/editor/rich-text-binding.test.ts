@@ -127,6 +127,12 @@ describe("a co-author's edit", () => {
     expect(listTypes(editor)).toEqual(['source', 'paragraph'])
   })
 
+  it('in a definition that this author has changed updates its links', () => {
+    const editor = new HeadlessEditor('[a]\n\n[a]: /old').type('er')
+    editor.text.insert(editor.text.length, '\n\nb')
+    expect(editor.state.doc.child(0).child(0).marks[0]?.attrs['href']).toBe('/older')
+  })
+
   it('deletes no letter of a word that was typed over the same text', () => {
     const editor = new HeadlessEditor('at ‸dawn‸.')
     const coauthor = new HeadlessEditor(editor).select('dawn').press('Backspace')
