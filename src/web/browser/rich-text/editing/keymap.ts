@@ -8,7 +8,7 @@ import { goToNextCell, isInTable } from 'prosemirror-tables'
 import type { EditorView } from 'prosemirror-view'
 
 import { isComposing } from '../../shared/dom.ts'
-import { marks, nodes } from '../schema.ts'
+import { marks, nodes, schema } from '../schema.ts'
 import { indentCode } from './code-blocks.ts'
 import { toggleCode, toggleHeading, toggleInline, toggleList, toggleQuote } from './commands.ts'
 import { deleteBackward, deleteForward, deleteLeafAsWord } from './deletion.ts'
@@ -27,12 +27,22 @@ const isInList: Command = ({ selection }) => countLevels(selection.$from) > 0
 const outdentNestedItem: Command = (state, dispatch) =>
   countLevels(state.selection.$from) > 1 && outdentItem(state, dispatch)
 
-/** Indents a line of a poem. At the start of the post, Tab moves on through the form. */
-const indentLine = toCommand((tr) => {
-  const { $from, empty } = tr.selection
-  if (!empty || $from.parent.type !== nodes.paragraph || $from.pos === 1) return false
-  const before = readText($from.parent).slice(0, $from.parentOffset)
-  return /(?:^|\n)\s*$/.test(before) && tr.insertText('    ').docChanged
+/** Indents the lines of a poem that start in the selection. At the start of the post, Tab moves on through the form. */
+const indentLines = toCommand((tr) => {
+  const { $from, from, to, empty } = tr.selection
+  if ($from.parent.type !== nodes.paragraph || to === 1) return false
+  const activeMarks = tr.storedMarks ?? $from.marks()
+  const starts: number[] = []
+  tr.doc.nodesBetween(from, to, (node, position) => {
+    if (node.type !== nodes.paragraph) return
+    for (const { 0: indent, index } of readText(node).matchAll(/^[^\S\n]*/gm)) {
+      const start = position + 1 + index
+      if (start + indent.length >= from && start <= (empty ? to : to - 1)) starts.push(start)
+    }
+  })
+  for (const start of starts.toReversed()) tr.insert(start, schema.text('    '))
+  if (empty) tr.ensureMarks(activeMarks)
+  return tr.docChanged
 })
 
 /** The base keymap has several keys for each direction of deletion, and more on a Mac. */
@@ -55,7 +65,14 @@ const handleKey = keydownHandler({
   'Alt-Enter': chainCommands(followReference, toggleTask, leaveFootnote),
   Backspace: chainCommands(undoInputRule, deleteBackward),
   [deleteWordKey]: chainCommands(deleteLeafAsWord, deleteBackward),
-  Tab: chainCommands(goToNextCell(1), goToNextRow, indentCode(1), indentItem, isInList, indentLine),
+  Tab: chainCommands(
+    goToNextCell(1),
+    goToNextRow,
+    indentCode(1),
+    indentItem,
+    isInList,
+    indentLines,
+  ),
   'Shift-Tab': chainCommands(goToNextCell(-1), isInTable, indentCode(-1), outdentNestedItem),
   Escape: chainCommands(leaveBlock, leaveFootnote),
   ArrowUp: chainCommands(leaveEmptyLastLine, moveVertically(-1)),

@@ -76,6 +76,12 @@ describe('paragraphs and headings', () => {
       '⟨ArrowLeft⟩b',
       'ab[^1].\n\n[^1]: c',
     ],
+    [
+      'Tab indents the selected lines of a poem',
+      'a  \n‸b  \nc‸',
+      '⟨Tab⟩',
+      ['a', 'b', 'c'].join(`  \n${'&nbsp;'.repeat(4)}`),
+    ],
     ['Backspace undoes Enter', 'a‸\n\nc', '\n⟨Backspace⟩b', 'ab\n\nc'],
     ['Backspace joins paragraphs', 'a\n\n**‸b**', '⟨Backspace⟩', 'a**b**'],
     ['Backspace turns a heading into a paragraph', '## ‸a', '⟨Backspace⟩', 'a'],
