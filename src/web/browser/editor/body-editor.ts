@@ -31,6 +31,21 @@ function createWordCount(): HTMLElement {
   return element
 }
 
+/** When its find bar closes, Firefox selects the match but leaves the focus on the page. */
+function focusSearchMatch(): void {
+  const { view } = body
+  const selection = getSelection()
+  if (!view.richText || selection?.type !== 'Range' || document.activeElement !== document.body)
+    return
+  const match = selection.getRangeAt(0)
+  if (!view.element.contains(match.commonAncestorContainer)) return
+  view.select({
+    anchor: view.toOffset(view.richText.posAtDOM(match.startContainer, match.startOffset)),
+    head: view.toOffset(view.richText.posAtDOM(match.endContainer, match.endOffset)),
+  })
+  view.focus()
+}
+
 function bindKeys(): void {
   addEventListener('keydown', (event) => {
     const isFind = event.key === 'f' && (isApple ? event.metaKey : event.ctrlKey) && !event.altKey
@@ -38,6 +53,7 @@ function bindKeys(): void {
     event.preventDefault()
     body.view.openSearch()
   })
+  addEventListener('focus', focusSearchMatch)
   // Enter and Tab in the title skip the formatting buttons.
   titleField.addEventListener('keydown', (event) => {
     const isForward = event.key === 'Enter' || (event.key === 'Tab' && !event.shiftKey)
