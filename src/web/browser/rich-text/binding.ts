@@ -11,6 +11,7 @@ import { Mapping, ReplaceStep } from 'prosemirror-transform'
 import * as Y from 'yjs'
 
 import { readDelta, writeChanges } from '../shared/text-change.ts'
+import { clientRanges, editInRange } from '../working-copy/client-ids.ts'
 import { HeldChanges } from './held-changes.ts'
 import { findChangesEnd, mapOffset, touches, type Changes } from './markdown/changes.ts'
 import type { MathSetting } from './markdown/lex.ts'
@@ -54,6 +55,10 @@ function isTyping(transaction: Transaction, { selection }: EditorState): boolean
   if (content.size === 0) return selection.empty && transaction.steps.length === 1
   return transaction.steps.length === 1 && content.content.every(({ isText }) => isText)
 }
+
+/** Such an edit changes the end of the post, although its author is working elsewhere. */
+const addsDistantFootnote = (changes: Changes): boolean =>
+  changes.length > 1 && changes.at(-1)?.insert.includes('\n[^') === true
 
 export class RichTextBinding {
   state: EditorState
@@ -153,7 +158,9 @@ export class RichTextBinding {
         this.#select(patch, [end, end])
       this.#follow(patch)
     }
-    writeChanges(text, this.#held?.rebase(changes) ?? changes, this)
+    const shared = this.#held?.rebase(changes) ?? changes
+    const range = addsDistantFootnote(changes) ? clientRanges.footnote : 0
+    editInRange(undoManager.doc, range, () => writeChanges(text, shared, this))
     const step = undoManager.undoStack.at(-1)
     if (step && selection && changes.length > 0) this.#undoSelections.set(step, selection)
   }

@@ -5,10 +5,9 @@
 
 import * as Y from 'yjs'
 
-/** Added to a tab's 32-bit client id during undo and redo. */
-const clientOffset = 2 ** 32
+import { clientRanges, editInRange, findClientRange } from './client-ids.ts'
 
-const isCopy = (client: number): boolean => client >= clientOffset && client < 2 * clientOffset
+const isCopy = (client: number): boolean => findClientRange(client) === clientRanges.undo
 const characterKey = ({ client, clock }: Y.ID, offset: number): string =>
   `${client} ${clock + offset}`
 
@@ -81,12 +80,8 @@ export class DeduplicatingUndoManager extends Y.UndoManager {
   }
 
   #restore<T>(action: () => T): T {
-    this.doc.clientID += clientOffset
-    try {
-      return action()
-    } finally {
-      this.doc.clientID -= clientOffset
-      this.removeDuplicates()
-    }
+    const result = editInRange(this.doc, clientRanges.undo, action)
+    this.removeDuplicates()
+    return result
   }
 }

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 
 import {
   insertDivider,
+  insertFootnote,
   insertSource,
 } from '../../../../../../src/web/browser/rich-text/editing/commands.ts'
 import { HeldChanges } from '../../../../../../src/web/browser/rich-text/held-changes.ts'
@@ -131,6 +132,15 @@ describe("a co-author's edit", () => {
     const editor = new HeadlessEditor('[a]\n\n[a]: /old').type('er')
     editor.text.insert(editor.text.length, '\n\nb')
     expect(editor.state.doc.child(0).child(0).marks[0]?.attrs['href']).toBe('/older')
+  })
+
+  it('at the end of the post stays out of a footnote that is added meanwhile', () => {
+    const editor = new HeadlessEditor('claim‸\n\nlast')
+    const coauthor = new HeadlessEditor(editor).type(' wo')
+    editor.run(insertFootnote).type('note')
+    expect(coauthor.receive(editor).type('rds').markdown).toBe(
+      'claim[^claim]\n\nlast words\n\n[^claim]: note',
+    )
   })
 
   it('deletes no letter of a word that was typed over the same text', () => {
