@@ -107,7 +107,7 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
   const sessions = [fixture.session, await signInCoauthor(fixture)] as const
   const unused: (readonly [Author, Author])[] = []
   for (const replacement of fields.flatMap((field) => words.map((each) => ({ ...each, field })))) {
-    const [slug, title] = [`replaced-${unused.length}`, formatPassage(replacement.from)]
+    const [slug, title] = [`retyped-${unused.length}`, formatPassage(replacement.from)]
     const base = await createPost(client, token, slug, { slug, title, body: formatBody(title) })
     const model = new ReplacementModel(base.id, replacement)
     const load = async (side: 0 | 1): Promise<Author> => {
