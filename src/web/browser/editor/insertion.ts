@@ -5,6 +5,7 @@ import type { Transaction } from 'prosemirror-state'
 
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
 import { parseMarkdown } from '../rich-text/markdown/parse.ts'
+import { separateFrom } from '../shared/lines.ts'
 import type { TextRange } from './body-view.ts'
 import { body } from './body.ts'
 
@@ -47,12 +48,6 @@ export function replaceSource({ from, to }: TextRange, insert: string): TextRang
 /** An empty list item at the end of the text. An inserted block replaces it. */
 const trailingEmptyItem = /(?<![^\n])[ \t]*(?:[-*+]|\d{1,3}[.)])[ \t]+$/
 
-/** Returns the line breaks that are needed to start a new block after `text`. */
-function blockSeparator(text: string): string {
-  if (text === '' || text.endsWith('\n\n')) return ''
-  return text.endsWith('\n') ? '\n' : '\n\n'
-}
-
 /** Blocks are separated from the text around them. */
 export function insertMarkdown(range: TextRange, markdown: string): TextRange {
   if (body.view.richText)
@@ -60,9 +55,9 @@ export function insertMarkdown(range: TextRange, markdown: string): TextRange {
   if (!/\n|^(?:#{1,6} |[-*>|] |\d+\. |\[?!\[)/.test(markdown)) return replaceSource(range, markdown)
   const text = body.text.toJSON()
   const before = text.slice(0, range.from).replace(trailingEmptyItem, '')
-  const after = /^\n?[^\n]/.test(text.slice(range.to)) ? blockSeparator(markdown) : ''
+  const after = /^\n?[^\n]/.test(text.slice(range.to)) ? separateFrom(markdown) : ''
   return replaceSource(
     { from: before.length, to: range.to },
-    blockSeparator(before) + markdown + after,
+    separateFrom(before) + markdown + after,
   )
 }

@@ -1,6 +1,7 @@
 /** What the formatting buttons do in Markdown mode: they add or remove delimiters, without parsing. */
 
 import type { TextRange, TextSelection } from '../editor/body-view.ts'
+import { expandToLines, separateFrom } from '../shared/lines.ts'
 import type { TextChange } from '../shared/text-change.ts'
 
 export type MarkdownCommand = (
@@ -20,21 +21,6 @@ const selectFrom = (anchor: number, length = 0): TextSelection => ({
   anchor,
   head: anchor + length,
 })
-
-/** Extends a range to complete lines. */
-export function expandToLines(text: string, { from, to }: TextRange): TextRange {
-  const end = text.indexOf('\n', to)
-  return {
-    from: from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1,
-    to: end === -1 ? text.length : end,
-  }
-}
-
-/** The line breaks that a new block needs after `text`. */
-function separateFrom(text: string): string {
-  if (text === '' || text.endsWith('\n\n')) return ''
-  return text.endsWith('\n') ? '\n' : '\n\n'
-}
 
 function surround({ from, to }: TextRange, open: string, close: string) {
   return {

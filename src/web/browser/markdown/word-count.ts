@@ -1,7 +1,7 @@
 /** Counts the words in Markdown source. */
 
 import type { TextChange } from '../shared/text-change.ts'
-import { expandToLines } from './commands.ts'
+import { expandToLines } from '../shared/lines.ts'
 
 const word =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]|[\p{L}\p{N}]+(?:['’\-.][\p{L}\p{N}]+)*/gu

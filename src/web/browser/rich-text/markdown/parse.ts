@@ -4,6 +4,7 @@ import type { Token } from 'marked'
 import type { Node } from 'prosemirror-model'
 
 import type { TextRange } from '../../editor/body-view.ts'
+import { expandToLines } from '../../shared/lines.ts'
 import { nodes } from '../schema.ts'
 import { lex, maskFormulas, type Definitions, type MathSetting } from './lex.ts'
 import { readBlock, readVerbatim } from './read-blocks.ts'
@@ -24,14 +25,6 @@ export function createSourceBlock(text: string, { from, to }: TextRange): Block 
 
 export function createEmptyParagraph(offset: number): Block {
   return { from: offset, to: offset, node: nodes.paragraph.create(), spans: [0, 0, 0, 0] }
-}
-
-export function expandToLines(text: string, { from, to }: TextRange): TextRange {
-  const end = text.indexOf('\n', to)
-  return {
-    from: from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1,
-    to: end < 0 ? text.length : end,
-  }
 }
 
 function ifSupported<T>(read: () => T): T | undefined {

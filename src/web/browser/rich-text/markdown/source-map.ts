@@ -3,6 +3,7 @@
 import type { Node } from 'prosemirror-model'
 
 import type { TextRange } from '../../editor/body-view.ts'
+import { expandToLines } from '../../shared/lines.ts'
 import { getAttributes, nodes } from '../schema.ts'
 import { applyChanges, mapOffset, type Changes } from './changes.ts'
 import { isEquivalent } from './compare.ts'
@@ -10,7 +11,6 @@ import { isMathOn, mayContainFormula, type Definitions, type MathSetting } from 
 import {
   createEmptyParagraph,
   createSourceBlock,
-  expandToLines,
   listNodes,
   moveBlock,
   parseRange,
