@@ -7,6 +7,7 @@ const inside = (part, ...names) => names.map((name) => `src/${part}/${name}`)
 const store = ['src/common', 'src/store', 'buckets']
 const system = inside('common', 'adapters', 'terminal')
 const deliveries = inside('deliveries', 'mail', 'webhooks')
+const assembly = inside('assembly', 'startup', 'store', 'server')
 const mayImport = {
   'src/common': [],
   'src/common/adapters': ['src/common'],
@@ -52,26 +53,31 @@ const mayImport = {
     'src/import-export/import',
   ],
 
-  'src/cli/startup': [
+  // Opens stores and assembles sites for the CLI, the library and the simulator, and imports none of them.
+  'src/assembly/startup': [
     ...['src/common', ...system, 'src/riak', 'src/store', 'src/search'],
     ...['src/deliveries/mail', 'src/web/http'],
   ],
-  'src/cli/server': [
-    ...[...store, ...system, ...deliveries, 'src/search', 'src/cli/startup'],
+  'src/assembly/store': [
+    ...[...store, ...system, 'mapreduce', 'src/riak', 'src/embedded'],
+    ...['src/import-export/migrate', 'src/assembly/startup'],
+  ],
+  'src/assembly/server': [
+    ...[...store, ...system, ...deliveries, 'src/search', 'src/assembly/startup'],
     ...[...inside('web', 'http', 'spam'), ...inside('import-export', 'import', 'export')],
   ],
+
+  // No other layer imports the CLI.
+  'src/cli/startup': ['src/common', ...system, 'src/riak', 'src/assembly/startup'],
   'src/cli/commands': [
     ...[...store, ...system, 'mapreduce', 'src/riak', 'src/embedded', 'src/search'],
     ...['src/content/markdown', 'src/deliveries/mail', 'src/testing/simulator/cli'],
-    ...[...inside('cli', 'startup', 'server'), ...inside('web', 'http', 'spam', 'bundler')],
+    ...[...assembly, 'src/cli/startup', ...inside('web', 'http', 'spam', 'bundler')],
     ...inside('import-export', 'import', 'export', 'migrate'),
   ],
 
   // Only `src/index.ts` imports these two.
-  'src/library': [
-    ...[...store, 'src/common/terminal', 'src/riak'],
-    ...inside('cli', 'startup', 'commands/store'),
-  ],
+  'src/library': [...[...store, 'src/common/terminal', 'src/riak'], ...assembly],
   'src/library/compat': [
     'src/common',
     'src/common/adapters',
@@ -84,7 +90,7 @@ const mayImport = {
   'src/testing/simulator': [
     ...[...store, ...system, ...deliveries, 'src/common/collaboration'],
     ...['src/riak', 'src/embedded', 'src/search', ...inside('web', 'http', 'spam')],
-    ...inside('cli', 'startup', 'server', 'commands'),
+    ...assembly,
   ],
   // `ringpost/testing`. No other layer imports it.
   'src/testing': [...store, 'src/riak', 'src/embedded', 'src/testing/simulator'],
@@ -266,7 +272,6 @@ const folders = {
   'src/testing/simulator/workloads': ['world', 'model', 'clients'],
   'src/testing/simulator/report': ['world', 'model'],
 
-  'src/cli/commands/store': [],
   'src/cli/commands/checks': [],
 }
 /** The modules of each layer that other layers may import. */
@@ -302,8 +307,8 @@ const entryPoints = {
 }
 /** The only layer that may import each package. */
 const packageOwners = {
-  hono: '^src/(web/http|cli/server|testing/simulator/report)/',
-  '@hono/node-server': '^src/(cli/server/|testing/[^/]+$)',
+  hono: '^src/(web/http|assembly/server|testing/simulator/report)/',
+  '@hono/node-server': '^src/(assembly/server/|testing/[^/]+$)',
   'basho-riak-client': '^src/riak/client/',
   protobufjs: '^src/riak/protocol/',
   'classic-level': '^src/common/adapters/',

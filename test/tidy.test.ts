@@ -28,7 +28,7 @@ describe('project conventions', () => {
 
   test('only entry points and runtime adapters use system time and randomness directly', () => {
     const allowed =
-      /^src\/(main|web\/browser\/|common\/adapters\/|cli\/|embedded\/commands\/|testing\/simulator\/(chaos|cli)\/)/
+      /^src\/(main|web\/browser\/|common\/adapters\/|assembly\/|cli\/|embedded\/commands\/|testing\/simulator\/(chaos|cli)\/)/
     const directUse = /new Date\(\)|\brandom(UUID|Bytes)\b/
     expect(sources.filter((file) => !allowed.test(file) && directUse.test(readText(file)))).toEqual(
       [],

@@ -1,4 +1,4 @@
-/** The periodic jobs of a server. `job-runner.ts` runs them, and `src/cli/server/site-jobs.ts` starts them. */
+/** The periodic jobs of a server. `job-runner.ts` runs them, and `src/assembly/server/site-jobs.ts` starts them. */
 
 import type { Backoff } from './backoff.ts'
 import { limits } from './limits.ts'

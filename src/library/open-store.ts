@@ -3,9 +3,9 @@
 import { resolve } from 'node:path'
 import { z } from 'zod'
 
-import { readEnvironment, type Environment } from '../cli/startup/environment.ts'
-import { systemMachine } from '../cli/startup/machine.ts'
-import { openCommandStore } from '../cli/commands/store/open-store.ts'
+import { readEnvironment, type Environment } from '../assembly/startup/environment.ts'
+import { systemMachine } from '../assembly/startup/machine.ts'
+import { openCommandStore } from '../assembly/store/open-store.ts'
 import { OperationError, ignoreStoreError } from '../common/errors.ts'
 import { keepAlive } from '../common/keep-alive.ts'
 import type { Log } from '../common/ports.ts'

@@ -1,5 +1,5 @@
 /**
- * Handles search index requests sequentially, in a worker thread (`src/cli/server/search-worker.ts`).
+ * Handles search index requests sequentially, in a worker thread (`src/assembly/server/search-worker.ts`).
  *
  * The index is compacted in slices of `searchSliceMs` when it is too large, has too many dead documents, or a post is
  * erased. Meanwhile searches use the old index, and puts and saves wait.

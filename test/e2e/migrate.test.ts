@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { bucketTypes } from '../../buckets/bucket-types.ts'
 import { hashEmail } from '../../buckets/subscribers/reader.ts'
-import { siteSecret } from '../../src/cli/startup/session-secret.ts'
+import { siteSecret } from '../../src/assembly/startup/session-secret.ts'
 import { startRiak, type RiakOptions } from '../../src/embedded/testing/index.ts'
 import { subscriptionLink } from '../../src/web/http/comments/mail-link.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'

@@ -2,7 +2,7 @@
 import { request } from 'node:http'
 import { describe, expect, test } from 'vitest'
 
-import { activeSitesMax } from '../../src/cli/server/sites/active-sites.ts'
+import { activeSitesMax } from '../../src/assembly/server/sites/active-sites.ts'
 import { FormBrowser } from '../support/form-browser.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { connect } from '../support/riak-client.ts'

@@ -1,9 +1,9 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 
-import { readEnvironment } from '../../src/cli/startup/environment.ts'
-import { systemMachine } from '../../src/cli/startup/machine.ts'
-import { withBlog } from '../../src/cli/commands/store/open-store.ts'
+import { readEnvironment } from '../../src/assembly/startup/environment.ts'
+import { systemMachine } from '../../src/assembly/startup/machine.ts'
+import { withBlog } from '../../src/assembly/store/open-store.ts'
 import { riakProbeMs } from '../../src/riak/client/node-pool.ts'
 import { systemTerminal } from '../../src/common/terminal/terminal.ts'
 import { serve, stage } from '../support/program.ts'

@@ -5,7 +5,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
-import { blogTenant } from '../../src/cli/commands/store/tenant.ts'
+import { blogTenant } from '../../src/assembly/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import { openJavascriptEngine } from '../../src/embedded/javascript/open-javascript-engine.ts'
 import { startPbListener } from '../../src/embedded/listen/pb/pb-listener.ts'

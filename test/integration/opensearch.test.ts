@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test 
 import { catalogs } from '../../buckets/indexes/bucket.ts'
 import { findKind } from '../../buckets/registry/lookup.ts'
 import { checkSearch } from '../../src/cli/commands/checks/search.ts'
-import { readEnvironment } from '../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../src/assembly/startup/environment.ts'
 import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
 import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'

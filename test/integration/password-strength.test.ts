@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { createPasswordChecker } from '../../src/cli/startup/machine.ts'
+import { createPasswordChecker } from '../../src/assembly/startup/machine.ts'
 import { workerThreads } from '../../src/common/adapters/worker-threads.ts'
 import { recordingLog } from '../support/open-blog.ts'
 import { realClock } from '../support/real-clock.ts'

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { defaultMemory } from '../../src/common/memory-budget.ts'
-import { startSearch } from '../../src/cli/server/start-search.ts'
+import { startSearch } from '../../src/assembly/server/start-search.ts'
 import { workerThreads } from '../../src/common/adapters/worker-threads.ts'
 import type { Search } from '../../src/search/search.ts'
 import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'

@@ -8,7 +8,7 @@
  */
 
 import type { TestProject } from 'vitest/node'
-import { readEnvironment } from '../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../src/assembly/startup/environment.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { cryptoRandom } from '../../src/common/adapters/crypto-random.ts'
 import type { LiveCluster } from './cluster.ts'

@@ -5,7 +5,7 @@
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
-import { blogTenant } from '../../src/cli/commands/store/tenant.ts'
+import { blogTenant } from '../../src/assembly/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import { startPbListener, type PbListener } from '../../src/embedded/listen/pb/pb-listener.ts'
 import type { Clock } from '../../src/common/ports.ts'

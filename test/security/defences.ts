@@ -97,12 +97,12 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Reusing a link or form on another site of the same server',
     by: 'each site has its own signing secret',
     without: 'return secret',
-    test: 'test/unit/cli/server/sites/isolation.test.ts',
+    test: 'test/unit/assembly/server/sites/isolation.test.ts',
   },
   'forwarded-hosts': {
     against: 'Cache poisoning between sites',
     by: '`Host` takes precedence over a forged `X-Forwarded-Host`',
-    test: 'test/unit/cli/server/sites/host-routing.test.ts',
+    test: 'test/unit/assembly/server/sites/host-routing.test.ts',
   },
   'media-sandbox': {
     against: 'Media files that run scripts on the blog’s origin',
@@ -362,28 +362,28 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Headers that never finish (Slowloris)',
     by: 'a header timeout',
     without: 'headersTimeout: 0',
-    test: 'test/unit/cli/server/slow-clients.test.ts',
+    test: 'test/unit/assembly/server/slow-clients.test.ts',
   },
   'body-timeout': {
     against: 'A request body sent very slowly',
     by: 'a request timeout',
-    test: 'test/unit/cli/server/slow-clients.test.ts',
+    test: 'test/unit/assembly/server/slow-clients.test.ts',
   },
   'upload-timeout': {
     against: 'An upload sent very slowly',
     by: 'an upload timeout',
     without: 'requestTimeout: 0',
-    test: 'test/unit/cli/server/slow-clients.test.ts',
+    test: 'test/unit/assembly/server/slow-clients.test.ts',
   },
   'response-timeout': {
     against: 'A client that never reads the response',
     by: 'an idle timeout',
-    test: 'test/unit/cli/server/slow-clients.test.ts',
+    test: 'test/unit/assembly/server/slow-clients.test.ts',
   },
   connections: {
     against: 'Exhausting memory with connections',
     by: 'a connection limit',
-    test: 'test/unit/cli/server/slow-clients.test.ts',
+    test: 'test/unit/assembly/server/slow-clients.test.ts',
   },
   'queries-in-the-log': {
     against: 'Secrets in logs: the query of a request',

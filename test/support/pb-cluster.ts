@@ -1,7 +1,7 @@
 /** An embedded node on a memory disk behind real Protocol Buffers, with our bucket types. */
 
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
-import { blogTenant } from '../../src/cli/commands/store/tenant.ts'
+import { blogTenant } from '../../src/assembly/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import type { EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'

@@ -1,6 +1,6 @@
 /** A multi-site server on the in-memory backend, assembled like `ringpost serve`. */
 
-import { openLibrary } from '../../src/cli/server/sites/library.ts'
+import { openLibrary } from '../../src/assembly/server/sites/library.ts'
 import { createApp, type BlogApp, type Library } from '../../src/web/http/app.tsx'
 import type { Clock } from '../../src/common/ports.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'

@@ -12,7 +12,7 @@
 import { connect, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
-import { blogTenant } from '../../src/cli/commands/store/tenant.ts'
+import { blogTenant } from '../../src/assembly/store/tenant.ts'
 import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import { openJavascriptEngine } from '../../src/embedded/javascript/open-javascript-engine.ts'
 import { systemClock } from '../../src/common/adapters/system-clock.ts'

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { schemaVersion } from '../../buckets/bucket.ts'
-import { environmentVariables } from '../../src/cli/startup/environment.ts'
+import { environmentVariables } from '../../src/assembly/startup/environment.ts'
 import { diskFormat } from '../../src/embedded/objects/meta-keys.ts'
 import { exportFormat } from '../../src/import-export/export/format.ts'
 import { schemaLines } from './api.ts'

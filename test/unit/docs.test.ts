@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import type { Command } from 'commander'
 import GithubSlugger from 'github-slugger'
 import { describe, expect, test } from 'vitest'
-import { readEnvironment } from '../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../src/assembly/startup/environment.ts'
 import { createProgram } from '../../src/cli/commands/program.ts'
 import { settingNames } from '../../src/store/blog/settings-text.ts'
 

@@ -1,6 +1,6 @@
 /** `ringpost cache reset`. */
 
-import type { BlogCommand } from './store/open-store.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 
 export async function resetCaches({ blog, terminal }: BlogCommand): Promise<void> {
   const sites = await blog.localState.reset()

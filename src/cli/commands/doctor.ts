@@ -13,9 +13,9 @@ import { checkSearch } from './checks/search.ts'
 import { quietLog } from './checks/probe-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { publicUrl } from '../startup/environment.ts'
-import { openCommandStore, type StoreRequest } from './store/open-store.ts'
-import { openSpamCheck } from '../server/site-workers.ts'
+import { publicUrl } from '../../assembly/startup/environment.ts'
+import { openCommandStore, type StoreRequest } from '../../assembly/store/open-store.ts'
+import { openSpamCheck } from '../../assembly/server/site-workers.ts'
 import { type MailAccount, openMailer } from '../../deliveries/mail/mailer.ts'
 import {
   withCheckName,

@@ -10,7 +10,7 @@ import type {
   ErasureRecord,
   ErasureTarget,
 } from '../../store/blog/blog.ts'
-import type { BlogCommand } from './store/open-store.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'

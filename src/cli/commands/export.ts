@@ -7,10 +7,14 @@ import { DestinationInUseError } from '../../import-export/export/workspace.ts'
 import { diskFull, StoreError, systemCode } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { publicUrl } from '../startup/environment.ts'
+import { publicUrl } from '../../assembly/startup/environment.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { exportOmissions } from './export-omissions.ts'
-import { openCommandStore, type CommandStore, type StoreRequest } from './store/open-store.ts'
+import {
+  openCommandStore,
+  type CommandStore,
+  type StoreRequest,
+} from '../../assembly/store/open-store.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 

@@ -16,8 +16,8 @@ import {
 } from '../../import-export/export/graph/graph-export.ts'
 import { encodeLines } from '../../import-export/export/lines.ts'
 import { pluralise } from '../../common/text.ts'
-import { publicUrl } from '../startup/environment.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import { publicUrl } from '../../assembly/startup/environment.ts'
+import { withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { systemCode } from '../../common/errors.ts'
 

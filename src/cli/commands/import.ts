@@ -29,10 +29,10 @@ import {
 } from '../../import-export/import/source/import-source.ts'
 import type { Clock } from '../../common/ports.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { openCommandStore, type StoreRequest } from './store/open-store.ts'
+import { openCommandStore, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { formatImportCounts, showProgress, type Progress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
-import type { ImportUpdate } from '../server/imports.ts'
+import type { ImportUpdate } from '../../assembly/server/imports.ts'
 import {
   CountedNotes,
   formatNote,

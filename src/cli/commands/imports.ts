@@ -3,8 +3,8 @@
 import { undoImport, type UndoOutcome } from '../../import-export/import/run/import-run.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
-import type { ImportUpdate } from '../server/imports.ts'
-import type { BlogCommand } from './store/open-store.ts'
+import type { ImportUpdate } from '../../assembly/server/imports.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 
 /** How many deleted or restored posts are listed. Retained posts are always listed. */
 const examplesMax = 10

@@ -2,7 +2,7 @@
 
 import { pluralise } from '../../common/text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import type { BlogCommand } from './store/open-store.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { rebuildSearchIndex } from './rebuild-search.ts'
 import { showProgress, type Progress } from '../../common/terminal/progress.ts'
 

@@ -24,7 +24,7 @@ import { ignoreUnsettled, QuorumUnmetError } from '../../common/errors.ts'
 import type { Blog, ConflictView, SaveResult } from '../../store/blog/blog.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { CommandRuntime } from './program-options.ts'
-import { connectTo, openBlogOn } from './store/open-store.ts'
+import { connectTo, openBlogOn } from '../../assembly/store/open-store.ts'
 import { parseSyncRequest } from '../../web/http/admin/editor/sync-request.ts'
 
 const textId = '01J0000000000000000000TEXT'

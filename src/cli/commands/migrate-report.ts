@@ -4,13 +4,13 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 
-import type { Environment } from '../startup/environment.ts'
+import type { Environment } from '../../assembly/startup/environment.ts'
 import { ignoreMissing } from '../../common/errors.ts'
 import { formatInteger, pluralise } from '../../common/text.ts'
 import type { MigrationReport } from '../../import-export/migrate/migrate.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { quoteShellArgument } from '../../common/terminal/terminal.ts'
-import type { StoreRequest } from './store/open-store.ts'
+import type { StoreRequest } from '../../assembly/store/open-store.ts'
 
 const formatCounts = (counts: Iterable<readonly [string, number]>): string =>
   Array.from(counts, ([name, count]) => `${name} ${formatInteger(count)}`).join(', ')

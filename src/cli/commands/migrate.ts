@@ -31,7 +31,7 @@ import {
   openBlogOn,
   openRiak,
   type StoreRequest,
-} from './store/open-store.ts'
+} from '../../assembly/store/open-store.ts'
 
 interface Stores {
   readonly source: RiakKv

@@ -1,10 +1,14 @@
 /** Adapts commands to Commander actions: reads the environment and lazily loads the command's module. */
 
 import type { Command } from 'commander'
-import { findMistypedVariables, readEnvironment, type Environment } from '../startup/environment.ts'
-import type { Machine } from '../startup/machine.ts'
+import {
+  findMistypedVariables,
+  readEnvironment,
+  type Environment,
+} from '../../assembly/startup/environment.ts'
+import type { Machine } from '../../assembly/startup/machine.ts'
 import { tuneV8 } from '../startup/tune-v8.ts'
-import type { StoreRequest, BlogCommand } from './store/open-store.ts'
+import type { StoreRequest, BlogCommand } from '../../assembly/store/open-store.ts'
 import { systemTerminal, type Terminal } from '../../common/terminal/terminal.ts'
 
 export interface CommandRuntime {
@@ -22,7 +26,7 @@ export async function open(
   for (const [given, suggestion] of findMistypedVariables(process.env)) {
     systemTerminal().printStderr(`ringpost: unknown variable ${given}: did you mean ${suggestion}?`)
   }
-  const { systemMachine } = await import('../startup/machine.ts')
+  const { systemMachine } = await import('../../assembly/startup/machine.ts')
   const { defaultLogLevel } = await import('../../common/adapters/system-ports.ts')
   const logLevel = environment.logLevel ?? defaultLogLevel(kind === 'server')
   return { environment, machine: systemMachine(logLevel, environment.memoryMb) }
@@ -56,7 +60,7 @@ export function createActions<Code>(terminal: Terminal, load: () => Promise<Code
     }
   const onBlog: Actions<Code>['onBlog'] = (choose) =>
     onStore((code) => async (request, ...args) => {
-      const { withBlog } = await import('./store/open-store.ts')
+      const { withBlog } = await import('../../assembly/store/open-store.ts')
       await withBlog(request, (blog) => choose(code)({ ...request, blog }, ...args))
     })
   return { onStore, onBlog }

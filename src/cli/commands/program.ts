@@ -15,14 +15,14 @@ import {
 import { exportOmissions } from './export-omissions.ts'
 import type { ExportFlags } from './export.ts'
 import { addChaos, addSimulate } from './fault-testing.ts'
-import { readEnvironment } from '../startup/environment.ts'
+import { readEnvironment } from '../../assembly/startup/environment.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 
 /** Configures the embedded node commands to host the blog. */
 const nodeHost: Host = {
   readEnvironment,
   open,
-  tenant: async () => (await import('./store/tenant.ts')).blogTenant,
+  tenant: async () => (await import('../../assembly/store/tenant.ts')).blogTenant,
   openLabTexts: async (dataFolder) => {
     const { openLabTexts } = await import('./lab-texts.ts')
     return openLabTexts(await open({ RINGPOST_DATA: dataFolder }))

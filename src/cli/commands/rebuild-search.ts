@@ -1,6 +1,6 @@
 /** The part of `ringpost index rebuild` that replaces the OpenSearch index. */
 
-import { findSearchCluster, openSiteIndexes } from '../startup/search-cluster.ts'
+import { findSearchCluster, openSiteIndexes } from '../../assembly/startup/search-cluster.ts'
 import { sleep } from '../../common/async.ts'
 import { pluralise } from '../../common/text.ts'
 import { OpenSearchError } from '../../search/opensearch/connection.ts'
@@ -8,7 +8,7 @@ import { OpenSearchFeeder } from '../../search/opensearch/feeder.ts'
 import type { SiteIndex, SiteIndexes } from '../../search/opensearch/site-indexes.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress, type Progress } from '../../common/terminal/progress.ts'
-import type { BlogCommand } from './store/open-store.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 
 const pollMs = 500
 /** Longer than it takes to take over the lease of a server that has crashed. */

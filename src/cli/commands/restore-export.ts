@@ -14,10 +14,10 @@ import {
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { exportOmissions } from './export-omissions.ts'
-import { openCommandStore, type StoreRequest } from './store/open-store.ts'
+import { openCommandStore, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { formatImportCounts, showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
-import type { ImportUpdate } from '../server/imports.ts'
+import type { ImportUpdate } from '../../assembly/server/imports.ts'
 import { systemCode } from '../../common/errors.ts'
 
 export interface ImportRun {

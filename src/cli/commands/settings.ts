@@ -9,7 +9,7 @@ import {
 } from '../../store/blog/settings-text.ts'
 import type { SettingName } from '../../store/blog/settings-text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { withBlog, type StoreRequest } from './store/open-store.ts'
+import { withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
 
 /** Prints one setting; without a name all of them, each indented below its name. */
 export async function getSettings(request: StoreRequest, name: string | undefined): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { systemActors } from '../../common/reserved-names.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import type { BlogCommand } from './store/open-store.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 
 export async function addSite(
   { blog, terminal, environment }: BlogCommand,

@@ -3,7 +3,7 @@
 import { systemActors } from '../../common/reserved-names.ts'
 import type { TokenInput, TokenView } from '../../store/blog/blog.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import type { BlogCommand } from './store/open-store.ts'
+import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { reportUnread } from './report-unread.ts'
 
 export async function createToken(

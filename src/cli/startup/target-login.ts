@@ -2,7 +2,7 @@
 
 import type { RiakLogin } from '../../riak/riak-kv.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { readEnvironment, type Environment } from './environment.ts'
+import { readEnvironment, type Environment } from '../../assembly/startup/environment.ts'
 
 const loginVariables = [
   'RIAK_USER',

@@ -3,7 +3,7 @@
  * their variants. The user's own names and email addresses are added to its dictionary.
  *
  * Its dictionaries take some 60 MB. They are loaded when first needed, in a thread that ends afterwards
- * (`src/cli/startup/machine.ts`).
+ * (`src/assembly/startup/machine.ts`).
  *
  * Source: Wheeler, "zxcvbn: Low-Budget Password Strength Estimation", USENIX Security 2016; NIST SP 800-63B §5.1.1.2.
  */

@@ -2,7 +2,7 @@
  * The blog as one Hono app: pages, feeds, the admin interface, the JSON API and operational endpoints.
  *
  * Invariants: a cached page contains no visitor-specific data, and no link is built from the `Host` header.
- * Sockets are handled in `src/cli/server`, storage and merging in `src/store`.
+ * Sockets are handled in `src/assembly/server`, storage and merging in `src/store`.
  */
 
 import { Hono } from 'hono'

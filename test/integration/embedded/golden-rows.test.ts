@@ -4,7 +4,7 @@
  */
 
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
-import { blogTenant } from '../../../src/cli/commands/store/tenant.ts'
+import { blogTenant } from '../../../src/assembly/store/tenant.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
 import { openJavascriptEngine } from '../../../src/embedded/javascript/open-javascript-engine.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'

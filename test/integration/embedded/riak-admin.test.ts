@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { createBackupCommands } from '../../../src/embedded/commands/backup.ts'
-import { readEnvironment } from '../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../src/assembly/startup/environment.ts'
 import {
   LongRunningCommands,
   startControlListener,

@@ -5,7 +5,7 @@
  */
 
 import { EventEmitter } from 'node:events'
-import { blogTenant } from '../../../src/cli/commands/store/tenant.ts'
+import { blogTenant } from '../../../src/assembly/store/tenant.ts'
 import { PbConnection } from '../../../src/embedded/listen/pb/pb-connection.ts'
 import type { RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { openRiakNode, type RiakNode } from '../../../src/embedded/node/node.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { readEnvironment } from '../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../src/assembly/startup/environment.ts'
 import {
   chooseDefaultMemoryMb,
   memoryMbMin,

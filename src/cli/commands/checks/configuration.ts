@@ -9,7 +9,7 @@ import {
   diagnoseWriteFailure,
   type WriteFailure,
 } from '../../../common/adapters/open-level.ts'
-import type { Environment } from '../../startup/environment.ts'
+import type { Environment } from '../../../assembly/startup/environment.ts'
 import type { KeyVerification } from '../../../web/spam/spam-check.ts'
 import { withCheckName, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 

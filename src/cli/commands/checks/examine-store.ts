@@ -3,8 +3,8 @@
 import { throwLater, waitAtMost } from '../../../common/async.ts'
 import { StoreError, type StoreErrorCode } from '../../../common/errors.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
-import type { Environment } from '../../startup/environment.ts'
-import type { Machine } from '../../startup/machine.ts'
+import type { Environment } from '../../../assembly/startup/environment.ts'
+import type { Machine } from '../../../assembly/startup/machine.ts'
 import {
   checkAdministrators,
   checkAccounts,
@@ -37,7 +37,7 @@ import {
 } from './finding.ts'
 import { isOutageError, summariseOutage } from './outage.ts'
 import { checkRestore } from './restore.ts'
-import { openStateFile } from '../../startup/state-file.ts'
+import { openStateFile } from '../../../assembly/startup/state-file.ts'
 
 /** The timeout for one check. */
 export const checkTimeoutMs = 10_000

@@ -2,9 +2,9 @@
 
 import { open } from 'node:fs/promises'
 
-import type { Environment } from '../../startup/environment.ts'
-import type { Machine } from '../../startup/machine.ts'
-import { findSearchCluster, openSiteIndexes } from '../../startup/search-cluster.ts'
+import type { Environment } from '../../../assembly/startup/environment.ts'
+import type { Machine } from '../../../assembly/startup/machine.ts'
+import { findSearchCluster, openSiteIndexes } from '../../../assembly/startup/search-cluster.ts'
 import { pluralise } from '../../../common/text.ts'
 import { readFullLimit, snapshotHeaderBytes } from '../../../search/index/snapshot.ts'
 import { isMissingIndex, OpenSearchError } from '../../../search/opensearch/connection.ts'
@@ -15,7 +15,7 @@ import {
   type SiteIndexes,
 } from '../../../search/opensearch/site-indexes.ts'
 import { fullIndexAdvice, fullIndexProblem } from '../../../search/search-indexer.ts'
-import { searchSnapshotPath } from '../../server/start-search.ts'
+import { searchSnapshotPath } from '../../../assembly/server/start-search.ts'
 import { formatAge, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 const permissionsAdvice = 'give the user the permissions listed in docs/opensearch.md'

@@ -3,9 +3,9 @@
 import { once } from 'node:events'
 import { createServer, type AddressInfo } from 'node:net'
 
-import { readEnvironment } from '../../../cli/startup/environment.ts'
-import { systemMachine } from '../../../cli/startup/machine.ts'
-import { openCommandStore, type CommandStore } from '../../../cli/commands/store/open-store.ts'
+import { readEnvironment } from '../../../assembly/startup/environment.ts'
+import { systemMachine } from '../../../assembly/startup/machine.ts'
+import { openCommandStore, type CommandStore } from '../../../assembly/store/open-store.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { Terminal } from '../../../common/terminal/terminal.ts'
 import type { CausalClock, RequestId } from '../world/causality.ts'

@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { readEnvironment } from '../../../cli/startup/environment.ts'
+import { readEnvironment } from '../../../assembly/startup/environment.ts'
 import { CommandError } from '../../../common/terminal/command-error.ts'
 import type { Terminal } from '../../../common/terminal/terminal.ts'
 import { ChaosRun, chaosWorkloads } from '../chaos/chaos-run.ts'

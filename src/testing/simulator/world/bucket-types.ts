@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { blogTenant } from '../../../cli/commands/store/tenant.ts'
+import { blogTenant } from '../../../assembly/store/tenant.ts'
 import { defaultTypeProps, type BucketPropsMap } from '../../../embedded/ring/bucket-props.ts'
 
 export type CustomTypes = Readonly<

@@ -1,6 +1,6 @@
 /** Embedded Riak nodes on simulated hosts, and what an operator does to them. */
 
-import { blogTenant } from '../../../cli/commands/store/tenant.ts'
+import { blogTenant } from '../../../assembly/store/tenant.ts'
 import { startPbListener } from '../../../embedded/listen/pb/pb-listener.ts'
 import { copyDisk } from '../../../embedded/node/checkpoint.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../../embedded/node/node.ts'

@@ -17,7 +17,7 @@ import type { Links } from '../urls/links.ts'
 import type { RenderMemo } from '../cache/render-memo.ts'
 import type { Related } from '../page-data/related-posts.ts'
 
-/** The one-time setup link that creates a new blog's first account (`src/cli/startup/first-account.ts`). */
+/** The one-time setup link that creates a new blog's first account (`src/assembly/startup/first-account.ts`). */
 export interface SetupOffer {
   isOpen(): boolean
   stateOf(token: string): 'open' | 'wrong' | 'used' | 'expired'
@@ -97,7 +97,7 @@ export interface AppContext {
   readonly spam: SpamClassifier
 }
 
-// Imports and exports started from the browser, implemented in `src/cli/server/imports.ts`.
+// Imports and exports started from the browser, implemented in `src/assembly/server/imports.ts`.
 
 export interface ImportState {
   /** The names of the uploaded files. */
@@ -183,7 +183,7 @@ export interface Imports {
   ): Promise<{ readonly bytes: AsyncIterable<Uint8Array>; readonly byteLength: number }>
 }
 
-// The sites hosted by one server, implemented in `src/cli/server/sites`.
+// The sites hosted by one server, implemented in `src/assembly/server/sites`.
 
 export interface ServedSites {
   /** `listed` is the total number of sites, including the primary one. `awake` is the number currently loaded. */

@@ -34,7 +34,7 @@ import type {
 import { postPath } from '../urls/links.ts'
 
 /**
- * Read access between the sites of one server, implemented in `src/cli/server/sites`.
+ * Read access between the sites of one server, implemented in `src/assembly/server/sites`.
  *
  * A crosspost is a local post without a body whose `carries` field references the original.
  */

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { readEnvironment } from '../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
 
 interface Service {
   readonly build?: string

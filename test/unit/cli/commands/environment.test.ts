@@ -6,7 +6,7 @@ import {
   findMistypedVariables,
   publicUrl,
   readEnvironment,
-} from '../../../../src/cli/startup/environment.ts'
+} from '../../../../src/assembly/startup/environment.ts'
 import { createAuthority } from '../../../../src/embedded/testing/authority.ts'
 import { seededRandom } from '../../../../src/testing/simulator/world/seeded-random.ts'
 import { freshFolder } from '../../../support/program.ts'

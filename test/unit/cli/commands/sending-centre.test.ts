@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
 
 import { checkSendingCentre } from '../../../../src/cli/commands/checks/sending-centre.ts'
-import { readEnvironment } from '../../../../src/cli/startup/environment.ts'
-import { systemMachine } from '../../../../src/cli/startup/machine.ts'
-import { openWorkers } from '../../../../src/cli/server/site-workers.ts'
+import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
+import { systemMachine } from '../../../../src/assembly/startup/machine.ts'
+import { openWorkers } from '../../../../src/assembly/server/site-workers.ts'
 import { createRenderedPosts } from '../../../../src/web/http/rendering/rendered-posts.ts'
 import { unsetCheck } from '../../../../src/web/spam/spam-check.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
-import { openMentions } from '../../../../src/cli/server/site-workers.ts'
+import { openMentions } from '../../../../src/assembly/server/site-workers.ts'
 import { createRenderedPosts } from '../../../../src/web/http/rendering/rendered-posts.ts'
 import { systemActors } from '../../../../src/common/reserved-names.ts'
 import type { Clock, FetchFailure, PublicWeb } from '../../../../src/common/ports.ts'

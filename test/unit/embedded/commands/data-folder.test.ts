@@ -7,9 +7,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { CommandError } from '../../../../src/common/terminal/command-error.ts'
 import { explainFolderError } from '../../../../src/common/terminal/folder-errors.ts'
 import { clusterCookie } from '../../../../src/embedded/laboratory/lab-folder.ts'
-import { loadSessionSecret } from '../../../../src/cli/startup/session-secret.ts'
+import { loadSessionSecret } from '../../../../src/assembly/startup/session-secret.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
-import { readEnvironment } from '../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
 import { whenFolderIsFree } from '../../../../src/embedded/commands/data-folder.ts'
 import {
   firstNode,

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { adminUsage } from '../../../../src/embedded/console/usage.ts'
 import { CommandError } from '../../../../src/common/terminal/command-error.ts'
-import { readEnvironment } from '../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
 import { writeNodeFile } from '../../../../src/embedded/commands/node-file.ts'
 import { riakAdmin } from '../../../../src/embedded/commands/riak-admin.ts'
 

@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { createServer, type AddressInfo, type Server } from 'node:net'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { readEnvironment } from '../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
 import { isPaused } from '../../../../src/embedded/laboratory/node-process.ts'
 import {
   emptyNode,

@@ -7,7 +7,7 @@ import {
   assessConfiguration,
   assessRuntime,
 } from '../../../../../src/cli/commands/checks/configuration.ts'
-import { readEnvironment } from '../../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../../src/assembly/startup/environment.ts'
 import { createAuthority } from '../../../../../src/embedded/testing/authority.ts'
 import { freshFolder } from '../../../../support/program.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { readEnvironment } from '../../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../../src/assembly/startup/environment.ts'
 import { parseStats } from '../../../../../src/cli/commands/checks/riak-stats.ts'
 import { runTransfersCommand } from '../../../../../src/cli/commands/checks/transfers-command.ts'
 import { freshFolder, until } from '../../../../support/program.ts'

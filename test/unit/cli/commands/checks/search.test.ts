@@ -3,7 +3,7 @@ import { join } from 'node:path'
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { readEnvironment } from '../../../../../src/cli/startup/environment.ts'
+import { readEnvironment } from '../../../../../src/assembly/startup/environment.ts'
 import {
   assessSearchAddress,
   assessSearchError,

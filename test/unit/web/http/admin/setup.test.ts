@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { openSetup, setupLinkMs } from '../../../../../src/cli/startup/first-account.ts'
+import { openSetup, setupLinkMs } from '../../../../../src/assembly/startup/first-account.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'

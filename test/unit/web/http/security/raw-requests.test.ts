@@ -9,7 +9,7 @@ import {
   startPageServer,
   httpHeaderBytesMax,
   type PageServer,
-} from '../../../../../src/cli/server/http-server.ts'
+} from '../../../../../src/assembly/server/http-server.ts'
 import {
   parseRawResponses,
   buildRawRequest,

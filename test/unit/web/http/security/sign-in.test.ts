@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { openSetup } from '../../../../../src/cli/startup/first-account.ts'
+import { openSetup } from '../../../../../src/assembly/startup/first-account.ts'
 import {
   loginTries,
   loginAddressBurst,

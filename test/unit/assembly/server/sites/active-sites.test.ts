@@ -5,7 +5,7 @@ import {
   siteIdleMs,
   activeSitesMax,
   siteSlotWaitMs,
-} from '../../../../../src/cli/server/sites/active-sites.ts'
+} from '../../../../../src/assembly/server/sites/active-sites.ts'
 import type { OtherSite } from '../../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'
 import { createVirtualClock } from '../../../../support/virtual-clock.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { openSiteList, Sites } from '../../../../../src/cli/server/sites/sites.ts'
+import { openSiteList, Sites } from '../../../../../src/assembly/server/sites/sites.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { jobTable } from '../../../../../src/common/job-table.ts'
 import { localJobRunner } from '../../../../support/job-runner.ts'

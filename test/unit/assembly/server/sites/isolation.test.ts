@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { siteSecret } from '../../../../../src/cli/startup/session-secret.ts'
+import { siteSecret } from '../../../../../src/assembly/startup/session-secret.ts'
 import { createApp, inviteFirstAdmin, type BlogApp } from '../../../../../src/web/http/app.tsx'
 import type { Blog } from '../../../../../src/store/blog/blog.ts'
 import { openBlog } from '../../../../../src/store/open-blog.ts'

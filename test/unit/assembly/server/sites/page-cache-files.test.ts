@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import {
   discardPageCopies,
   pageCopiesPath,
-} from '../../../../../src/cli/server/sites/page-cache-files.ts'
+} from '../../../../../src/assembly/server/sites/page-cache-files.ts'
 import { atomicFile } from '../../../../../src/common/adapters/atomic-file.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'
 

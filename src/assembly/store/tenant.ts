@@ -1,14 +1,10 @@
 /** The blog on embedded nodes: its bucket types, its MapReduce functions, and its files in their data folder. */
 
-import { bucketTypes } from '../../../../buckets/bucket-types.ts'
-import { ringpostModule, ringpostModuleName } from '../../../../mapreduce/ringpost-mapreduce.ts'
-import type { MapInput, Tenant } from '../../../embedded/index.ts'
-import {
-  quoteShellArgument,
-  shortPath,
-  formatCliCommand,
-} from '../../../common/terminal/terminal.ts'
-import { markNewStore } from '../../startup/first-account.ts'
+import { bucketTypes } from '../../../buckets/bucket-types.ts'
+import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
+import type { MapInput, Tenant } from '../../embedded/index.ts'
+import { quoteShellArgument, shortPath, formatCliCommand } from '../../common/terminal/terminal.ts'
+import { markNewStore } from '../startup/first-account.ts'
 import { join } from 'node:path'
 
 export const blogTenant: Tenant = {

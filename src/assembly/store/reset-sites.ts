@@ -1,11 +1,11 @@
 /** Starts a new epoch for every site on an embedded node, as `ringpost cache reset` does. */
 
-import { limits } from '../../../common/limits.ts'
-import { listStoredSites } from '../../../import-export/migrate/source.ts'
-import { connectRiak } from '../../../riak/client/connect-riak.ts'
-import { scryptPasswords } from '../../../common/adapters/scrypt-passwords.ts'
-import type { SystemPorts } from '../../../common/adapters/system-ports.ts'
-import { openBlog } from '../../../store/open-blog.ts'
+import { limits } from '../../common/limits.ts'
+import { listStoredSites } from '../../import-export/migrate/source.ts'
+import { connectRiak } from '../../riak/client/connect-riak.ts'
+import { scryptPasswords } from '../../common/adapters/scrypt-passwords.ts'
+import type { SystemPorts } from '../../common/adapters/system-ports.ts'
+import { openBlog } from '../../store/open-blog.ts'
 
 /** @param node - `host:port`. @throws StoreError */
 export async function resetSites(node: string, { clock, random, log }: SystemPorts): Promise<void> {

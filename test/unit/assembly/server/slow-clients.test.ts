@@ -4,12 +4,12 @@ import type { IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
 import { afterEach, expect, test, vi } from 'vitest'
 
-import { startPageServer, defaultHttpLimits } from '../../../../src/cli/server/http-server.ts'
+import { startPageServer, defaultHttpLimits } from '../../../../src/assembly/server/http-server.ts'
 import type {
   FetchHandler,
   PageServer,
   PageServerBounds,
-} from '../../../../src/cli/server/http-server.ts'
+} from '../../../../src/assembly/server/http-server.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import { adminRoutes } from '../../../../src/web/http/admin/routes.ts'
 import { openTestApp } from '../../../support/test-app.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { createHostRouter } from '../../../../../src/cli/server/sites/sites.ts'
+import { createHostRouter } from '../../../../../src/assembly/server/sites/sites.ts'
 
 const garden = { name: 'garden', url: 'https://garden.example' }
 const cafe = { name: 'cafe', url: 'http://café.example:8080' }

@@ -1,7 +1,7 @@
 import { type IncomingHttpHeaders, request } from 'node:http'
 import { connect } from 'node:net'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { type PageServer, startPageServer } from '../../../../src/cli/server/http-server.ts'
+import { type PageServer, startPageServer } from '../../../../src/assembly/server/http-server.ts'
 import { type BlogApp, createApp } from '../../../../src/web/http/app.tsx'
 import { openWatchedBlog } from '../../../support/watched-blog.ts'
 import { until } from '../../../support/program.ts'

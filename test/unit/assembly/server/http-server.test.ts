@@ -7,7 +7,7 @@ import {
   startPageServer,
   httpRequestsPerTurn,
   type PageServer,
-} from '../../../../src/cli/server/http-server.ts'
+} from '../../../../src/assembly/server/http-server.ts'
 import { until } from '../../../support/program.ts'
 
 describe('the HTTP server', () => {

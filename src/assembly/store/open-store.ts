@@ -10,29 +10,24 @@
  * with its command.
  */
 
-import { bucketTypes } from '../../../../buckets/bucket-types.ts'
-import { InvalidInputError, StoreError, ignoreStoreError } from '../../../common/errors.ts'
-import { limits } from '../../../common/limits.ts'
+import { bucketTypes } from '../../../buckets/bucket-types.ts'
+import { InvalidInputError, StoreError, ignoreStoreError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import {
   connectRiak,
   type ConnectOptions,
   type ClusterRequirements,
-} from '../../../riak/client/connect-riak.ts'
-import type { RiakKv } from '../../../riak/riak-kv.ts'
-import type { Blog } from '../../../store/blog/blog.ts'
-import { openBlog, type BlogOptions } from '../../../store/open-blog.ts'
-import {
-  readNodeFile,
-  startNode,
-  whenFolderIsFree,
-  type NodeFile,
-} from '../../../embedded/index.ts'
+} from '../../riak/client/connect-riak.ts'
+import type { RiakKv } from '../../riak/riak-kv.ts'
+import type { Blog } from '../../store/blog/blog.ts'
+import { openBlog, type BlogOptions } from '../../store/open-blog.ts'
+import { readNodeFile, startNode, whenFolderIsFree, type NodeFile } from '../../embedded/index.ts'
 import { blogTenant } from './tenant.ts'
-import { publicUrl, type Environment } from '../../startup/environment.ts'
-import { createSearchEraser } from '../../startup/search-cluster.ts'
-import type { Machine } from '../../startup/machine.ts'
-import { CommandError } from '../../../common/terminal/command-error.ts'
-import type { Terminal } from '../../../common/terminal/terminal.ts'
+import { publicUrl, type Environment } from '../startup/environment.ts'
+import { createSearchEraser } from '../startup/search-cluster.ts'
+import type { Machine } from '../startup/machine.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
 
 export interface StoreRequest {
   readonly environment: Environment
