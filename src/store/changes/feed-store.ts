@@ -10,7 +10,7 @@ import {
   type FeedRecord,
 } from '../../../buckets/changes/bucket.ts'
 import type { ChangeAudience, ReadTuning, WriteTuning } from '../blog/blog.ts'
-import { readPhase, type ClusterPhase } from '../follower/cluster-phase.ts'
+import type { ClusterPhase } from '../objects/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 
@@ -38,12 +38,12 @@ export class FeedStore {
   }
 
   phase(): ClusterPhase {
-    return readPhase(this.#core.cluster)
+    return this.#core.cluster.phase()
   }
 
   /** Whether reads are current and index queries complete, according to the last ring probe. */
   isReliable(): boolean {
-    return this.phase() === 'healthy'
+    return this.#core.cluster.policy().deliveries === 'advance'
   }
 
   /** Like `isReliable`, but probes the ring first, in case a node has just failed. */

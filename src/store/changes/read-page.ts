@@ -73,9 +73,9 @@ export async function readPage(
   }
 }
 
-function isAboutToSettle({ store, cluster }: FeedContext): boolean {
+function isAboutToSettle({ cluster }: FeedContext): boolean {
   const remainingMs = limits.unsettledMs - (cluster.failureAgeMs() ?? 0)
-  return store.phase() === 'healing' && remainingMs <= settleSpreadMs
+  return cluster.policy().scans === 'recheck' && remainingMs <= settleSpreadMs
 }
 
 function lastPassedSequence({ order, source }: Position): number {

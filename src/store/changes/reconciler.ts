@@ -5,7 +5,7 @@ import { PaceStopped } from '../../common/background-pace.ts'
 import { logStoreError, StoreError } from '../../common/errors.ts'
 import { dayMs } from '../../common/time-zone.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
-import type { ClusterPhase } from '../follower/cluster-phase.ts'
+import type { ClusterPhase } from '../objects/cluster-phase.ts'
 import type { FeedContext } from './observe.ts'
 import { Scanner } from './scanner.ts'
 

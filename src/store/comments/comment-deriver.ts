@@ -59,7 +59,7 @@ export class CommentDeriver {
     { isSeen = true }: { readonly isSeen?: boolean } = {},
   ): Promise<boolean> {
     const { threads, events, derived, cluster } = this.#options
-    const isCurrent = mode === 'fresh' && !cluster.mayReadOldValues()
+    const isCurrent = mode === 'fresh' && cluster.policy().reads === 'any'
     const supersedesVersion = (version: string): boolean => supersedes(value, version, isCurrent)
     const flushed = await Promise.all(
       threadEntries(value).map(([listing, entry]) =>

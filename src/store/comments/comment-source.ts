@@ -68,7 +68,7 @@ export class CommentSource {
     if (known !== undefined) return known
     const { cluster } = this.#core
     // Each query reads one index replica, chosen by Riak. A recovering node's replica may lack the comment.
-    const attemptsMax = cluster.mayReadOldValues() ? lookupAttemptsMax : 1
+    const attemptsMax = cluster.policy().reads !== 'any' ? lookupAttemptsMax : 1
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const key = await this.#lookUp(id)
       if (key === undefined) continue

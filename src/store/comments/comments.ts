@@ -258,7 +258,7 @@ function decideAs(
   const nonce = random.uint32().toString(36)
   return (value, nowMs) => {
     if (ifMatch !== undefined && reversesUnseenDecision(value, status, ifMatch)) return value
-    const mayBeOld = cluster.mayReadOldValues()
+    const mayBeOld = cluster.policy().reads !== 'any'
     const found = effectiveStatus(value)
     const isStale = seen !== undefined && isStaleDecision(value, status, seen)
     const isDecided = was !== undefined && was !== found && found !== status

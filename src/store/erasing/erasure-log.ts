@@ -56,7 +56,7 @@ async function readRecords(
 ): Promise<readonly ErasureValue[]> {
   const indexed = await queryKeys().catch(ignoreStoreError)
   const keys = new Set(indexed)
-  if (indexed === undefined || cluster.mayReadOldValues()) {
+  if (indexed === undefined || cluster.policy().reads !== 'any') {
     const recent = await objects.read(recentErasures, recentErasuresKey, 'edit')
     for (const id of recent?.value?.ids ?? []) keys.add(recordKey(id))
   }

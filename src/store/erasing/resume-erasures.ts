@@ -42,7 +42,8 @@ export function scheduleErasures(
       if (!records.some((record) => record.id === id)) attemptedAtMs.delete(id)
     }
     onPolled(records)
-    const isOutage = options.isReplicationBehind() || !(cluster.isSettled() || cluster.isHealing())
+    const isAllUp = cluster.isSettled() || cluster.policy().scans === 'recheck'
+    const isOutage = options.isReplicationBehind() || !isAllUp
     const { eraseFromSearch } = options
     const isSearchDown =
       eraseFromSearch !== undefined && records.some(erasesPosts) && !(await eraseFromSearch([]))

@@ -28,10 +28,10 @@ import type {
   Checkpoint,
   SourceType,
 } from '../blog/blog.ts'
+import { policies, type PhasePolicy } from '../objects/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { importEndedKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
-import { readPhase, type ClusterPhase } from './cluster-phase.ts'
 import { RecentRange, recentObjects } from './recent-range.ts'
 
 /** Every pass covers at least this long, for writes from slow clocks. */
@@ -50,6 +50,8 @@ const rememberedMax = 10_000
 export interface FollowerContext extends StoreCore {
   readonly centres: DataCentres
 }
+
+type ScanMode = PhasePolicy['scans']
 
 interface Pass {
   readonly fromMs: number
@@ -76,7 +78,7 @@ export class Subscription implements ChangeSubscription {
     comments: new Map(),
   }
   /** Replaces the checkpoint while one node is down or objects keep failing, so that passes do not grow meanwhile. */
-  #provisional: (Checkpoint & { readonly phase: ClusterPhase }) | undefined
+  #provisional: (Checkpoint & { readonly mode: ScanMode }) | undefined
   /** When the last complete pass over a healthy cluster began. Monotonic, like the following times. */
   #healthyPassMs = -Infinity
   #seenHealthyMs = -Infinity
@@ -116,7 +118,7 @@ export class Subscription implements ChangeSubscription {
     const { clock, cluster } = this.#context
     const { types, checkpoint, comparesEntries = false } = this.#consumer
     const [startedMs, nowMs] = [clock.monotonicMs(), clock.nowMs()]
-    const [wasSteady, startPhase] = [cluster.isSteady(), this.#observePhase()]
+    const [wasSteady, startMode] = [cluster.isSteady(), this.#observeMode()]
     const [confirmed, importedMs, notBeforeMs = 0] = await pace(() =>
       Promise.all([checkpoint.read(), this.#readImportedMs(), this.#consumer.notBeforeMs?.()]),
     )
@@ -149,22 +151,22 @@ export class Subscription implements ChangeSubscription {
       this.#nextRecheckMs = endedMs + pauseMs
     }
     if (isHealingRecheck) this.#healingRecheckMs = startedMs
-    const phase = this.#observePhase() === startPhase ? startPhase : undefined
+    const mode = this.#observeMode() === startMode ? startMode : undefined
     const throughMs = Math.min(newestMs, nowMs - this.#replicationLagMs())
-    if (isHandled && phase === 'one-down') {
+    if (isHandled && mode === 'provisional') {
       // Repeated entries cost such a consumer no reads, and the change feed relies on them to find slow clocks' writes.
       const provisionalMs = Math.min(throughMs, comparesEntries ? nowMs - dayMs : Infinity)
       this.#provisional = {
         throughMs: Math.max(provisionalMs, before.throughMs),
         importedMs,
-        phase,
+        mode,
       }
     }
-    if (isHandled && phase === 'healthy') {
+    if (isHandled && mode === 'checkpoint') {
       const after = { throughMs: Math.max(throughMs, before.throughMs), importedMs }
       await this.#advance(confirmed, after, pace)
     }
-    if (phase === 'healthy' && (isHandled || ++this.#unhandledPasses >= recheckAttemptsMax)) {
+    if (mode === 'checkpoint' && (isHandled || ++this.#unhandledPasses >= recheckAttemptsMax)) {
       this.#healthyPassMs = Math.max(this.#healthyPassMs, startedMs)
       this.#unhandledPasses = 0
     }
@@ -174,7 +176,7 @@ export class Subscription implements ChangeSubscription {
   /** The stored checkpoint waits for failed objects, so that another server finds them too. */
   async #advance(stored: Checkpoint, next: Checkpoint, pace: Pace): Promise<void> {
     const hasFailed = Object.values(this.#failed).some(({ size }) => size > 0)
-    this.#provisional = hasFailed ? { ...next, phase: 'healthy' } : undefined
+    this.#provisional = hasFailed ? { ...next, mode: 'checkpoint' } : undefined
     const hasAdvanced =
       next.throughMs > stored.throughMs || (next.importedMs ?? 0) > (stored.importedMs ?? 0)
     if (hasAdvanced && !hasFailed) await pace(() => this.#consumer.checkpoint.save(next))
@@ -288,17 +290,18 @@ export class Subscription implements ChangeSubscription {
   }
 
   /** Discards the provisional position once a node fails or returns, because older writes may then appear. */
-  #observePhase(): ClusterPhase {
+  #observeMode(): ScanMode {
     const { clock, cluster } = this.#context
-    const phase = readPhase(cluster)
+    const phase = cluster.phase()
+    const mode = policies[phase].scans
     if (phase === 'healthy') this.#seenHealthyMs = clock.monotonicMs()
     if (phase === 'degraded') this.#seenDegradedMs = clock.monotonicMs()
-    if (phase !== this.#provisional?.phase && phase !== 'suspect') this.#provisional = undefined
-    return phase
+    if (mode !== this.#provisional?.mode && mode !== 'hold') this.#provisional = undefined
+    return mode
   }
 
   #isHealthy(): boolean {
-    return this.#observePhase() === 'healthy'
+    return this.#observeMode() === 'checkpoint'
   }
 
   /** The age of a fault that has ended since the last pass over a healthy cluster. */
@@ -312,9 +315,9 @@ export class Subscription implements ChangeSubscription {
 
   #isHealingRecheckDue(): boolean {
     const { clock, cluster } = this.#context
-    const [nowMs, phase] = [clock.monotonicMs(), this.#observePhase()]
-    if (phase === 'one-down') return this.#healingRecheckMs < this.#seenDegradedMs
-    if (phase !== 'healing' || nowMs < this.#nextRecheckMs) return false
+    const [nowMs, mode] = [clock.monotonicMs(), this.#observeMode()]
+    if (mode === 'provisional') return this.#healingRecheckMs < this.#seenDegradedMs
+    if (mode !== 'recheck' || nowMs < this.#nextRecheckMs) return false
     const returnedMs = nowMs - (cluster.failureAgeMs() ?? 0)
     const dueMs = nowMs < returnedMs + handoffMs ? returnedMs : returnedMs + handoffMs
     return this.#healingRecheckMs < dueMs

@@ -159,7 +159,7 @@ export class Objects {
     const isPage = purpose === 'page'
     const seen = isPage && known ? { context: known.found.context, siblings: [] } : undefined
     const lookup = await this.#replicas.read(this.at(bucket.type, key), {
-      purpose: isPage && this.#cluster.mayReadOldValues() ? 'unsettledPage' : purpose,
+      purpose: isPage && this.#cluster.policy().reads !== 'any' ? 'unsettledPage' : purpose,
       tuning,
       known: seen,
       provesAbsence,

@@ -77,7 +77,7 @@ export const readAttempts: readonly ReadAttempt[] = [
     // While even a quorum may be stale, wait briefly for every replica.
     name: 'allReplicas',
     options({ plan: { ifStale }, cluster, timedOutRecently, errors }) {
-      if (ifStale === undefined || !cluster.shouldReadAllReplicas()) return undefined
+      if (ifStale === undefined || cluster.policy().reads !== 'all') return undefined
       if (timedOutRecently(ifStale) || isTimeout(errors.confirmed)) return undefined
       // In a steady cluster, all nodes reach the same vnodes.
       return cluster.isSteady() ? { ...ifStale, everywhere: false } : ifStale

@@ -98,7 +98,7 @@ export class ReplicaReader {
 
   /** While no node has failed, the owners matter only after a miss, which a wiped node would report too. */
   async #confirmingQuorum(at: Location): Promise<Quorum | undefined> {
-    return this.#cluster.shouldReadAllReplicas() ? this.#cluster.primaryQuorum(at) : 'all'
+    return this.#cluster.policy().reads === 'all' ? this.#cluster.primaryQuorum(at) : 'all'
   }
 
   async #runAttempts(
@@ -149,7 +149,7 @@ export class ReplicaReader {
 
   #recordTimeout(options: GetOptions): void {
     // A steady cluster does not depend on the optional wait for every replica, which is short enough for load to exceed.
-    if (!this.#cluster.isSteady()) this.#cluster.recordTimeout()
+    if (!this.#cluster.isSteady()) this.#cluster.record({ kind: 'timed-out' })
     this.#timedOutAtMs.set(options, this.#clock.monotonicMs())
   }
 }

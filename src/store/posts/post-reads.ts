@@ -266,7 +266,7 @@ async function mayBeStaleDraft(
 ): Promise<boolean> {
   const { post, value } = merged
   const nowMs = clock.nowMs()
-  if (isPublic(post, nowMs) || post.status === 'deleted' || !cluster.mayReadOldValues())
+  if (isPublic(post, nowMs) || post.status === 'deleted' || cluster.policy().reads === 'any')
     return false
   const wasListed = value.places.some(({ atMs }) => atMs <= nowMs)
   return !wasListed && !(await wasPublic(history, merged, nowMs))

@@ -158,7 +158,7 @@ export class DiskCanaries {
       this.#low.set(name, { sinceMs, owner: await this.#findOwner(name) })
     }
     const nodes = this.incompleteNodes()
-    cluster.setIncompleteNodes(nodes)
+    cluster.record({ kind: 'disks-checked', incompleteNodes: nodes })
     if (nodes.join() === before.join()) return
     if (nodes.length > 0) log.write('warn', 'Riak nodes have lost data', { nodes })
     else log.write('info', 'all Riak nodes have recovered their data', {})

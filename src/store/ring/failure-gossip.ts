@@ -8,6 +8,7 @@
  * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
+import { measureFailureAge } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { singleMarkName, type Watermarks } from '../objects/watermark.ts'
 
@@ -49,8 +50,12 @@ export class FailureGossip {
       if (!this.#advance(name, markMs)) continue
       // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
       const ageMs = Math.min(Math.max(0, clock.nowMs() - markMs), sinceMs + intervalMs)
-      if (name === singleMarkName) cluster.recordRemoteFailure(ageMs)
-      else cluster.nodes.recordRemoteFailure(name.slice(nodePrefix.length), ageMs)
+      if (name === singleMarkName) cluster.record({ kind: 'failed', isRemote: true }, ageMs)
+      else
+        cluster.record(
+          { kind: 'nodes-failed', nodes: [name.slice(nodePrefix.length)], isRemote: true },
+          ageMs,
+        )
     }
   }
 
@@ -58,8 +63,10 @@ export class FailureGossip {
     const { clock, cluster, failures } = this.#options
     const now = clock.monotonicMs()
     const observed = [
-      [singleMarkName, now - (cluster.localFailureAgeMs() ?? Infinity)] as const,
-      ...[...cluster.nodes.observed()].map(([node, atMs]) => [nodePrefix + node, atMs] as const),
+      [singleMarkName, now - measureFailureAge(cluster.snapshot(), 'localMs')] as const,
+      ...[...cluster.snapshot().history.failedNodes].map(
+        ([node, { localMs }]) => [nodePrefix + node, localMs] as const,
+      ),
     ].filter(([, atMs]) => atMs > this.#publishedMs)
     if (observed.length === 0 || now - this.#writtenMs < intervalMs) return
     // A failed write counts too, so a degraded store gets at most one attempt a minute.

@@ -27,7 +27,8 @@ import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
 import { FailureGossip } from './failure-gossip.ts'
 import { RingView, type OwnerChange } from './ring-view.ts'
-import type { ClusterState, KeyOwners } from '../objects/cluster-state.ts'
+import type { ClusterState } from '../objects/cluster-state.ts'
+import type { KeyOwners } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** How long a read that finds nothing waits for a new probe. Without one, "not found" is unreliable. */
@@ -210,10 +211,10 @@ export class RingMonitor implements Ring {
       await this.#applyResults(results)
       this.#isFirst = false
       this.#probedMs = startedMs
-      cluster.recordProbe(this.#view.isSingleNode())
     } catch (error) {
       // Any node may fail and return while this server reaches none.
-      if (riak.health().up === 0) cluster.nodes.recordFailures(this.#view.nodes())
+      if (riak.health().up === 0)
+        cluster.record({ kind: 'nodes-failed', nodes: this.#view.nodes() })
       logStoreError(this.#options.log, 'debug', 'ring probe failed', error)
     }
   }
@@ -265,8 +266,8 @@ export class RingMonitor implements Ring {
     const { clock, cluster, log } = this.#options
     if (changes.length > 0) {
       log.write('info', 'partition ownership has changed', {})
-      cluster.recordFailure()
-      cluster.nodes.recordFailures(changes.flatMap(({ from, to }) => [from, to]))
+      cluster.record({ kind: 'failed' })
+      cluster.record({ kind: 'nodes-failed', nodes: changes.flatMap(({ from, to }) => [from, to]) })
     }
     const nowMs = clock.monotonicMs()
     const latest = new Map(changes.map((change) => [change.partition, { ...change, atMs: nowMs }]))
@@ -281,16 +282,16 @@ export class RingMonitor implements Ring {
     const changes: OwnerChange[] = []
     for (const { key, preflist, presence } of results) {
       changes.push(...this.#view.recordOwners(key, preflist))
-      if (presence === 'timeout') cluster.recordTimeout()
+      if (presence === 'timeout') cluster.record({ kind: 'timed-out' })
       else this.#view.recordPresence(key, presence)
     }
     this.#recordMoves(changes)
     const isNodeDown = this.#view.fallbacks > 0
-    if (isNodeDown) cluster.recordFailure()
+    if (isNodeDown) cluster.record({ kind: 'failed' })
     const down = await this.#findDownNodes()
-    cluster.nodes.setDown(down)
-    cluster.nodes.recordFailures(this.#view.findCutOff(down))
-    cluster.nodes.recordFailures(this.#findReconnected())
+    cluster.record({ kind: 'probed', isOneNode: this.#view.isSingleNode(), down })
+    cluster.record({ kind: 'nodes-failed', nodes: this.#view.findCutOff(down) })
+    cluster.record({ kind: 'nodes-failed', nodes: this.#findReconnected() })
     if (isNodeDown === this.#isNodeDown) return
     this.#isNodeDown = isNodeDown
     if (isNodeDown) log.write('warn', 'a Riak node is down or cut off', { suspects: down })

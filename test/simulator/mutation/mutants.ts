@@ -241,13 +241,13 @@ const blind = {
 const checks = {
   'absence-from-returned-node': {
     workloads: ['absence'],
-    file: 'src/store/objects/cluster-state.ts',
-    find: 'this.nodes.isTrusted(node)',
+    file: 'src/store/objects/cluster-trust.ts',
+    find: '!untrusted.includes(node)',
     replace: 'true',
   },
   'absence-without-evidence': {
     workloads: ['absence'],
-    file: 'src/store/objects/cluster-state.ts',
+    file: 'src/store/objects/cluster-trust.ts',
     find: 'new Set(trusted).size < majority',
     replace: 'false',
   },

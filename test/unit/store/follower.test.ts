@@ -6,6 +6,7 @@ import { limits } from '../../../src/common/limits.ts'
 import { dayMs } from '../../../src/common/time-zone.ts'
 import type { Blog, ChangeConsumer } from '../../../src/store/blog/blog.ts'
 import { recentObjects } from '../../../src/store/follower/recent-range.ts'
+import { findPhase } from '../../../src/store/objects/cluster-phase.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { ServerGroup } from '../../support/server-group.ts'
 import { timeOutOneRead } from '../../support/time-out-read.ts'
@@ -205,7 +206,12 @@ describe('while one node stays down', () => {
     group.riak.setHealth(4, 5)
     // The in-memory store has no ring to probe.
     isSteady = true
-    const spy = vi.spyOn(ClusterState.prototype, 'isSteady').mockImplementation(() => isSteady)
+    const spy = vi.spyOn(ClusterState.prototype, 'phase').mockImplementation(function (
+      this: ClusterState,
+    ) {
+      const phase = findPhase(this.snapshot())
+      return isSteady && phase === 'degraded' ? 'one-down' : phase
+    })
     return () => {
       spy.mockRestore()
     }

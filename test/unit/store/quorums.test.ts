@@ -140,10 +140,10 @@ describe('quorums', () => {
       ['edit', 500],
     ] as const) {
       const { objects, calls, cluster } = setUp()
-      cluster.setIncompleteNodes(['n1'])
+      cluster.record({ kind: 'disks-checked', incompleteNodes: ['n1'] })
       await objects.read(tokens, 'k', use)
-      cluster.setIncompleteNodes([])
-      cluster.recordFailure()
+      cluster.record({ kind: 'disks-checked', incompleteNodes: [] })
+      cluster.record({ kind: 'failed' })
       await objects.read(tokens, 'k', use)
       const sentOptions = { ...all, timeoutMs }
       expect(calls.map(({ options }) => options)).toEqual([
@@ -155,7 +155,7 @@ describe('quorums', () => {
 
   test('page reads skip r=all for ten seconds after it times out, but edit reads do not', async () => {
     const { objects, calls, cluster, clock } = setUp((_call, n) => (n === 1 ? timeout : undefined))
-    cluster.recordFailure()
+    cluster.record({ kind: 'failed' })
     await objects.read(tokens, 'k', 'page')
     await objects.read(tokens, 'k', 'page')
     await objects.read(tokens, 'k', 'edit')
@@ -170,7 +170,7 @@ describe('quorums', () => {
     const { objects, calls, cluster, clock } = setUp(({ options }) =>
       options['r'] === 1 ? undefined : timeout,
     )
-    cluster.recordFailure()
+    cluster.record({ kind: 'failed' })
     await objects.read(tokens, 'k', 'page')
     calls.length = 0
     await objects.read(tokens, 'k', 'page')
@@ -194,7 +194,7 @@ describe('quorums', () => {
   test('expectAbsent uses basic_quorum unless replicas may be stale', async () => {
     const { objects, calls, cluster } = setUp((_call, n) => (n === 2 ? timeout : undefined))
     await objects.read(tokens, 'k', 'expectAbsent')
-    cluster.recordFailure()
+    cluster.record({ kind: 'failed' })
     await objects.read(tokens, 'k', 'expectAbsent')
     await objects.read(tokens, 'k', 'expectAbsent')
     expect(calls.map(({ options }) => options['basicQuorum'])).toEqual([
@@ -446,7 +446,7 @@ describe('ClusterState', () => {
       probeSince: () => Promise.resolve(true),
       findOwners: () => Promise.resolve(undefined),
     })
-    cluster.recordProbe(false)
+    cluster.record({ kind: 'probed', isOneNode: false, down: [] })
     clock.advance(1_000)
     riak.setHealth(2, 3)
     expect(cluster.isSettled()).toBe(false)
@@ -459,7 +459,7 @@ describe('ClusterState', () => {
 
   test('is unsettled for five minutes after an unmet quorum', () => {
     const { clock, cluster } = open(false)
-    cluster.recordFailure()
+    cluster.record({ kind: 'failed' })
     expect(cluster.isSettled()).toBe(false)
     clock.advance(300_000)
     expect(cluster.isSettled()).toBe(true)

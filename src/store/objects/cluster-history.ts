@@ -1,0 +1,109 @@
+/** What a server has observed of the cluster, as a value that events update. All times are monotonic. */
+
+export interface ClusterHistory {
+  /**
+   * `unwatched`: nothing probes the ring. `unknown`: the first probe has not completed. `one-node`: one node owns all
+   * partitions. A ring that once had more nodes stays `many-nodes`, because the remaining node may lack data.
+   */
+  readonly ring: 'unwatched' | 'unknown' | 'one-node' | 'many-nodes'
+  readonly hasHadManyNodes: boolean
+  readonly timedOutMs: number
+  readonly quorumUnmetMs: number
+  /** The last failure of any kind. */
+  readonly failed: Observation
+  /** When each node was last down, cut off or given other partitions. It may lack data until handoff ends. */
+  readonly failedNodes: ReadonlyMap<string, Observation>
+  /** The nodes that the last probe found down, and since when. */
+  readonly downSinceMs: ReadonlyMap<string, number>
+  /** Nodes that have lost data (`../ring/disk-canaries.ts`). */
+  readonly incompleteNodes: readonly string[]
+}
+
+/** When this server, and when any server, last observed something. */
+export interface Observation {
+  readonly localMs: number
+  readonly latestMs: number
+}
+
+export type ClusterEvent =
+  | { readonly kind: 'watch-started' }
+  /** A completed ring probe. All nodes that it does not list are up. */
+  | { readonly kind: 'probed'; readonly isOneNode: boolean; readonly down: readonly string[] }
+  /** A vnode is slow or partitioned. The next probes tell which. */
+  | { readonly kind: 'timed-out' }
+  | { readonly kind: 'quorum-unmet' }
+  | { readonly kind: 'failed'; readonly isRemote?: true }
+  | { readonly kind: 'nodes-failed'; readonly nodes: readonly string[]; readonly isRemote?: true }
+  | { readonly kind: 'disks-checked'; readonly incompleteNodes: readonly string[] }
+
+const never: Observation = { localMs: -Infinity, latestMs: -Infinity }
+
+export const emptyHistory: ClusterHistory = {
+  ring: 'unwatched',
+  hasHadManyNodes: false,
+  timedOutMs: -Infinity,
+  quorumUnmetMs: -Infinity,
+  failed: never,
+  failedNodes: new Map(),
+  downSinceMs: new Map(),
+  incompleteNodes: [],
+}
+
+export function applyEvent(
+  history: ClusterHistory,
+  event: ClusterEvent,
+  atMs: number,
+): ClusterHistory {
+  switch (event.kind) {
+    case 'watch-started':
+      return { ...history, ring: 'unknown' }
+    case 'probed':
+      return applyProbe(history, event, atMs)
+    case 'timed-out':
+      return { ...history, timedOutMs: atMs }
+    case 'quorum-unmet':
+      return { ...history, quorumUnmetMs: atMs, failed: addObservation(history.failed, atMs) }
+    case 'failed':
+      return { ...history, failed: addObservation(history.failed, atMs, event.isRemote) }
+    case 'nodes-failed':
+      return { ...history, failedNodes: addObservations(history.failedNodes, event, atMs) }
+    case 'disks-checked':
+      return { ...history, incompleteNodes: event.incompleteNodes }
+  }
+}
+
+function applyProbe(
+  history: ClusterHistory,
+  { isOneNode, down }: Extract<ClusterEvent, { kind: 'probed' }>,
+  atMs: number,
+): ClusterHistory {
+  const hasHadManyNodes = history.hasHadManyNodes || !isOneNode
+  // Include the nodes that were down at the previous probe, because they may have returned only now.
+  const nodes = [...down, ...history.downSinceMs.keys()]
+  return {
+    ...history,
+    ring: hasHadManyNodes ? 'many-nodes' : 'one-node',
+    hasHadManyNodes,
+    failedNodes: addObservations(history.failedNodes, { nodes }, atMs),
+    downSinceMs: new Map(down.map((node) => [node, history.downSinceMs.get(node) ?? atMs])),
+  }
+}
+
+function addObservation(
+  { localMs, latestMs }: Observation,
+  atMs: number,
+  isRemote = false,
+): Observation {
+  return { localMs: isRemote ? localMs : atMs, latestMs: Math.max(latestMs, atMs) }
+}
+
+function addObservations(
+  before: ReadonlyMap<string, Observation>,
+  { nodes, isRemote }: { readonly nodes: readonly string[]; readonly isRemote?: true },
+  atMs: number,
+): ReadonlyMap<string, Observation> {
+  const after = new Map(before)
+  for (const node of nodes)
+    after.set(node, addObservation(before.get(node) ?? never, atMs, isRemote))
+  return after
+}

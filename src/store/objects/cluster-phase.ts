@@ -1,0 +1,94 @@
+/**
+ * The state machine of the cluster: its phases, and what reads, scans and deliveries do in each.
+ *
+ *     suspect ◀─timeout─▶ healthy ──a node fails──▶ degraded ──5 minutes──▶ one-down
+ *                            ▲                         │ it returns            │
+ *                            └──────5 minutes────── healing ◀──────────────────┘
+ *
+ * The phase is a pure function of the observed events and the time, so no transition can be missed.
+ *
+ * Invariant: the cluster is unsettled until the first ring probe completes.
+ */
+
+import { limits } from '../../common/limits.ts'
+import {
+  findUntrusted,
+  hasFault,
+  measureFailureAge,
+  type ClusterSnapshot,
+} from './cluster-trust.ts'
+
+export type ClusterPhase =
+  /** All nodes are up, and none has failed for five minutes. */
+  | 'healthy'
+  /** A request has just timed out, which alone is not a fault. */
+  | 'suspect'
+  /** A node is down or cut off, or the ring is not known yet. */
+  | 'degraded'
+  /** Requests are timing out during a fault. */
+  | 'unresponsive'
+  /** One node has been down for five minutes, and all others are trusted. */
+  | 'one-down'
+  /** All nodes are back, and handoff may be in progress. */
+  | 'healing'
+  /** All nodes are up, but one has lost data. This can last for days. */
+  | 'incomplete'
+
+export interface PhasePolicy {
+  /** The replicas that a read needs for a current value. */
+  readonly reads: 'any' | 'quorum' | 'all'
+  /**
+   * What it means if a coverage query or a key's primaries find nothing. `final`: the cluster is settled. `provisional`:
+   * it is only steady, so the node that is down may have the object. `per-key`: only trusted primaries prove anything.
+   */
+  readonly absence: 'final' | 'provisional' | 'per-key'
+  /**
+   * What a follower's pass does with its position: stores it, keeps it in memory, leaves it unchanged, or restarts from the
+   * stored one. `recheck` also rereads the changes of the fault.
+   */
+  readonly scans: 'checkpoint' | 'provisional' | 'hold' | 'restart' | 'recheck'
+  /** Whether a cursor of the change feed advances for good, or rewinds once the cluster is healthy. */
+  readonly deliveries: 'advance' | 'rewind'
+}
+
+export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
+  healthy: { reads: 'any', absence: 'final', scans: 'checkpoint', deliveries: 'advance' },
+  suspect: { reads: 'quorum', absence: 'per-key', scans: 'hold', deliveries: 'rewind' },
+  degraded: { reads: 'all', absence: 'per-key', scans: 'restart', deliveries: 'rewind' },
+  unresponsive: { reads: 'all', absence: 'per-key', scans: 'hold', deliveries: 'rewind' },
+  'one-down': { reads: 'all', absence: 'provisional', scans: 'provisional', deliveries: 'rewind' },
+  healing: { reads: 'all', absence: 'per-key', scans: 'recheck', deliveries: 'rewind' },
+  incomplete: { reads: 'all', absence: 'final', scans: 'restart', deliveries: 'rewind' },
+}
+
+export function findPhase(snapshot: ClusterSnapshot): ClusterPhase {
+  if (hasFault(snapshot)) return findFaultPhase(snapshot)
+  const hasLostData = snapshot.history.incompleteNodes.length > 0
+  // The embedded store's only node is settled whenever it responds.
+  if (snapshot.isSingleNode || !hasRecentTimeout(snapshot))
+    return hasLostData ? 'incomplete' : 'healthy'
+  return hasLostData ? 'unresponsive' : 'suspect'
+}
+
+function findFaultPhase(snapshot: ClusterSnapshot): ClusterPhase {
+  if (isOneDownForLong(snapshot)) return 'one-down'
+  const ageMs = measureFailureAge(snapshot)
+  // While a node is down, every ring probe records a new failure.
+  if (ageMs > 2 * limits.ringPollMs && ageMs < limits.unsettledMs) return 'healing'
+  return hasRecentTimeout(snapshot) ? 'unresponsive' : 'degraded'
+}
+
+function isOneDownForLong(snapshot: ClusterSnapshot): boolean {
+  const { nowMs, history } = snapshot
+  // Unmet quorums are expected while a node is down, but timeouts are not.
+  if (nowMs - history.timedOutMs < limits.suspectAfterTimeoutMs) return false
+  const untrusted = findUntrusted(snapshot)
+  if (untrusted === 'all' || untrusted.length > 1 || history.incompleteNodes.length > 0)
+    return false
+  return [...history.downSinceMs.values()].some((sinceMs) => nowMs - sinceMs >= limits.unsettledMs)
+}
+
+/** Whether a vnode timed out or a quorum was not met in the last few seconds. */
+export function hasRecentTimeout({ nowMs, history }: ClusterSnapshot): boolean {
+  return nowMs - Math.max(history.timedOutMs, history.quorumUnmetMs) < limits.suspectAfterTimeoutMs
+}
