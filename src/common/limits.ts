@@ -98,6 +98,8 @@ export const limits = {
   riakAuthFailureDelayMs: 5_000,
   /** The timeout for one control command. */
   controlMsMax: 60_000,
+  /** Each of the two requests that the Lab sends to a node for its state. The page waits 5 s for both. */
+  labReportMsMax: 2_000,
   /** Riak's object.siblings.maximum. */
   siblingsMax: 100,
   /** Riak's object.size.maximum. */

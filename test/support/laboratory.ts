@@ -146,7 +146,7 @@ export class Laboratory {
     const { owners } = (await this.report(1)) ?? { owners: [] }
     const found = await Promise.all(
       files.map(async ({ name }) => {
-        const replicas = (await fetchNodeReplicas(this.#data, name, type, bucket, key)) ?? []
+        const replicas = (await fetchNodeReplicas(this.#data, name, [type, bucket, key])) ?? []
         return replicas.map(({ partition, clock, values }) => ({
           node: name,
           partition,

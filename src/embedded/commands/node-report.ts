@@ -68,8 +68,15 @@ export interface NodeReplica {
 export async function fetchNodeReport(
   dataFolder: string,
   name: string,
+  timeoutMs?: number,
 ): Promise<NodeReport | undefined> {
-  const result = await sendNodeCommand(dataFolder, ['laboratory', 'report'], undefined, name)
+  const result = await sendNodeCommand(
+    dataFolder,
+    ['laboratory', 'report'],
+    undefined,
+    name,
+    timeoutMs,
+  )
   // The JSON comes from `buildReport` below.
   return result?.exitCode === 0 ? (JSON.parse(result.stdout) as NodeReport) : undefined
 }
@@ -78,13 +85,15 @@ export async function fetchNodeReport(
 export async function fetchNodeReplicas(
   dataFolder: string,
   name: string,
-  ...location: readonly [type: string, bucket: string, key: string]
+  location: readonly [type: string, bucket: string, key: string],
+  timeoutMs?: number,
 ): Promise<readonly NodeReplica[] | undefined> {
   const result = await sendNodeCommand(
     dataFolder,
     ['laboratory', 'replicas', ...location],
     undefined,
     name,
+    timeoutMs,
   )
   // The JSON comes from `readReplicas` below.
   return result?.exitCode === 0 ? (JSON.parse(result.stdout) as readonly NodeReplica[]) : undefined

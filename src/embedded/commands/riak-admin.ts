@@ -104,28 +104,32 @@ export async function sendNodeCommand(
   argv: readonly string[],
   print: (text: string) => void = () => undefined,
   node?: string,
+  timeoutMs?: number,
 ): Promise<ConsoleResult | undefined> {
   for (;;) {
     const files = await readNodeFiles(dataFolder)
     const file = node === undefined ? files[0] : files.find(({ name }) => name === node)
-    const result = file === undefined ? undefined : await sendControlRequest(file, argv)
+    const result = file === undefined ? undefined : await sendControlRequest(file, argv, timeoutMs)
     if (result?.retryAfterMs === undefined) return result
     print(result.stdout)
     await setTimeout(result.retryAfterMs)
   }
 }
 
-/** @returns undefined if no node responds at this address with this secret. */
+/**
+ * @param timeoutMs - by default a little longer than the node's own timeout, so that its message arrives.
+ * @returns undefined if no node responds at this address with this secret.
+ */
 export function sendControlRequest(
   { control }: NodeFile,
   argv: readonly string[],
+  timeoutMs: number = limits.controlMsMax + 5_000,
 ): Promise<ConsoleResult | undefined> {
   return new Promise((resolve) => {
     const chunks: Buffer[] = []
     let bytes = 0
     const socket = connect({ host: control.host, port: control.port })
-    // A little longer than the node's own timeout, so that its message arrives.
-    socket.setTimeout(limits.controlMsMax + 5_000, () => socket.destroy())
+    socket.setTimeout(timeoutMs, () => socket.destroy())
     socket.on('connect', () => {
       socket.write(`${JSON.stringify({ secret: control.secret, argv })}\n`)
     })

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { OperationError } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeCommandContext } from '../commands/host.ts'
 import { shortName } from '../commands/node-file.ts'
@@ -11,7 +12,7 @@ import {
   type DiscoveredNode,
 } from '../commands/node-report.ts'
 import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
-import { inspectNodes } from './status.ts'
+import { classifyUnresponsive, inspectNodes } from './status.ts'
 import {
   healNodes,
   killNode,
@@ -52,7 +53,7 @@ export function createLabNodes(
   }
   return {
     inspect: async () => {
-      const discovered = await inspectNodes(environment.dataFolder)
+      const discovered = await inspectNodes(environment.dataFolder, limits.labReportMsMax)
       const nodes = await Promise.all(
         discovered.map((node) => withReplicas(environment.dataFolder, node, texts.at)),
       )
@@ -131,10 +132,16 @@ async function withReplicas(
   node: DiscoveredNode,
   { type, bucket, key }: LabTexts['at'],
 ): Promise<InspectedNode> {
-  const replicas = node.report
-    ? await fetchNodeReplicas(dataFolder, node.name, type, bucket, key)
-    : []
-  return { ...node, state: replicas ? node.state : 'silent', replicas: replicas ?? [] }
+  const { name, file, report } = node
+  if (file === undefined || report === undefined) return { ...node, replicas: [] }
+  const replicas = await fetchNodeReplicas(
+    dataFolder,
+    name,
+    [type, bucket, key],
+    limits.labReportMsMax,
+  )
+  if (replicas !== undefined) return { ...node, replicas }
+  return { ...node, state: await classifyUnresponsive(file), replicas: [] }
 }
 
 function listReplicas(nodes: readonly InspectedNode[], texts: LabTexts): readonly LabReplica[] {

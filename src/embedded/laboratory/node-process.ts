@@ -1,9 +1,10 @@
 /** Starts, finds and stops a node's process. */
 
-import { spawn, type ChildProcess } from 'node:child_process'
+import { execFile, spawn, type ChildProcess } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { promisify } from 'node:util'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { readNodeFiles, riakFolder, shortName, type NodeFile } from '../commands/node-file.ts'
 import { isAlive, starterVariable } from '../../common/terminal/processes.ts'
@@ -14,6 +15,8 @@ import { systemCode } from '../../common/errors.ts'
 const startMsMax = 60_000
 /** Longer than a node's shutdown grace period. */
 const stopMsMax = 20_000
+/** Long enough for a busy machine to run `ps`, or to deliver a signal. */
+const processStateMsMax = 2_000
 const pollMs = 20
 
 export interface StartSettings extends Omit<LaboratorySettings, 'nodes' | 'basePort'> {
@@ -115,8 +118,21 @@ export function signalNode(file: NodeFile, signal: NodeJS.Signals): void {
   }
 }
 
-/** Requires Linux's /proc. On other systems, a paused node appears unresponsive. */
+/** Sends SIGSTOP and waits for it to take effect, which happens only when the process is next scheduled. */
+export async function suspendNode(file: NodeFile): Promise<void> {
+  signalNode(file, 'SIGSTOP')
+  const deadlineMs = performance.now() + processStateMsMax
+  while (!(await isPaused(file)) && performance.now() < deadlineMs) await setTimeout(pollMs)
+}
+
+/** Uses `ps` on systems without /proc, such as macOS. Many Linux containers have only /proc. */
 export async function isPaused({ pid }: Pick<NodeFile, 'pid'>): Promise<boolean> {
-  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '')
-  return /^\S+ \(.*\) T/s.test(stat)
+  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => undefined)
+  if (stat !== undefined) return /^\S+ \(.*\) T/s.test(stat)
+  const args = ['-o', 'state=', '-p', String(pid)]
+  return promisify(execFile)('ps', args, { timeout: processStateMsMax }).then(
+    ({ stdout }) => stdout.trim().startsWith('T'),
+    // The process has exited, or `ps` is not installed.
+    () => false,
+  )
 }

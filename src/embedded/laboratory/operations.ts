@@ -27,6 +27,7 @@ import {
   isPaused,
   signalNode,
   spawnNode,
+  suspendNode,
   waitForNodeStart,
   type StartSettings,
 } from './node-process.ts'
@@ -142,7 +143,7 @@ export async function killNode(lab: NodeCommandContext, text: string): Promise<v
 /** Sends SIGSTOP. The node's connections stay open, but it does not respond. */
 export async function pauseNode(lab: NodeCommandContext, text: string): Promise<void> {
   const file = await requireLabNode(lab, text)
-  signalNode(file, 'SIGSTOP')
+  await suspendNode(file)
   const node = shortName(file.name)
   const resume = nodeCommand(lab.environment.dataFolder, `resume ${node}`)
   lab.terminal.print(`${node} is paused. To resume it: ${resume}`)

@@ -5,8 +5,7 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { shortName } from '../commands/node-file.ts'
 import type { DiscoveredNode, NodeReport } from '../commands/node-report.ts'
-import { sendControlRequest } from '../commands/riak-admin.ts'
-import { inspectNodes } from './status.ts'
+import { inspectNodes, isResponding } from './status.ts'
 
 const pollMs = 200
 
@@ -45,7 +44,7 @@ async function inspectRunningCluster(dataFolder: string): Promise<readonly Disco
 async function probeStandalone(node: DiscoveredNode): Promise<DiscoveredNode> {
   const { file, state } = node
   if (state !== 'silent' || file === undefined || file.peers !== undefined) return node
-  return (await sendControlRequest(file, ['member-status'])) ? { ...node, state: 'up' } : node
+  return (await isResponding(file)) ? { ...node, state: 'up' } : node
 }
 
 const formatState = (state: DiscoveredNode['state']): string =>

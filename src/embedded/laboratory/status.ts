@@ -17,6 +17,9 @@ import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './lab-folder.ts'
 import { pluralise } from '../../common/text.ts'
 
+/** A command reports a node as unresponsive after this long. */
+const reportMsMax = 10_000
+
 /** @throws CommandError (1) if no node runs. */
 export async function showNodes(dataFolder: string, terminal: Terminal): Promise<void> {
   const files = await readNodeFiles(dataFolder)
@@ -36,7 +39,7 @@ export async function showNodes(dataFolder: string, terminal: Terminal): Promise
 /** Prints the standalone node inside a blog server or CLI command. */
 async function showStandalone(file: NodeFile, terminal: Terminal): Promise<void> {
   const { name, program, pid, pb, http } = file
-  if ((await sendControlRequest(file, ['member-status'])) === undefined) {
+  if (!(await isResponding(file))) {
     throw new CommandError(`${name} is not responding`)
   }
   const endpoints = [`pb ${pb.host}:${pb.port}`]
@@ -46,10 +49,17 @@ async function showStandalone(file: NodeFile, terminal: Terminal): Promise<void>
   )
 }
 
+export async function isResponding(file: NodeFile): Promise<boolean> {
+  return (await sendControlRequest(file, ['member-status'], reportMsMax)) !== undefined
+}
+
 /** Returns all running and stopped nodes of a data folder, sorted by name. */
-export async function inspectNodes(dataFolder: string): Promise<readonly DiscoveredNode[]> {
+export async function inspectNodes(
+  dataFolder: string,
+  timeoutMs: number = reportMsMax,
+): Promise<readonly DiscoveredNode[]> {
   const files = await readNodeFiles(dataFolder)
-  const running = await Promise.all(files.map((file) => inspectNode(dataFolder, file)))
+  const running = await Promise.all(files.map((file) => inspectNode(dataFolder, file, timeoutMs)))
   const members = running.flatMap(({ report }) => report?.members ?? []).map(({ name }) => name)
   const stopped = [...new Set([...members, ...(await namesOnDisk(dataFolder))])]
     .filter((name) => !files.some((file) => file.name === name))
@@ -58,12 +68,21 @@ export async function inspectNodes(dataFolder: string): Promise<readonly Discove
   return [...running, ...stopped].toSorted((a, b) => collator.compare(a.name, b.name))
 }
 
-async function inspectNode(dataFolder: string, file: NodeFile): Promise<DiscoveredNode> {
+async function inspectNode(
+  dataFolder: string,
+  file: NodeFile,
+  timeoutMs: number,
+): Promise<DiscoveredNode> {
   const { name } = file
   // A request to a paused node would block until the timeout.
   if (await isPaused(file)) return { name, state: 'paused', file, report: undefined }
-  const report = await fetchNodeReport(dataFolder, name)
-  return { name, state: report === undefined ? 'silent' : 'up', file, report }
+  const report = await fetchNodeReport(dataFolder, name, timeoutMs)
+  return { name, state: report ? 'up' : await classifyUnresponsive(file), file, report }
+}
+
+/** A node that did not respond may have been paused while the request was in flight. */
+export async function classifyUnresponsive(file: NodeFile): Promise<'paused' | 'silent'> {
+  return (await isPaused(file)) ? 'paused' : 'silent'
 }
 
 async function namesOnDisk(dataFolder: string): Promise<readonly string[]> {

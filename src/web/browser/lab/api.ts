@@ -52,11 +52,12 @@ const readTimeoutMs = 5_000
 
 /** Sends a POST if there is a body, otherwise a GET. @throws with the server's message if the request fails. */
 export async function request<T>(path: string, body?: object): Promise<T> {
+  // Without `no-store`, Chromium's cache holds a GET until an earlier one for the same URL has a response.
   const response = await fetch(
     path,
     body
       ? { method: 'POST', body: JSON.stringify(body) }
-      : { signal: AbortSignal.timeout(readTimeoutMs) },
+      : { cache: 'no-store', signal: AbortSignal.timeout(readTimeoutMs) },
   )
   const json = (await response.json()) as T & { said?: string; hasFailed?: true }
   if (!response.ok || json.hasFailed) throw new Error(json.said ?? `status ${response.status}`)

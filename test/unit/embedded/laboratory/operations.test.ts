@@ -1,17 +1,32 @@
-import { spawn, type ChildProcess } from 'node:child_process'
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
+import type * as fs from 'node:fs/promises'
 import { createServer, type AddressInfo, type Server } from 'node:net'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
+import { systemClock } from '../../../../src/common/adapters/system-clock.ts'
+import { createLabNodes } from '../../../../src/embedded/laboratory/lab-nodes.ts'
 import { isPaused } from '../../../../src/embedded/laboratory/node-process.ts'
 import {
   emptyNode,
   healNodes,
   partitionNodes,
+  pauseNode,
   wipeNode,
 } from '../../../../src/embedded/laboratory/operations.ts'
 import type { NodeCommandContext } from '../../../../src/embedded/commands/host.ts'
 import { writeNodeFile } from '../../../../src/embedded/commands/node-file.ts'
+import { overrideLimits } from '../../../support/limits.ts'
 import { freshFolder } from '../../../support/program.ts'
+
+const system = vi.hoisted(() => ({ hasProc: true }))
+vi.mock('node:fs/promises', async (importOriginal) => {
+  const original = await importOriginal<typeof fs>()
+  const readFile = (path: string, encoding: 'utf8'): Promise<string> =>
+    system.hasProc || !path.startsWith('/proc/')
+      ? original.readFile(path, encoding)
+      : Promise.reject(new Error('ENOENT'))
+  return { ...original, readFile }
+})
 
 let folder: ReturnType<typeof freshFolder>
 let servers: Server[]
@@ -21,24 +36,31 @@ let received: string[]
 
 beforeEach(() => {
   folder = freshFolder('laboratory')
+  system.hasProc = true
   servers = []
   received = []
   sleeper = spawn('sleep', ['600'], { stdio: 'ignore' })
 })
 
 afterEach(() => {
+  vi.restoreAllMocks()
   sleeper.kill('SIGKILL')
   for (const server of servers) server.close()
   folder.remove()
 })
 
 /** Starts a mock node that has only a control port. */
-async function startMockNode(name: string, pid: number): Promise<void> {
+async function startMockNode(
+  name: string,
+  pid: number,
+  respond: (command: string | undefined) => string | undefined = () => '',
+): Promise<void> {
   const server = createServer((socket) => {
     socket.on('data', (chunk) => {
       const { argv } = JSON.parse(chunk.toString()) as { readonly argv: readonly string[] }
       received.push([name, ...argv].join(' '))
-      socket.end('{"stdout":"","exitCode":0}\n')
+      const stdout = respond(argv[1])
+      if (stdout !== undefined) socket.end(JSON.stringify({ stdout, exitCode: 0 }))
     })
   })
   servers.push(server)
@@ -53,8 +75,8 @@ async function startMockNode(name: string, pid: number): Promise<void> {
 
 const laboratory = (): NodeCommandContext => ({
   environment: readEnvironment({ RINGPOST_DATA: folder.path }),
-  machine: undefined as never,
-  terminal: undefined as never,
+  machine: { clock: systemClock() } as never,
+  terminal: { print: () => undefined } as never,
 })
 
 test('wiping a node that never existed fails', async () => {
@@ -63,23 +85,61 @@ test('wiping a node that never existed fails', async () => {
   }
 })
 
-// Only Linux can distinguish a paused process from a slow one.
-test.runIf(process.platform === 'linux')(
-  'with a paused node, partition changes nothing, and heal reaches the other nodes before failing',
+test('with a paused node, partition changes nothing, and heal reaches the other nodes before failing', async () => {
+  const pid = sleeper.pid ?? 0
+  await startMockNode('dev1', process.pid)
+  await startMockNode('dev2', pid)
+  await startMockNode('dev3', process.pid)
+  const lab = laboratory()
+  await pauseNode(lab, '2')
+  const expected = /^dev2 is paused: run .* riak resume dev2 first$/
+  await expect(partitionNodes(lab, '1', undefined)).rejects.toThrow(expected)
+  expect(received).toEqual([])
+  await expect(healNodes(lab)).rejects.toThrow(expected)
+  expect(received.toSorted()).toEqual(['dev1 laboratory heal', 'dev3 laboratory heal'])
+})
+
+async function readLabStates(): Promise<readonly string[]> {
+  const texts = { at: { type: 'posts', bucket: 'lab', key: 'post' } }
+  const { nodes } = await createLabNodes(laboratory(), texts as never).inspect()
+  return nodes.map(({ state }) => state)
+}
+
+test.runIf(spawnSync('ps').error === undefined)(
+  'without /proc, the Lab shows a paused node and sends it no request',
   async () => {
-    const pid = sleeper.pid ?? 0
-    await startMockNode('dev1', process.pid)
-    await startMockNode('dev2', pid)
-    await startMockNode('dev3', process.pid)
-    sleeper.kill('SIGSTOP')
-    await vi.waitFor(async () => {
-      expect(await isPaused({ pid })).toBe(true)
-    }, 10_000)
-    const lab = laboratory()
-    const expected = /^dev2 is paused: run .* riak resume dev2 first$/
-    await expect(partitionNodes(lab, '1', undefined)).rejects.toThrow(expected)
+    system.hasProc = false
+    await startMockNode('dev1', sleeper.pid!)
+    expect(await isPaused({ pid: sleeper.pid! })).toBe(false)
+    await pauseNode(laboratory(), '1')
+    expect(await readLabStates()).toEqual(['paused'])
     expect(received).toEqual([])
-    await expect(healNodes(lab)).rejects.toThrow(expected)
-    expect(received.toSorted()).toEqual(['dev1 laboratory heal', 'dev3 laboratory heal'])
+  },
+)
+
+test('pause returns only when the process has stopped, although the signal is delivered late', async () => {
+  await startMockNode('dev1', sleeper.pid!)
+  vi.spyOn(process, 'kill').mockImplementation((_pid, signal) => {
+    if (signal === 'SIGSTOP') setTimeout(() => sleeper.kill(signal), 50)
+    return true
+  })
+  await pauseNode(laboratory(), '1')
+  expect(await isPaused({ pid: sleeper.pid! })).toBe(true)
+})
+
+test.each([
+  ['report', 'paused'],
+  ['replicas', 'paused'],
+  ['report', 'silent'],
+])(
+  'the Lab stops waiting for the %s of a node that becomes %s during the request',
+  async (request, state) => {
+    overrideLimits({ labReportMsMax: 400 })
+    await startMockNode('dev1', sleeper.pid!, (command) => {
+      if (command !== request) return JSON.stringify({ members: [] })
+      if (state === 'paused') sleeper.kill('SIGSTOP')
+      return undefined
+    })
+    expect(await readLabStates()).toEqual([state])
   },
 )
