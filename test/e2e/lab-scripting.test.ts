@@ -1,8 +1,10 @@
 /** What shell scripts use to observe a cluster: `riak status --json`, `riak heal --wait` and `/stats`. */
 
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { Laboratory } from '../support/laboratory.ts'
-import { runToEnd, serve, stage } from '../support/program.ts'
+import { run, runToEnd, serve, stage, until } from '../support/program.ts'
 
 interface Status {
   readonly nodes: readonly { readonly http: string }[]
@@ -68,4 +70,27 @@ test('network faults say that the node of a blog server is not part of a lab clu
     const { code, output } = await runToEnd(['riak', ...command], env)
     expect([code, output]).toEqual([1, expect.stringContaining('not part of a lab cluster')])
   }
+})
+
+test('partition and heal control an in-memory cluster through its ready file', async () => {
+  const file = join(sandbox.path(), 'riak.json')
+  const riak = (command: string, ...args: readonly string[]) =>
+    runToEnd(['riak', command, '--ready-file', file, ...args], sandbox.env())
+  expect(await riak('heal')).toMatchObject({ code: 1, output: expect.stringContaining(file) })
+  const options = ['--in-memory', '--nodes', '3', '--port', '0', '--ready-file', file]
+  sandbox.remember(run(['riak', 'start', ...options], sandbox.env()))
+  const ready = await until('the cluster is ready', 60_000, () => readFileSync(file, 'utf8'))
+  const { nodes } = JSON.parse(ready) as { nodes: { http: { port: number } }[] }
+  const url = (index: number) => `http://127.0.0.1:${nodes[index]!.http.port}/buckets/b/keys/k`
+
+  expect((await riak('partition', '1', '--', '2,3')).stdout).toBe(
+    'no connection between dev1 and dev2, dev3\n',
+  )
+  expect((await fetch(url(0), { method: 'PUT', body: 'tea' })).status).toBe(204)
+  expect((await fetch(url(2))).status).toBe(404)
+
+  expect((await riak('heal', '--wait')).stdout).toContain('the cluster has settled')
+  // Only handoff can have moved the value to this side.
+  expect((await riak('partition', '1')).code).toBe(0)
+  expect(await (await fetch(url(2))).text()).toBe('tea')
 })

@@ -153,7 +153,7 @@ async function readReplicas(
   }))
 }
 
-function buildReport(node: EmbeddedRiakNode, peers: Peers): NodeReport {
+export function buildReport(node: EmbeddedRiakNode, peers: Peers): NodeReport {
   const { cut, lagMs } = peers.faults()
   const { active, waiting } = node.healing.handoffReport()
   const state = node.membership.state()

@@ -233,6 +233,13 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     })
 }
 
+interface ReadyFileOption {
+  readonly readyFile?: string
+}
+
+const readyFileOption = (): Option =>
+  new Option('--ready-file <file>', 'ready file of a cluster started with --bare or --in-memory')
+
 function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
   riak
     .command('status')
@@ -301,11 +308,19 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     .description('create a network partition: partition 1,2 -- 3,4,5')
     .argument('<nodes>', 'comma-separated nodes on one side')
     .argument('[others]', 'the other side, after -- (default: all others)')
-    .action(
-      onNodes((operations, lab, nodes: string, others: string | undefined) =>
-        operations.partitionNodes(lab, nodes, others),
-      ),
-    )
+    .addOption(readyFileOption())
+    .action(async (nodes: string, others: string | undefined, { readyFile }: ReadyFileOption) => {
+      if (readyFile === undefined)
+        return onNodes((operations, lab) => operations.partitionNodes(lab, nodes, others))()
+      const { partitionTestCluster } = await import('./test-faults.ts')
+      return partitionTestCluster(readyFile, nodes, others, terminal)
+    })
+  const healLab = onNodes(async (operations, lab, waitSeconds: number | undefined) => {
+    await operations.healNodes(lab)
+    if (waitSeconds === undefined) return
+    const { waitUntilSettled } = await import('../laboratory/settling.ts')
+    await waitUntilSettled(lab.environment.dataFolder, waitSeconds)
+  })
   riak
     .command('heal')
     .description('remove all network partitions and added latency')
@@ -317,15 +332,12 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
         .preset('300')
         .argParser(integerInRange(1, 3_600)),
     )
-    .action(
-      onNodes(async (operations, lab, { wait }: { readonly wait?: number }) => {
-        await operations.healNodes(lab)
-        if (wait === undefined) return
-        const { waitUntilSettled } = await import('../laboratory/settling.ts')
-        await waitUntilSettled(lab.environment.dataFolder, wait)
-        terminal.print('the cluster has settled')
-      }),
-    )
+    .addOption(readyFileOption())
+    .action(async ({ wait, readyFile }: ReadyFileOption & { readonly wait?: number }) => {
+      if (readyFile === undefined) await healLab(wait)
+      else await (await import('./test-faults.ts')).healTestCluster(readyFile, wait, terminal)
+      if (wait !== undefined) terminal.print('the cluster has settled')
+    })
   riak
     .command('lag')
     .description("add latency to a node's incoming and outgoing messages")

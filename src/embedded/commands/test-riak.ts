@@ -1,7 +1,7 @@
 /**
  * `ringpost riak start --in-memory` or `--bare`: a Riak server for testing applications in any language.
  *
- * Once ready, it writes its ports to the node file, which `ringpost riak reset` also uses to find it.
+ * Once ready, it writes its ports to the node file, which `riak reset`, `partition` and `heal` use to find it.
  */
 
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
@@ -16,6 +16,7 @@ import type { NodeCommandContext, NodeEnvironment } from './host.ts'
 import { explainFolderError } from '../../common/terminal/folder-errors.ts'
 import { readNodeFileAt, removeNodeFileAt, riakFolder, writeJsonAtomically } from './node-file.ts'
 import { sendControlRequest } from './riak-admin.ts'
+import { createFaultCommands } from './test-faults.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { listenForShutdown } from '../../common/terminal/shutdown.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
@@ -59,7 +60,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     await writeFile(ca, text)
   }
   const settings = { ...toRiakOptions(options), ...(await loadSecurityOptions(options)) }
-  const { riak, node } = await openTestRiak(settings, writeCa).catch((error: unknown) => {
+  const { riak, node, members } = await openTestRiak(settings, writeCa).catch((error: unknown) => {
     throw explainFolderError(environment.dataFolder, error)
   })
   const secret = Buffer.from(machine.random.bytes(24)).toString('base64url')
@@ -67,7 +68,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     await riak.reset()
     return plain('all stored data was deleted')
   }
-  const customCommands = new Map([['reset', reset]])
+  const customCommands = new Map(Object.entries({ reset, ...createFaultCommands(riak, members) }))
   const { network, clock, log } = machine
   const control = await startControlListener({
     node,
@@ -89,6 +90,11 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
       http: { host, port: riak.httpPort },
       control: { host: control.host, port: control.port, secret },
       ca,
+      nodes: nodes.map(({ name, pbPort, httpPort }) => ({
+        name,
+        pb: { host, port: pbPort },
+        http: { host, port: httpPort },
+      })),
     })
     for (const { name, pbPort, httpPort } of nodes) {
       const http = `http://${host}:${httpPort}`

@@ -32,6 +32,7 @@ import {
   type StartSettings,
 } from './node-process.ts'
 import { nodeCommand, readSettings } from './lab-folder.ts'
+import { describePartition, parseSides } from './partition-sides.ts'
 
 /** @throws CommandError (1) if the node is not running. */
 async function requireRunningNode(
@@ -177,38 +178,21 @@ export async function emptyNode(lab: NodeCommandContext, text: string): Promise<
   else await restartNode(lab, file, true)
 }
 
-/** @param text - the comma-separated nodes on one side. `others` defaults to all remaining nodes. */
 export async function partitionNodes(
   lab: NodeCommandContext,
   text: string,
   others: string | undefined,
 ): Promise<void> {
   const files = await readNodeFiles(lab.environment.dataFolder)
-  const parseSide = (names: string): readonly string[] =>
-    names
-      .split(',')
-      .filter((name) => name !== '')
-      .map(parseNodeName)
-  const left = parseSide(text)
   const all = files.map(({ name }) => name)
-  const right =
-    others === undefined ? all.filter((name) => !left.includes(name)) : parseSide(others)
-  const unknown = [...left, ...right].find((name) => !all.includes(name))
-  if (unknown !== undefined) throw new CommandError(`${shortName(unknown)} is not running`)
-  const repeated = left.find((name) => right.includes(name))
-  if (repeated !== undefined)
-    throw new CommandError(`${shortName(repeated)} is on both sides; name each node once`, 2)
-  if (left.length === 0 || right.length === 0) {
-    throw new CommandError('a partition has two sides: partition 1,2 -- 3,4,5', 2)
-  }
+  const [left, right] = parseSides(all, text, others)
   // Check every node first, so that the partition is not applied partially.
   for (const name of [...left, ...right]) await assertNotPaused(lab, name)
   await Promise.all([
     ...left.map((name) => sendLabCommand(lab, name, 'cut', ...right)),
     ...right.map((name) => sendLabCommand(lab, name, 'cut', ...left)),
   ])
-  const show = (side: readonly string[]): string => side.map(shortName).join(', ')
-  lab.terminal.print(`no connection between ${show(left)} and ${show(right)}`)
+  lab.terminal.print(describePartition(left, right))
 }
 
 /** Removes all network partitions and added latency. */

@@ -18,10 +18,17 @@ export async function showNodesAsJson(dataFolder: string, terminal: Terminal): P
 }
 
 /** Waits until all members are connected and handoff has finished. @throws CommandError (1) after the timeout. */
-export async function waitUntilSettled(dataFolder: string, seconds: number): Promise<void> {
+export function waitUntilSettled(dataFolder: string, seconds: number): Promise<void> {
+  return pollUntilSettled(() => inspectRunningCluster(dataFolder), seconds)
+}
+
+export async function pollUntilSettled(
+  inspect: () => Promise<readonly DiscoveredNode[]>,
+  seconds: number,
+): Promise<void> {
   const deadlineMs = performance.now() + seconds * 1_000
   for (;;) {
-    const obstacles = listObstacles(await inspectRunningCluster(dataFolder))
+    const obstacles = listObstacles(await inspect())
     if (obstacles.length === 0) return
     if (performance.now() >= deadlineMs) {
       throw new CommandError(

@@ -94,11 +94,15 @@ export async function startRiak(options: RiakOptions = {}): Promise<Riak> {
   return (await openTestRiak(options)).riak
 }
 
-/** Like `startRiak`, but also returns the first node. @param onIdentity - called when a certificate is needed. */
+/** Like `startRiak`, but also returns the nodes' internals. @param onIdentity - called when a certificate is needed. */
 export async function openTestRiak(
   options: RiakOptions,
   onIdentity: (identity: TlsIdentity) => Promise<void> = () => Promise.resolve(),
-): Promise<{ readonly riak: Riak; readonly node: EmbeddedRiakNode }> {
+): Promise<{
+  readonly riak: Riak
+  readonly node: EmbeddedRiakNode
+  readonly members: readonly InProcessNode[]
+}> {
   const count = options.nodes ?? 1
   if (!Number.isInteger(count) || count < 1) throw new RangeError('nodes must be 1 or more')
   const nodes: InProcessNode[] = []
@@ -173,7 +177,7 @@ export async function openTestRiak(
     admin,
     stop,
   }
-  return { riak, node: first.nodeProxy() }
+  return { riak, node: first.nodeProxy(), members: nodes }
 }
 
 function createEnvironment(
