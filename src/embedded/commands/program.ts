@@ -21,7 +21,7 @@ export interface NodeOptions extends SyncOption {
 export const syncOption = (): Option =>
   new Option(
     '--storage-sync <on|off>',
-    "the embedded node's acknowledged writes survive a power cut (on), or a killed process (off)",
+    "the embedded node's acknowledged writes survive a power failure (on; not on macOS), or a killed process (off)",
   )
     .choices(['on', 'off'])
     .default('on')
