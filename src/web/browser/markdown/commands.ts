@@ -1,6 +1,7 @@
 /** What the formatting buttons do in Markdown mode: they add or remove delimiters, without parsing. */
 
 import type { TextRange, TextSelection } from '../editor/body-view.ts'
+import { createFootnoteLabel } from '../shared/footnote-label.ts'
 import { expandToLines, separateFrom } from '../shared/lines.ts'
 import type { TextChange } from '../shared/text-change.ts'
 
@@ -10,6 +11,7 @@ export type MarkdownCommand = (
 ) => { readonly changes: readonly TextChange[]; readonly selection: TextSelection }
 
 const linePrefix = /^(?:#{1,6} |[-*+] (?:\[[ xX]\] )?|\d+[.)] )?/
+const referenceOrUrl = /\[\^[^[\]]*\]|\]\([^()]*\)/g
 const quotePrefix = /^(?:> ?)?/
 
 const insertAt = (offset: number, insert: string): TextChange => ({
@@ -94,9 +96,11 @@ export const toggleCode: MarkdownCommand = (text, range) => {
 }
 
 export const insertFootnote: MarkdownCommand = (text, { to }) => {
-  let number = 1
-  while (text.includes(`[^${number}]`)) number++
-  const reference = `[^${number}]`
+  const line = text.slice(expandToLines(text, { from: to, to }).from, to)
+  const label = createFootnoteLabel(line.replace(referenceOrUrl, ' '), (each) =>
+    text.includes(`[^${each}]`),
+  )
+  const reference = `[^${label}]`
   const definition = `${separateFrom(reference + text.slice(to))}${reference}: `
   return {
     changes: [insertAt(to, reference), insertAt(text.length, definition)],

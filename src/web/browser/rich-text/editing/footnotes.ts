@@ -1,8 +1,9 @@
 /** Adds and deletes footnotes, and moves between a footnote and its reference. */
 
-import type { Node, NodeType, ResolvedPos } from 'prosemirror-model'
+import type { Node, NodeType } from 'prosemirror-model'
 import type { Command, Transaction } from 'prosemirror-state'
 
+import { createFootnoteLabel } from '../../shared/footnote-label.ts'
 import { getAttributes, nodes } from '../schema.ts'
 import {
   findAncestor,
@@ -75,22 +76,13 @@ export function removeFootnote(tr: Transaction, position: number): true {
   return true
 }
 
-/** Uses the preceding word, because co-authors who cannot see each other's footnotes would choose the same number. */
-function createLabel({ doc, parent, parentOffset }: ResolvedPos): string {
-  const words = readText(parent)
-    .slice(0, parentOffset)
-    .match(/[\p{L}\p{M}\p{N}]{1,20}/gu)
-  const word = words?.at(-1)?.toLowerCase() ?? 'note'
-  const used = new Set(findAll(doc, nodes.footnote).map(({ node }) => readLabel(node)))
-  let label = word
-  for (let number = 2; used.has(label); number++) label = `${word}-${number}`
-  return label
-}
-
 export const addFootnote: Edit = (tr) => {
   const { $to, to } = tr.selection
   if (!$to.parent.isTextblock || $to.parent.type.spec.code) return false
-  const label = createLabel($to)
+  const label = createFootnoteLabel(
+    readText($to.parent).slice(0, $to.parentOffset),
+    (each) => findAll(tr.doc, nodes.footnote, each).length > 0,
+  )
   addReference(tr, to, to, label)
   return goToFootnote(tr, label)
 }

@@ -115,7 +115,10 @@ test.each([
   ['Code', 'a «b»', 'a `«b»`', toggleCode],
   ['Code', '«a\nb»\nc', '```\n«a\nb»\n```\n\nc', toggleCode],
   ['Divider', 'a«»', 'a\n\n---\n\n«»', wrapInBlock('---\n\n', '')],
-  ['Footnote', 'a[^1] b«»', 'a[^1] b[^2]\n\n[^2]: «»', insertFootnote],
+  ['Footnote', 'a[^1] b«»', 'a[^1] b[^b]\n\n[^b]: «»', insertFootnote],
+  ['Footnote', 'Tea[^tea][^1]«»', 'Tea[^tea][^1][^tea-2]\n\n[^tea-2]: «»', insertFootnote],
+  ['Footnote', '[a](b.html).«»', '[a](b.html).[^a]\n\n[^a]: «»', insertFootnote],
+  ['Footnote', 'a\n\n«»', 'a\n\n[^note]\n\n[^note]: «»', insertFootnote],
 ])('in Markdown mode, %s turns %j into %j', (_name, before, after, command) => {
   const source = before.replace(/[«»]/g, '')
   const { changes, selection } = command(source, {
