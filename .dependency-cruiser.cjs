@@ -76,8 +76,8 @@ const mayImport = {
     ...inside('import-export', 'import', 'export', 'migrate'),
   ],
 
-  // Only `src/index.ts` imports these two.
   'src/library': [...[...store, 'src/common/terminal', 'src/riak'], ...assembly],
+  // Only `src/index.ts` imports this.
   'src/library/compat': [
     'src/common',
     'src/common/adapters',
@@ -90,10 +90,10 @@ const mayImport = {
   'src/testing/simulator': [
     ...[...store, ...system, ...deliveries, 'src/common/collaboration'],
     ...['src/riak', 'src/embedded', 'src/search', ...inside('web', 'http', 'spam')],
-    ...assembly,
+    ...[...assembly, 'src/library'],
   ],
   // `ringpost/testing`. No other layer imports it.
-  'src/testing': [...store, 'src/riak', 'src/embedded', 'src/testing/simulator'],
+  'src/testing': [...store, 'src/riak', 'src/embedded', 'src/library', 'src/testing/simulator'],
 }
 /** The folders of `src/web/http` that pages, feeds and routes build on. */
 const pageSupport = ['urls', 'themes', 'content-types', 'page-data', 'context', 'queries']

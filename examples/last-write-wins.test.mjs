@@ -6,11 +6,11 @@ await test('with allow_mult=false, Riak loses an edit and the checks report it',
   const cluster = await startCluster({ lastWriteWins: true })
   t.after(() => cluster.stop())
   const [a, b] = cluster.servers
-  const post = await a.createPost({ title: 'Fruit', body: 'One.\n\nTwo.' })
+  const post = await a.store.posts.create({ title: 'Fruit', body: 'One.\n\nTwo.' })
 
   await cluster.partition([a, 'n0'])
-  await a.editPost(post, { body: 'One apple.\n\nTwo.' })
-  await b.editPost(post, { body: 'One.\n\nTwo pears.' })
+  await a.store.posts.update(post, { body: 'One apple.\n\nTwo.' })
+  await b.store.posts.update(post, { body: 'One.\n\nTwo pears.' })
   assert.ok((await cluster.replicas(post.id)).some(({ state }) => state === 'diverged'))
   await cluster.heal()
 

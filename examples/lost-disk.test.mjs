@@ -6,14 +6,14 @@ await test('a node that lost its disk gets its replicas back', async (t) => {
   const cluster = await startCluster({ nodes: 5, servers: 1 })
   t.after(() => cluster.stop())
   const [server] = cluster.servers
-  const post = await server.createPost({ title: 'Durable' })
+  const post = await server.store.posts.create({ title: 'Durable', status: 'published' })
   const holders = async () => (await cluster.replicas(post.id)).map(({ node }) => node)
   const before = await holders()
 
   await cluster.kill(before[0])
   await cluster.wipe(before[0])
   assert.ok(!(await holders()).includes(before[0]))
-  await server.blog.comments.add(post.id, { author: 'Ana', body: 'Hi' }, { verdict: 'approved' })
+  await server.store.comments.add(post.id, { author: 'Ana', body: 'Hi' })
   await cluster.restart(before[0])
 
   await cluster.assertInvariants()

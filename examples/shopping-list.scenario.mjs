@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict'
 
-/** @type {import('ringpost/testing').Scenario<{ id: string, saved: string[] }>} */
+/** @type {import('ringpost/testing').StoreScenario<{ id: string, saved: string[] }>} */
 export default {
   async setUp({ server }) {
-    const { id } = await server.createPost({ title: 'Shopping', body: 'Milk', tags: ['lists'] })
+    const { id } = await server.store.posts.create({
+      title: 'Shopping',
+      body: 'Milk',
+      tags: ['lists'],
+      status: 'published',
+    })
     return { id, saved: [] }
   },
   operations: {
     async addItem({ server, word }, { id, saved }) {
-      const post = await server.readPost(id)
-      await server.editPost(post, { body: `${post.body}\n${word}` })
+      const post = await server.store.posts.get(id)
+      await server.store.posts.update(post, { body: `${post.body}\n${word}` })
       saved.push(word)
     },
     async readPage({ server }) {
@@ -17,8 +22,8 @@ export default {
     },
   },
   async check({ server }, { id, saved }) {
-    const { body } = await server.readPost(id)
-    const text = body + JSON.stringify(await server.blog.posts.conflicts(id))
+    const { body } = await server.store.posts.get(id)
+    const text = body + JSON.stringify(await server.store.posts.conflicts(id))
     for (const word of saved) assert.ok(text.includes(word), `${word} is lost`)
   },
 }

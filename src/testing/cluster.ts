@@ -1,4 +1,4 @@
-/** Assembles a `TestCluster` from the simulator's world. */
+/** Assembles a `StoreCluster` from the simulator's world. */
 
 import { z } from 'zod'
 
@@ -18,7 +18,7 @@ import { createRiakProxy } from './process-proxy.ts'
 import { findUnrepairedObject, readPostReplicas } from './replicas.ts'
 import { assertPostId, exposeServer } from './server.ts'
 import { parseDuration, TimeDriver } from './time-driver.ts'
-import type { ClusterOptions, TestCluster, TestServer } from './types.ts'
+import type { ClusterOptions, StoreCluster, StoreServer } from './types.ts'
 import { WriteRecorder } from './write-recorder.ts'
 
 /** Anti-entropy may need longer than the convergence deadline to refill a wiped disk. */
@@ -36,11 +36,11 @@ const optionsSchema = z.strictObject({
   log: z.function().optional(),
 })
 
-export async function openCluster(options: ClusterOptions): Promise<TestCluster> {
+export async function openCluster(options: ClusterOptions): Promise<StoreCluster> {
   const world = createWorld(options)
   const time = new TimeDriver(world.scheduler)
   const recorder = new WriteRecorder(world)
-  const servers: TestServer[] = []
+  const servers: StoreServer[] = []
   const listeners: HttpListener[] = []
 
   async function stop(): Promise<void> {

@@ -1,5 +1,6 @@
-/** A `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
+/** A `Store`, `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
 
+import type { Store } from '../library/store.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { BlogServer } from './simulator/world/blog-server.ts'
 import type { ClientHost } from './simulator/world/client-host.ts'
@@ -13,12 +14,17 @@ const isId = (value: unknown): value is string =>
 /** Names a call, with its post id or Riak location if it has one. */
 function describeCall(name: string, target: unknown): string {
   if (isId(target)) return `${name}(${target})`
+  if (isObject(target) && 'id' in target && isId(target.id)) return `${name}(${target.id})`
   if (!isObject(target) || !('type' in target && 'bucket' in target && 'key' in target)) return name
   return `${name}(${[target.type, target.bucket, target.key].map(String).join('/')})`
 }
 
 export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
   return createProxy(server, time, 'blog', () => server.blog)
+}
+
+export function createStoreProxy(server: BlogServer, time: CallDriver): Store {
+  return createProxy(server, time, 'store', () => server.process.store)
 }
 
 export function createRiakProxy(host: ClientHost, time: CallDriver): RiakKv {

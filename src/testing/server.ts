@@ -4,10 +4,10 @@ import { administrator } from './simulator/workloads/workload.ts'
 import type { BlogServer } from './simulator/world/blog-server.ts'
 import { blogUrl } from './simulator/world/system.ts'
 import type { PostView } from '../store/blog/blog.ts'
-import { createBlogProxy } from './process-proxy.ts'
+import { createBlogProxy, createStoreProxy } from './process-proxy.ts'
 import { listenOnLoopback, type HttpListener } from './http-listener.ts'
 import type { CallDriver } from './time-driver.ts'
-import type { TestServer } from './types.ts'
+import type { StoreServer } from './types.ts'
 
 export function assertPostId(id: unknown): void {
   if (typeof id !== 'string') throw new TypeError('expected the id of a post, such as post.id')
@@ -17,9 +17,9 @@ export async function exposeServer(
   server: BlogServer,
   time: CallDriver,
   token: string,
-): Promise<readonly [TestServer, HttpListener]> {
+): Promise<readonly [StoreServer, HttpListener]> {
   const listener = await listenOnLoopback((path, init) => testServer.fetch(path, init))
-  const testServer: TestServer = createTestServer(server, time, token, listener.url)
+  const testServer: StoreServer = createTestServer(server, time, token, listener.url)
   return [testServer, listener]
 }
 
@@ -28,7 +28,7 @@ export function createTestServer(
   time: CallDriver,
   token: string,
   url: string,
-): TestServer {
+): StoreServer {
   const { name, host } = server
   const blog = createBlogProxy(server, time)
 
@@ -58,6 +58,7 @@ export function createTestServer(
     url,
     token,
     blog,
+    store: createStoreProxy(server, time),
     fetch,
     async createPost(fields) {
       return (await blog.posts.create({ status: 'published', ...fields }, { by: administrator }))

@@ -1,5 +1,6 @@
 /** The public types of `ringpost/testing`. They must not depend on `@types` packages. */
 
+import type { Store } from '../library/store.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../store/blog/blog.ts'
 
@@ -34,7 +35,7 @@ export interface TestServer {
   readonly url: string
   /** An API token with the scope `admin`, valid on every server. */
   readonly token: string
-  /** The server's store. Calls are rejected while the server is down or paused. */
+  /** The low-level API. Calls are rejected while the server is down or paused. */
   readonly blog: Blog
   /** Sends a request without a socket. It adds no token and follows no redirects. */
   fetch(path: string, init?: RequestInit): Promise<Response>
@@ -44,6 +45,11 @@ export interface TestServer {
   editPost(base: Pick<PostView, 'id' | 'revision'>, change: PostInput): Promise<PostView>
   /** @throws Error if the post does not exist. */
   readPost(id: string): Promise<PostView>
+}
+
+export interface StoreServer extends TestServer {
+  /** What `openStore` returns, in this server's process. Calls are rejected while the server is down or paused. */
+  readonly store: Store
 }
 
 /** A server, or the name of a node, server or client. */
@@ -137,19 +143,39 @@ export interface RiakScenario<State = undefined> extends Pick<ClusterOptions, 'b
   readonly check?: (context: WithClient<ScenarioContext>, state: State) => unknown
 }
 
-type ServerList<Count extends number, List extends TestServer[] = []> = number extends Count
-  ? readonly TestServer[]
+type WithStore<Context> = WithClient<Omit<Context, 'server' | 'servers'>> & {
+  readonly server: Omit<StoreServer, 'url'>
+  readonly servers: readonly Omit<StoreServer, 'url'>[]
+}
+
+/** A `Scenario` that uses `server.store`. */
+export interface StoreScenario<State = undefined> extends Pick<
+  RiakScenario,
+  'bucketTypes' | 'servers'
+> {
+  readonly setUp?: (context: WithStore<ScenarioContext>) => State | Promise<State>
+  readonly operations: Readonly<
+    Record<string, (context: WithStore<StepContext>, state: State) => unknown>
+  >
+  readonly check?: (context: WithStore<ScenarioContext>, state: State) => unknown
+}
+
+type ServerList<Count extends number, Server, List extends Server[] = []> = number extends Count
+  ? readonly Server[]
   : List['length'] extends Count | 8
     ? Readonly<List>
-    : ServerList<Count, [...List, TestServer]>
+    : ServerList<Count, Server, [...List, Server]>
 
 /**
  * A fault takes effect immediately. Its promise resolves 15 virtual seconds later, when the cluster has detected it.
  * Send requests before awaiting it to test that interval.
  */
-export interface TestCluster<Servers extends number = number> extends Outgoing {
+export interface TestCluster<
+  Servers extends number = number,
+  Server extends TestServer = TestServer,
+> extends Outgoing {
   readonly nodes: readonly string[]
-  readonly servers: ServerList<Servers>
+  readonly servers: ServerList<Servers, Server>
   /** Starts a client of all nodes on a new host, named `c0`, `c1` and so on. It remains valid after a restart. */
   connect(): Promise<RiakKv>
   /**
@@ -206,3 +232,6 @@ export interface TestCluster<Servers extends number = number> extends Outgoing {
   /** Closes the listeners and rejects pending calls. Idempotent. */
   stop(): Promise<void>
 }
+
+/** What `startCluster` returns: a `TestCluster` whose servers have a `store`. */
+export type StoreCluster<Servers extends number = number> = TestCluster<Servers, StoreServer>

@@ -28,7 +28,7 @@ import { WriteRecorder } from './write-recorder.ts'
 const functionMsMax = 120_000
 /** The calls that the summary and the report count as writes. */
 const writePattern =
-  /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change|erase)|\.riak\.(?:put|delete|updateCounter)/
+  /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change(?!s\.|Log\.)|erase)|\.store\.\w+\.(?:update|delete|resolve|upload)|\.riak\.(?:put|delete|updateCounter)/
 
 const directDriver: CallDriver = { isStopped: false, call: (_describe, work) => work() }
 
@@ -47,7 +47,7 @@ const missingServer = new Proxy({} as ScenarioContext['server'], {
   },
 })
 
-function describeResult(call: string, value: unknown): Delivery<never> {
+function describeResult(call: string, value: unknown, recorder: WriteRecorder): Delivery<never> {
   if (/^\w+\.riak\./.test(call) && !/\.(?:get|fetchCounter)\(/.test(call))
     return { result: 'acknowledged', detail: 'ok' }
   if (value instanceof Response) {
@@ -55,21 +55,21 @@ function describeResult(call: string, value: unknown): Delivery<never> {
     return { result: classifyStatus(value.status, isMerged), detail: String(value.status) }
   }
   if (value === undefined) return { result: 'rejected', detail: 'not found' }
-  const merge = value instanceof Object && 'merge' in value ? String(value.merge) : 'none'
+  const merge = writePattern.test(call) ? recorder.findMerge(value) : 'none'
   return merge === 'none'
     ? { result: 'acknowledged', detail: 'ok' }
     : { result: 'merged', detail: merge }
 }
 
 /** Adds a step's calls to the trace and the timeline. */
-function createRecordingDriver(actor: Actor, server: Server): CallDriver {
+function createRecordingDriver(actor: Actor, server: Server, recorder: WriteRecorder): CallDriver {
   return {
     isStopped: false,
     async call(describe, work) {
       const startMs = actor.world.scheduler.nowMs
       const pending = work()
       const { result, detail } = await pending.then(
-        (value) => describeResult(describe(), value),
+        (value) => describeResult(describe(), value, recorder),
         toFailedDelivery,
       )
       const line = `${describe()} → ${detail}`
@@ -103,9 +103,13 @@ function createContext(
   }
 }
 
-function createStepContext(fixture: Fixture<World>, actor: Actor): StepContext {
+function createStepContext(
+  fixture: Fixture<World>,
+  actor: Actor,
+  recorder: WriteRecorder,
+): StepContext {
   return {
-    ...createContext(fixture, actor, (server) => createRecordingDriver(actor, server)),
+    ...createContext(fixture, actor, (server) => createRecordingDriver(actor, server, recorder)),
     word: actor.word,
     random: () => actor.choose.below(2 ** 32) / 2 ** 32,
   }
@@ -155,7 +159,7 @@ export async function loadUserScenario(file: string): Promise<CustomWorkload> {
       })
     }
     const toOperation = (name: string, run: ScenarioFunction) => (actor: Actor) =>
-      call(name, actor, actor.label, () => run(createStepContext(fixture, actor), state))
+      call(name, actor, actor.label, () => run(createStepContext(fixture, actor, recorder), state))
     return {
       operations: Object.fromEntries(
         Object.entries(operations).map(([name, run]) => [name, toOperation(name, run)]),

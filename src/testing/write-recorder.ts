@@ -4,7 +4,7 @@ import type { Observer } from './simulator/clients/observer.ts'
 import type { Write } from './simulator/model/history.ts'
 import { mergeClocks } from './simulator/world/causality.ts'
 import type { Server, System } from './simulator/world/system.ts'
-import type { Blog, PostView } from '../store/blog/blog.ts'
+import type { Blog, MergeOutcome, PostView } from '../store/blog/blog.ts'
 import { RecordedComment } from './recorded-comment.ts'
 import { RecordedPost } from './recorded-post.ts'
 
@@ -38,6 +38,7 @@ export class WriteRecorder {
   readonly #posts = new Map<string, RecordedPost>()
   readonly #comments = new Map<string, RecordedComment>()
   readonly #erasedIds = new Set<string>()
+  readonly #merges = new Map<unknown, MergeOutcome>()
   #count = 0
 
   constructor(system: System, options: RecorderOptions = {}) {
@@ -52,6 +53,14 @@ export class WriteRecorder {
     )
     const models = [...this.#posts.values(), ...comments]
     return models.map((model) => (observer) => model.check(observer))
+  }
+
+  /** How the save that returned this value was merged. The posts of a `Store` do not include that. */
+  findMerge(result: unknown): string {
+    if (!(result instanceof Object)) return 'none'
+    if ('merge' in result) return String(result.merge)
+    if ('isPending' in result && result.isPending === true) return 'pending'
+    return this.#merges.get(Reflect.get(result, 'revision')) ?? 'none'
   }
 
   attach(blog: Blog, server: Server): void {
@@ -91,7 +100,9 @@ export class WriteRecorder {
         .reduce(mergeClocks)
       const write = model.addSave(this.#nextLabel(server), input, options, everything)
       const result = await send(server, [write], () => original.save(id, input, options))
-      if (result !== undefined) model.acknowledge(write, result)
+      if (result === undefined) return result
+      model.acknowledge(write, result)
+      this.#merges.set(result.post.revision, result.merge)
       return result
     }
   }

@@ -2,20 +2,16 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { createStore } from '../../src/library/create-store.ts'
 import { startCluster } from '../../src/testing/index.ts'
-import { systemClock } from '../../src/common/adapters/system-clock.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 
 async function setUp(nodes: number) {
   const cluster = await startCluster({ nodes })
   onTestFinished(() => cluster.stop())
-  const [a, b] = cluster.servers.map(({ blog }) =>
-    createStore(blog, systemClock(), () => Promise.resolve()),
-  )
+  const [{ store: a }, { store: b }] = cluster.servers
   const fields = { title: 'Post', body: 'One.\n\nTwo.', type: 'note', status: 'published' } as const
-  return { cluster, a: a!, b: b!, post: await a!.posts.create(fields) }
+  return { cluster, a, b, post: await a.posts.create(fields) }
 }
 
 test('edits and comments are accepted without a replica of the post', async () => {
@@ -66,4 +62,23 @@ test('retractions survive later writes on the other side of a partition', async 
   await cluster.assertInvariants()
   expect(await b.posts.get(post.id)).toMatchObject({ title: 'Edited', status: 'draft' })
   expect(await b.comments.get(post.id, comment.id)).toMatchObject({ status: 'deleted' })
+})
+
+test('server.store rejects calls while its server is down, and works after the restart', async () => {
+  const { cluster, a, post } = await setUp(1)
+  const { posts } = a
+  await cluster.kill('s0')
+  await expect(posts.get(post.id)).rejects.toThrow('s0 is down')
+  await cluster.restart('s0')
+  expect(await posts.update(post, { title: 'Restarted' })).toMatchObject({ title: 'Restarted' })
+})
+
+test('assertInvariants reports a lost write of a restarted server.store', async () => {
+  const cluster = await startCluster({ nodes: 1, servers: 1 })
+  onTestFinished(() => cluster.stop())
+  const [{ store }] = cluster.servers
+  await cluster.restart('s0')
+  const { id } = await store.posts.create({ title: 'Lost' })
+  await cluster.wipe('n0')
+  await expect(cluster.assertInvariants()).rejects.toThrow(`post ${id}`)
 })

@@ -75,9 +75,13 @@ test('the testing package replaces no globals, and leaves no timer or listener a
 
 test('the testing package’s types compile without @types packages', () => {
   const source = `
-    import { startCluster, type RiakScenario } from 'ringpost/testing'
+    import { startCluster, type RiakScenario, type StoreScenario, type TestCluster, type TestServer } from 'ringpost/testing'
     export const scenario: RiakScenario = { servers: 0, operations: { ping: ({ riak }) => riak.ping() } }
     const [, b] = (await startCluster()).servers
+    export const stored: StoreScenario = { operations: { list: ({ server }) => server.store.tags.list() } }
+    export const released: TestCluster<2> = await startCluster()
+    const { store, ...withoutStore } = b
+    export const fake: TestServer = withoutStore
     // @ts-expect-error A title is a string.
     await b.blog.posts.create({ title: 1 }, { by: 'ana' })
     export const title: string = (await b.readPost('id')).title`

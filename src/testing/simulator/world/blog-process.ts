@@ -14,6 +14,8 @@ import { createWorkers, type Workers } from '../../../assembly/server/site-worke
 import { getClusterRequirements } from '../../../assembly/store/open-store.ts'
 import { createApp, type AppWithParts } from '../../../web/http/app.tsx'
 import type { PeerNetwork, AtomicFile } from '../../../common/ports.ts'
+import { createStore } from '../../../library/create-store.ts'
+import type { Store } from '../../../library/store.ts'
 import { connectRiak } from '../../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import { openSearch } from '../../../search/search.ts'
@@ -33,6 +35,7 @@ const site = 'blog'
 export interface BlogProcess {
   readonly riak: RiakKv
   readonly blog: Blog
+  readonly store: Store
   readonly app: AppWithParts
   /** Handles a request for any site. */
   readonly fetch: RequestHandler
@@ -62,8 +65,8 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     makeConnection: riakConnections(ports.network),
   })
   if (ports.quorums !== undefined) forceQuorums(riak, ports.quorums)
-  const store = { ...machine, riak, passwords: cheapPasswords() }
-  const blog = await openBlog({ ...store, site, url: blogUrl })
+  const blogPorts = { ...machine, riak, passwords: cheapPasswords() }
+  const blog = await openBlog({ ...blogPorts, site, url: blogUrl })
   ports.onOpen(blog)
   await blog.ring.start()
   const search = openSearch({
@@ -78,7 +81,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
         ...ports,
         firstBlog: blog,
         async openBlog({ name, url }) {
-          const opened = await openBlog({ ...store, site: name, url, firstBlog: blog })
+          const opened = await openBlog({ ...blogPorts, site: name, url, firstBlog: blog })
           await opened.ring.start()
           return opened
         },
@@ -103,7 +106,8 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     search.start()
     await Promise.all([app.start(), sites?.start()])
   }
-  return { riak, blog, app, fetch: sites?.fetch ?? ((request) => app.fetch(request)) }
+  const store = createStore(blog, clock, () => Promise.resolve())
+  return { riak, blog, store, app, fetch: sites?.fetch ?? ((request) => app.fetch(request)) }
 }
 
 function openWorkers(
