@@ -37,8 +37,9 @@ function listRegressions(): string[] {
 function generateCombinedPlans(count: number): Plan[] {
   return Array.from({ length: count }, (_, index) => {
     const share = optionalWorkloads.filter((_name, at) => at % count === index)
+    const topology = { nodes: 3, servers: 2, poorRing: index === 0 }
     for (let stepCount = 120; ; stepCount += 10) {
-      const plan = generatePlan(index + 1, { nodes: 3, servers: 2, stepCount, workloads: share })
+      const plan = generatePlan(index + 1, { ...topology, stepCount, workloads: share })
       const exercised = plan.steps.map(getWorkload)
       if (share.every((workload) => exercised.includes(workload))) return plan
     }

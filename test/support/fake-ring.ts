@@ -78,3 +78,9 @@ function hash(text: string): number {
   }
   return value
 }
+
+/** The owners that Riak 3.2.4 chooses for 64 partitions on three nodes, by claim algorithm. */
+export const threeNodeOwners: Readonly<Record<'v2' | 'v4', readonly string[]>> = {
+  v2: '1223122312231223122312331233123312331233123112311231123112311231'.split(''),
+  v4: '1123123123123123123123123123123123123123123123123123123123123123'.split(''),
+}

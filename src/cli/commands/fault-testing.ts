@@ -41,6 +41,7 @@ export function addSimulate(program: Command, terminal: Terminal): void {
     'faults',
     'quorums',
     'lastWriteWins',
+    'poorRing',
   ]
   program
     .command('simulate')
@@ -80,6 +81,7 @@ export function addSimulate(program: Command, terminal: Terminal): void {
       'fixed quorums such as r=2,w=3,pw=1, or "strict" for r=w=pr=pw=2',
       parseQuorums,
     )
+    .option('--poor-ring', 'use three nodes, with two replicas of half the keys on one node')
     .option('--last-write-wins', 'set allow_mult=false, and report the writes that this loses')
     .option('--html <file>', 'write a report of the run, or of the first failing one')
     .addOption(new Option('--json', 'print the results as JSON').conflicts(['trace', 'logs']))

@@ -46,6 +46,7 @@ export interface NodeCluster {
   readonly timers: ClusterTimers
   /** Resolves the address of a node that is not a member. */
   readonly directory?: RingCluster['directory']
+  readonly chooseClaim?: RingCluster['chooseClaim']
   readonly isAlone?: RingCluster['isAlone'] | undefined
   /** Called when the cluster has removed this node: its process may end. */
   readonly onRemoved?: () => void

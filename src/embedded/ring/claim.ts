@@ -79,6 +79,9 @@ export interface Claim {
   readonly locations?: MemberLocations
 }
 
+/** A claim algorithm, like Riak's `choose_claim_fun`. It must leave its own result unchanged. */
+export type ChooseClaim = (request: Claim) => readonly string[]
+
 /** @returns the owners after a membership change, moving as few partitions as possible. */
 export function claim(request: Claim): readonly string[] {
   const { owners, members, down = [] } = request

@@ -15,7 +15,7 @@
  */
 
 import { compareText } from '../../common/text.ts'
-import { claim } from './claim.ts'
+import { claim, type ChooseClaim } from './claim.ts'
 import {
   tickClock,
   recordRingChange,
@@ -98,7 +98,7 @@ export function pruneStaged(state: RingState, staged: Staged): Staged {
 }
 
 /** @param state - every member must have seen it. */
-export function makePlan(state: RingState, staged: Staged): Plan {
+export function makePlan(state: RingState, staged: Staged, chooseClaim: ChooseClaim = claim): Plan {
   const joins = ringMembers(state, 'joining').map((node) => [node, { kind: 'join' }] as const)
   const changes = [...new Map<string, Change>([...joins, ...pruneStaged(state, staged)])].toSorted(
     ([a], [b]) => compareText(a, b),
@@ -106,17 +106,21 @@ export function makePlan(state: RingState, staged: Staged): Plan {
   const transitions: Transition[] = []
   if (changes.length === 0) return { changes, transitions }
   let before = state
-  let after = commitStaged(state, staged)
+  let after = commitStaged(state, staged, chooseClaim)
   while (!isSamePlan(before, after) && transitions.length < transitionsMax) {
     transitions.push({ before, after })
     before = futureState(after)
-    after = nextRing(before, chooseClaimant(before))
+    after = nextRing(before, chooseClaimant(before), chooseClaim)
   }
   return { changes, transitions }
 }
 
 /** The ring after a commit of the staged changes, joins included. */
-export function commitStaged(state: RingState, staged: Staged): RingState {
+export function commitStaged(
+  state: RingState,
+  staged: Staged,
+  chooseClaim: ChooseClaim = claim,
+): RingState {
   const { claimant } = state
   const possible = [...pruneStaged(state, staged)]
   const changed = possible.reduce((ring, [node, change]) => applyChange(ring, node, change), state)
@@ -127,7 +131,7 @@ export function commitStaged(state: RingState, staged: Staged): RingState {
   const replaced = possible.flatMap(([node, change]) =>
     change.kind === 'replace' ? [[node, change.by] as const] : [],
   )
-  return withOwners(joined, claimant, new Map(replaced))
+  return withOwners(joined, claimant, new Map(replaced), chooseClaim)
 }
 
 /** Compares statuses, owners and transfers: what the operator was shown. */
@@ -147,19 +151,23 @@ export function isSamePlan(a: RingState, b: RingState): boolean {
  *
  * @returns the same object if there is nothing to do.
  */
-function nextRing(state: RingState, self: string): RingState {
+function nextRing(state: RingState, self: string, chooseClaim: ChooseClaim): RingState {
   const claimed = withClaimant(state, self)
   if (claimed.claimant !== self) return claimed
-  const owned = withOwners(claimed, self, new Map())
+  const owned = withOwners(claimed, self, new Map(), chooseClaim)
   return ringMembers(owned, 'exiting')
     .filter((name) => name !== self)
     .reduce((ring, name) => withMember(ring, self, name, { status: 'invalid' }), owned)
 }
 
 /** Like `nextRing`, for a ring that every member has seen. */
-export function advanceRing(state: RingState, self: string): RingState {
+export function advanceRing(
+  state: RingState,
+  self: string,
+  chooseClaim: ChooseClaim = claim,
+): RingState {
   if (!isReady(state)) return state
-  const next = nextRing(state, self)
+  const next = nextRing(state, self, chooseClaim)
   return next === state ? state : recordRingChange(next, self)
 }
 
@@ -209,6 +217,7 @@ function withOwners(
   state: RingState,
   by: string,
   replaced: ReadonlyMap<string, string>,
+  chooseClaim: ChooseClaim,
 ): RingState {
   const isRemoved = (name: string): boolean => getMemberStatus(state, name) === 'invalid'
   const isAvailable = (name: string): boolean =>
@@ -221,7 +230,7 @@ function withOwners(
     ({ from, to, isComplete }) => !isComplete && isAvailable(from) && isAvailable(to),
   )
   if (transfers.length === 0 || owners.some(isRemoved)) {
-    const target = targetOwners(state, owners, transfers, replaced)
+    const target = targetOwners({ ...state, owners, transfers }, replaced, chooseClaim)
     for (const [id, owner] of owners.entries())
       if (isRemoved(owner)) owners[id] = target[id] ?? owner
     if (transfers.length === 0) transfers = transfersTo(state, owners, target)
@@ -234,10 +243,10 @@ function withOwners(
 /** The owners after all staged changes and transfers. */
 function targetOwners(
   state: RingState,
-  owners: readonly string[],
-  transfers: readonly Transfer[],
   replaced: ReadonlyMap<string, string>,
+  chooseClaim: ChooseClaim,
 ): readonly string[] {
+  const { owners, transfers } = state
   const members = ringMembers(state, 'valid')
   if (members.length === 0) return owners
   const moved = owners.map((owner) => replaced.get(owner) ?? owner)
@@ -247,7 +256,12 @@ function targetOwners(
       place === undefined ? [] : [[name, place] as const],
     ),
   )
-  return claim({ owners: moved, members, down: ringMembers(state, 'down'), locations: places })
+  return chooseClaim({
+    owners: moved,
+    members,
+    down: ringMembers(state, 'down'),
+    locations: places,
+  })
 }
 
 function transfersTo(

@@ -5,6 +5,7 @@
 
 import { z } from 'zod'
 import type { Clock, Random, Disk, Log } from '../../common/ports.ts'
+import type { ChooseClaim } from './claim.ts'
 import type { ClusterTimers } from './cluster-timers.ts'
 import { type PeerAddress, type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
 import { compareText } from '../../common/text.ts'
@@ -27,6 +28,8 @@ export interface RingManagerOptions {
 export interface RingCluster {
   readonly peers: Peers
   readonly timers: Pick<ClusterTimers, 'gossipMs' | 'claimantTickMs'>
+  /** Replaces the claim algorithm in the simulator. All members must use the same one. */
+  readonly chooseClaim?: ChooseClaim | undefined
   /** Resolves the address of a node that is not a member. */
   readonly directory?: ((name: string) => Promise<PeerAddress | undefined>) | undefined
   /** If true, an empty disk starts a new cluster, as in Riak. By default the node rejoins its former cluster. */

@@ -116,6 +116,7 @@ export class RingManager {
     this.#ring = toRing(state.ring)
     this.#staged = new StagedChanges({
       self: this.self,
+      chooseClaim: options.cluster?.chooseClaim,
       ring: () => this.#local,
       converged: () => this.#until(() => this.#isConverged()),
       change: (next) => this.#change(next),
@@ -123,9 +124,8 @@ export class RingManager {
   }
 
   async start(): Promise<void> {
-    const { cluster } = this.#options
-    if (cluster === undefined) return
-    const { peers, timers } = cluster
+    if (this.#options.cluster === undefined) return
+    const { peers, timers } = this.#options.cluster
     peers.handle(gossipService, (from, { kind, ring }) => {
       void this.#enqueue(() => this.#onGossip(from, kind, decodeRing(ring)))
     })
@@ -273,7 +273,7 @@ export class RingManager {
   /** Applies a change to the local ring, followed by any claimant step. */
   #change(next: (ring: RingState) => RingState): Promise<void> {
     return this.#enqueue(async () => {
-      const changed = advanceRing(next(this.#local), this.self)
+      const changed = advanceRing(next(this.#local), this.self, this.#options.cluster?.chooseClaim)
       if (changed !== this.#local) await this.#installRing(changed, 'all')
     })
   }
@@ -391,7 +391,8 @@ export class RingManager {
     const { state, change } = reconcile(this.#local, ring, this.self)
     if (change === 'none') return
     const isDown = getMemberStatus(state, this.self) === 'down'
-    const next = advanceRing(isDown ? rejoinRing(state, this.#local, this.self) : state, this.self)
+    const rejoined = isDown ? rejoinRing(state, this.#local, this.self) : state
+    const next = advanceRing(rejoined, this.self, this.#options.cluster?.chooseClaim)
     await this.#installRing(next, change === 'seen' && next === state ? 'claimant' : 'all')
   }
 

@@ -10,6 +10,7 @@
  * Source: basho/riak_core src/riak_core_claimant.erl.
  */
 
+import type { ChooseClaim } from './claim.ts'
 import {
   commitStaged,
   isSamePlan,
@@ -39,6 +40,7 @@ export type ClaimantError = StagingError | 'not-ready' | 'nothing-planned' | 'pl
 /** The claimant's access to the ring. */
 export interface RingAccess {
   readonly self: string
+  readonly chooseClaim?: ChooseClaim | undefined
   ring(): RingState
   /** Waits briefly for all members to agree on the ring. @returns false on timeout. */
   converged(): Promise<boolean>
@@ -88,8 +90,9 @@ export class StagedChanges {
   async #plan(): Promise<ClaimantResponse> {
     if (!(await this.#access.converged())) return reject('not-ready')
     const ring = this.#access.ring()
-    const plan = makePlan(ring, this.#staged)
-    if (plan.changes.length > 0) this.#planned = commitStaged(ring, this.#staged)
+    const plan = makePlan(ring, this.#staged, this.#access.chooseClaim)
+    if (plan.changes.length > 0)
+      this.#planned = commitStaged(ring, this.#staged, this.#access.chooseClaim)
     return { kind: 'planned', plan }
   }
 
@@ -100,7 +103,7 @@ export class StagedChanges {
     const { self } = this.#access
     const outcome = { isSame: false }
     await this.#access.change((ring) => {
-      const next = commitStaged(ring, this.#staged)
+      const next = commitStaged(ring, this.#staged, this.#access.chooseClaim)
       outcome.isSame = ring.claimant === self && isSamePlan(planned, next)
       return outcome.isSame ? recordRingChange(next, self) : ring
     })

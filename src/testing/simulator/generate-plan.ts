@@ -10,10 +10,14 @@ import { checkedAfterRestore, countClientHosts, type Plan, type Step } from './m
 import { varyPlan, withLongOutage } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
+import { poorRingNodes } from './world/poor-claim.ts'
 import { smallestRingSize } from './world/ring-size.ts'
 
 /** Overrides for what the seed would choose. */
-export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums' | 'scenario'> {
+export interface PlanOptions extends Pick<
+  Plan,
+  'lastWriteWins' | 'poorRing' | 'quorums' | 'scenario'
+> {
   readonly nodes?: number | undefined
   readonly servers?: number | undefined
   readonly workloads?: readonly string[] | undefined
@@ -168,7 +172,8 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     servers: choose.one([2, 2, 3]),
     workloads: [choose.one(candidates), choose.one(candidates), choose.one(candidates)],
   }
-  const { nodes = drawn.nodes, servers = drawn.servers, lastWriteWins, quorums } = options
+  const { servers = drawn.servers, lastWriteWins, poorRing, quorums } = options
+  const { nodes = poorRing === true ? poorRingNodes : drawn.nodes } = options
   const hosts = countClientHosts(servers)
   const { scenario, operations, duration } = options
   const chosen = operations ? ['scenario'] : [...new Set(options.workloads ?? drawn.workloads)]
@@ -223,6 +228,7 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     nodes,
     servers,
     ringSize: Math.max(choose.one([8, 8, 16]), smallestRingSize(nodes)),
+    poorRing,
     lastWriteWins,
     quorums,
     scenario,

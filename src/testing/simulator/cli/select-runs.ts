@@ -10,6 +10,7 @@ import { countClientHosts, planSchema, selectSteps, type Plan } from '../model/p
 import { loadScenario } from '../scenario-file.ts'
 import { faultGroups } from '../workloads/faults.ts'
 import { workloads } from '../workloads/registry.ts'
+import { poorRingNodes } from '../world/poor-claim.ts'
 
 export interface Selection extends PlanOptions {
   readonly seed?: number
@@ -90,7 +91,7 @@ function formatOptions(options: object): readonly string[] {
 }
 
 function formatArguments(seed: number, options: PlanOptions): readonly string[] {
-  const { scenario, nodes, servers, workloads, faults, duration, lastWriteWins } = options
+  const { scenario, nodes, servers, workloads, faults, duration, lastWriteWins, poorRing } = options
   const quorums = options.quorums && Object.entries(options.quorums).map((pair) => pair.join('='))
   const args = formatOptions({
     scenario,
@@ -102,7 +103,11 @@ function formatArguments(seed: number, options: PlanOptions): readonly string[] 
     duration,
     quorums,
   })
-  return lastWriteWins === true ? [...args, '--last-write-wins'] : args
+  return [
+    ...args,
+    ...(poorRing === true ? ['--poor-ring'] : []),
+    ...(lastWriteWins === true ? ['--last-write-wins'] : []),
+  ]
 }
 
 export function restrictRun(
@@ -123,11 +128,13 @@ export function restrictRun(
 
 /** @returns a function for each run, so that a long search does not hold all its plans in memory. */
 export async function selectRuns(selection: Selection): Promise<readonly (() => Run)[]> {
-  const { seed, seeds, from } = selection
+  const { seed, seeds, from, poorRing, nodes = poorRingNodes } = selection
   requireKnown('--workloads', selection.workloads, optionalWorkloads)
   requireKnown('--faults', selection.faults, Object.keys(faultGroups))
   if (from !== undefined && seeds === undefined)
     throw new CommandError('--from needs --seeds COUNT', 2)
+  if (poorRing === true && nodes !== poorRingNodes)
+    throw new CommandError(`--poor-ring needs ${poorRingNodes} nodes: omit --nodes`, 2)
   if (selection.plan !== undefined) {
     const runs = selection.plan.map(async (name) => {
       const run = restrictRun(

@@ -63,6 +63,7 @@ export const planSchema: z.ZodType<Plan> = z.object({
   nodes: z.int().min(1).max(32),
   servers: z.int().min(0).max(8),
   ringSize: z.literal([8, 16, 32, 64]),
+  poorRing: z.boolean().optional(),
   lastWriteWins: z.boolean().optional(),
   quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),
   variant: count.optional(),

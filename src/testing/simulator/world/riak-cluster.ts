@@ -16,6 +16,7 @@ import type { Disk } from '../../../common/ports.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import { inMemoryCodec } from './peer-codec.ts'
+import { poorClaim } from './poor-claim.ts'
 import { ReplicaLog } from './replica-log.ts'
 import type { Scheduler } from './scheduler.ts'
 import { isReplicated, mountDisk, ObservedDisk } from './storage.ts'
@@ -49,6 +50,7 @@ export interface ClusterOptions {
   readonly scheduler: Scheduler
   readonly network: Network
   readonly ringSize: number
+  readonly poorRing?: boolean | undefined
   readonly createHost: (name: string) => Host
 }
 
@@ -91,13 +93,14 @@ export class RiakCluster {
     const cookie = Buffer.from('simulator')
     const codec = this.#codec
     const peers = await openPeers({ ...ports, self: name, cookie, port: peerPort, timers, codec })
+    const chooseClaim = this.#options.poorRing === true ? poorClaim : undefined
     node.riak = await openRiakNode({
       ...ports,
       name,
       disk: mountDisk(node.disk, owner),
       ringSize: this.#options.ringSize,
       modules: blogTenant.modules({ name, sync: true }),
-      cluster: { peers, timers, onRemoved: () => this.#retire(node) },
+      cluster: { peers, timers, chooseClaim, onRemoved: () => this.#retire(node) },
     })
     await startPbListener({ ...ports, node: node.riak, port: pbPort })
   }

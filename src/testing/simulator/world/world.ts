@@ -23,6 +23,8 @@ export interface Topology {
   readonly nodes: number
   readonly servers: number
   readonly ringSize: number
+  /** While the cluster has three nodes, half of the preflists have two replicas on one node. */
+  readonly poorRing?: boolean | undefined
   /** Sets `allow_mult=false`, so that Riak keeps only the newest of several concurrent values. */
   readonly lastWriteWins?: boolean | undefined
   readonly quorums?: Quorums | undefined
@@ -52,6 +54,7 @@ export class World extends System<BlogServer> {
       scheduler: this.scheduler,
       network: this.network,
       ringSize: topology.ringSize,
+      poorRing: topology.poorRing,
       createHost: (name) => this.#createHost(name),
     })
   }
