@@ -4,8 +4,9 @@
  *     the coordinating node        rejects an unknown function immediately
  *     the node that owns the key   runs the map function, and fails if it lacks the module
  *
- * The quick check runs a job on a missing key through each address. The thorough check stores a probe post on each
- * member and compares the resulting rows, which reveals a different module version.
+ * The quick check runs a job on missing keys through each address. Any member can make that job fail, so a failure
+ * starts the thorough check. It stores a probe post on each member and compares the resulting rows, which also reveals a
+ * different module version.
  */
 
 import { nextClock } from '../../../../buckets/lattice.ts'
@@ -18,7 +19,8 @@ import { mapConcurrent } from '../../../common/async.ts'
 import { JobRefusedError, StoreError, type JobFailureReason } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
-import { withProbe, type CheckContext, createProbeLocation } from './check.ts'
+import type { ReachableNode } from './probe-nodes.ts'
+import { withProbe, type CheckContext, createProbeLocation, probeBucket } from './check.ts'
 import { isOutageError } from './outage.ts'
 import type { Location } from '../../../common/location.ts'
 import {
@@ -41,72 +43,86 @@ export type JobResult =
 /** The results at one member. */
 export interface JobFacts {
   readonly node: string
+  /** Whether the member coordinated the job. If it did not reject it, it has the module. */
+  readonly isCoordinator?: boolean
   readonly erlang: JobResult
   /** Only tried if Erlang does not work. */
   readonly javascript: JobResult | undefined
 }
 
-/** A key for a job, and the connection to use. */
+/** The node to test, and the coordinator of its job. */
 interface Target {
   readonly node: string
-  readonly via: RiakKv
+  readonly via: ReachableNode
+}
+
+interface MemberTarget extends Target {
+  /** A key whose first replica is on the node. */
   readonly at: Location
 }
 
+const bucket = { type: postBucket.type, bucket: probeBucket }
+
+/** Enough keys to reach every member of a small cluster, including those that RIAK_NODES does not list. */
+const missingKeys = Array.from({ length: limits.ringFirstKeys }, (_, index) => `missing/${index}`)
+
 export async function checkJobs(context: CheckContext): Promise<Findings> {
-  return assessJobs(await (context.isThorough ? probeMembers(context) : probeAddresses(context)))
+  const coordinators = await probeCoordinators(context)
+  const rejecting = coordinators.filter(
+    ({ erlang }) => erlang.kind === 'refused' && erlang.reason !== 'failed',
+  )
+  const accepting = coordinators.filter((facts) => !rejecting.includes(facts))
+  if (!context.isThorough && accepting.every(({ erlang }) => erlang.kind === 'runs'))
+    return assessJobs(coordinators)
+  const via = context.reachable.find(({ node }) => node === (accepting[0] ?? rejecting[0])?.node)
+  const members = via === undefined ? [] : await probeMembers(context, via)
+  if (members.length === 0) return assessJobs(coordinators)
+  // A joining node coordinates jobs before it owns a partition.
+  const idle = rejecting.filter(({ node }) => !members.some((member) => member.node === node))
+  return assessJobs([...members, ...idle])
 }
 
-const { type } = postBucket
-
-function listAddressTargets({ reachable, random }: CheckContext): readonly Target[] {
-  return reachable.map(({ node, riak }) => ({
-    node,
-    via: riak,
-    at: createProbeLocation(type, 'job', random),
-  }))
-}
-
-function probeAddresses(context: CheckContext): Promise<readonly JobFacts[]> {
+function probeCoordinators({ reachable }: CheckContext): Promise<readonly JobFacts[]> {
   const isExpected = (rows: readonly unknown[]): boolean => parsePostRows(rows).unknown.length === 0
   return Promise.all(
-    listAddressTargets(context).map((target) => probeLanguages(target, isExpected)),
+    reachable.map((via) => probeLanguages({ node: via.node, via }, missingKeys, isExpected)),
   )
 }
 
-async function probeMembers(context: CheckContext): Promise<readonly JobFacts[]> {
-  const targets = await findMemberTargets(context)
+/** @param coordinator - for the members that RIAK_NODES does not list. */
+async function probeMembers(
+  context: CheckContext,
+  coordinator: ReachableNode,
+): Promise<readonly JobFacts[]> {
+  const targets = await findMemberTargets(context, coordinator)
   const bytes = samplePost(context.clock.nowMs())
   return mapConcurrent(targets, limits.storeConcurrency, (target) => {
-    const { at } = target
+    const { at, via } = target
     const values = [{ value: bytes, isTombstone: false }]
     const expected = serialiseRows(ringpostModule.map.map_posts({ ...at, values }))
-    return withProbe(target.via, at, async () => {
-      await target.via.put(at, { value: bytes, contentType: 'application/json' }, { w: 'all' })
-      return probeLanguages(target, (rows) => serialiseRows(rows) === expected)
+    return withProbe(via.riak, at, async () => {
+      await via.riak.put(at, { value: bytes, contentType: 'application/json' }, { w: 'all' })
+      return probeLanguages(target, [at.key], (rows) => serialiseRows(rows) === expected)
     })
   })
 }
 
-/**
- * For each live member, finds a key whose first replica it owns. Uses the member's own connection if it is in
- * RIAK_NODES.
- */
-async function findMemberTargets(context: CheckContext): Promise<readonly Target[]> {
-  const { reachable, random } = context
-  const targets = new Map<string, Target>()
-  const [any] = reachable
-  if (any === undefined) return []
+/** Finds a key for each live member. */
+async function findMemberTargets(
+  { reachable, random }: CheckContext,
+  coordinator: ReachableNode,
+): Promise<readonly MemberTarget[]> {
+  const targets = new Map<string, MemberTarget>()
   for (let tried = 0; tried < limits.checkKeysTried; tried++) {
-    const at = createProbeLocation(type, 'job', random)
-    const [first] = await any.riak.preflist(at).catch(() => [])
+    const at = createProbeLocation(bucket.type, 'job', random)
+    const [first] = await coordinator.riak.preflist(at).catch(() => [])
     if (first === undefined || targets.has(first.node)) continue
     const known = reachable.find(({ node }) => node === first.node)
     // If the owner is down, another node would run the job.
-    if (known === undefined && !(await isUp(any.riak, at))) continue
-    targets.set(first.node, { node: first.node, via: (known ?? any).riak, at })
+    if (known === undefined && !(await isUp(coordinator.riak, at))) continue
+    targets.set(first.node, { node: first.node, via: known ?? coordinator, at })
   }
-  return targets.size > 0 ? [...targets.values()] : listAddressTargets(context)
+  return [...targets.values()]
 }
 
 /** Whether all owners of a key are up. */
@@ -118,23 +134,25 @@ function isUp(riak: RiakKv, at: Location): Promise<boolean> {
 }
 
 async function probeLanguages(
-  target: Target,
+  { node, via }: Target,
+  keys: readonly string[],
   isExpected: (rows: readonly unknown[]) => boolean,
 ): Promise<JobFacts> {
-  const erlang = await runJob(target, 'erlang', isExpected)
+  const erlang = await runJob(via.riak, keys, 'erlang', isExpected)
   const javascript =
-    erlang.kind === 'runs' ? undefined : await runJob(target, 'javascript', isExpected)
-  return { node: target.node, erlang, javascript }
+    erlang.kind === 'runs' ? undefined : await runJob(via.riak, keys, 'javascript', isExpected)
+  return { node, isCoordinator: via.node === node, erlang, javascript }
 }
 
 async function runJob(
-  { via, at: { key, ...bucket } }: Target,
+  riak: RiakKv,
+  keys: readonly string[],
   language: JobLanguage,
   isExpected: (rows: readonly unknown[]) => boolean,
 ): Promise<JobResult> {
   try {
-    const rows = await via.mapReduce({
-      inputs: jobInputs(bucket, [key]),
+    const rows = await riak.mapReduce({
+      inputs: jobInputs(bucket, keys),
       query: jobPhases(language, 'map_posts', bucket),
       timeoutMs: limits.riakTimeoutMsDefault,
     })
@@ -221,27 +239,34 @@ export function assessJobs(facts: readonly JobFacts[]): Findings {
 
 /** Members without the module, or on which it fails. */
 function assessMissingModule(
-  lacking: readonly JobFacts[],
+  failing: readonly JobFacts[],
   erlang: readonly string[],
   facts: readonly JobFacts[],
 ): Finding {
-  const names = formatNames(lacking.map(({ node }) => node))
-  if (erlang.length > 0) {
-    const failed = lacking.find((member) => isRejected(member.erlang, 'failed'))
-    const detail = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
+  // During a transfer, a node that has the module forwards a partition's jobs to the next owner.
+  const installed = failing.filter(
+    (member) => member.isCoordinator === true && isRejected(member.erlang, 'failed'),
+  )
+  const lacking = failing.filter((member) => !installed.includes(member))
+  const failed = failing.find((member) => isRejected(member.erlang, 'failed'))
+  const detail = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
+  const having = [...erlang, ...installed.map(({ node }) => node)]
+  if (having.length > 0) {
     return wrong(
-      `${ringpostModuleName} runs on ${formatNames(erlang)}, but not on ${names}${detail}: jobs on keys stored there fail, and the objects are read one by one`,
+      lacking.length > 0
+        ? `${ringpostModuleName} runs on ${formatNames(having)}, but not on ${formatNames(lacking.map(({ node }) => node))}${detail}: jobs on keys stored there fail, and the objects are read one by one`
+        : `index jobs fail${detail}, although ${ringpostModuleName} is installed on ${formatNames(having)}: a joining node may lack it`,
       installAdvice,
     )
   }
   if (facts.every((member) => member.javascript?.kind === 'runs')) {
     return ok('index jobs run in JavaScript (Riak 2.x): nothing needs to be installed')
   }
-  const failing = facts.find(
+  const crashing = facts.find(
     (member) => isRejected(member.erlang, 'failed') && member.javascript?.kind !== 'runs',
   )
-  if (failing !== undefined) {
-    const message = `index jobs fail on ${failing.node}: ${toSingleLine(getErrorMessage(failing.erlang))}`
+  if (crashing !== undefined) {
+    const message = `index jobs fail on ${crashing.node}: ${toSingleLine(getErrorMessage(crashing.erlang))}`
     return wrong(message, installAdvice)
   }
   return note(

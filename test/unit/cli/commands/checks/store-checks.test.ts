@@ -210,6 +210,14 @@ describe('assessJobs', () => {
     expect(crashing?.what).toContain('phase 0: undef')
   })
 
+  test('does not report a missing module on a node that accepted a job which then failed', () => {
+    const forwarding = { ...jobFacts('a', broken, noJavascript), isCoordinator: true }
+    const [withLacking] = assessJobs([forwarding, jobFacts('b', broken, noJavascript)])
+    expect(withLacking?.what).toContain('runs on a, but not on b ')
+    const [alone] = assessJobs([forwarding, jobFacts('b', runs)])
+    expect(alone?.what).toContain('is installed on b and a: a joining node may lack it')
+  })
+
   test('reports a module with unexpected output as a different version', () => {
     expect(
       assessJobs([jobFacts('a', runs), jobFacts('b', { kind: 'differs' }, runs)]),
