@@ -17,6 +17,7 @@ import { openClusterNode } from '../support/cluster-node.ts'
 import { openHttpNode } from '../support/http-node.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
 import { freePort, until } from '../support/program.ts'
+import { fakeRing, onRing, threeNodeOwners } from '../support/fake-ring.ts'
 import { fakeClock } from '../support/fake-clock.ts'
 import { connect, stub, timed } from '../support/riak-client.ts'
 import { bitcask, openRiak, openRiakLike, securityOn } from '../support/stub-riak-versions.ts'
@@ -117,7 +118,7 @@ describe('doctor', () => {
         what: expect.stringContaining(
           `node ${deadAddress} is unreachable: connect ECONNREFUSED`,
         ) as string,
-        advice: expect.stringContaining('riak start') as string,
+        advice: expect.stringContaining('systemctl start riak') as string,
       },
     ])
     expect(filterByCheck(findings, 'bucket-types')).toMatchObject([{ state: 'ok' }])
@@ -221,6 +222,44 @@ describe('doctor', () => {
         advice: expect.stringContaining('/types/posts/buckets/blog/props') as string,
       },
     ])
+  })
+
+  test('notes pw and node_confirms on a type or bucket, with the commands that remove them', async () => {
+    const props = { posts: { pw: 1 }, comments: { pw: 1 }, media: { node_confirms: 2 } }
+    const store = await open([await openClusterNode({ props })])
+    await store.riak.setBucketProps({ type: 'slugs', bucket: 'blog' }, { pw: 'quorum' })
+    const reported = filterByCheck(await runChecks(store), 'write-quorums').map(
+      ({ state, what, advice }) => `${state} ${what} > ${advice ?? ''}`,
+    )
+    expect(reported.sort()).toEqual([
+      expect.stringMatching(
+        /^note node_confirms is 2 for media:.*update media .*"node_confirms":0/,
+      ),
+      expect.stringMatching(
+        /^note pw is 1 for posts and comments:.*update posts .*"pw":0.*\n.*update comments/,
+      ),
+      expect.stringMatching(/^note pw is quorum for slugs:.*DELETE .*slugs\/buckets\/blog\/props/),
+    ])
+  })
+
+  test('notes a poor ring without reporting an error', async () => {
+    const store = await open([await openClusterNode()])
+    const riak = onRing(store.riak, fakeRing(64, threeNodeOwners.v2))
+    expect(filterByCheck(await runChecks({ ...store, riak }), 'ring')).toMatchObject([
+      {
+        state: 'note',
+        what: expect.stringContaining('32 of 64 preflists') as string,
+        advice: expect.stringMatching(/choose_claim_v4.*moves most partitions/s) as string,
+      },
+    ])
+  })
+
+  test('does not advise joining a node through RIAK_ADMIN, which reaches another node', async () => {
+    const store = await open([await openClusterNode(), await openClusterNode({ name: 'riak@new' })])
+    const findings = await runChecks({ ...store, riakAdmin: 'ssh riak1 riak admin' }, 'quick')
+    const [finding] = filterByCheck(findings, 'cluster')
+    expect(finding?.advice).toContain('riak admin cluster join riak@10.0.0.1')
+    expect(finding?.advice).not.toContain('ssh')
   })
 
   test('reports a backend without secondary indexes once and skips dependent checks', async () => {

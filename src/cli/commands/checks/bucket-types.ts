@@ -123,7 +123,7 @@ function describeFault(
   if (fault.kind === 'bucket') {
     return wrong(
       `bucket ${fault.bucket} of type ${type} overrides a property: ${mismatch}`,
-      `reset it with: curl -X DELETE http://<node>:8098/types/${type}/buckets/${fault.bucket}/props`,
+      adviseBucketReset(type, fault.bucket),
     )
   }
   const message = `bucket type ${type}: ${mismatch}`
@@ -135,6 +135,10 @@ function describeFault(
   }
   const props = JSON.stringify({ props: { [property]: expected } })
   return wrong(message, `${admin} bucket-type update ${type} '${props}'`)
+}
+
+export function adviseBucketReset(type: string, bucket: string): string {
+  return `reset it with: curl -X DELETE http://<node>:8098/types/${type}/buckets/${bucket}/props`
 }
 
 const syncedTypes = bucketTypes.flatMap(({ type, props }) =>
@@ -157,7 +161,7 @@ export async function checkSyncOnWrite({
 }
 
 const syncConfigAdvice =
-  'in riak.conf of each node, then restart it: leveldb.sync_on_write = on (leveled: leveled.sync_strategy = riak_sync)'
+  'in riak.conf of each node, then restart them one at a time: leveldb.sync_on_write = on (leveled: leveled.sync_strategy = riak_sync)'
 
 /**
  * @param facts - how many replicas of each type are synced (`one`, `all`, or `backend` for none), or why that is

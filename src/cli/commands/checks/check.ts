@@ -44,6 +44,8 @@ export interface CheckContext extends StoreToExamine {
   readonly isFullScan: boolean
   /** The command for Riak's own tool: `riak admin`, `riak-admin` (2.x), or RIAK_ADMIN. */
   readonly admin: string
+  /** For advice that must run on a particular node. RIAK_ADMIN may reach another one, or one that is down. */
+  readonly localAdmin: string
 }
 
 export interface Check {

@@ -8,8 +8,7 @@
  * A report is cached for a few seconds, because building it opens new connections.
  */
 
-import { ignoreStoreError, StoreError } from '../../../common/errors.ts'
-import { limits } from '../../../common/limits.ts'
+import { ignoreStoreError } from '../../../common/errors.ts'
 import type {
   ClusterReport,
   ReportedNodeStats,
@@ -18,19 +17,15 @@ import type {
 } from '../../../web/http/app.tsx'
 import type { ServerIdentity } from '../../../store/blog/blog.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
-import { mapConcurrent } from '../../../common/async.ts'
-import { RingView } from '../../../store/ring/ring-view.ts'
 import type { NodeFacts } from './probe-nodes.ts'
 import { fetchStats } from './riak-stats.ts'
 import { runTransfersCommand } from './transfers-command.ts'
 import { parseHandoff } from './handoff.ts'
-import { hasNoPreflists } from './cluster.ts'
+import { findPartitionOwners } from './ring-placement.ts'
 import { chooseAdminCommand, examineStore } from './examine-store.ts'
 import type { StoreToExamine } from './check.ts'
 import type { Finding, Findings } from './finding.ts'
 
-/** How many batches of `ringKeysMax` keys to sample. This covers a ring of 256 partitions. */
-const ringSampleRounds = 12
 /** How long a report is cached. */
 export const clusterReportMs = 5_000
 
@@ -104,28 +99,6 @@ async function buildReport(
       }),
     ),
     admin: chooseAdminCommand(store.riakAdmin, nodes),
-  }
-}
-
-/** Samples preflists until every partition's owner is known, for at most `ringSampleRounds` rounds. */
-async function findPartitionOwners(
-  riak: RiakKv,
-  site: string,
-): Promise<readonly (string | undefined)[]> {
-  const view = new RingView()
-  try {
-    for (let round = 0; round < ringSampleRounds; round++) {
-      const keys = view.nextKeys(limits.ringKeysMax)
-      const preflists = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
-        riak.preflist({ type: 'default', bucket: site, key }),
-      )
-      for (const [index, key] of keys.entries()) view.recordOwners(key, preflists[index] ?? [])
-      if (round > 0 && !view.owners().includes(undefined)) break
-    }
-    return view.owners()
-  } catch (error) {
-    if (!(error instanceof StoreError)) throw error
-    return hasNoPreflists(error) ? [] : view.owners()
   }
 }
 

@@ -38,7 +38,7 @@ import {
   type Finding,
   type Findings,
 } from './finding.ts'
-import { adviseLabRestart } from './nodes.ts'
+import { adviseLabRestart, startAdvice } from './nodes.ts'
 
 /** The owners of a key, and whether all of them are up. */
 export interface KeyProbe {
@@ -74,6 +74,7 @@ interface ClusterObservations {
   readonly unreachable: readonly string[]
   /** Whether two addresses whose nodes have the same name lead to the same node. */
   readonly isOne: (a: string, b: string) => boolean
+  /** Riak's tool as it is run on a node, never RIAK_ADMIN. */
   readonly admin: string
 }
 
@@ -84,7 +85,7 @@ export async function checkCluster({
   reachable,
   nodes,
   isEmbedded,
-  admin,
+  localAdmin,
   random,
   site,
 }: CheckContext): Promise<Findings> {
@@ -100,7 +101,7 @@ export async function checkCluster({
     facts,
     unreachable: silent,
     isOne: (a, b) => aliases.has(`${a} ${b}`),
-    admin,
+    admin: localAdmin,
   })
 }
 
@@ -304,7 +305,7 @@ function assessIdleNodes(facts: readonly ClusterFacts[], admin: string): Finding
     .map(({ node, address }) =>
       note(
         `${node} (${address}) owns no partition`,
-        `for a joining node, run ${admin} cluster plan, then ${admin} cluster commit. A leaving node stops automatically`,
+        `for a joining node, run ${admin} cluster plan, then ${admin} cluster commit, on any member. A leaving node stops automatically`,
       ),
     )
 }
@@ -353,7 +354,7 @@ function assessDownNodes(
       adviseLabRestart(all) ??
       (isHung
         ? 'run riak ping on that machine, and restart the node if that fails'
-        : `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid)`)
+        : `${startAdvice}; on another node, ${admin} cluster status shows it as down! (member-status lists even a dead node as valid)`)
     cause = isHung
       ? wrong(hung, `${restart}; ${hungEffect}`)
       : wrong(
@@ -394,35 +395,38 @@ function findForeignNodes(facts: readonly ClusterFacts[], admin: string) {
   const ours = facts.filter((_, at) => verdicts[at] === undefined)
   const members = [...new Set(ours.flatMap((view) => ringMembers(toRingReport(view))))].sort()
   const strangers = facts.filter((_, at) => verdicts[at] !== undefined)
-  return { ours, strangers: strangers.map((view) => reportForeignNode(view, members, admin)) }
+  return { ours, strangers: strangers.map((view) => reportForeignNode(view, members, ours, admin)) }
 }
 
 function reportForeignNode(
   facts: ClusterFacts,
   members: readonly string[],
+  ours: readonly ClusterFacts[],
   admin: string,
 ): Finding {
   const { node, address, lacks = [] } = facts
   const peers = ringMembers(toRingReport(facts))
   const label = `${node} (${address})`
   const exclusionNote = `the blog sends ${node} no requests`
-  const [member = 'another node'] = members.filter((name) => name !== node)
+  // The other members may be down, or have been wiped too.
+  const target = ours.find((view) => view.node !== node && members.includes(view.node))
+  const join = `${admin} cluster join ${target?.node ?? 'MEMBER'}`
   if (peers.length > 0 && !peers.some((name) => name !== node)) {
     if (members.includes(node)) {
       return wrong(
         `${label} is a cluster of its own, though ${formatNames(members)} count it as a member: its disk was wiped, or restored from before it joined; ${exclusionNote}, and the cluster runs without it`,
-        `on it: ${admin} cluster join ${member}, then follow "A node that comes back empty" in cluster/README.md; do not wipe or replace it first: data that other clients stored there has no other replica`,
+        `on ${node}: ${join}, then the remaining steps of "A node that comes back empty" in cluster/README.md; do not wipe or replace it first: data that other clients stored there has no other replica`,
       )
     }
     return wrong(
       `${label} and ${formatNames(members)} belong to different clusters: they were never joined and share no data; ${exclusionNote}`,
-      `if it is empty, run on it: ${admin} cluster join ${member}, then follow "The first time" in cluster/README.md; otherwise remove it from RIAK_NODES`,
+      `if ${node} is empty, follow "${ours.some(({ hasData }) => hasData) ? 'Grow from three nodes to five' : 'The first time'}" in cluster/README.md, where its join command is ${join}; otherwise remove it from RIAK_NODES`,
     )
   }
   if (lacks.length > 0 && peers.some((name) => members.includes(name))) {
     return wrong(
       `${label} has lost its bucket types (${formatNames(lacks)}), which the others have; ${exclusionNote}`,
-      `it should receive them by gossip within a minute; otherwise run ${admin} bucket-type list and riak restart on it`,
+      `it should receive them by gossip within a minute; otherwise run ${admin} bucket-type list on ${node}, and restart that node`,
     )
   }
   return wrong(

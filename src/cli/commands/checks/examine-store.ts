@@ -36,6 +36,8 @@ import {
   type Findings,
 } from './finding.ts'
 import { isOutageError, summariseOutage } from './outage.ts'
+import { checkRingPlacement } from './ring-placement.ts'
+import { checkWriteQuorums } from './write-quorums.ts'
 import { checkRestore } from './restore.ts'
 import { openStateFile } from '../../../assembly/startup/state-file.ts'
 
@@ -56,7 +58,9 @@ const nodeChecks: readonly Check[] = [
   { name: 'clocks', isQuick: true, run: checkClocks },
 ]
 const storeChecks: readonly Check[] = [
+  { name: 'ring', isQuick: false, run: checkRingPlacement },
   { name: 'bucket-types', isQuick: true, run: checkBucketTypes },
+  { name: 'write-quorums', isQuick: false, run: checkWriteQuorums },
   { name: 'synced-writes', isQuick: true, run: checkSyncOnWrite },
   { name: 'dotted-versions', isQuick: false, run: checkDvv },
   { name: 'secondary-indexes', isQuick: true, run: checkIndexes },
@@ -152,6 +156,7 @@ export async function examineStore(
       isThorough: depth !== 'quick',
       isFullScan: depth === 'whole',
       admin: chooseAdminCommand(store.riakAdmin, nodes),
+      localAdmin: chooseAdminCommand(undefined, nodes),
     }
     const isSelected = (check: Check): boolean => check.isQuick || context.isThorough
     await runChecks(nodeChecks.filter(isSelected), context, collect)
@@ -244,6 +249,7 @@ const adviceByCode: Partial<Record<StoreErrorCode, string>> = {
 
 function adviceFor({ code, message }: StoreError): string {
   const setting = enablingSetting(message)
-  if (setting !== undefined) return `${setting} in riak.conf of every node, then restart it`
+  if (setting !== undefined)
+    return `${setting} in riak.conf of every node, then restart them one at a time`
   return adviceByCode[code] ?? 'see the node findings'
 }

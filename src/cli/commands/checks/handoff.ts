@@ -27,7 +27,7 @@ export async function checkHandoff(
   const { isEmbedded, transfersCommand, clock, admin } = context
   if (isEmbedded) return []
   if (transfersCommand === undefined) {
-    const advice = `run ${admin} transfers on a node, or set RIAK_TRANSFERS_COMMAND (see cluster/monitoring.md)`
+    const advice = `run ${admin} transfers, or set RIAK_TRANSFERS_COMMAND (see cluster/monitoring.md)`
     return [note('handoff status is unknown: Riak does not report it to clients', advice)]
   }
   const handoff = parseHandoff(await runTransfersCommand(transfersCommand, clock))

@@ -16,6 +16,10 @@ import {
   type Findings,
 } from './finding.ts'
 
+/** A node that starts on an empty disk forms a cluster of its own. */
+export const startAdvice =
+  'start Riak on that machine (systemctl start riak), unless its disk is empty or new (see "A node is down" in cluster/README.md)'
+
 export function assessNodes(
   nodes: readonly NodeFacts[],
   context: Pick<CheckContext, 'isEmbedded' | 'admin'>,
@@ -53,8 +57,8 @@ function reportUnreachable(
   if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
     const message = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
     const advice =
-      'set RIAK_USER and its credentials (docs/cluster.md), or disable security from any ' +
-      `node: ${admin} security disable`
+      'set RIAK_USER and its credentials (docs/cluster.md), or disable security: ' +
+      `${admin} security disable`
     return { check: 'security', ...wrong(message, advice) }
   }
   const reason = extractReason(error, address)
@@ -103,7 +107,7 @@ function adviceFor(reason: string, address: string, labAdvice: string | undefine
   if (/ECONNREFUSED/.test(reason)) {
     return (
       labAdvice ??
-      'nothing is listening: run riak ping and riak start on that machine; if it has left the cluster, remove ' +
+      `nothing is listening: ${startAdvice}; if it has left the cluster, remove ` +
         `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
     )
   }

@@ -126,7 +126,7 @@ export function assessIndexes(facts: IndexFacts): Findings {
           : `the storage backend of ${formatNames(failedTypes)} has no secondary indexes: multi_backend?`,
         'set storage_backend = leveled (3.x) or leveldb in riak.conf on every node. Existing data is not converted:\n' +
           'on an empty cluster, stop, reconfigure and start each node; otherwise replace the nodes one at a time\n' +
-          '(cluster/README.md, replacing a node)',
+          '("Replace a node" in cluster/README.md)',
       ),
     ]
   }

@@ -40,7 +40,10 @@ describe('assessNodes', () => {
   })
 
   test.each([
-    ['connect ECONNREFUSED 10.0.0.3:8087', /nothing is listening.*riak start/],
+    [
+      'connect ECONNREFUSED 10.0.0.3:8087',
+      /nothing is listening.*systemctl start riak.*unless its disk is empty/,
+    ],
     ['getaddrinfo ENOTFOUND riak3', /correct RIAK_NODES or DNS/],
     ['connect EHOSTUNREACH 10.0.0.3:8087', /is it up, and is there a route/],
     ['it speaks HTTP or something else, not Protocol Buffers', /listener.protobuf.internal/],
@@ -183,10 +186,19 @@ describe('assessCluster', () => {
         what: expect.stringMatching(
           /^b \(b:8087\) is a cluster of its own, though a, b and c count it as a member/,
         ) as string,
-        advice: expect.stringMatching(/^on it: riak admin cluster join a,/) as string,
+        advice: expect.stringMatching(/^on b: riak admin cluster join a,/) as string,
       },
     ])
     expect(JSON.stringify(findings)).not.toMatch(/cluster (?:plan|commit)|no partition/)
+  })
+
+  test('advises a wiped node to join a member that is neither down nor wiped', () => {
+    const seen = [degradedKey('a', 'b', 'c'), degradedKey('c', 'd', 'e')]
+    const wiped = ['b', 'c'].map((node) => seenBy(node, healthyKey(node)))
+    const facts = [...wiped, seenBy('d', ...seen), seenBy('e', ...seen)]
+    const [first, second] = cluster(facts, { unreachable: ['a:8087'] })
+    expect(first?.advice).toContain('on b: riak admin cluster join d,')
+    expect(second?.advice).toContain('on c: riak admin cluster join d,')
   })
 
   test('reports a foreign node, and a node that lost its bucket types', () => {

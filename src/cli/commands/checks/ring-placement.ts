@@ -1,0 +1,76 @@
+/** Checks that the ring places the replicas of a key on distinct nodes, as far as the number of nodes allows. */
+
+import { mapConcurrent } from '../../../common/async.ts'
+import { StoreError } from '../../../common/errors.ts'
+import { groupBy } from '../../../common/group-by.ts'
+import { limits } from '../../../common/limits.ts'
+import type { RiakKv } from '../../../riak/riak-kv.ts'
+import { RingView } from '../../../store/ring/ring-view.ts'
+import type { CheckContext } from './check.ts'
+import { hasNoPreflists } from './cluster.ts'
+import { note, ok, type Findings } from './finding.ts'
+
+const replicas = 3
+/** Three nodes cannot divide a power of two evenly, so two preflists at the end of their best ring repeat a node. */
+const unavoidablePreflists = 2
+/** Below this share of the preflists, a better ring is not worth the transfers. */
+const poorShareMin = 1 / 8
+/** If the nodes' partition counts differ by more, transfers are still in progress. */
+const imbalanceMax = 2
+/** How many batches of `ringKeysMax` keys to sample. This covers a ring of 256 partitions. */
+const ringSampleRounds = 12
+
+export async function checkRingPlacement({
+  riak,
+  site,
+  isEmbedded,
+}: CheckContext): Promise<Findings> {
+  return isEmbedded ? [] : assessRingPlacement(await findPartitionOwners(riak, site))
+}
+
+/** @param owners - of each partition, if known. */
+export function assessRingPlacement(owners: readonly (string | undefined)[]): Findings {
+  const known = owners.filter((owner) => owner !== undefined)
+  const counts = [...groupBy(known, (owner) => owner).values()].map(({ length }) => length)
+  const imbalance = Math.max(...counts) - Math.min(...counts) - (owners.length - known.length)
+  if (counts.length < replicas || imbalance > imbalanceMax) return []
+  const wrapped = [...owners, ...owners]
+  const preflists = owners
+    .map((_, first) => wrapped.slice(first, first + replicas))
+    .filter((preflist) => !preflist.includes(undefined))
+  if (preflists.length === 0) return []
+  const total = preflists.length
+  const repeating = preflists.filter((preflist) => new Set(preflist).size < replicas).length
+  if (repeating <= unavoidablePreflists || repeating < poorShareMin * total) {
+    return [ok(`ring: ${total - repeating} of ${total} preflists are on three distinct nodes`)]
+  }
+  return [
+    note(
+      `ring: ${repeating} of ${total} preflists have two replicas on one node: one disk can acknowledge their writes, and while that node is down, their missing pages return 503 instead of 404`,
+      'follow "Improve the ring" in cluster/README.md: it reassigns the partitions with choose_claim_v4 (Riak 3.0.16, or 3.2.1 and later). On three nodes of any version, adding a fourth also works\n' +
+        'this moves most partitions: back up first, and start when traffic is low, all nodes are up and no transfers are pending',
+    ),
+  ]
+}
+
+/** Samples preflists until every partition's owner is known, for at most `ringSampleRounds` rounds. */
+export async function findPartitionOwners(
+  riak: RiakKv,
+  site: string,
+): Promise<readonly (string | undefined)[]> {
+  const view = new RingView()
+  try {
+    for (let round = 0; round < ringSampleRounds; round++) {
+      const keys = view.nextKeys(limits.ringKeysMax)
+      const preflists = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
+        riak.preflist({ type: 'default', bucket: site, key }),
+      )
+      for (const [index, key] of keys.entries()) view.recordOwners(key, preflists[index] ?? [])
+      if (round > 0 && !view.owners().includes(undefined)) break
+    }
+    return view.owners()
+  } catch (error) {
+    if (!(error instanceof StoreError)) throw error
+    return hasNoPreflists(error) ? [] : view.owners()
+  }
+}
