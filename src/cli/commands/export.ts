@@ -1,7 +1,7 @@
 /** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
 
 import { pluralise } from '../../common/text.ts'
-import { exportTo, outageGap } from '../../import-export/export/export-to.ts'
+import { exportTo, lacksOnlyDownNode, outageGap } from '../../import-export/export/export-to.ts'
 import type { Layout, Manifest } from '../../import-export/export/format.ts'
 import { DestinationInUseError } from '../../import-export/export/workspace.ts'
 import { diskFull, StoreError, systemCode } from '../../common/errors.ts'
@@ -22,6 +22,7 @@ export interface ExportFlags {
   readonly format: Layout
   readonly withoutAddresses?: boolean
   readonly replace?: boolean
+  readonly allowNodeDown?: boolean
   /** The Ringpost version. */
   readonly version: string
 }
@@ -37,7 +38,7 @@ export async function runExport(
 ): Promise<void> {
   const store = await openCommandStore(request)
   const result = await writeExport(request, store, destination, flags).finally(() => store.close())
-  printSummary(destination, result, request.terminal)
+  printSummary(destination, result, flags, request.terminal)
 }
 
 interface ExportResult {
@@ -50,7 +51,13 @@ async function writeExport(
   { environment, machine, terminal }: StoreRequest,
   { blog, isShared }: CommandStore,
   destination: string,
-  { format, withoutAddresses = false, replace = false, version }: ExportFlags,
+  {
+    format,
+    withoutAddresses = false,
+    replace = false,
+    allowNodeDown = false,
+    version,
+  }: ExportFlags,
 ): Promise<ExportResult> {
   const progress = showProgress(terminal, machine.clock, 'posts')
   let posts = 0
@@ -66,6 +73,7 @@ async function writeExport(
   const manifest = await exportTo(destination, {
     layout: format,
     replace,
+    allowNodeDown,
     addresses: !withoutAddresses,
     program: version,
     blog,
@@ -113,6 +121,7 @@ function toCommandError(destination: string, error: unknown): unknown {
 function printSummary(
   destination: string,
   { manifest, posts }: ExportResult,
+  { allowNodeDown = false }: ExportFlags,
   terminal: Terminal,
 ): void {
   const { revisions, comments, media } = manifest.counts
@@ -122,10 +131,21 @@ function printSummary(
       `${pluralise(comments, 'comment')}, ${pluralise(media, 'file')} of media`,
   )
   if (manifest.complete) return
+  if (lacksOnlyDownNode(manifest)) {
+    terminal.printStderr(
+      `the export in ${destination} can be imported, but is marked as incomplete because ${manifest.downNode} is down. ` +
+        'Keep your last complete export too',
+    )
+    return
+  }
   if (manifest.gaps.every((gap) => gap === outageGap)) {
+    const flagAdvice = allowNodeDown
+      ? '--allow-node-down applies only if a running server has seen one node down for five minutes, and no other node has failed, lost data or transferred partitions. '
+      : 'If one node stays down, use --allow-node-down. '
     throw new CommandError(
       `the export in ${destination} can be imported, but may be incomplete because a Riak node is down or recovering. ` +
         'Keep your previous export too, and export again once all nodes have been up for five minutes. ' +
+        flagAdvice +
         'To check the nodes, run `ringpost doctor`',
     )
   }

@@ -169,7 +169,8 @@ function addExport(program: Command, terminal: Terminal, version: string): void 
       '--without-addresses',
       'omit email addresses and commenters’ IP addresses and user agents',
     )
-    .option('--replace', 'replace an existing export once the new one is complete')
+    .option('--replace', 'replace an existing export once the new one is written')
+    .option('--allow-node-down', 'exit with 0 if one Riak node has been down for five minutes')
     .addOption(siteOption())
     .addHelpText('after', exportHelp)
     .action(
@@ -190,6 +191,8 @@ Commenter IP addresses are exported only while moderation needs them. The export
 is not a point-in-time snapshot: writes made while it runs may be missing.
 
 Exit code 1 means that the export was written but lacks the listed objects.
+While a node is down, manifest.json has "complete": false, even with
+--allow-node-down: do not --replace your last complete export then.
 To verify an export, run \`sha256sum -c SHA256SUMS\` in its folder.`
 
 function addMigrate(program: Command, terminal: Terminal): void {

@@ -47,13 +47,12 @@ import {
 import type { ExportCounts, Layout, Manifest } from './format.ts'
 import { sleep, peekable, type Peekable } from '../../common/async.ts'
 import { encodeLines, hashChunks } from './lines.ts'
+import { OutageWatch, type Outage } from './outage-watch.ts'
 import { formatPostFile, type ExportedPost } from './post-file.ts'
 import { openWorkspace } from './workspace.ts'
 
 /** A file is exported under every URL that posts use for it, up to this limit. */
 const namesPerFileMax = 4
-/** How often to check for node outages. */
-const exportCheckMs = 5_000
 /** Inside a running server, an export alternates this much work with an equally long pause. */
 const workSliceMs = 50
 
@@ -72,6 +71,8 @@ export interface ExportRequest {
   readonly addresses: boolean
   /** Throttles the export to a 50 % duty cycle, leaving capacity for visitors. */
   readonly isPaced: boolean
+  /** Distinguishes one node that has been down for five minutes from other outages: see `Manifest.downNode`. */
+  readonly allowNodeDown?: boolean
   /** The Ringpost version. */
   readonly program: string
   /** The blog's public URL. */
@@ -126,13 +127,13 @@ class ExportRun {
   /** The file names that posts link to, by short media hash. */
   readonly #linked = new Map<string, Set<string>>()
   #sliceStartMs = 0
-  #checkedMs = 0
-  #wasUnsettled = false
+  readonly #outages: OutageWatch
 
   constructor(request: ExportRequest, writer: ArchiveWriter, sums: string) {
     this.#writer = writer
     this.#checksumsPath = sums
     this.#request = request
+    this.#outages = new OutageWatch(request)
   }
 
   async execute(): Promise<Manifest> {
@@ -140,11 +141,11 @@ class ExportRun {
     const begunMs = clock.nowMs()
     this.#sliceStartMs = clock.monotonicMs()
     listener.found(await blog.backups.count())
-    await this.#checkNodes()
+    await this.#outages.start()
     await (layout === 'json' ? writeJson(this) : writeMarkdown(this))
     await this.#addMedia()
-    await this.#checkNodes()
-    if (this.#wasUnsettled) this.#recordMissing(outageGap)
+    const outage = await this.#outages.finish()
+    if (outage !== undefined) this.#recordMissing(formatOutage(outage))
     const sums = await this.#write(sumsName, createReadStream(this.#checksumsPath))
     const manifest: Manifest = {
       ringpostExport: exportFormat,
@@ -156,6 +157,7 @@ class ExportRun {
       endedAt: new Date(clock.nowMs()).toISOString(),
       addresses,
       complete: this.#gapCount === 0,
+      ...outage,
       gaps: this.#gaps,
       counts: { ...this.#counts },
       sums,
@@ -292,19 +294,24 @@ class ExportRun {
   async #throttle(): Promise<void> {
     const { clock, isPaced } = this.#request
     const nowMs = clock.monotonicMs()
-    if (nowMs - this.#checkedMs >= exportCheckMs) await this.#checkNodes()
+    await this.#outages.checkIfDue()
     const workedMs = nowMs - this.#sliceStartMs
     if (!isPaced || workedMs < workSliceMs) return
     await sleep(clock, Math.min(workedMs, limits.sweepPauseMsMax))
     this.#sliceStartMs = clock.monotonicMs()
   }
+}
 
-  async #checkNodes(): Promise<void> {
-    const { blog, clock } = this.#request
-    this.#checkedMs = clock.monotonicMs()
-    const { isSettled } = await blog.health()
-    if (!isSettled) this.#wasUnsettled = true
-  }
+/** Whether `allowNodeDown` was set, and the node that is down is the only reason why the export is incomplete. */
+export function lacksOnlyDownNode(manifest: Manifest): boolean {
+  return (
+    manifest.downNode !== undefined && manifest.gaps.every((gap) => gap === formatOutage(manifest))
+  )
+}
+
+function formatOutage({ downNode }: Outage): string {
+  if (downNode === undefined) return outageGap
+  return `any writes that exist only on ${downNode}, which was down during the export`
 }
 
 function formatMissing({ type, key, kind, reason }: ExportGap): string {

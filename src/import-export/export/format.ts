@@ -51,6 +51,8 @@ export interface Manifest {
   readonly addresses: boolean
   /** False if any object is missing. */
   readonly complete: boolean
+  /** With `--allow-node-down`, the node that was down throughout while the cluster was otherwise steady. */
+  readonly downNode?: string
   /** Descriptions of missing objects, truncated if there are many. */
   readonly gaps: readonly string[]
   readonly counts: ExportCounts
@@ -76,6 +78,7 @@ const manifestSchema: z.ZodType<Manifest> = z.looseObject({
   endedAt: z.string(),
   addresses: z.boolean(),
   complete: z.boolean(),
+  downNode: z.string().exactOptional(),
   gaps: z.array(z.string()),
   counts: countsSchema,
   sums: z.string().regex(hashPattern),

@@ -88,13 +88,21 @@ export interface BackupOptions extends StoreCore {
 }
 
 export function openBackups(options: BackupOptions): Backups {
-  const { objects, clock } = options
+  const { objects, clock, cluster } = options
   const scan = new ExportScan(options)
   const exportWatermark = new Watermark(objects, 'export/mark')
   return {
     count: () => scan.count(),
 
     walk: (request) => scan.steps(request),
+
+    steadyCluster() {
+      const phase = cluster.phase()
+      if (phase !== 'healthy' && phase !== 'one-down') return undefined
+      return { downNode: cluster.listDownNodes()[0] }
+    },
+
+    verifySteady: () => cluster.verifySteady(),
 
     mediaChunks: (value) => options.media.chunks(value),
 

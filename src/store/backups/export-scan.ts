@@ -36,7 +36,7 @@ import {
 } from '../../../buckets/registry/record-kind.ts'
 import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../common/async.ts'
-import { assert, ignoreUnsettled } from '../../common/errors.ts'
+import { assert, ignoreUnsettled, StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Location } from '../../common/location.ts'
 import { compareText } from '../../common/text.ts'
@@ -360,9 +360,26 @@ export class ExportScan {
         this.#options.objects.read(bucket, key, 'edit')
       return { key, found: await retryWhileBusy(this.#options.clock, read) }
     } catch (error) {
+      const isUnknown = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+      if (isUnknown && (await this.#isUnlisted(bucket, key))) return { key, found: undefined }
       if (!isTimeoutOrUnmetQuorum(error)) throw error
       return { key, found: undefined, failure: String(error) }
     }
+  }
+
+  /**
+   * With one node down, the primaries of some keys are on too few nodes to confirm an absence. The index of a steady
+   * cluster can, as it does for every other key that an export omits.
+   */
+  async #isUnlisted({ type }: BucketType, key: string): Promise<boolean> {
+    if (this.#options.cluster.phase() !== 'one-down') return false
+    const page = await this.#riak.queryIndex({
+      ...this.#bucket(type),
+      field: '$key',
+      from: key,
+      to: key,
+    })
+    return page.entries.length === 0
   }
 
   #bucket(type: string): { readonly type: string; readonly bucket: string } {

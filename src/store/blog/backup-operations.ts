@@ -68,6 +68,10 @@ export interface Backups {
    * @throws StoreError if the store is unavailable.
    */
   walk(options: { readonly addresses: boolean }): AsyncIterable<ExportScanStep>
+  /** @internal Undefined if `walk` can miss more than the writes that exist only on `downNode`. */
+  steadyCluster(): { readonly downNode: string | undefined } | undefined
+  /** @internal Whether the cluster is steady after a new probe of the ring. */
+  verifySteady(): Promise<boolean>
   /** Streams a file's bytes. @throws OperationError if a chunk cannot be read. */
   mediaChunks(value: MediaValue): AsyncIterable<Uint8Array>
   /**

@@ -164,9 +164,14 @@ export class ClusterState {
     return this.#verify(() => this.isSettled())
   }
 
+  /** Like `isSteady`, after a new probe of the whole ring. */
+  verifySteady(): Promise<boolean> {
+    return this.#verify(() => this.isSteady())
+  }
+
   /** Like `assertSettled`, before reporting that a coverage query found nothing. */
   async assertSteady(subject: string): Promise<void> {
-    if (!(await this.#verify(() => this.isSteady()))) throw unsettled(subject)
+    if (!(await this.verifySteady())) throw unsettled(subject)
   }
 
   /** Call it after a lookup found an id absent. @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED` */
