@@ -76,7 +76,11 @@ const mayImport = {
     ...inside('import-export', 'import', 'export', 'migrate'),
   ],
 
-  'src/library': [...[...store, 'src/common/terminal', 'src/riak'], ...assembly],
+  'src/library': [
+    ...[...store, 'src/common/terminal', 'src/riak'],
+    ...['src/search', 'src/content/markdown', 'src/web/http'],
+    ...assembly,
+  ],
   // Only `src/index.ts` imports this.
   'src/library/compat': [
     'src/common',
@@ -296,7 +300,9 @@ const entryPoints = {
   'src/embedded': ['index'],
   'src/web/http': [
     'app',
-    'admin/conflicts/resolution',
+    'files/(media-handler|uploads)',
+    'rendering/rendered-posts',
+    'request/problem',
     'rendering/render-worker-pool',
     'comments/reply-emails',
     'urls/local-links',
