@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import type { Post } from '../../src/index.ts'
 import { createToken, ringpost, serve, stage, until } from '../support/program.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -22,7 +23,8 @@ test('the low-level example in docs/library.md publishes a post', async () => {
   mkdirSync(join(path(), 'node_modules'))
   symlinkSync(root, join(path(), 'node_modules/ringpost'))
   const program = join(path(), 'hello.mjs')
-  writeFileSync(program, examples('docs/library.md', 'js')[2]!.replace('127.0.0.1:8087', riak))
+  const example = examples('docs/library.md', 'js').find((code) => code.includes('openBlog('))
+  writeFileSync(program, example!.replace('127.0.0.1:8087', riak))
   const { status, stderr } = spawnSync('node', [program], { encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   await until('the front page has the post', 30_000, async () =>
@@ -35,16 +37,22 @@ test('every curl example in docs/api.md succeeds', async ({ skip }) => {
   const server = remember(await serve(env()))
   const admin = await createToken(server.env, 'admin')
   const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }
-  const send = async (apiPath: string, body: object) => {
+  const send = async (apiPath: string, body: object, ifMatch?: string) => {
     const response = await fetch(`${server.url}${apiPath}`, {
-      method: 'POST',
-      headers,
+      method: ifMatch ? 'PATCH' : 'POST',
+      headers: { ...headers, ...(ifMatch && { 'if-match': ifMatch }) },
       body: JSON.stringify(body),
     })
     expect(response.ok, await response.clone().text()).toBe(true)
-    return (await response.json()) as { readonly id: string; readonly revision: string }
+    return (await response.json()) as Pick<Post, 'id' | 'revision' | 'conflicts'>
   }
-  const { id, revision } = await send('/api/posts', { title: 'Boats', status: 'published' })
+  const base = await send('/api/posts', { title: 'Boats', status: 'published' })
+  await send(`/api/posts/${base.id}`, { title: 'Ships' }, base.revision)
+  const { id, revision, conflicts } = await send(
+    `/api/posts/${base.id}`,
+    { title: 'Yachts' },
+    base.revision,
+  )
   const email = 'ana@example.org'
   await send(`/api/posts/${id}/comments`, { author: 'Ana', email, body: 'Which one?' })
   writeFileSync(join(path(), 'boat.jpg'), readFileSync(join(root, '.github/home.png')))
@@ -58,6 +66,7 @@ test('every curl example in docs/api.md succeeds', async ({ skip }) => {
   const text = script
     .join('\n')
     .replaceAll('http://127.0.0.1:3000', server.url)
+    .replaceAll('CONFLICT', conflicts[0]!.id)
     .replaceAll('REVISION', revision)
     .replaceAll('posts/ID', `posts/${id}`)
   const { status, stdout, stderr } = spawnSync('bash', ['-c', text], {

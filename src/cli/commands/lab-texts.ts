@@ -12,11 +12,7 @@ import {
   type LabTexts,
   type LabCollaboration,
 } from '../../embedded/index.ts'
-import {
-  canKeepBoth,
-  isInPlace,
-  applyResolutions,
-} from '../../web/http/admin/conflicts/resolution.ts'
+import { canKeepBoth, isInPlace, applyResolutions } from '../../store/blog/resolution.ts'
 import { limitConcurrency } from '../../common/async.ts'
 import { getHeads, parseHeads } from '../../common/heads.ts'
 import { utf8 } from '../../common/bytes.ts'

@@ -208,6 +208,15 @@ export interface Posts {
   lastListed(id: string): Promise<PostFields | undefined>
   /** Lists open conflicts with both sides' content. @returns undefined if the post does not exist. */
   conflicts(id: string, options?: AuthorReadTuning): Promise<readonly ConflictView[] | undefined>
+  /**
+   * @internal The post and its conflicts as they were at these heads.
+   *
+   * @throws OperationError `BLOG_NOT_A_REVISION`, `BLOG_UNSETTLED`
+   */
+  conflictsAt(
+    id: string,
+    heads: readonly string[],
+  ): Promise<{ readonly post: PostView; readonly conflicts: readonly ConflictView[] } | undefined>
   /** Reads the stored siblings and their merge. @returns undefined if the post does not exist or was erased. */
   siblings(id: string, options?: ReadTuning): Promise<PostSiblings | undefined>
 }

@@ -71,6 +71,11 @@ export interface ConflictView extends ConflictField {
   readonly at?: readonly [from: number, to: number]
 }
 
+/** `both` puts the hidden text before the shown text. `text` replaces the shown text. */
+export type ConflictResolution =
+  | { readonly id: string; readonly keep: 'shown' | 'hidden' | 'both' }
+  | { readonly id: string; readonly text: string }
+
 /** Somebody else's save that the author has not seen yet. */
 export interface IncomingSave {
   readonly revision: string

@@ -1,5 +1,6 @@
 /** Reads posts by id, slug or alias, along with their history and conflicts. */
 
+import { sortedUnique } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { classifyRevision, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
 import {
@@ -21,8 +22,9 @@ import { readConflictViews, toRevisionView } from './conflict-views.ts'
 import { claimantsMax, isDraftOnlySlug, resolveClaim, wasPublic } from './former-slugs.ts'
 import { listRevisions, type History } from './history.ts'
 import { findLastListed } from './last-listed.ts'
-import type { MergedPost } from './merged-post.ts'
+import { MergedPost } from './merged-post.ts'
 import type { PostAbsence } from './post-absence.ts'
+import { readBase } from './post-save.ts'
 import { isErased, type PostSource } from './post-source.ts'
 import { withPreviewVersion } from './preview-links.ts'
 import { readSiblings } from './siblings.ts'
@@ -46,6 +48,7 @@ type PostReads = Pick<
   | 'revisionAt'
   | 'lastListed'
   | 'conflicts'
+  | 'conflictsAt'
   | 'siblings'
 >
 
@@ -136,6 +139,15 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     },
 
     siblings: (id, tuning) => readSiblings(options, id, tuning),
+
+    async conflictsAt(id, heads) {
+      const current = (await readAsAuthor(id, { seen: heads }))?.merged
+      if (current === undefined) return undefined
+      const view = await readBase(options, current, sortedUnique(heads))
+      if (view === undefined) throw unsettled(`the base revision of post ${id}`)
+      const base = new MergedPost(current.value, view, current.bases)
+      return { post: base.forAuthors, conflicts: await readConflictViews(history, base) }
+    },
 
     async conflicts(id, options) {
       const result = await readAsAuthor(id, options)

@@ -312,8 +312,8 @@ async function planMerge(
  * @param ids - empty if the edit has no base revision.
  * @returns undefined if the base is unavailable.
  */
-async function readBase(
-  context: SaveContext,
+export async function readBase(
+  context: Pick<SaveContext, 'history' | 'cluster'>,
   current: MergedPost,
   ids: readonly string[],
 ): Promise<View | undefined> {
@@ -329,7 +329,7 @@ async function readBase(
 
 /** @returns undefined if the revision is unavailable but belongs, or may belong, to this post. */
 async function readParent(
-  { history, cluster }: SaveContext,
+  { history, cluster }: Pick<SaveContext, 'history' | 'cluster'>,
   value: PostValue,
   id: string,
 ): Promise<Revision | undefined> {

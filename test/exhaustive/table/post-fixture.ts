@@ -127,6 +127,12 @@ export const viaApi =
     return user.api(method, apiPath, json, { 'if-match': `"${post.revision}"` })
   }
 
+export async function keepHiddenViaApi(user: User): Promise<HttpRequest> {
+  const post = JSON.parse((await user.load(user.api('GET', apiPath))).text) as PostView
+  const resolutions = post.conflicts.map(({ id }) => ({ id, keep: 'hidden' }))
+  return user.api('POST', `${apiPath}/resolve`, { resolutions }, { 'if-match': post.revision })
+}
+
 /** Opens the editor without JavaScript, and presses a button. */
 export const viaEditor =
   (button: string, change: (body: string) => Fields = () => ({})) =>

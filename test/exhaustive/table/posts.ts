@@ -305,6 +305,12 @@ const postInConflict = defineSubject({
       effect: { summary: 'Late', hasConflict: false },
       mayBeRejected: 'both versions must be readable',
     },
+    {
+      name: 'keep the hidden version with the API',
+      prepare: post.keepHiddenViaApi,
+      effect: { summary: 'Late', hasConflict: false },
+      mayBeRejected: 'both versions must be readable',
+    },
     addSentence,
     unpublish,
   ],

@@ -258,18 +258,25 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
       async resolveConflicts(actor) {
         const model = choosePost(actor)
         const base = await reload(actor, model)
-        const { ids, text } = (await actor.get(`/api/posts/${model.id}/conflicts`, token)).parse(
-          conflictsSchema,
-        )
+        const { ids, fields, text } = (
+          await actor.get(`/api/posts/${model.id}/conflicts`, token)
+        ).parse(conflictsSchema)
         if (ids.length === 0) return
         model.text.resolve(text)
-        await save(
-          actor,
-          model,
-          base,
-          {},
-          savePostRequest('PATCH', token, base.post, { resolves: ids }),
-        )
+        const patch = savePostRequest('PATCH', token, base.post, { resolves: ids })
+        if (actor.choose.oneIn(3)) return save(actor, model, base, {}, patch)
+        // The hidden side of a status is a deletion, which this write does not record.
+        const resolutions = ids.map((id, at) => ({
+          id,
+          keep: fields[at] === 'status' || actor.choose.oneIn(3) ? 'shown' : 'hidden',
+        }))
+        // It may be rejected: both sides must be readable, and the lines unchanged.
+        const response = await actor.send(model.recordSave(actor.label, base, {}), {
+          ...patch,
+          to: `POST /api/posts/${model.id}/resolve`,
+          json: { resolutions },
+        })
+        if (response !== undefined) model.observe(actor.server, response)
       },
       async erase(actor) {
         const write = erasable.history.add(actor.label, { retracts: ['post exists'] })

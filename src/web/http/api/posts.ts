@@ -6,6 +6,7 @@ import { isPublic } from '../../../../buckets/posts/fields/post-fields.ts'
 import { OperationError, StoreError } from '../../../common/errors.ts'
 import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { withValidatedData } from '../../../store/blog/post-data.ts'
+import { resolutionsSchema, resolveConflicts } from '../../../store/blog/resolve-conflicts.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'
@@ -33,6 +34,7 @@ import {
   type PostJson,
   type SaveRequestBody,
 } from './post-schemas.ts'
+import { defineStrictRequest } from './schema-names.ts'
 
 /** @throws WebError 404 or 410. Without a token, drafts and scheduled posts are reported as not found. */
 export async function readVisible(
@@ -233,9 +235,34 @@ export const postEndpoints: readonly Endpoint[] = [
     id: 'changePost',
     at: 'PATCH /api/posts/{id}',
     summary: 'Update fields of a post.',
-    details: `${mergeNote} Conflicts listed in \`resolves\` are resolved in favour of the saved text.`,
+    details: `${mergeNote} \`data\` replaces all custom fields, so include the unchanged ones. Conflicts listed in \`resolves\` are resolved in favour of the saved text.`,
     body: postChangeSchema,
     run: (request) => save(request, 'change', request.body),
+  }),
+  endpoint({
+    ...saveOptions,
+    id: 'resolveConflicts',
+    at: 'POST /api/posts/{id}/resolve',
+    summary: 'Resolve conflicts of a post.',
+    details: `\`If-Match\` must be the revision whose conflicts you read, not \`*\`. The request is safe to repeat. It saves nothing if a resolution cannot be applied or would make the post more public. ${mergeNote}`,
+    headers: ['If-Match'],
+    lenient: [],
+    body: defineStrictRequest('Resolutions', 'Conflicts that are not listed stay open.', {
+      resolutions: resolutionsSchema,
+    }),
+    async run({ web, c, caller, query, id, body }) {
+      const ifMatch = readIfMatch(c.req.header('if-match'))
+      const [postId, { resolutions }] = [id(), await body()]
+      if (ifMatch === '*')
+        throw new WebError(
+          'BLOG_IF_MATCH_REQUIRED',
+          'Send the revision whose conflicts you read, instead of *.',
+        )
+      const store = { posts: web.blog.posts, clock: web.clock }
+      const options = { ifMatch, by: caller.name, ...writeTuning(query) }
+      const saved = await resolveConflicts(store, postId, resolutions, options)
+      return replySaved(web, requireFound(saved), 200)
+    },
   }),
   endpoint({
     ...saveOptions,

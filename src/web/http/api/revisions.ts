@@ -82,7 +82,7 @@ const conflictsSchema = defineResponse('Conflicts', 'Open conflicts with their t
       id: z
         .string()
         .describe(
-          'The id to pass in `resolves`. While the hidden text is temporarily unavailable, it starts with `unavailable-` and resolves nothing.',
+          'The id to pass in `resolutions` or `resolves`. While the hidden text is temporarily unavailable, it starts with `unavailable-` and resolves nothing.',
         ),
       field: conflictFieldSchema,
       part: conflictPart,
@@ -150,8 +150,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
     id: 'listConflicts',
     at: 'GET /api/posts/{id}/conflicts',
     summary: 'List a post’s unresolved conflicts, with both versions.',
-    details:
-      'To resolve a conflict, send the final text to `PATCH /api/posts/{id}` with the conflict’s id in `resolves`. If you send no text, the shown version is kept.',
+    details: 'Resolve them with `POST /api/posts/{id}/resolve`.',
     scope: 'read',
     query: z.object(readQuorumParams),
     response: conflictsSchema,

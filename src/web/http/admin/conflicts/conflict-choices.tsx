@@ -10,7 +10,7 @@ import { linkTo, SavedAt } from '../common/components.tsx'
 import { editorPath, historyPath } from '../common/paths.ts'
 import type { ConflictOption, EditConflict, EditConflicts } from './edit-conflicts.ts'
 import { markDifferences, type Passage } from './passages.ts'
-import { isInPlace } from './resolution.ts'
+import { isInPlace } from '../../../../store/blog/resolution.ts'
 
 /** Passages up to this length are legible with all options in one row. */
 const shortCharsMax = 160

@@ -17,18 +17,14 @@ import { Form } from '../../pages/form.tsx'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { linkTo, Notice, NoticeLine } from '../common/components.tsx'
+import { allowsCustomText, isInPlace, trimBlankLines } from '../../../../store/blog/resolution.ts'
 import { Button, Hidden, textAreaContent } from '../common/field.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { requireEditablePost } from '../common/post-access.ts'
 import { SyncNotice, conflictName } from '../diff/diff-view.tsx'
 import { ConflictChoices, UnlistedConflicts } from './conflict-choices.tsx'
 import { readEditConflicts, type EditConflict, type EditConflicts } from './edit-conflicts.ts'
-import {
-  resolutionFieldName,
-  allowsCustomText,
-  isInPlace,
-  customTextFieldName,
-} from './resolution.ts'
+import { resolutionFieldName, customTextFieldName } from './resolution-form.ts'
 import { resolveConflicts, type ResolveOutcome } from './resolve.ts'
 
 const mayResolve = ({ versions, current }: EditConflict): boolean =>
@@ -49,7 +45,7 @@ function CustomTextForm(props: {
   const admin = useAdminMessages()
   const { writeNew, yourVersion, save } = admin.conflicts
   const name = customTextFieldName(saved.id)
-  const text = submitted ?? saved.shown.text.trim()
+  const text = submitted ?? trimBlankLines(saved.shown.text)
   return (
     <details class="own" open={submitted !== undefined}>
       <summary>{writeNew}</summary>

@@ -14,14 +14,20 @@ import type {
   PostView,
   WorkingCopyView,
 } from '../../../../store/blog/blog.ts'
-import { unavailableConflictPrefix } from '../../../../store/blog/revision-views.ts'
+import {
+  canKeepBoth,
+  combineSides,
+  getStoredId,
+  isInPlace,
+  trimBlankLines,
+} from '../../../../store/blog/resolution.ts'
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { conflictName } from '../diff/diff-view.tsx'
 import { parsePassage, type Passage } from './passages.ts'
-import { canKeepBoth, combineSides, isInPlace, type ResolveAction } from './resolution.ts'
+import type { ResolveAction } from './resolution-form.ts'
 import { readAuthorNames } from './version-authors.ts'
 
 /** A text that the user can choose. */
@@ -67,10 +73,6 @@ export async function readSavedConflicts(
   return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
 }
 
-/** A submitted form has this id if its page showed the hidden text, which may have become unavailable since. */
-export const getStoredId = ({ id }: ConflictView): string =>
-  id.replace(unavailableConflictPrefix, '')
-
 async function renderPassage(
   { web, locale }: AdminContext,
   { postId: id, values }: WorkingCopyView,
@@ -81,7 +83,7 @@ async function renderPassage(
   if (field === 'status') return parsePassage(statuses[text] ?? text)
   if (field === 'publishedAt') return parsePassage(text && locale.dates.exactDate(text))
   if (field !== 'body') return parsePassage(text)
-  const body = text.replace(/^\s*\n/, '').trimEnd()
+  const body = trimBlankLines(text)
   // Cached by content, because typing in one passage sends all of them again.
   const input = { id, revision: '', body, summary: '' }
   const { html } = await web.rendered.render(

@@ -7,12 +7,13 @@
 
 import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
+import { applyResolutions, type Choice } from '../../../../store/blog/resolution.ts'
 import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { getPostId, recordSeenRevision } from '../common/post-access.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
-import { getStoredId, readSavedConflicts } from './edit-conflicts.ts'
-import { applyResolutions, parseResolveAction, readChoices, type Choice } from './resolution.ts'
+import { readSavedConflicts } from './edit-conflicts.ts'
+import { parseResolveAction, readChoices } from './resolution-form.ts'
 
 export interface ResolveOutcome {
   /** The number of conflicts that were resolved. */
@@ -31,8 +32,7 @@ async function resolveSavedConflicts(
   seen: { readonly was: Heads; readonly isLive: boolean },
 ): Promise<Response | ResolveOutcome> {
   const conflicts = await readSavedConflicts(context, post)
-  const stored = conflicts.map((conflict) => ({ ...conflict, id: getStoredId(conflict) }))
-  const { input, resolves } = applyResolutions(post, stored, choices)
+  const { input, resolves } = applyResolutions(post, conflicts, choices)
   if (resolves.length > 0) {
     const { was, isLive } = seen
     const options = { ifMatch: was.length === 0 ? getHeads(post) : was, resolves }

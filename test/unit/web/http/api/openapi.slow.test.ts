@@ -136,6 +136,11 @@ describe('successful responses match the OpenAPI document', () => {
     expect(now.conflicts).toEqual([])
     const { revisions } = (await call('listRevisions', { params, token: 'read' })).json
     expect(revisions).toHaveLength(5)
+    await callValid('resolveConflicts', {
+      params,
+      headers: { 'if-match': merged.revision },
+      body: { resolutions: [{ id: json.conflicts[0]!.id, keep: 'shown' }] },
+    })
     await call('readRevision', { params: { ...params, revision: post.revision }, token: 'read' })
     for (const query of ['', '?view=summary', '?status=published', '?status=draft&view=summary']) {
       const page = (await call('listPosts', { query })).json

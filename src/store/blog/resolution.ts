@@ -1,27 +1,23 @@
 /**
  * Turns a user's choices for a post's open conflicts into one save.
  *
- *     form ──readChoices──▶ applyResolutions(current post) ──▶ changed fields, resolved ids
- *
  * Pure. Invariants: conflicts without a choice stay open, and only the conflicting lines change. Lines that were edited
- * after the page was rendered are not overwritten, and their conflict stays open.
+ * after the conflict arose are not overwritten, and their conflict stays open.
  */
 
-import { z } from 'zod'
-
-import { isTextField, normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
+import { isTextField } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   getFieldName,
   joinFields,
   parsePart,
   splitFields,
-} from '../../../../../buckets/posts/field-parts.ts'
-import { isSameLines, sliceLines } from '../../../../../buckets/text/merge-text.ts'
-import { splitLines } from '../../../../../buckets/text/hunks.ts'
-import { tryParseJson } from '../../../../common/json.ts'
-import type { ConflictView, PostInput, PostView } from '../../../../store/blog/blog.ts'
+} from '../../../buckets/posts/field-parts.ts'
+import { isSameLines, sliceLines } from '../../../buckets/text/merge-text.ts'
+import { splitLines } from '../../../buckets/text/hunks.ts'
+import type { ConflictView, PostInput, PostView } from './blog.ts'
+import { unavailableConflictPrefix } from './revision-views.ts'
 
-const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
+export const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
 export type Resolution = (typeof resolutions)[number]
 
 export interface Choice {
@@ -30,38 +26,9 @@ export interface Choice {
   readonly customText: string
 }
 
-const resolveActionSchema = z.union([
-  z.strictObject({
-    id: z.string(),
-    resolution: z.enum(['shown', 'hidden', 'both']),
-    was: z.string().regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/),
-    isLive: z.boolean(),
-  }),
-  z.strictObject({
-    id: z.string(),
-    edit: z.object({ from: z.string(), to: z.string() }).exactOptional(),
-  }),
-])
-
-/**
- * The value of a `resolve` button, for a saved conflict or an overlap. It includes what the user saw, because the
- * editor's script submits no hidden fields with it.
- */
-export type ResolveAction =
-  | {
-      readonly id: string
-      readonly resolution: Resolution
-      readonly was: string
-      readonly isLive: boolean
-    }
-  | { readonly id: string; readonly edit?: { readonly from: string; readonly to: string } }
-
-export function parseResolveAction(value: string): ResolveAction | undefined {
-  return resolveActionSchema.safeParse(tryParseJson(value)).data
-}
-
-export const resolutionFieldName = (conflictId: string): string => `answer-${conflictId}`
-export const customTextFieldName = (conflictId: string): string => `own-${conflictId}`
+/** A choice has this id if its user saw the hidden text, which may have become unavailable since. */
+export const getStoredId = ({ id }: ConflictView): string =>
+  id.replace(unavailableConflictPrefix, '')
 
 /** Whether both versions can be kept by concatenating them. */
 export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
@@ -69,8 +36,11 @@ export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
   return isText && hidden.text.trim() !== '' && shown.text.trim() !== ''
 }
 
+/** Keeps the indentation of the first line, which nests a list item or makes a code block. */
+export const trimBlankLines = (text: string): string => text.replace(/^\s*\n/, '').trimEnd()
+
 export function combineSides({ hidden, shown }: Pick<ConflictView, 'hidden' | 'shown'>): string {
-  return `${hidden.text.trim()}\n\n${shown.text.trim()}`
+  return `${trimBlankLines(hidden.text)}\n\n${trimBlankLines(shown.text)}`
 }
 
 /** Whether the field accepts custom replacement text. */
@@ -81,21 +51,6 @@ export function allowsCustomText({ field }: ConflictView): boolean {
 /** Whether its lines are still in the text, so that they can be replaced. */
 export function isInPlace({ field, at }: ConflictView): boolean {
   return field !== 'body' || at !== undefined
-}
-
-/** Reads the form's choices, keyed by conflict id. */
-export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> {
-  const choices = new Map<string, Choice>()
-  for (const [name, value] of form) {
-    const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
-    if (id === undefined) continue
-    const resolution = resolutions.find((each) => each === value) ?? 'later'
-    choices.set(id, {
-      resolution,
-      customText: normaliseText(form.get(customTextFieldName(id)) ?? ''),
-    })
-  }
-  return choices
 }
 
 export interface ResolvedChanges {
@@ -113,10 +68,11 @@ export function applyResolutions(
   const parts = new Map<string, unknown>()
   const replacements: Replacement[] = []
   for (const conflict of conflicts) {
-    const choice = choices.get(conflict.id)
+    const id = getStoredId(conflict)
+    const choice = choices.get(id)
     if (choice === undefined || choice.resolution === 'later') continue
     if (choice.resolution === 'shown') {
-      resolves.push(conflict.id)
+      resolves.push(id)
       continue
     }
     const text = chosenText(conflict, choice)
@@ -124,9 +80,9 @@ export function applyResolutions(
     if (conflict.field !== 'body') {
       const part = conflict.part ?? conflict.field
       parts.set(part, conflict.hidden.value ?? parsePart(text, part))
-      resolves.push(conflict.id)
+      resolves.push(id)
     } else if (conflict.at !== undefined && matchesBody(post.body, conflict)) {
-      replacements.push({ id: conflict.id, at: conflict.at, text })
+      replacements.push({ id, at: conflict.at, text })
     }
   }
   const body = replaceLines(post.body, replacements)
@@ -151,7 +107,7 @@ function chosenText(
   { hidden, shown }: ConflictView,
   { resolution, customText }: Choice,
 ): string | undefined {
-  if (resolution === 'own') return withSurroundingWhitespace(customText, shown.text)
+  if (resolution === 'own') return withSurroundingWhitespace(customText, shown.text || hidden.text)
   if (hidden.isUnreadable) return undefined
   if (resolution === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
@@ -163,7 +119,7 @@ function withSurroundingWhitespace(text: string, old: string): string {
   if (text.trim() === '') return ''
   const [before = ''] = /^\s*\n/.exec(old) ?? []
   const [after = ''] = /\s*$/.exec(old) ?? []
-  return before + text.trim() + after
+  return before + trimBlankLines(text) + after
 }
 
 interface Replacement {
