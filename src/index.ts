@@ -1,7 +1,9 @@
 /** The package's entry point. */
 
-import type { Store, StoreOptions } from './library/store.ts'
+import type { ContentStore } from './library/content-store.ts'
+import type { StoreOptions } from './library/store.ts'
 
+export type * from './library/content-store.ts'
 export type * from './library/store.ts'
 export {
   InvalidInputError,
@@ -20,7 +22,7 @@ export * from './library/compat/index.ts'
  *
  * @throws StoreError if an option is invalid or the store is unreachable.
  */
-export async function openStore(options: StoreOptions): Promise<Store> {
+export async function openStore(options: StoreOptions): Promise<ContentStore> {
   // The embedded node needs a native module, which programs that only call `openBlog` do not load.
   return (await import('./library/open-store.ts')).openStore(options)
 }

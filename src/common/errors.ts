@@ -187,6 +187,18 @@ export class ErasedPostError extends InvalidInputError {
   }
 }
 
+/** Whether nodes or replicas could not be reached. Excludes overload and incomplete setup. */
+export function isUnreachable(error: unknown): boolean {
+  return error instanceof StoreError && unreachable.has(error.code)
+}
+
+const unreachable: ReadonlySet<StoreErrorCode> = new Set([
+  'BLOG_QUORUM_UNMET',
+  'BLOG_TIMEOUT',
+  'BLOG_UNAVAILABLE',
+  'BLOG_UNSETTLED',
+])
+
 /** Whether an error concerns a single object, not the store: others can still be read. */
 export function isSingleObjectError(error: unknown): error is StoreError {
   if (!(error instanceof StoreError)) return false

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { InvalidInputError } from '../common/errors.ts'
+import { InvalidInputError, OperationError } from '../common/errors.ts'
 import { limits } from '../common/limits.ts'
 import { isReservedName } from '../common/reserved-names.ts'
 
@@ -31,6 +31,18 @@ export function parseArgument<T>(name: string, schema: z.ZodType<T>, value: unkn
 /** The store's cursors can contain control characters, which databases and command lines reject. */
 export const encodeCursor = (next: string | null): string | null =>
   next && Buffer.from(next).toString('base64url')
+
+export const invalidCursor = (): OperationError =>
+  new OperationError(
+    'BLOG_BAD_REQUEST',
+    'cursor must be the `next` of the previous page of the same query; omit it for the first page',
+  )
+
+/** A `.catch` handler. The store's message quotes the decoded cursor, which the caller has never seen. */
+export function explainCursorError(error: unknown): never {
+  const isBadRequest = error instanceof OperationError && error.code === 'BLOG_BAD_REQUEST'
+  throw isBadRequest && /\bcursor\b/.test(error.message) ? invalidCursor() : error
+}
 
 export const parseId = (name: string, id: unknown): string => parseArgument(name, z.string(), id)
 

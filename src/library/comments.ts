@@ -14,7 +14,8 @@ import {
   parseId,
   parseWriteOptions,
 } from './arguments.ts'
-import type { Comment, Store } from './store.ts'
+import type { ContentStore } from './content-store.ts'
+import type { Comment } from './store.ts'
 
 const statusSchema = z.enum(['approved', 'pending', 'spam', 'deleted'])
 
@@ -41,7 +42,11 @@ function toComment(view: CommentView): Comment {
   return seen === undefined ? comment : { ...comment, revision: seen }
 }
 
-export function createCommentMethods({ comments, posts, ring }: Blog): Store['comments'] {
+export function createCommentMethods({
+  comments,
+  posts,
+  ring,
+}: Blog): Omit<ContentStore['comments'], 'render'> {
   return {
     async add(postId, fields, options) {
       const { status, ...input } = parseArgument('fields', fieldsSchema, fields)
@@ -66,10 +71,12 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
 
     async list(postId, paging = {}) {
       const request = parseArgument('paging', pagingSchema, paging)
-      if (!isId(parseId('postId', postId))) return { comments: [], next: null, incomplete: false }
+      if (!isId(parseId('postId', postId)))
+        return { comments: [], total: 0, next: null, incomplete: false }
       const page = await comments.ofPost(postId, request)
       return {
         comments: page.comments.map(toComment),
+        total: page.total,
         next: encodeCursor(page.next),
         incomplete: !ring.isSteady(),
       }

@@ -1,65 +1,72 @@
-/** Assembles a `Store` on an open blog. */
+/** Assembles a `ContentStore` on an open blog. */
 
-import { z } from 'zod'
-
-import { OperationError } from '../common/errors.ts'
-import { limits } from '../common/limits.ts'
-import type { Clock } from '../common/ports.ts'
 import type { Blog } from '../store/blog/blog.ts'
-import { parseArgument } from './arguments.ts'
+import { explainCursorError } from './arguments.ts'
+import { Calls } from './calls.ts'
+import { createChangeMethods } from './changes.ts'
 import { createCommentMethods } from './comments.ts'
+import type { ContentStore } from './content-store.ts'
+import type { StorePorts } from './ports.ts'
 import { createPostMethods } from './posts.ts'
-import type { ChangePage, Store } from './store.ts'
-
-const changeQuerySchema = z.strictObject({
-  since: z
-    .string()
-    .nullish()
-    .transform((since) => since ?? undefined),
-  limit: z.int().min(1).max(limits.changesLimitMax).default(limits.apiLimitMax),
-})
-
-async function listChanges({ changeLog }: Blog, query: unknown = {}): Promise<ChangePage> {
-  const request = parseArgument('query', changeQuerySchema, query)
-  const { changes, next, hasMore, isSettled } = await changeLog.read({
-    ...request,
-    audience: 'all',
-  })
-  return {
-    changes: changes.map(({ type, id, postId, action }) => ({ type, id, postId, action })),
-    next,
-    hasMore,
-    isSettled,
-  }
-}
+import { createSearchMethod } from './search.ts'
 
 type Method = (...args: never[]) => Promise<unknown>
 
-/** @param disconnect - called once, after the last call has ended. */
-export function createStore(blog: Blog, clock: Clock, disconnect: () => Promise<void>): Store {
-  const calls = new Set<Promise<unknown>>()
+export function createStore(blog: Blog, ports: StorePorts): ContentStore {
+  const { clock } = ports
+  const calls = new Calls()
+  const stops: (() => unknown)[] = []
   let closing: Promise<void> | undefined
+
+  /** Starts a service on first use, and stops it with the store. */
+  function lazily<T>(start: () => Promise<T>, stop?: (service: T) => Promise<void>) {
+    let started: Promise<T> | undefined
+    stops.push(() => started?.then(stop, () => undefined))
+    return (): Promise<T> => (started ??= start())
+  }
+  const loadSearch = lazily(ports.startSearch, (search) => search.stop())
+  const loadMedia = lazily(async () => (await import('./media.ts')).createMediaMethods(blog, ports))
+  const loadRenderer = lazily(
+    async () => (await import('./rendering.ts')).createRenderer(blog, ports),
+    (renderer) => renderer.close(),
+  )
 
   const track =
     (method: Method): Method =>
-    async (...args) => {
-      if (closing !== undefined) throw new OperationError('BLOG_BAD_REQUEST', 'the store is closed')
-      const call = method(...args)
-      calls.add(call)
-      // Results share objects with the store's caches, which the caller must not be able to modify.
-      return structuredClone(await call.finally(() => calls.delete(call)))
-    }
+    // Results share objects with the store's caches, which the caller must not be able to modify.
+    (...args) =>
+      calls.run(() => method(...args)).then(structuredClone, explainCursorError)
 
   const trackAll = <Methods extends Record<string, Method>>(methods: Methods): Methods =>
     Object.fromEntries(
       Object.entries(methods).map(([name, method]) => [name, track(method)]),
     ) as Methods
 
+  async function close(): Promise<void> {
+    await calls.close()
+    await Promise.all(stops.map((stop) => stop())).finally(ports.disconnect)
+  }
+
   return {
-    posts: trackAll(createPostMethods(blog, clock)),
-    comments: trackAll(createCommentMethods(blog)),
+    posts: trackAll<ContentStore['posts']>({
+      ...createPostMethods(blog, clock),
+      render: async (post) => (await loadRenderer()).renderPost(post),
+    }),
+    comments: trackAll<ContentStore['comments']>({
+      ...createCommentMethods(blog),
+      render: async (comment) => (await loadRenderer()).renderComment(comment),
+    }),
+    media: {
+      ...trackAll<Omit<ContentStore['media'], 'fetch'>>({
+        upload: async (file, options) => (await loadMedia()).upload(file, options),
+        list: async (query) => (await loadMedia()).list(query),
+        delete: async (hash, options) => (await loadMedia()).delete(hash, options),
+      }),
+      fetch: (request) => calls.run(async () => (await loadMedia()).fetch(request)),
+    },
     tags: trackAll({ list: async () => ({ tags: await blog.listings.tags() }) }),
-    changes: trackAll({ list: (query?: unknown) => listChanges(blog, query) }),
-    close: () => (closing ??= Promise.allSettled(calls).then(disconnect)),
+    changes: createChangeMethods(blog, clock, calls),
+    ...trackAll({ search: createSearchMethod(blog, clock, loadSearch) }),
+    close: () => (closing ??= close()),
   }
 }

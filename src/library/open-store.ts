@@ -12,8 +12,9 @@ import type { Log } from '../common/ports.ts'
 import { defaultSiteName, siteNamePattern } from '../common/site-names.ts'
 import { CommandError } from '../common/terminal/command-error.ts'
 import { parseArgument } from './arguments.ts'
+import type { ContentStore } from './content-store.ts'
 import { createStore } from './create-store.ts'
-import type { Store, StoreOptions } from './store.ts'
+import type { StoreOptions } from './store.ts'
 
 const name = z.string().regex(siteNamePattern, 'must be up to 63 letters, digits, dots, _ and -')
 
@@ -54,7 +55,7 @@ function toEnvironment(options: unknown = {}): Environment {
   }
 }
 
-export async function openStore(options: StoreOptions): Promise<Store> {
+export async function openStore(options: StoreOptions): Promise<ContentStore> {
   const allowExit = keepAlive()
   try {
     return await open(options, allowExit)
@@ -64,7 +65,7 @@ export async function openStore(options: StoreOptions): Promise<Store> {
   }
 }
 
-async function open(options: StoreOptions, onClosed: () => void): Promise<Store> {
+async function open(options: StoreOptions, onClosed: () => void): Promise<ContentStore> {
   const environment = toEnvironment(options)
   const machine = systemMachine('warn')
   const log: Log = options.log ?? machine.log
@@ -84,5 +85,20 @@ async function open(options: StoreOptions, onClosed: () => void): Promise<Store>
   // A script may end before the first scheduled sweep, and no server would complete its interrupted writes.
   if (!opened.isShared) await sweeper.catchUp().catch(ignoreStoreError)
   sweeper.startRepairs()
-  return createStore(opened.blog, machine.clock, () => opened.close().finally(onClosed))
+  return createStore(opened.blog, {
+    clock: machine.clock,
+    log,
+    pictures: machine.pictures,
+    async startSearch() {
+      const { startSearch } = await import('../assembly/server/start-search.ts')
+      // The snapshot file belongs to the server, which may be using the same folder.
+      return startSearch(
+        opened.blog,
+        { ...environment, dataFolder: undefined },
+        { ...machine, log },
+        () => 0,
+      )
+    },
+    disconnect: () => opened.close().finally(onClosed),
+  })
 }

@@ -16,6 +16,7 @@ import type { Clock } from '../common/ports.ts'
 import { systemActors } from '../common/reserved-names.ts'
 import type { Blog, PostView } from '../store/blog/blog.ts'
 import { withValidatedData } from '../store/blog/post-data.ts'
+import { resolutionsSchema, resolveConflicts } from '../store/blog/resolve-conflicts.ts'
 import {
   encodeCursor,
   pagingShape,
@@ -23,6 +24,7 @@ import {
   parseId,
   parseWriteOptions,
 } from './arguments.ts'
+import type { ContentStore } from './content-store.ts'
 import type { Post, PostChange, Store } from './store.ts'
 
 const anything = z.unknown()
@@ -47,6 +49,9 @@ const baseSchema = z.object(
   { id: z.string(), revision: z.string().min(1) },
   'must be the post that you edited, or its id and revision',
 )
+
+const resolveSchema = z.object({ resolutions: resolutionsSchema })
+const pagingSchema = z.strictObject(pagingShape)
 
 const time = z
   .union([z.iso.date(), z.iso.datetime({ offset: true })], 'must be an ISO 8601 date or time')
@@ -86,20 +91,20 @@ const isWholePost = (value: object): value is Post =>
     (name) => name === 'resolves' || Reflect.get(value, name) !== undefined,
   )
 
-export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
-  function toPost(post: PostView): Post {
-    const isPending = post.isPending || post.isUnconfirmed === true
-    return {
-      id: post.id,
-      revision: post.revision,
-      ...pickFields(post),
-      updatedAt: post.updatedAt,
-      conflicts: post.conflicts.map(({ id, field }) => ({ id, field })),
-      isPublic: !isPending && isPublic(post, clock.nowMs()),
-      isPending,
-    }
+export function toPost(post: PostView, clock: Clock): Post {
+  const isPending = post.isPending || post.isUnconfirmed === true
+  return {
+    id: post.id,
+    revision: post.revision,
+    ...pickFields(post),
+    updatedAt: post.updatedAt,
+    conflicts: post.conflicts.map(({ id, field }) => ({ id, field })),
+    isPublic: !isPending && isPublic(post, clock.nowMs()),
+    isPending,
   }
+}
 
+export function createPostMethods(blog: Blog, clock: Clock): Omit<ContentStore['posts'], 'render'> {
   const validate = (fields: PostChange, id?: string) =>
     withValidatedData({ posts: blog.posts, readSettings: () => blog.settings() }, fields, id)
 
@@ -118,8 +123,8 @@ export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
       idempotencyKey,
     })
     if (saved === undefined) throw new OperationError('BLOG_NOT_FOUND', `there is no post ${id}`)
-    if (saved.merge !== 'pending') return toPost(saved.post)
-    const pending = toPost({ ...saved.post, isPending: true })
+    if (saved.merge !== 'pending') return toPost(saved.post, clock)
+    const pending = toPost({ ...saved.post, isPending: true }, clock)
     if (!isWholePost(base)) return pending
     // The store has placeholders for the fields that it cannot read, and a further edit would build on them.
     const own = normaliseFields(change, { ...base, aliases: [] })
@@ -136,14 +141,14 @@ export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
         by: by ?? systemActors.operator,
         ...(idempotencyKey !== undefined && { idempotencyKey }),
       })
-      return toPost(saved.post)
+      return toPost(saved.post, clock)
     },
 
     async get(id) {
       const post = await blog.posts
         .read(parseId('id', id), authorView)
         .catch(ignoreProvisionalAbsence)
-      return post && toPost(post)
+      return post && toPost(post, clock)
     },
 
     async list(query = {}) {
@@ -158,7 +163,11 @@ export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
         return post && isListed(post, clock.nowMs()) ? [post] : []
       })
       const incomplete = page.isIncomplete || read.size < ids.length
-      return { posts: posts.map(toPost), next: encodeCursor(page.next), incomplete }
+      return {
+        posts: posts.map((post) => toPost(post, clock)),
+        next: encodeCursor(page.next),
+        incomplete,
+      }
     },
 
     update,
@@ -168,9 +177,38 @@ export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
     conflicts: (id) =>
       blog.posts.conflicts(parseId('id', id), authorView).catch(ignoreProvisionalAbsence),
 
+    async resolve(base, choices, options) {
+      const { id, revision } = parseArgument('base', baseSchema, base)
+      const { resolutions } = parseArgument('resolutions', resolveSchema, { resolutions: choices })
+      const { by = systemActors.operator } = parseWriteOptions(options)
+      const save = { ifMatch: revision.split('.'), by }
+      const saved = await resolveConflicts({ posts: blog.posts, clock }, id, resolutions, save)
+      if (saved === undefined) throw new OperationError('BLOG_NOT_FOUND', `there is no post ${id}`)
+      return toPost(
+        saved.merge === 'pending' ? { ...saved.post, isPending: true } : saved.post,
+        clock,
+      )
+    },
+
+    async revisions(id, paging = {}) {
+      const page = await blog.posts
+        .revisions(parseId('id', id), parseArgument('paging', pagingSchema, paging))
+        .catch(ignoreProvisionalAbsence)
+      return page && { revisions: page.revisions, next: encodeCursor(page.next) }
+    },
+
+    async revision(postId, revision) {
+      const found = await blog.posts
+        .revisionAt(parseId('id', postId), parseId('revision', revision))
+        .catch(ignoreProvisionalAbsence)
+      if (found === undefined) return undefined
+      const { id, parents, by, savedAt, fields } = found
+      return { id, postId, parents, by, savedAt, ...pickFields(fields) }
+    },
+
     async siblings(id) {
       const found = await blog.posts.siblings(parseId('id', id)).catch(ignoreProvisionalAbsence)
-      return found && { ...found, merged: found.merged && toPost(found.merged) }
+      return found && { ...found, merged: found.merged && toPost(found.merged, clock) }
     },
   }
 }

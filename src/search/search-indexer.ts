@@ -12,7 +12,7 @@
  * An interrupted build resumes without rereading indexed posts.
  */
 
-import { toBatches, waitAtMost } from '../common/async.ts'
+import { Listeners, toBatches, waitAtMost } from '../common/async.ts'
 import { backoffMs, type Backoff } from '../common/backoff.ts'
 import { StoreError } from '../common/errors.ts'
 import type { Job, JobRun } from '../common/job-runner.ts'
@@ -112,6 +112,9 @@ export class SearchIndexer {
   readonly #pending = new Map<string, PostUpdate>()
   /** Whether changes were missed, which requires catching up from the checkpoint. */
   #isBehind = false
+  /** Whether the running catch-up began with `#isBehind`, as opposed to a routine one. */
+  #isReadingMissed = false
+  readonly #runEnded = new Listeners()
   /** Unlike the job's own pace, it pauses only while the server has traffic. */
   readonly #pace: StoppablePace
   #isStopping = false
@@ -152,6 +155,22 @@ export class SearchIndexer {
     if (thread === undefined) return
     const indexed = blog.changes.caughtUp().then(() => this.#indexPending(thread))
     await waitAtMost(clock, catchUpWaitMs, indexed, () => undefined)
+  }
+
+  /** Waits for missed changes, unless reading them fails, and for queued ones. @returns whether all are indexed. */
+  async flush(waitMs: number): Promise<boolean> {
+    const isCurrent = () => this.#thread !== undefined && !this.#isBehind && !this.#isReadingMissed
+    let unsubscribe = (): void => undefined
+    const indexed = new Promise<void>((resolve) => {
+      const check = (): void => {
+        if (isCurrent() || this.#isFailing) resolve()
+      }
+      unsubscribe = this.#runEnded.add(check)
+      check()
+    }).then(() => this.#thread && this.#indexPending(this.#thread))
+    const { kind } = await waitAtMost(this.#deps.clock, waitMs, indexed, () => undefined)
+    unsubscribe()
+    return kind === 'done' && isCurrent()
   }
 
   /** Starts indexing in the background. Idempotent. */
@@ -209,6 +228,7 @@ export class SearchIndexer {
     try {
       if (!thread.hasEnded()) await this.#followChanges(thread, changes)
       this.#isFailing = false
+      this.#runEnded.emit()
     } catch (error) {
       if (!thread.hasEnded()) throw error
     }
@@ -227,6 +247,7 @@ export class SearchIndexer {
     else if (!this.#isFailing) this.#warn(event, error)
     this.#isFailing = true
     this.#isBehind = true
+    this.#runEnded.emit()
   }
 
   #startThread(): StartedThread {
@@ -314,11 +335,13 @@ export class SearchIndexer {
 
   async #catchUp(thread: SearchThread, changes: ChangeSubscription): Promise<void> {
     const { blog } = this.#deps
+    this.#isReadingMissed = this.#isBehind
     this.#isBehind = false
     if (await this.#wasReset()) return thread.end()
     if (!this.#isComplete)
       this.#totalPosts = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
     await changes.catchUp()
+    this.#isReadingMissed = false
     if (this.#isComplete) return
     this.#isComplete = true
     this.#deps.log.write('info', 'finished building the search index', { ...this.#index })

@@ -44,6 +44,8 @@ export interface Search {
   /** Saves the index. Idempotent. */
   stop(): Promise<void>
   state(): SearchIndexerState
+  /** @internal Waits until the built-in index has this process's writes. @returns false if it may lack some. */
+  flush?(waitMs: number): Promise<boolean>
   /**
    * @param query - at most `searchQueryCharsMax` characters; only the first `searchWordsMax` words are used.
    * @param at - the page to return. There are no results beyond `searchResultsMax`.
@@ -77,6 +79,7 @@ export function openSearch(options: SearchIndexerDeps): Search {
     start: () => indexer.start(),
     stop: () => indexer.stop(),
     state: () => indexer.state(),
+    flush: (waitMs) => indexer.flush(waitMs),
 
     async find(query, { offset, limit, language }, signal) {
       await indexer.prepare()

@@ -1,6 +1,6 @@
-/** A `Store`, `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
+/** A `ContentStore`, `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
 
-import type { Store } from '../library/store.ts'
+import type { ContentStore } from '../library/content-store.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { BlogServer } from './simulator/world/blog-server.ts'
 import type { ClientHost } from './simulator/world/client-host.ts'
@@ -23,7 +23,7 @@ export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
   return createProxy(server, time, 'blog', () => server.blog)
 }
 
-export function createStoreProxy(server: BlogServer, time: CallDriver): Store {
+export function createStoreProxy(server: BlogServer, time: CallDriver): ContentStore {
   return createProxy(server, time, 'store', () => server.process.store)
 }
 

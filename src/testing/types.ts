@@ -1,6 +1,6 @@
 /** The public types of `ringpost/testing`. They must not depend on `@types` packages. */
 
-import type { Store } from '../library/store.ts'
+import type { ContentStore } from '../library/content-store.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../store/blog/blog.ts'
 
@@ -49,7 +49,7 @@ export interface TestServer {
 
 export interface StoreServer extends TestServer {
   /** What `openStore` returns, in this server's process. Calls are rejected while the server is down or paused. */
-  readonly store: Store
+  readonly store: ContentStore
 }
 
 /** A server, or the name of a node, server or client. */

@@ -82,3 +82,40 @@ test('assertInvariants reports a lost write of a restarted server.store', async 
   await cluster.wipe('n0')
   await expect(cluster.assertInvariants()).rejects.toThrow(`post ${id}`)
 })
+
+test('a resolution that is sent to both sides of a partition applies once, and keeps a retraction', async () => {
+  const { cluster, a, b, post } = await setUp(3)
+  await a.posts.update(post, { body: 'Uno.\n\nTwo.' })
+  const seen = await a.posts.update(post, { body: 'Eins.\n\nTwo.' })
+  const resolutions = seen.conflicts.map(({ id }) => ({ id, keep: 'both' as const }))
+  await cluster.partition([cluster.servers[0], 'n0'])
+  await a.posts.update(await a.posts.resolve(seen, resolutions), { status: 'draft' })
+  await b.posts.resolve(seen, resolutions)
+  await cluster.heal()
+  await cluster.assertInvariants()
+  expect(await b.posts.get(post.id)).toMatchObject({
+    body: 'Uno.\n\nEins.\n\nTwo.',
+    status: 'draft',
+    conflicts: [],
+  })
+})
+
+test('a post from a partition is searchable on its side, and reaches a watcher on the other', async () => {
+  const { cluster, a, b } = await setUp(3)
+  const pages = b.changes.watch({ since: (await b.changes.list()).next })
+  await cluster.partition([cluster.servers[1]], [cluster.servers[0], 'n0'], ['n1', 'n2'])
+  const post = await a.posts.create({ title: 'Otters', status: 'published' })
+  expect(await a.search({ q: 'otter' })).toMatchObject({
+    posts: [{ id: post.id }],
+    incomplete: true,
+  })
+  const findPost = async () => {
+    for await (const { changes } of pages) if (changes.some(({ id }) => id === post.id)) return true
+    return false
+  }
+  const [isFound] = await Promise.all([
+    findPost(),
+    cluster.advance(5_000).then(() => cluster.heal()),
+  ])
+  expect(isFound).toBe(true)
+})

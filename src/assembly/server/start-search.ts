@@ -11,7 +11,7 @@ import { findSearchCluster, type SearchEnvironment } from '../startup/search-clu
 import { searchOnOpenSearch } from '../../search/opensearch/search.ts'
 import { sleep } from '../../common/async.ts'
 import { limits } from '../../common/limits.ts'
-import type { Clock } from '../../common/ports.ts'
+import type { AtomicFile, Clock } from '../../common/ports.ts'
 import { SearchUnavailableError } from '../../search/search-thread.ts'
 
 /** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
@@ -25,15 +25,22 @@ export function searchSnapshotPath({
   return join(dataFolder, 'search', `${site}.index`)
 }
 
+const noSnapshot: AtomicFile = {
+  read: () => Promise.resolve(undefined),
+  replace: () => Promise.resolve(),
+}
+
 /** Loads the index in the background. @param requestCount - returns the server's request count. */
 export function startSearch(
   blog: Blog,
-  environment: SearchEnvironment & Pick<Environment, 'dataFolder'>,
+  environment: SearchEnvironment & { readonly dataFolder: string | undefined },
   { clock, log, threads, memory }: Pick<Machine, 'clock' | 'log' | 'threads' | 'memory'>,
   requestCount: () => number,
 ): Search {
   const cluster = findSearchCluster(environment, clock)
-  const file = atomicFile(searchSnapshotPath(environment))
+  const { site, dataFolder } = environment
+  const file =
+    dataFolder === undefined ? noSnapshot : atomicFile(searchSnapshotPath({ site, dataFolder }))
   const sizes = { bytesMax: memory.searchIndex, textCharsMax: memory.searchTextChars }
   const search =
     cluster === undefined

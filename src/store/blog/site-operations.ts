@@ -77,6 +77,8 @@ export interface LocalState {
 
 /** Emits other servers' writes on `blog.events`, within about a second while there is read traffic. */
 export interface ChangeWatcher {
+  /** @internal Keeps the watcher active, and resolves when its next poll has succeeded or failed. */
+  readonly nextPoll: () => Promise<void>
   /**
    * Whether the watcher has caught up with recent writes.
    *

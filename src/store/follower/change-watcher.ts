@@ -116,7 +116,12 @@ export class Watcher implements ChangeWatcher {
   readonly caughtUp = async (): Promise<void> => {
     this.#keepAlive()
     if (this.#nowMs() < this.#polledAtMs + pollIntervalMs || this.#isStopped) return
-    await new Promise<void>((resolve) => {
+    await this.nextPoll()
+  }
+
+  readonly nextPoll = (): Promise<void> => {
+    this.#keepAlive()
+    return new Promise<void>((resolve) => {
       const unsubscribe = this.#polled.add(() => {
         unsubscribe()
         resolve()

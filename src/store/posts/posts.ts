@@ -43,7 +43,7 @@ import { postChange, type PostDeriver } from './deriver.ts'
 import { findRequestedSlug } from './former-slugs.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
 import { isBaseUntitled, planSave, planUnseenSave, type AuthorSavePlan } from './post-save.ts'
-import type { MergedPost } from './merged-post.ts'
+import { toPostUpdate, type MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
 import { resetPreviewLinks, withPreviewVersion } from './preview-links.ts'
 import { forecastSlug } from './slug-forecast.ts'
@@ -223,6 +223,9 @@ async function afterWrite(
     Promise.race([slugClaimed, deriving.then((done) => done.merged)]),
     () => undefined,
   )
+  // The deriver reports the post only after the claim, but a search that follows this save must find it.
+  if (claim.kind !== 'done' && merged.isDerivable)
+    events.emit({ kind: 'seen', update: toPostUpdate(merged) })
   const post = (claim.kind === 'done' ? claim.value : merged).forAuthors
   // Another post may win this slug, so respond with the id-based slug, which always resolves.
   const slug = isSameSlug || claim.kind === 'done' ? post.slug : slugOfId(post.id)

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { createStore } from '../../../src/library/create-store.ts'
 import type { Post, Store } from '../../../src/library/store.ts'
-import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { OperationError } from '../../../src/common/errors.ts'
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 
@@ -19,7 +19,12 @@ beforeEach(async () => {
   const clock = systemClock()
   riak = memoryRiak()
   const blog = await blogOn(riak, { isSingleNode: true, clock })
-  store = createStore(blog, clock, () => blog.stop())
+  store = createStore(blog, {
+    clock,
+    log: recordingLog(),
+    startSearch: () => expect.unreachable('search starts only when it is used'),
+    disconnect: () => blog.stop(),
+  })
   post = await store.posts.create(
     { title: 'Boats', body: 'Red boats.', tags: ['The Sea'], status: 'published' },
     { by: 'ann' },

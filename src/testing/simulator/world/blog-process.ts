@@ -3,6 +3,8 @@
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../../web/http/apps/micropub/micropub.ts'
 import '../../../deliveries/mail/mentions/send-webmention.ts'
+import '../../../library/media.ts'
+import '../../../library/rendering.ts'
 import '../../../store/legacy/erase-writers.ts'
 import '../../../store/legacy/shared-document.ts'
 import '../../../store/working-copies/forms.ts'
@@ -15,7 +17,7 @@ import { getClusterRequirements } from '../../../assembly/store/open-store.ts'
 import { createApp, type AppWithParts } from '../../../web/http/app.tsx'
 import type { PeerNetwork, AtomicFile } from '../../../common/ports.ts'
 import { createStore } from '../../../library/create-store.ts'
-import type { Store } from '../../../library/store.ts'
+import type { ContentStore } from '../../../library/content-store.ts'
 import { connectRiak } from '../../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import { openSearch } from '../../../search/search.ts'
@@ -35,7 +37,7 @@ const site = 'blog'
 export interface BlogProcess {
   readonly riak: RiakKv
   readonly blog: Blog
-  readonly store: Store
+  readonly store: ContentStore
   readonly app: AppWithParts
   /** Handles a request for any site. */
   readonly fetch: RequestHandler
@@ -106,7 +108,13 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     search.start()
     await Promise.all([app.start(), sites?.start()])
   }
-  const store = createStore(blog, clock, () => Promise.resolve())
+  const store = createStore(blog, {
+    clock,
+    log,
+    // The server keeps running if a test closes its store.
+    startSearch: () => Promise.resolve({ ...search, stop: () => Promise.resolve() }),
+    disconnect: () => Promise.resolve(),
+  })
   return { riak, blog, store, app, fetch: sites?.fetch ?? ((request) => app.fetch(request)) }
 }
 

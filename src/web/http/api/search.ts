@@ -3,9 +3,8 @@
 import { z } from 'zod'
 
 import { limits } from '../../../common/limits.ts'
-import type { Piece } from '../../../search/query/excerpt.ts'
+import { formatNextCursor, parseOffset, renderSnippet } from '../../../search/result-page.ts'
 import type { SearchResult } from '../../../search/search.ts'
-import { escapeHtml } from '../../../common/text.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { requireSearch } from '../pages/search.tsx'
 import { WebError } from '../request/problem.ts'
@@ -13,9 +12,6 @@ import { normaliseSearchTerms } from '../cache/page-key.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
 import { entryFields, serializeEntry, type PostEntryJson } from './post-schemas.ts'
 import { defineResponse, nextSchema } from './schema-names.ts'
-
-/** An offset into the results. New posts may shift them between two pages. */
-const cursorPattern = /^found-(\d{1,4})$/
 
 const resultsSchema = defineResponse('Found', 'Search results, best match first.', {
   posts: z.array(
@@ -45,23 +41,13 @@ const resultsSchema = defineResponse('Found', 'Search results, best match first.
 
 const queryError = `q must have 1 to ${limits.searchQueryCharsMax} characters.`
 
-function parseCursor(cursor: string): number {
-  const offset = Number(cursorPattern.exec(cursor)?.[1] ?? NaN)
-  if (offset <= limits.searchResultsMax) return offset
-  throw new WebError('BLOG_BAD_PARAMETER', 'cursor must be the next value of the previous page.')
-}
-
-/** The snippet is escaped HTML with the matches in `<mark>`. */
 function serializeResult(
   web: AppContext,
-  { post, text }: SearchResult,
+  result: SearchResult,
 ): PostEntryJson & { readonly snippet: string } {
+  const { post } = result
   const publishedAt = post.publishedAt ?? post.updatedAt
-  return { ...serializeEntry(web, { ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
-}
-
-function pieceHtml({ text, isMatch }: Piece): string {
-  return isMatch ? `<mark>${escapeHtml(text)}</mark>` : escapeHtml(text)
+  return { ...serializeEntry(web, { ...post, publishedAt }), snippet: renderSnippet(result) }
 }
 
 export const searchEndpoints: readonly Endpoint[] = [
@@ -83,13 +69,16 @@ export const searchEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'A page of results.' },
     async run({ web, c, query }) {
       const { q, limit, cursor } = query
-      const offset = cursor === undefined ? 0 : parseCursor(cursor)
+      const offset = parseOffset(cursor)
+      if (offset === undefined)
+        throw new WebError(
+          'BLOG_BAD_PARAMETER',
+          'cursor must be the next value of the previous page.',
+        )
       const at = { offset, limit }
       const found = await requireSearch(web).find(q, at, c.req.raw.signal)
       const { results, total, isLoose, meant = null, state } = found
-      const nextOffset = offset + limit
-      const next =
-        nextOffset < Math.min(total, limits.searchResultsMax) ? `found-${String(nextOffset)}` : null
+      const next = formatNextCursor(at, total)
       const posts = results.map((result) => serializeResult(web, result))
       const { isWhole, isFull } = state
       return { value: { posts, next, total, isLoose, meant, isWhole: isWhole && !isFull, isFull } }

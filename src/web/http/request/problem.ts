@@ -146,18 +146,6 @@ export function isStoreOutage(error: unknown): boolean {
   return error instanceof StoreError && problems[error.code].status === 503
 }
 
-/** As `isStoreOutage`, but excludes overload and incomplete setup. */
-export function isUnreachable(error: unknown): boolean {
-  return error instanceof StoreError && unreachable.has(error.code)
-}
-
-const unreachable: ReadonlySet<StoreErrorCode> = new Set([
-  'BLOG_QUORUM_UNMET',
-  'BLOG_TIMEOUT',
-  'BLOG_UNAVAILABLE',
-  'BLOG_UNSETTLED',
-])
-
 /** @param translations - replacements for the English text. */
 export function problemResponse(
   error: unknown,

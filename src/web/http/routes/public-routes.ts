@@ -3,7 +3,7 @@
 import type { Context, Hono } from 'hono'
 
 import { authorKey } from '../../../../buckets/names.ts'
-import { StoreError } from '../../../common/errors.ts'
+import { isUnreachable, StoreError } from '../../../common/errors.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { pageNumber, isLegacyQuery, parseLegacyIdQuery } from '../cache/page-key.ts'
 import { mailPath, subscriptionPath } from '../comments/mail-link.ts'
@@ -29,7 +29,6 @@ import {
 } from '../pages/listings.tsx'
 import { subscribePage } from '../pages/subscribe.tsx'
 import type { Env } from '../request/env.ts'
-import { isUnreachable } from '../request/problem.ts'
 import type { CommentRateLimits } from '../request/sender.ts'
 import { showCommentEdit, receiveCommentEdit } from './comment-edit.tsx'
 import { receiveComment, handleStampRequest } from './comment-post.tsx'

@@ -1,0 +1,42 @@
+/** `posts.render` and `comments.render`. Loaded on first use. */
+
+import { z } from 'zod'
+
+import { renderCommentMarkdown } from '../content/markdown/markdown.ts'
+import type { Blog } from '../store/blog/blog.ts'
+import { createRenderedPosts } from '../web/http/rendering/rendered-posts.ts'
+import { parseArgument } from './arguments.ts'
+import type { ContentStore } from './content-store.ts'
+import type { StorePorts } from './ports.ts'
+
+const textSchema = z.object(
+  {
+    id: z.string().catch(''),
+    body: z.string(),
+    summary: z.string().default(''),
+    math: z.boolean().default(false),
+  },
+  'must be an object with a Markdown body',
+)
+
+interface Renderer {
+  readonly renderPost: ContentStore['posts']['render']
+  readonly renderComment: (comment: unknown) => { readonly html: string }
+  readonly close: () => Promise<void>
+}
+
+export function createRenderer(blog: Blog, ports: StorePorts): Renderer {
+  const rendered = createRenderedPosts({ ...ports, blog })
+  return {
+    async renderPost(post) {
+      // The cache key includes the text, so it needs no revision.
+      const input = { ...parseArgument('post', textSchema, post), revision: '' }
+      const { html, description } = await rendered.render(input)
+      return { html, excerpt: description }
+    },
+    renderComment: (comment) => ({
+      html: renderCommentMarkdown(parseArgument('comment', textSchema, comment).body),
+    }),
+    close: () => rendered.close(),
+  }
+}

@@ -1,0 +1,48 @@
+/** `ContentStore.search`. */
+
+import { z } from 'zod'
+
+import { ignoreStoreError } from '../common/errors.ts'
+import { limits } from '../common/limits.ts'
+import type { Clock } from '../common/ports.ts'
+import { formatNextCursor, parseOffset, renderSnippet } from '../search/result-page.ts'
+import type { Search } from '../search/search.ts'
+import type { Blog } from '../store/blog/blog.ts'
+import { encodeCursor, invalidCursor, pagingShape, parseArgument } from './arguments.ts'
+import type { ContentStore } from './content-store.ts'
+import { toPost } from './posts.ts'
+
+/** How long a search waits for the index, before it returns incomplete results. */
+const indexWaitMs = 10_000
+
+const querySchema = z.strictObject(
+  { q: z.string().trim().max(limits.searchQueryCharsMax), ...pagingShape },
+  "must be an object, such as { q: 'boats' }",
+)
+
+export function createSearchMethod(
+  blog: Blog,
+  clock: Clock,
+  loadSearch: () => Promise<Search>,
+): ContentStore['search'] {
+  return async (query) => {
+    const { q, limit, cursor } = parseArgument('query', querySchema, query)
+    const offset = parseOffset(cursor)
+    if (offset === undefined) throw invalidCursor()
+    if (q === '')
+      return { posts: [], next: null, total: 0, isLoose: false, meant: null, incomplete: false }
+    const search = await loadSearch()
+    const [isCurrent, settings] = await Promise.all([
+      search.flush?.(indexWaitMs),
+      blog.settings().catch(ignoreStoreError),
+    ])
+    const at = { offset, limit, ...(settings && { language: settings.language }) }
+    const { results, total, isLoose, meant = null, state } = await search.find(q, at)
+    return {
+      posts: results.map((each) => ({ ...toPost(each.post, clock), snippet: renderSnippet(each) })),
+      next: encodeCursor(formatNextCursor(at, total)),
+      ...{ total, isLoose, meant },
+      incomplete: isCurrent === false || !state.isWhole || state.isFull || !blog.ring.isSteady(),
+    }
+  }
+}

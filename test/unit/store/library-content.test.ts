@@ -1,0 +1,213 @@
+/** The methods that `ContentStore` adds to `Store`, on an in-memory node. */
+
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+
+import { systemClock } from '../../../src/common/adapters/system-clock.ts'
+import type { ContentStore, Post, PostChange } from '../../../src/index.ts'
+import { createStore } from '../../../src/library/create-store.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
+import { searchOn } from '../../support/open-search.ts'
+
+let store: ContentStore
+
+beforeEach(async () => {
+  const clock = systemClock()
+  const blog = await blogOn(memoryRiak(), { isSingleNode: true, clock })
+  store = createStore(blog, {
+    clock,
+    log: recordingLog(),
+    disconnect: () => blog.stop(),
+    async startSearch() {
+      const search = searchOn(blog, { clock })
+      search.start()
+      return search
+    },
+  })
+})
+afterEach(() => store.close())
+
+const publish = (fields: PostChange = {}) =>
+  store.posts.create({ title: 'Boats', status: 'published', ...fields })
+
+describe('posts.resolve', () => {
+  async function createConflict(fields: PostChange, earlier: PostChange, later: PostChange) {
+    const base = await publish(fields)
+    await store.posts.update(base, earlier)
+    return store.posts.update(base, later)
+  }
+  const keepAll = (post: Post, keep: 'shown' | 'hidden' | 'both') =>
+    store.posts.resolve(
+      post,
+      post.conflicts.map(({ id }) => ({ id, keep })),
+    )
+  const paragraphs = (...texts: string[]) => ({ body: texts.join('\n\nAnd then.\n\n') })
+  const invalid = { code: 'BLOG_INVALID_INPUT' }
+
+  test.for([
+    ['- tea\n- milk', '- tea\n- oat milk', '- tea', { keep: 'hidden' }, '- tea\n- oat milk'],
+    ['- tea\n- milk', '- tea\n- oat milk', '- tea', { keep: 'shown' }, '- tea'],
+    ['- tea\n- milk', '- tea\n- oat milk', '- tea', { text: '- soy' }, '- tea\n- soy'],
+    ['- a\n  - b', '- a\n  - c', '- a\n  - d', { text: '  - e' }, '- a\n  - e'],
+    ['- a\n  - b', '- a\n  - c', '- a\n  - d', { keep: 'both' }, '- a\n  - c\n\n  - d'],
+    ['A.\n\nB.\n\nC.', 'A.\n\nBee.\n\nC.', 'A.\n\nC.', { text: 'D.' }, 'A.\n\nD.\n\nC.'],
+  ] as const)(
+    '%j edited to %j and %j, with %j, becomes %j',
+    async ([base, earlier, later, choice, body]) => {
+      const post = await createConflict({ body: base }, { body: earlier }, { body: later })
+      const resolved = await store.posts.resolve(post, [{ id: post.conflicts[0]!.id, ...choice }])
+      expect(resolved).toMatchObject({ body, conflicts: [] })
+    },
+  )
+
+  test('keeps later edits, conflicts and retractions, and is applied once if repeated', async () => {
+    const post = await createConflict(
+      paragraphs('Red.', 'One.'),
+      paragraphs('Blue.', 'One.'),
+      paragraphs('Green.', 'One.'),
+    )
+    await store.posts.update(post, paragraphs('Green.', 'Two.'))
+    const later = await store.posts.update(post, {
+      ...paragraphs('Green.', 'Three.'),
+      status: 'draft',
+    })
+    const unseen = later.conflicts.filter(({ id }) => id !== post.conflicts[0]!.id)
+    await expect(keepAll({ ...post, conflicts: unseen }, 'shown')).rejects.toMatchObject(invalid)
+    const resolved = await keepAll(post, 'both')
+    expect(resolved).toMatchObject({
+      ...paragraphs('Blue.\n\nGreen.', 'Three.'),
+      status: 'draft',
+      conflicts: unseen,
+    })
+    expect(await keepAll(post, 'both')).toEqual(resolved)
+  })
+
+  test('repeating the choice of a deletion does not delete the restored post', async () => {
+    const post = await createConflict({}, { status: 'deleted' }, { body: 'Edited.' })
+    const deleted = await keepAll(post, 'hidden')
+    expect(deleted.status).toBe('deleted')
+    await store.posts.update(deleted, { status: 'published' })
+    expect((await keepAll(post, 'hidden')).status).toBe('published')
+  })
+
+  test('rejects a date that would publish a postponed post', async () => {
+    const post = await createConflict(
+      {},
+      { publishedAt: '2001-01-01T00:00:00Z' },
+      { publishedAt: '2099-01-01T00:00:00Z' },
+    )
+    await expect(keepAll(post, 'hidden')).rejects.toThrow('more public')
+  })
+
+  test('saves nothing if one resolution cannot be applied', async () => {
+    const both = (text: string) => ({ title: text, body: text })
+    const post = await createConflict(both('Red'), both('Blue'), both('Green'))
+    await expect(keepAll(post, 'both')).rejects.toMatchObject(invalid)
+    expect(await store.posts.get(post.id)).toEqual(post)
+    const edited = await store.posts.update(post, { body: 'Yellow' })
+    await expect(keepAll(edited, 'hidden')).rejects.toThrow('changed by another edit')
+  })
+})
+
+test('posts and comments are rendered as sanitised HTML', async () => {
+  const body = '*Hi* <script>alert(1)</script> [a](javascript:alert(1))'
+  for (const { html } of [
+    await store.posts.render({ body }),
+    await store.comments.render({ body }),
+  ]) {
+    expect(html).toContain('<em>Hi</em>')
+    expect(html).not.toMatch(/<script|href="javascript/)
+  }
+})
+
+test('an uploaded image is listed, measured and served until it is deleted', async () => {
+  const bytes = Buffer.from('R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7', 'base64')
+  const file = await store.media.upload({ name: 'dot.gif', bytes })
+  expect((await store.media.list()).media).toEqual([file])
+  expect((await store.posts.render({ body: `![](${file.url})` })).html).toContain('width="1"')
+  const request = new Request(`http://localhost${file.url}`)
+  const response = await store.media.fetch(request)
+  expect(Buffer.from(await response.arrayBuffer())).toEqual(bytes)
+  expect(response.headers.get('x-content-type-options')).toBe('nosniff')
+  expect(response.headers.get('content-security-policy')).toContain('sandbox')
+  await store.media.delete(file.hash)
+  expect((await store.media.fetch(request)).status).toBe(404)
+})
+
+test('an upload that is not media is invalid input', async () => {
+  const upload = store.media.upload({ name: 'a.png', bytes: Buffer.from('<html>') })
+  await expect(upload).rejects.toMatchObject({ issues: [{ field: 'file' }] })
+})
+
+test('search immediately reflects each write, and finds only listed posts', async () => {
+  const q = 'otter'
+  const first = await publish({ body: q })
+  for (const hidden of [
+    { status: 'draft' },
+    { unlisted: true },
+    { publishedAt: '2099-01-01T00:00:00Z' },
+  ] as const)
+    await publish({ body: q, ...hidden })
+  expect(await store.search({ q })).toMatchObject({
+    posts: [{ id: first.id, snippet: '<mark>otter</mark>' }],
+    total: 1,
+    incomplete: false,
+  })
+  const second = await publish({ title: q, body: q })
+  const { next } = await store.search({ q, limit: 1 })
+  expect(await store.search({ q, cursor: next })).toMatchObject({
+    posts: [{ id: first.id }],
+    next: null,
+  })
+  await store.posts.delete(first)
+  expect(await store.search({ q })).toMatchObject({ posts: [{ id: second.id }], total: 1 })
+})
+
+test('revisions are paged, and each has the fields of its save', async () => {
+  const post = await publish({ body: 'One.' })
+  await store.posts.update(post, { body: 'Two.' }, { by: 'ann' })
+  const page = await store.posts.revisions(post.id, { limit: 1 })
+  expect(page?.revisions).toMatchObject([{ by: 'ann', changed: ['body'] }])
+  const older = await store.posts.revisions(post.id, { cursor: page?.next })
+  expect(await store.posts.revision(post.id, older!.revisions[0]!.id)).toMatchObject({
+    body: 'One.',
+  })
+})
+
+test('a page of comments counts the approved comments of all pages', async () => {
+  const { id } = await publish()
+  for (const status of ['approved', 'approved', 'pending'] as const)
+    await store.comments.add(id, { author: 'Ana', body: 'Hello', status })
+  expect((await store.comments.list(id, { limit: 1 })).total).toBe(2)
+})
+
+test.for(['nonsense', 'no such cursor!'])(
+  'every list explains the invalid cursor %j',
+  async (cursor) => {
+    const { id } = await publish()
+    for (const list of [
+      () => store.posts.list({ cursor }),
+      () => store.posts.list({ cursor, status: 'draft' }),
+      () => store.posts.revisions(id, { cursor }),
+      () => store.comments.list(id, { cursor }),
+      () => store.comments.queue({ cursor }),
+      () => store.media.list({ cursor }),
+      () => store.search({ q: 'boats', cursor }),
+    ])
+      await expect(list()).rejects.toThrow('must be the `next` of the previous page')
+    await expect(store.changes.watch({ since: cursor }).next()).rejects.toThrow('since must be')
+  },
+)
+
+test.for(['its signal aborts', 'the store closes'])(
+  'a waiting watcher ends when %s',
+  async (cause) => {
+    const { id } = await publish()
+    const controller = new AbortController()
+    const pages = store.changes.watch({ signal: controller.signal })
+    expect((await pages.next()).value).toMatchObject({ changes: [{ id }] })
+    const waiting = pages.next()
+    if (cause === 'the store closes') await store.close()
+    else controller.abort()
+    expect((await waiting).done).toBe(true)
+  },
+)
