@@ -28,7 +28,7 @@ beforeAll(() => {
   mkdirSync(installed, { recursive: true })
   const tarball = join(checkout, `ringpost-${manifest.version}.tgz`)
   execFileSync('tar', ['-xzf', tarball, '--strip-components=1', '-C', installed])
-  for (const name of [...Object.keys(manifest.dependencies), '@types/node']) {
+  for (const name of [...Object.keys(manifest.dependencies), '@types/node', 'vitest']) {
     const link = join(project, 'node_modules', name)
     mkdirSync(dirname(link), { recursive: true })
     symlinkSync(join(root, 'node_modules', name), link)
@@ -44,10 +44,14 @@ function runNode(...args: readonly string[]): string {
 
 const run = (program: string): string => runNode('--input-type=module', '--eval', program)
 
+function compile(...args: readonly string[]): void {
+  const flags = '--strict --module nodenext --types node --skipLibCheck'.split(' ')
+  runNode(join(root, 'node_modules/typescript-7/bin/tsc'), ...flags, ...args)
+}
+
 test('the example passes a strict type check, merges both edits and exits', () => {
   writeFileSync(join(project, 'boats.mts'), example)
-  const flags = '--strict --module nodenext --types node --skipLibCheck'.split(' ')
-  runNode(join(root, 'node_modules/typescript-7/bin/tsc'), ...flags, 'boats.mts')
+  compile('boats.mts')
   expect(runNode('boats.mjs')).toBe('Blue boats sail at noon.\n')
 })
 
@@ -63,6 +67,20 @@ test('a folder cannot be opened twice, and has the listed post after it is close
     await second.close()`)
   expect(printed).toBe('BLOG_UNAVAILABLE\nLate\n')
 })
+
+test('the Hono site passes a strict type check and its partition test', () => {
+  cpSync(join(project, 'node_modules/ringpost/examples/hono-site'), join(project, 'site'), {
+    recursive: true,
+  })
+  compile(
+    '--noEmit',
+    '--noUncheckedIndexedAccess',
+    '--exactOptionalPropertyTypes',
+    'site/main.mts',
+    'site/site.test.mts',
+  )
+  runNode('node_modules/vitest/vitest.mjs', 'run', '--root', 'site')
+}, 180_000)
 
 test('the example writes to a running server, through its folder or its node', async () => {
   const server = remember(await serve(env()))
@@ -80,15 +98,14 @@ test('the documented resolution of a conflict replaces only its lines', () => {
   const printed = run(`
     import { openStore } from 'ringpost'
     const store = await openStore({ data: 'conflict' })
-    const text = (word) => ['One.', word, 'Three.'].join('\\n\\n')
-    const base = await store.posts.create({ title: 'T', body: text('Two.') })
-    for (const word of ['Hidden.', 'Shown.']) await store.posts.update(base, { body: text(word) })
+    const base = await store.posts.create({ title: 'T', body: '- tea\\n- milk' })
+    for (const body of ['- tea\\n- oat milk', '- tea']) await store.posts.update(base, { body })
     const postId = base.id
     ${resolution}
     const { body, conflicts } = await store.posts.get(postId)
     console.log(body, conflicts.length)
     await store.close()`)
-  expect(printed).toBe('One.\n\nHidden.\n\nThree. 0\n')
+  expect(printed).toBe('- tea\n- oat milk 0\n')
 })
 
 test('posts are listed as soon as the store is reopened after an exit without close', () => {
