@@ -2,11 +2,14 @@
 # Backs up a running Riak cluster. Requires Riak 3 with leveled on every node.
 #
 #   RIAK_ADMIN='riak admin' cluster/backup.sh NAME
-#   RIAK_ADMIN='riak admin' cluster/backup.sh --apply NAME
+#   RIAK_ADMIN='riak admin' cluster/backup.sh --apply [--allow-node-down] NAME
 #
 # Without --apply, this is a dry run. Each node saves leveled, ring and cluster_meta to backup/NAME in its
 # platform_data_dir. The leveled files are links to immutable files, so they initially use no extra space. Copy the
 # folder to another machine, then delete it. See cluster/README.md for how to restore it.
+#
+# All nodes must be up, unless --allow-node-down is given: then one may be down. The other nodes are backed up, and the
+# file DOWN_NODE in each folder names the node that a restore must replace.
 #
 #   RIAK_ADMIN      the command that runs riak-admin on any cluster node (see ask.sh)
 #   RIAK_TIMEOUT_S  timeout for the backup (3600)
@@ -16,20 +19,35 @@ set -eu
 RIAK_TIMEOUT_S=${RIAK_TIMEOUT_S:-3600}
 . "$(dirname "$0")/ask.sh"
 
+allow_node_down=false
+for argument; do
+  shift
+  case $argument in
+    --allow-node-down) allow_node_down=true ;;
+    *) set -- "$@" "$argument" ;;
+  esac
+done
 read_arguments 1 "$@"
 case $name in .* | *[!A-Za-z0-9._-]*) usage_error ;; esac
 
+cluster_expression='
+  {ok, Ring} = riak_core_ring_manager:get_my_ring(),
+  Owners = riak_core_ring:all_owners(Ring),
+  AllMembers = [N || {N, S} <- riak_core_ring:all_member_status(Ring), S =/= joining],
+  Down = AllMembers -- riak_core_node_watcher:nodes(riak_kv),'
+
+# The caller binds Name, and Skipped to the down nodes that the backup omits.
 # Riak accepts one backup path for all nodes. If their data directories differ, they must share a relative path.
 preflight_expression='
-begin
-  {ok, Ring} = riak_core_ring_manager:get_my_ring(),
-  Members = [N || {N, S} <- riak_core_ring:all_member_status(Ring), S =/= joining],
+  Members = AllMembers -- Skipped,
   Call = fun(N, M, F, A) -> rpc:call(N, M, F, A, 60000) end,
   {ok, Data} = application:get_env(riak_core, platform_data_dir),
   Folder = filename:join([Data, "backup", Name]),
   Look = fun(N) ->
     Env = fun(App, Key) -> Call(N, application, get_env, [App, Key]) end,
-    case {Env(riak_core, platform_data_dir), Env(riak_kv, storage_backend)} of
+    case lists:member(N, Down) orelse {Env(riak_core, platform_data_dir), Env(riak_kv, storage_backend)} of
+      true when Down =:= [N] -> "is not responding: start it, or back up the other nodes with --allow-node-down";
+      true -> "is not responding: start it (--allow-node-down allows only one node to be down)";
       {{badrpc, _}, _} -> "is not responding: start it";
       {{ok, Data}, {ok, riak_kv_leveled_backend}} ->
         IsAsked = riak_core_ring:get_member_meta(Ring, N, participate_in_coverage) =/= false,
@@ -44,10 +62,15 @@ begin
     end
   end,
   Moving = riak_core_ring:pending_changes(Ring) =/= [],
-  Wrong = [{N, Why} || N <- Members, Why <- [Look(N)], Why =/= ok],
+  Preflists = riak_core_ring:all_preflists(Ring, 3),
+  Wrong = [{N, Why} || N <- Members, Why <- [Look(N)], Why =/= ok] ++
+    lists:usort([{N, "is not responding, and has all replicas of some keys: start it"}
+                 || [{_, N}, {_, N}, {_, N}] <- Preflists, lists:member(N, Skipped)]),
   [io:format("wrong ~s ~s~n", [N, Why]) || {N, Why} <- Wrong],
   Moving andalso io:format("wrong partitions are moving: wait (cluster/wait-settled.sh)~n"),'
 
+# With a node down, hotbackup rejects a coverage plan of three replicas, and a smaller plan omits partitions of running
+# nodes, which would be restored empty. Its request is then sent directly to each of their primary vnodes.
 # Ring and metadata files are small and are only replaced or appended to, so they can be copied at any time, although
 # Riak may delete old ring files meanwhile. leveled records the backup's path and reads from it after a restore, so the
 # backup contains a symlink from that path to the restored files.
@@ -55,8 +78,23 @@ begin
 # later writes (martinsumner/leveled src/leveled_inker.erl, build_manifest/3 compares lists of lists). The backup's
 # manifests therefore list that journal in advance.
 copy_expression='
-  {ok, Client} = riak:local_client(),
-  Done = riak_client:hotbackup(filename:join(Folder, "leveled"), 3, 3, Client),
+  Leveled = filename:join(Folder, "leveled"),
+  Done = case Skipped of
+    _ when Wrong =/= []; Moving -> {error, cluster_changed};
+    [] ->
+      {ok, Client} = riak:local_client(),
+      riak_client:hotbackup(Leveled, 3, 3, Client);
+    _ ->
+      Vnodes = [V || {_, N} = V <- Owners, lists:member(N, Members)],
+      Ref = make_ref(),
+      [erlang:monitor_node(N, true) || N <- Members],
+      Request = riak_kv_requests:new_hotbackup_request(Leveled),
+      riak_core_vnode_master:coverage(Request, Vnodes, [], {raw, Ref, self()}, riak_kv_vnode_master),
+      IsComplete = fun(V) ->
+        receive {{Ref, V}, Reply} -> Reply =:= complete; {nodedown, _} -> false after TimeoutS * 1000 -> false end
+      end,
+      {ok, lists:all(IsComplete, Vnodes)}
+  end,
   Copy = fun(N, Part) ->
     From = filename:join(Data, Part),
     {ok, Files} = Call(N, file, list_dir, [From]),
@@ -82,11 +120,12 @@ copy_expression='
         ok = Call(N, file, write_file, [Manifest, With])
     end
   end,
-  Manifests = filename:join([Folder, "leveled", "*", "journal", "journal_manifest", "*.man"]),
+  Manifests = filename:join([Leveled, "*", "journal", "journal_manifest", "*.man"]),
   case Done of
     {ok, true} ->
       [begin
          Copy(N, "ring"), Copy(N, "cluster_meta"), Link(N),
+         [ok = Call(N, file, write_file, [filename:join(Folder, "DOWN_NODE"), io_lib:format("~s~n", [S])]) || S <- Skipped],
          [Next(N, M) || M <- Call(N, filelib, wildcard, [Manifests])]
        end || N <- Members],
       io:format("backed up~n");
@@ -94,17 +133,23 @@ copy_expression='
   end,'
 
 need_eval 1
-preflight="$(printf '%s' "$preflight_expression" | sed "s/^begin\$/begin Name = \"$name\",/")"
 
-output=$(riak_eval "$preflight"'
-  [io:format("node ~s ~s~n", [N, Call(N, filename, absname, [Folder])]) || N <- Members, Wrong =:= []],
-  done
-end.')
+# evaluate SKIPPED EXPRESSIONS: runs the preflight checks, then EXPRESSIONS, which end in a comma.
+evaluate() {
+  riak_eval "begin Name = \"$name\", TimeoutS = $riak_timeout_s, $cluster_expression Skipped = $1, $preflight_expression $2 done end."
+}
+
+output=$(evaluate "[N || [N] <- [Down], $allow_node_down]" '
+  [io:format("skipped ~s~n", [N]) || N <- Skipped],
+  [io:format("node ~s ~s~n", [N, Call(N, filename, absname, [Folder])]) || N <- Members, Wrong =:= []],')
 failures=$(printf '%s\n' "$output" | sed -n 's/^wrong //p')
 [ -z "$failures" ] || fail "nothing was done:
 $failures"
 nodes=$(printf '%s\n' "$output" | sed -n 's/^node //p')
 [ -n "$nodes" ] || fail "'$riak_command eval' returned: $output"
+skipped=$(printf '%s\n' "$output" | sed -n 's/^skipped //p')
+[ -z "$skipped" ] ||
+  echo "$script: $skipped is down, so the backup omits it. A restore must replace that node (cluster/README.md)" >&2
 
 if [ "$apply" = no ]; then
   echo 'With --apply, each running node writes its backup to:'
@@ -115,10 +160,10 @@ warn_incomplete() {
   printf '%s: the backup is incomplete, delete its folders:\n%s\n' "$script" "$nodes" >&2
 }
 on_early_end warn_incomplete
-output=$(riak_eval "$preflight$copy_expression done end.")
+output=$(evaluate "[list_to_atom(N) || N <- [\"$skipped\"], N =/= []]" "$copy_expression")
 case $output in
   *'backed up'*) trap - EXIT ;;
   *) fail "$output" ;;
 esac
 printf '%s\n' "$nodes"
-echo 'All nodes are backed up. Copy these folders to another machine, then delete them here.'
+echo "All nodes${skipped:+ except $skipped} are backed up. Copy these folders to another machine, then delete them here."

@@ -195,6 +195,27 @@ describe('backup.sh', () => {
     expect(calls).toEqual(['Wrong =:= []'])
   })
 
+  test('omits a down node only with --allow-node-down, and names it', () => {
+    const nodeDown = {
+      '[Down], false]': 'wrong riak2@h is not responding',
+      '[Down], true]': `skipped riak2@h\n${outputs['Wrong =:= []']}`,
+      '["riak2@h"]': 'backed up',
+    }
+    const rejected = run('backup', nodeDown, '--apply', 'monday')
+    expect([rejected.code, rejected.calls.length]).toEqual([1, 1])
+    const dryRun = run('backup', nodeDown, 'monday', '--allow-node-down')
+    expect([dryRun.code, dryRun.calls.length]).toEqual([0, 1])
+    const done = run('backup', nodeDown, '--allow-node-down', '--apply', 'monday')
+    expect([done.code, done.stderr]).toEqual([0, expect.stringContaining('riak2@h is down')])
+    expect(done.stdout).toContain('All nodes except riak2@h are backed up.')
+  })
+
+  test('makes a complete backup with --allow-node-down if all nodes are up', () => {
+    const done = run('backup', outputs, '--apply', '--allow-node-down', 'monday')
+    expect([done.code, done.stderr]).toEqual([0, ''])
+    expect(done.stdout).toContain('All nodes are backed up.')
+  })
+
   test('reports a partial backup as a failure', () => {
     const overridden = { ...outputs, hotbackup: 'wrong hotbackup returned {ok,false}' }
     const { code, stderr } = run('backup', overridden, '--apply', 'monday')
