@@ -30,12 +30,15 @@ found() {
   printf '! %s\n' "$1"
 }
 
+# The advice for anything that ends when handoff does. check_members changes it if a node is down.
+wait_advice='wait (cluster/wait-settled.sh)'
+
 # check_member NODE STATUS AVAILABILITY PENDING
 check_member() {
   case $2 in
     valid | down) ;;
     joining) found "$1 has a staged join that is not committed: riak admin cluster plan, then commit; or clear, which stops it" ;;
-    *) found "$1 is $2: wait for that to finish before other changes (cluster/wait-settled.sh)" ;;
+    *) found "$1 is $2, which must finish before other changes; $wait_advice" ;;
   esac
   # member-status and the ring also report a dead node as "valid". Only this column shows availability.
   case $3 in
@@ -45,7 +48,7 @@ check_member() {
     'up!') found "$1 is responding but is marked as down: the mark clears within a minute" ;;
     *) found "$1 has the unexpected availability '$3'" ;;
   esac
-  [ "$4" = -- ] || found "$1 will own $4 % of the ring: partitions are moving, wait (cluster/wait-settled.sh)"
+  [ "$4" = -- ] || found "$1 will own $4 % of the ring: partitions are moving; $wait_advice"
 }
 
 check_members() {
@@ -55,7 +58,9 @@ check_members() {
     found "riak-admin cluster status returned: $output"
     return 0
   fi
-  has_line "$output" 'Ring ready: true' || found 'the members do not agree on the ring yet: wait; if this persists, check riak admin ring-status'
+  down=$(printf '%s\n' "$rows" | awk '$3 ~ /^down/ { printf "%s%s", separator, $1; separator = ", " }')
+  [ -z "$down" ] || wait_advice="first start or replace $down, because a down node blocks this"
+  has_line "$output" 'Ring ready: true' || found "the members do not agree on the ring yet (riak admin ring-status); $wait_advice"
   count=0
   while read -r node status available pending; do
     count=$((count + 1))
@@ -80,7 +85,7 @@ check_transfers() {
   output=$(admin transfers)
   waiting=$(printf '%s\n' "$output" | grep -e 'waiting to handoff' -e 'primary partitions running' || true)
   if [ -n "$waiting" ]; then
-    found "handoff is pending, and reads may miss data until it completes; wait (cluster/wait-settled.sh):"
+    found "handoff is pending, and reads may miss data until it completes; $wait_advice:"
     printf '%s\n' "$waiting" | sed 's/^/    /'
   else
     case $output in
@@ -152,6 +157,8 @@ begin
   Owners = [N || {_, N} <- riak_core_ring:all_owners(Ring)],
   Threes = [lists:sublist(Owners ++ Owners, First, 3) || First <- lists:seq(1, length(Owners))],
   io:format("together ~b~n", [100 * length([T || T <- Threes, length(lists:usort(T)) < 3]) div length(Owners)]),
+  [io:format("node_confirms ~p~n", [Confirms])
+   || Type <- [riak_core_bucket_type:get(<<"posts">>)], is_list(Type), {node_confirms, Confirms} <- Type],
   [case N =:= node() orelse net_adm:ping(N) =:= pong of
      true -> case (catch Ask(N)) of ok -> ok; Why -> io:format("node ~s failed ~0P~n", [N, Why, 9]) end;
      false -> ok
@@ -231,7 +238,13 @@ check_nodes() {
   output=
   [ -z "$riak_command" ] || output=$(riak_eval "$nodes_expression")
   together=$(printf '%s\n' "$output" | sed -n 's/^together //p')
-  [ "${together:-0}" = 0 ] || echo "replicas: $together % of all keys have two of their three replicas on one node; with five nodes, none"
+  [ "${together:-0}" = 0 ] || echo "replicas: $together % of all keys have two of their three replicas on one node (\"Improve the ring\" in cluster/README.md)"
+  # Protocol Buffers clients, including ringpost doctor, cannot read this property.
+  confirms=$(printf '%s\n' "$output" | sed -n 's/^node_confirms //p')
+  case $confirms in
+    '' | 0 | 1 | one) ;;
+    *) found "the bucket type posts has node_confirms = $confirms, so Riak rejects edits when too few nodes are reachable: $(command_line bucket-type update posts '{"props":{"node_confirms":0}}')" ;;
+  esac
   lines=$(printf '%s\n' "$output" | grep '^node ' || true)
   [ -n "$lines" ] || lines=$(node_lines)
   for node in $(printf '%s\n' "$lines" | awk '!seen[$2]++ { print $2 }'); do

@@ -265,6 +265,32 @@ describe('health.sh and wait-settled.sh', () => {
   })
 
   test.each([
+    ['admin-down/04-cluster-status', 'first start or replace dev3@127.0.0.1', 'wait-settled.sh'],
+    [
+      'admin-down/10b-cluster-status-down',
+      'first start or replace dev3@127.0.0.1',
+      'wait-settled.sh',
+    ],
+    ['admin-cluster/18-cluster-status', 'wait (cluster/wait-settled.sh)', 'start or replace'],
+  ])('with pending handoff and %s, the advice is "%s"', (status, advice, wrongAdvice) => {
+    const { stdout } = runHealth({
+      'cluster status': captured(status),
+      transfers: captured('admin-down/15-transfers-later'),
+    })
+    expect(stdout).toContain(`until it completes; ${advice}`)
+    expect(stdout).not.toContain(wrongAdvice)
+  })
+
+  test.each([
+    ['0', 0],
+    ['quorum', 1],
+  ])('with node_confirms = %s on posts, health.sh exits with %i', (value, exitCode) => {
+    const { code, stdout } = runHealth({}, 'riak admin', `echo node_confirms ${value}`)
+    expect(code).toBe(exitCode)
+    expect(stdout.includes(`update posts '{"props":{"node_confirms":0}}'`)).toBe(exitCode === 1)
+  })
+
+  test.each([
     [
       'a node marked as down',
       { 'cluster status': 'admin-down/10b-cluster-status-down' },
