@@ -9,7 +9,7 @@
 # disk, so this demonstrates failover but does not protect data. See cluster/README.md.
 #
 # The image is TI Tokyo's build of OpenRiak for amd64 and arm64 (OpenRiak publishes none). RIAK_IMAGE selects
-# another image that supports the same variables.
+# another image of 3.2.4 or later that supports the same variables.
 
 x-riak: &riak
   image: &riak-image ${RIAK_IMAGE:-tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26}
@@ -37,8 +37,11 @@ x-riak-environment: &riak-environment
   # `riak admin` prints nothing without it.
   USE_NODETOOL: 'true'
   # Lets a restarted node find the MapReduce module: -pa extends the code path, and interactive mode loads modules on
-  # demand. See cluster/advanced.config for prevent_overlapping_partitions.
-  ERL_FLAGS: -pa /var/lib/riak/ringpost -kernel prevent_overlapping_partitions false
+  # demand. See cluster/advanced.config for prevent_overlapping_partitions, and cluster/riak.conf for the riak_core
+  # settings, for which the image has no variables.
+  ERL_FLAGS: >-
+    -pa /var/lib/riak/ringpost -kernel prevent_overlapping_partitions false
+    -riak_core choose_claim_fun choose_claim_v4 -riak_core full_rebalance_onleave true
   CODE_LOADING_MODE: interactive
 
 # The nodes discover each other through this volume on first start. The image then generates /etc/riak from the

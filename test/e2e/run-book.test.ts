@@ -1,9 +1,9 @@
 /** Checks the commands and settings in `cluster/README.md`, `docker-compose.yml` and the Riak configuration files. */
 
 import { spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import helpTexts from '../../src/embedded/console/help-texts.json' with { type: 'json' }
 import {
@@ -41,6 +41,8 @@ const multiNodeCommands = [
   'down riak',
 ]
 
+const claimSettings = ['choose_claim_fun = choose_claim_v4', 'full_rebalance_onleave = on']
+
 describe('cluster runbook', () => {
   test.each(blocks.map((block) => [block.split('\n')[0], block]))(
     'the block starting with "%s" is valid shell syntax',
@@ -68,6 +70,49 @@ describe('cluster runbook', () => {
     const { code: exitCode, output } = await runToEnd([...command.split(' '), '--help'])
     expect(exitCode).toBe(0)
     expect(output).toMatch(new RegExp(`^Usage: ringpost ${command}\\b`))
+  })
+
+  test.each(['README.md', 'cluster/README.md'])(
+    '%s installs the MapReduce module before a new node receives partitions',
+    (path) => {
+      const procedures = read(path)
+        .split(/^(?:## |\*\*If )/m)
+        .filter((text) => text.includes('cluster join'))
+      expect(procedures).not.toEqual([])
+      for (const text of procedures) {
+        expect(text.split('cluster commit')[0]).toContain('cluster/install-module.sh')
+      }
+    },
+  )
+
+  test('improves an existing ring with the settings of riak.conf and a distinct location per node', () => {
+    const section = runBook.split(/^## /m).find((text) => text.startsWith('Improve the ring')) ?? ''
+    expect(section.match(/\w+ = \w+/g)).toEqual(claimSettings)
+    expect(new Set(section.match(/cluster location \w+/g)).size).toBe(3)
+  })
+
+  test('the nightly backup keeps the last complete export until there is a newer one', () => {
+    const folder = freshFolder('nightly-backup')
+    onTestFinished(() => folder.remove())
+    const backups = `${folder.path}/backups`
+    mkdirSync(backups)
+    const commands = createMockCommands(folder.path)
+    commands.add('npx', '[ ! -e "$3" ] && echo "$MANIFEST" >"$3" && exit "$CODE"\n')
+    commands.add('unzip', 'cat "$2"\n')
+    const script = blocks.find((block) => /ringpost export .*--allow-node-down/.test(block)) ?? ''
+    /** Returns the script's exit code, and the day on which each file was exported. */
+    const backUp = (day: number, complete: boolean, exportCode = 0) => {
+      const env = { MANIFEST: JSON.stringify({ day, complete }, null, 2), CODE: String(exportCode) }
+      const result = commands.shell(script.replace('/mnt/backup', `'${backups}'`), env)
+      const files = readdirSync(backups).map(
+        (name) => `${name} ${/\d/.exec(readFileSync(`${backups}/${name}`, 'utf8'))?.[0]}`,
+      )
+      return [result.code, ...files.sort()]
+    }
+    expect(backUp(1, true)).toEqual([0, 'complete.zip 1'])
+    expect(backUp(2, false)).toEqual([0, 'complete.zip 1', 'node-down.zip 2'])
+    expect(backUp(3, false, 1)).toEqual([1, 'complete.zip 1', 'new.zip 3', 'node-down.zip 2'])
+    expect(backUp(4, true)).toEqual([0, 'complete.zip 4'])
   })
 
   test('uses only riak admin commands that Riak has', () => {
@@ -119,13 +164,13 @@ describe('runbook commands on an embedded node', () => {
 })
 
 describe('configuration', () => {
-  test('riak.conf sets each key once', () => {
+  test('riak.conf sets each key once, and selects leveled and claim v4', () => {
     const lines = read('cluster/riak.conf').split('\n')
     const set = lines.filter((line) => line !== '' && !line.startsWith('##'))
     const keys = set.map((line) => /^([a-z_.]+) = \S+$/.exec(line)?.[1])
     expect(keys).not.toContain(undefined)
     expect(new Set(keys).size).toBe(keys.length)
-    expect(set).toContain('storage_backend = leveled')
+    expect(set).toEqual(expect.arrayContaining(['storage_backend = leveled', ...claimSettings]))
   })
 
   test.skipIf(whyNoErlang !== undefined)('advanced.config is one Erlang term', () => {
@@ -137,7 +182,7 @@ describe('configuration', () => {
     )
   })
 
-  test('docker-compose.yml uses leveled and a ring size of 64, and connects the blog to all nodes', () => {
+  test('docker-compose.yml uses leveled, claim v4 and a ring size of 64, and connects the blog to all nodes', () => {
     interface Service {
       readonly environment: Readonly<Record<string, string>>
     }
@@ -154,6 +199,9 @@ describe('configuration', () => {
         CODE_LOADING_MODE: 'interactive',
         USE_NODETOOL: 'true',
       })
+      expect(services[name]?.environment['ERL_FLAGS']).toContain(
+        ' -riak_core choose_claim_fun choose_claim_v4 -riak_core full_rebalance_onleave true',
+      )
     }
     expect(services['blog']?.environment['RIAK_NODES']).toBe(
       nodes.map((name) => `${name}:8087`).join(','),
