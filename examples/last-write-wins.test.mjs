@@ -16,6 +16,7 @@ await test('with allow_mult=false, Riak loses an edit and the checks report it',
 
   await assert.rejects(cluster.assertInvariants(), {
     name: 'InvariantError',
-    message: /saved text is in the post or a conflict\s+"apple" from write #2 on s0/,
+    message:
+      /saved text is in the post or a conflict\s+"apple" from write #2 on s0.*\n.*replaced by write #3 on s1/,
   })
 })

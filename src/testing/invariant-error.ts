@@ -13,7 +13,7 @@ export class InvariantError extends Error {
   constructor(violations: readonly Violation[]) {
     const lines = violations.flatMap(({ invariant, rule, cases }) => [
       `  ${invariant}: ${rule}`,
-      ...cases.map((detail) => `    ${detail}`),
+      ...cases.map((detail) => detail.replace(/^/gm, '    ')),
     ])
     super(['the cluster violates these invariants:', ...lines].join('\n'))
     this.violations = violations.filter(

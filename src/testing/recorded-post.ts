@@ -3,11 +3,14 @@
  * marker words and known bases; this model accepts whatever a test writes.
  */
 
+import { pickEditableFields } from '../../buckets/posts/fields/post-fields.ts'
 import type { Observer } from './simulator/clients/observer.ts'
+import { diffValues } from './simulator/model/difference.ts'
 import { History, type Write } from './simulator/model/history.ts'
+import { addExplanation } from './simulator/model/report.ts'
 import { aspects, type Aspect, type Visibility } from './simulator/workloads/post-model.ts'
 import { mergeClocks, type CausalClock } from './simulator/world/causality.ts'
-import type { Blog, PostInput, SaveOptions, SaveResult } from '../store/blog/blog.ts'
+import type { Blog, PostInput, PostView, SaveOptions, SaveResult } from '../store/blog/blog.ts'
 
 const visible: Visibility = { status: 'published', unlisted: false, commentsClosed: false }
 const hidden: Visibility = { status: 'draft', unlisted: true, commentsClosed: true }
@@ -28,6 +31,9 @@ function countWords(text: string): ReadonlyMap<string, number> {
   return counts
 }
 
+/** Omits what the store derives, such as dates and the revision id. */
+const formatFields = (post: PostView): string => JSON.stringify(pickEditableFields(post))
+
 export class RecordedPost {
   readonly name: string
   readonly history: History<Aspect> = new History()
@@ -36,7 +42,7 @@ export class RecordedPost {
   readonly #saves = new Map<string, Write<Aspect>>()
   readonly #bodies: { readonly write: Write; readonly words: ReadonlyMap<string, number> }[] = []
   /** The acknowledged revisions. */
-  readonly #revisions = new Map<string, { readonly write: Write; readonly post: PostInput }>()
+  readonly #revisions = new Map<string, { readonly write: Write; readonly post: PostView }>()
 
   constructor(id: string) {
     this.#id = id
@@ -93,17 +99,22 @@ export class RecordedPost {
       report.requireAspect(this, 'post exists', post !== undefined)
     observer.requireSameEverywhere('post', this.name, JSON.stringify(post ?? null))
     if (post === undefined || this.#revisions.size === 0) return
-    const holding = listAspects(post, visible, true)
-    for (const [aspect] of aspects) report.requireAspect(this, aspect, holding.includes(aspect))
-
     const stored = await observer.store((blog) => this.#readRevisionIds(blog))
+    const explain = (lost: Write) => this.#explainLoss(lost, post, stored)
+    const holding = listAspects(post, visible, true)
+    for (const [aspect] of aspects)
+      report.requireAspect(this, aspect, holding.includes(aspect), explain)
+
     for (const [id, { write }] of this.#revisions) {
       const rule = "an acknowledged save is in the post's history"
-      report.require(stored.has(id), 'durability', rule, `${write.label} to ${this.name}`)
+      if (stored.has(id)) continue
+      const statement = `The revision from ${write.label} is missing from the history of ${this.name}.`
+      report.require(false, 'durability', rule, addExplanation(statement, explain(write)))
     }
     const conflicts = (await observer.store(({ posts }) => posts.conflicts(this.#id))) ?? []
     this.#checkText(
       observer,
+      explain,
       [post.body, ...conflicts.map((conflict) => conflict.hidden.text)].join('\n'),
     )
     const page = (await observer.find(`/posts/${post.slug}`))?.text ?? ''
@@ -111,7 +122,11 @@ export class RecordedPost {
   }
 
   /** A saved word must remain, unless a save that may have seen the word contains fewer occurrences of it. */
-  #checkText({ report }: Observer, text: string): void {
+  #checkText(
+    { report }: Observer,
+    explain: (lost: Write) => readonly string[],
+    text: string,
+  ): void {
     const present = countWords(text)
     const mayBeRemoved = (word: string): boolean =>
       this.#bodies.some((earlier) =>
@@ -123,14 +138,29 @@ export class RecordedPost {
       )
     for (const { write, words } of this.#bodies.filter((body) => body.write.isAcknowledged)) {
       const lost = [...words.keys()].filter((word) => !present.has(word) && !mayBeRemoved(word))
-      const detail = `"${lost.join(' ')}" from ${write.label} to ${this.name}`
-      report.require(
-        lost.length === 0,
-        'durability',
-        'saved text is in the post or a conflict',
-        detail,
-      )
+      if (lost.length === 0) continue
+      const statement = `"${lost.join(' ')}" from ${write.label} is missing from ${this.name}.`
+      const detail = addExplanation(statement, explain(write))
+      report.require(false, 'durability', 'saved text is in the post or a conflict', detail)
     }
+  }
+
+  /** Names the concurrent write that is in the history instead of a lost one, and shows how the post differs. */
+  #explainLoss(lost: Write, current: PostView, stored: ReadonlySet<string>): readonly string[] {
+    const revisions = [...this.#revisions].map(([id, each]) => ({
+      ...each,
+      isStored: stored.has(id),
+    }))
+    const saved = revisions.find(({ write }) => write === lost)
+    if (saved === undefined) return []
+    const concurrent = revisions.find(
+      ({ write, isStored }) => isStored && !write.mayHaveSeen(lost) && !lost.mayHaveSeen(write),
+    )
+    const cause =
+      concurrent && !saved.isStored
+        ? `It was replaced by ${concurrent.write.label}, which had not seen it. The post now differs in:`
+        : 'The post now differs from the result of that write in:'
+    return [cause, ...diffValues([formatFields(saved.post)], [formatFields(current)])]
   }
 
   /** After an unacknowledged write, a retraction is allowed but not required. */

@@ -121,6 +121,7 @@ describe('ringpost simulate --scenario with servers: 0', () => {
       `${file}.json`,
     ])
     expect(stdout).not.toContain('lost 0')
+    expect(stdout).toMatch(/is lost\n.* replaced that change with the version from #\d+ /)
     const step = /w(\d+)x is lost/.exec(stdout)![1]!
     const time = new RegExp(`([\\d.]+) +#${step} .*put\\(carts/shop/ana\\) → ok`).exec(stdout)![1]!
     const html = readFileSync(`${file}.html`, 'utf8')

@@ -2,8 +2,8 @@
 
 import { StoreError } from '../../common/errors.ts'
 import { UnexpectedResponse } from './clients/client.ts'
-import { Observer } from './clients/observer.ts'
-import { Report, type Violation } from './model/report.ts'
+import { Observer, type Round } from './clients/observer.ts'
+import { getStatement, Report, type Violation } from './model/report.ts'
 import type { FinalChecks } from './workloads/workload.ts'
 import { ServerDown, type Server, type System } from './world/system.ts'
 
@@ -41,7 +41,7 @@ export async function observe(
   checks: readonly Check[],
   isSettled: boolean,
 ): Promise<readonly Violation[]> {
-  const round = { report: new Report(), isSettled, views: new Map<string, string>() }
+  const round: Round = { report: new Report(), isSettled, views: new Map() }
   for (const check of checks) {
     const observations = servers.map(async (server) => {
       try {
@@ -57,7 +57,7 @@ export async function observe(
           false,
           'convergence',
           'requests succeed after the recovery',
-          `${server.name} ${error.message}`,
+          `A request to ${server.name} failed after the faults had ended: ${error.message}`,
         )
       }
     })
@@ -89,7 +89,7 @@ export async function checkConvergence(options: ConvergenceOptions): Promise<Con
     }
     options.onRound?.(violations, elapsedMs)
     for (const { rule, cases } of violations)
-      trace(`not met after ${elapsedMs / 1_000} s: ${rule}: ${cases[0]}`)
+      trace(`not met after ${elapsedMs / 1_000} s: ${rule}: ${getStatement(cases[0])}`)
     if (violations.length === 0) {
       trace(`converged within ${elapsedMs / 1_000} s`)
       // A rebuild must not hide anything, so the checks are repeated after one.

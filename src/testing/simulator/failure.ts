@@ -1,7 +1,8 @@
 /** Finds the steps that concern the first violation of a run, from the posts and steps that it names. */
 
+import { mentions } from './model/names.ts'
 import { getWorkload, type Plan, type Step } from './model/plan.ts'
-import type { Violation } from './model/report.ts'
+import { getStatement, type Violation } from './model/report.ts'
 
 export interface FailedRun {
   readonly summary: { readonly violations: readonly Violation[] }
@@ -19,12 +20,10 @@ export interface FailureAnalysis {
   readonly unrelated: readonly (readonly Step[])[]
 }
 
-const mentions = (text: string, name: string): boolean =>
-  text.split(/[^\p{L}\p{N}_-]+/u).includes(name)
 const parseStepId = (line: string): number => Number(/^[\s\d.]*#(\d+) /.exec(line)?.[1])
 
 export function analyseFailure(plan: Plan, { summary, trace, posts }: FailedRun): FailureAnalysis {
-  const detail = summary.violations[0]?.cases[0] ?? ''
+  const detail = getStatement(summary.violations[0]?.cases[0] ?? '')
   const requests = plan.steps.filter((step) => getWorkload(step) !== 'faults')
   const findSteps = (post: string): readonly Step[] => {
     const ids = trace.filter((line) => mentions(line, post)).map(parseStepId)

@@ -20,6 +20,7 @@ import { checkedAfterRestore, type Step } from './model/plan.ts'
 import { measureConvergence } from './model/replicas.ts'
 import { Report, type Violation } from './model/report.ts'
 import { Timeline } from './model/timeline.ts'
+import { explainViolations } from './report/findings.ts'
 import {
   administrator,
   initialPassword,
@@ -116,7 +117,12 @@ export class Scenario<W extends System> {
     this.#trace('all faults have ended')
     await this.#waitForSteps(requestMsMax)
     for (const { id, operation } of this.#unfinished) {
-      this.report.require(false, 'availability', 'every request finishes', `#${id} ${operation}`)
+      this.report.require(
+        false,
+        'availability',
+        'every request finishes',
+        `Step #${id} (${operation}) never finished.`,
+      )
     }
     this.#convergence = await checkConvergence({
       ...options,
@@ -152,7 +158,7 @@ export class Scenario<W extends System> {
     const violations = this.violations.map((each) => this.report.withNames(each))
     const recoveredAtMs = this.#recoveredAtMs ?? this.#world.scheduler.nowMs
     this.timeline.setFaults([], recoveredAtMs)
-    return {
+    return explainViolations({
       summary: {
         ...countWrites(this.timeline, violations),
         faults: this.timeline.faultCount,
@@ -169,7 +175,7 @@ export class Scenario<W extends System> {
         faults: this.timeline.faults,
         objects: objects?.map((each) => ({ ...each, name: rename(each.name) })) ?? [],
       },
-    }
+    })
   }
 
   async #waitForSteps(timeoutMs: number): Promise<void> {

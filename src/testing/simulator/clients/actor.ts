@@ -105,7 +105,12 @@ export class Actor extends Client {
           (this.#mayBeUnavailable(server, startMs, response) ||
             (await this.#isFormUnverified(server, request)))
         const rule = `${guaranteed.what} is accepted, not rejected with ${response.status}`
-        this.report.require(isExcused, 'availability', rule, `${this.label} ${detail}`)
+        this.report.require(
+          isExcused,
+          'availability',
+          rule,
+          `The request of ${this.label} was rejected: ${detail}`,
+        )
       }
       return { result, detail }
     })

@@ -131,8 +131,18 @@ export class Client {
     const response = new HttpResponse(request.to, raw, text, server.causalClock)
     const { status } = response
     const hasRetryAfter = status !== 503 || response.headers.has('retry-after')
-    this.report.require(status !== 500, 'no-crash', 'no request fails with 500', String(response))
-    this.report.require(hasRetryAfter, 'availability', '503 has Retry-After', String(response))
+    this.report.require(
+      status !== 500,
+      'no-crash',
+      'no request fails with 500',
+      `A request failed with an internal error: ${String(response)}`,
+    )
+    this.report.require(
+      hasRetryAfter,
+      'availability',
+      '503 has Retry-After',
+      `A response has no Retry-After header: ${String(response)}`,
+    )
     const key = request.headers?.['idempotency-key']
     if (request.to === 'POST /api/posts' && response.isSuccess && key !== undefined)
       this.report.names.add(response.parse(createdSchema).id, key)

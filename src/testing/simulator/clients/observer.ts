@@ -2,7 +2,8 @@
 
 import { ignoreUnsettled } from '../../../common/errors.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
-import type { Report } from '../model/report.ts'
+import { diffValues } from '../model/difference.ts'
+import { addExplanation, type Report } from '../model/report.ts'
 import type { Server } from '../world/system.ts'
 import { Client, type HeaderMap, type HttpResponse } from './client.ts'
 
@@ -12,8 +13,10 @@ export interface Round {
   /** Whether the cluster has settled. Until then, servers distrust "not found" and respond with 503. */
   readonly isSettled: boolean
   /** What the first server showed, by name. */
-  readonly views: Map<string, string>
+  readonly views: Map<string, { readonly server: string; readonly view: string }>
 }
+
+export const describePresence = (isShown: boolean): string => (isShown ? 'shown' : 'not shown')
 
 export class Observer extends Client {
   readonly isSettled: boolean
@@ -51,19 +54,29 @@ export class Observer extends Client {
 
   requireSameEverywhere(what: string, name: string, view: string): void {
     const key = `${what} ${name}`
-    const first = this.#views.get(key) ?? view
+    const first = this.#views.get(key) ?? { server: this.server.name, view }
     this.#views.set(key, first)
-    this.requireEqual(`all servers show the same ${what}`, name, view, first)
+    this.requireEqual(
+      `all servers show the same ${what}`,
+      name,
+      view,
+      first.view,
+      `the result on ${first.server}`,
+    )
   }
 
-  requireEqual(rule: string, name: string, actual: string, expected: string): void {
+  requireEqual(
+    rule: string,
+    name: string,
+    actual: string,
+    expected: string,
+    source = 'the expected result',
+  ): void {
     if (actual === expected) return
-    let at = 0
-    while (actual[at] === expected[at]) at++
-    const [shown, wanted] = [actual, expected].map((text) =>
-      JSON.stringify(text.slice(Math.max(0, at - 40), at + 80)),
+    const detail = addExplanation(
+      `For ${name}, the result on ${this.server.name} differs from ${source}.`,
+      [`Difference from ${source}:`, ...diffValues([expected], [actual])],
     )
-    const detail = `${name} on ${this.server.name}: ${String(shown)}, expected ${String(wanted)}`
     this.report.require(false, 'convergence', rule, detail)
   }
 }

@@ -1,5 +1,8 @@
 /** Readable names for post ids and node addresses, so that traces, violations and reports all use the same ones. */
 
+export const mentions = (text: string, name: string): boolean =>
+  text.split(/[^\p{L}\p{N}_-]+/u).includes(name)
+
 export class Names {
   readonly #byId = new Map<string, string>()
 

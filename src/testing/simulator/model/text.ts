@@ -19,6 +19,9 @@ export function findMarkers(text: string): readonly string[] {
   return text.match(/\bw\d+x\b/g) ?? []
 }
 
+const listLabels = (writes: readonly Write[]): string =>
+  writes.map(({ label }) => label).join(' and ')
+
 interface Marker {
   /** There are several if a revert restored the word. */
   readonly insertions: Write[]
@@ -51,17 +54,31 @@ export class TextModel {
   check(report: Report, name: string, text: string, conflictText: string): void {
     for (const [word, { insertions, removals, isResolved }] of this.#markers) {
       const count = text.split(word).length - 1
-      const changes = (removals.length > 0 ? removals : insertions).map(({ label }) => label)
-      const detail = `${word} in ${name}, ${removals.length > 0 ? 'removed' : 'written'} by ${changes.join(' ')}`
+      const [writers, removers] = [listLabels(insertions), listLabels(removals)]
       if (insertions.length === 1) {
-        report.require(count <= 1, 'uniqueness', 'saved text appears once', detail)
+        report.require(
+          count <= 1,
+          'uniqueness',
+          'saved text appears once',
+          `The text "${word}" that ${writers} saved appears more than once in ${name}.`,
+        )
       }
       if (isResolved || conflictText.includes(word)) continue
       if (removals.length === 0 && insertions.some((write) => write.isAcknowledged)) {
-        report.require(count > 0, 'durability', 'saved text is in the post or a conflict', detail)
+        report.require(
+          count > 0,
+          'durability',
+          'saved text is in the post or a conflict',
+          `The text "${word}" that ${writers} saved is missing from ${name}.`,
+        )
       }
       if (insertions.length === 1 && removals.some((write) => write.isAcknowledged)) {
-        report.require(count === 0, 'durability', 'removed text returns only in a conflict', detail)
+        report.require(
+          count === 0,
+          'durability',
+          'removed text returns only in a conflict',
+          `The text "${word}" that ${removers} removed is back in ${name}.`,
+        )
       }
     }
   }

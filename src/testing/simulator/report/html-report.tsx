@@ -5,12 +5,14 @@ import type { FC } from 'hono/jsx'
 import { renderToString } from 'hono/jsx/dom/server'
 
 import type { Outcome } from '../model/outcome.ts'
+import { getExplanation, getStatement } from '../model/report.ts'
 import { TimeScale } from './chart.tsx'
 import { listFindings, type Finding } from './findings.ts'
 import { ReplicaCharts } from './replica-charts.tsx'
 import { styles } from './styles.ts'
 import { formatInterruption, formatSeconds, formatTime } from './text-report.ts'
 import { TimelineChart } from './timeline-chart.tsx'
+import { Diff } from './value-tables.tsx'
 
 export interface ReportInput extends Outcome {
   readonly title: string
@@ -50,11 +52,17 @@ const casesMax = 3
 
 const Cases: FC<{ findings: readonly Finding[] }> = ({ findings }) => (
   <ul class="cases">
-    {findings.map(({ step, detail }) => (
-      <li>
-        <b>✖ {step ? `${step.label} at ${formatTime(step.atMs)}` : 'final checks'}</b> {detail}
-      </li>
-    ))}
+    {findings.map(({ step, detail, words }) => {
+      const [cause, ...lines] = getExplanation(detail)
+      return (
+        <li>
+          <b>✖ {step ? `${step.label} at ${formatTime(step.atMs)}` : 'final checks'}</b>{' '}
+          {getStatement(detail)}
+          {cause !== undefined && <div>{cause}</div>}
+          {lines.length > 0 && <Diff lines={lines} words={words} />}
+        </li>
+      )
+    })}
   </ul>
 )
 

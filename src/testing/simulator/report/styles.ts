@@ -15,9 +15,9 @@ export const styles = `
 .unavailable { --mark: light-dark(#c25400, #ffa257) }
 .violation { --mark: light-dark(#c1122f, #ff7b8c) }
 .network, .diverged { --mark: light-dark(#fbe7b5, #51421d) }
-.down { --mark: light-dark(#f5c9cc, #612c34) }
+.down, .removed { --mark: light-dark(#f5c9cc, #612c34) }
 .skew { --mark: light-dark(#3d8bd4, #5aa9f0) }
-.current { --mark: light-dark(#cdebd9, #21493a) }
+.current, .added { --mark: light-dark(#cdebd9, #21493a) }
 .stale { --mark: light-dark(#dcdee3, #3c414c) }
 .siblings { --mark: light-dark(#d9cefb, #4d3d8a) }
 
@@ -41,9 +41,12 @@ table { border-collapse: collapse; font-size: .82rem; white-space: nowrap }
 th, td { padding: 3px 18px 3px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: baseline }
 td:has(pre) { width: 100%; min-width: 20rem; padding-right: 0 }
 pre { margin: 3px 0; padding: 4px 8px; border-radius: 6px; background: var(--page); font: .75rem/1.5 ui-monospace, monospace; white-space: pre-wrap }
+pre span { display: block }
+.removed, .added { background: var(--mark) }
 mark { padding: 0 3px; border-radius: 3px; background: light-dark(#c1122f, #ff7b8c); color: var(--card); font-weight: bold }
 section.violation { border-color: var(--mark) }
 .cases { margin: 4px 0 0; padding: 0; font-size: .9rem; list-style: none; white-space: pre-wrap }
+.cases li + li { margin-top: 10px }
 .cases b { margin-right: 6px; color: var(--mark) }
 .legend, .symbols { display: inline-flex; flex-wrap: wrap; gap: 0 16px; margin: 0 16px 0 0; padding: 0; list-style: none }
 .legend li::before { content: ''; display: inline-block; width: 16px; height: 10px; margin-right: 6px; border-radius: 2px;

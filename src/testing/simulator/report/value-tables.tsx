@@ -1,61 +1,60 @@
-/** The values that the object of a violation held. */
+/** How the object of a violation changed. */
 
 import type { Child, FC } from 'hono/jsx'
 
-import { descends, formatReplica } from '../model/replicas.ts'
-import { findMarkersInJson } from '../model/text.ts'
+import { diffValues } from '../model/difference.ts'
+import { formatReplica } from '../model/replicas.ts'
 import type { ObjectVersion } from '../world/replica-log.ts'
 import { DataTable, Table } from './chart.tsx'
 import type { Finding } from './findings.ts'
+import { findParent, hasWord } from './overwrite.ts'
 import { formatTime } from './text-report.ts'
 
-const valueCharsMax = 1_200
+const rowLinesMax = 60
+const lineClasses: Readonly<Record<string, string>> = { '- ': 'removed', '+ ': 'added' }
 
-const Value: FC<{ text: string; words: readonly string[] }> = ({ text, words }) => {
-  const start =
-    text.length > valueCharsMax ? Math.max(0, text.indexOf(words[0] ?? '') - valueCharsMax / 2) : 0
-  const end = start + valueCharsMax
-  const excerpt = `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`
-  return (
-    <pre>
-      {excerpt
-        .split(/(w\d+x|,)/)
-        .map((part) =>
-          words.includes(part) ? <mark>{part}</mark> : [part, part === ',' && <wbr />],
-        )}
-    </pre>
-  )
-}
+export const Diff: FC<{ lines: readonly string[]; words: readonly string[] }> = ({
+  lines,
+  words,
+}) => (
+  <pre>
+    {lines.map((line) => (
+      <span class={lineClasses[line.slice(0, 2)]}>
+        {line.split(/(w\d+x)/).map((part) => (words.includes(part) ? <mark>{part}</mark> : part))}
+      </span>
+    ))}
+  </pre>
+)
 
-/** The versions that explain a finding, by their captions. */
+/** A version is compared with its parent, unless it has another base. */
+type Selection = readonly [
+  caption: string,
+  version: ObjectVersion | undefined,
+  base?: ObjectVersion,
+]
+
+/** The versions that explain a finding. */
 function selectVersions(
   versions: readonly ObjectVersion[],
   finding: Finding | undefined,
-): Readonly<Record<string, ObjectVersion | undefined>> {
-  const { words: [word = ''] = [], step } = finding ?? {}
-  const hasWord = ({ values }: ObjectVersion): boolean =>
-    findMarkersInJson(values.join()).includes(word)
-  const first = versions.find(hasWord)
-  const last = { 'Last version': versions.at(-1) }
-  if (first !== undefined) {
-    const overwrite = versions.find(
-      (each) => each.atMs >= first.atMs && descends(each, first) && !hasWord(each),
-    )
-    // This shows the siblings of a writer that did not merge them.
-    const replaced =
-      overwrite &&
-      versions.findLast(
-        (each) => each.atMs <= overwrite.atMs && descends(overwrite, each) && hasWord(each),
-      )
-    return {
-      [`First with ${word}`]: first,
-      [`Last with ${word}`]: replaced === first ? undefined : replaced,
-      [`Replaced without ${word}`]: overwrite,
-      ...last,
-    }
+): readonly Selection[] {
+  const { words: [word = ''] = [], step, overwrite } = finding ?? {}
+  if (overwrite?.object.versions === versions) {
+    const { first, last, replacement } = overwrite
+    const change = hasWord(first, word) && !hasWord(replacement, word) ? word : 'the change'
+    return [
+      [`First with ${change}`, first],
+      // This shows the siblings of a writer that did not merge them.
+      [`Last with ${change}`, last === first ? undefined : last, first],
+      [`Replaced without ${change}`, replacement, last],
+      ['Last version', versions.at(-1) === replacement ? undefined : versions.at(-1), replacement],
+    ]
   }
-  if (step === undefined) return last
-  return { [`At step ${step.label}`]: versions.findLast(({ atMs }) => atMs <= step.atMs), ...last }
+  const first = versions.find((each) => hasWord(each, word))
+  const final: Selection = ['Last version', versions.at(-1)]
+  if (first !== undefined) return [[`First with ${word}`, first], final]
+  if (step === undefined) return [final]
+  return [[`At step ${step.label}`, versions.findLast(({ atMs }) => atMs <= step.atMs)], final]
 }
 
 export const ValueTables: FC<{
@@ -64,20 +63,24 @@ export const ValueTables: FC<{
   findings: readonly Finding[]
 }> = ({ name, versions, findings }) => {
   const words = findings.flatMap((finding) => finding.words)
-  const head = ['Time', 'Node', 'Vector clock', 'Value or siblings']
-  const toRow = (version: ObjectVersion): Child[] => [
-    formatTime(version.atMs),
-    version.node,
-    formatReplica(version),
-    version.values.map((text) => <Value text={text} words={words} />),
-  ]
-  const selected = Object.entries(selectVersions(versions, findings[0])).flatMap(
-    ([caption, version]) => (version ? [[<b>{caption}</b>, ...toRow(version)]] : []),
+  const head = ['Time', 'Node', 'Vector clock', 'Compared with', 'Difference']
+  const toRow = (version: ObjectVersion, base = findParent(versions, version)): Child[] => {
+    const lines = diffValues(base?.values ?? [], version.values, words, rowLinesMax)
+    return [
+      formatTime(version.atMs),
+      version.node,
+      formatReplica(version),
+      base ? formatReplica(base) : 'no value',
+      lines.length > 0 ? <Diff lines={lines} words={words} /> : 'none',
+    ]
+  }
+  const selected = selectVersions(versions, findings[0]).flatMap(([caption, version, base]) =>
+    version ? [[<b>{caption}</b>, ...toRow(version, base)]] : [],
   )
   return (
     <>
-      <Table title={`Values of ${name}`} head={['Version', ...head]} rows={selected} />
-      <DataTable title="All values" head={head} rows={versions.map(toRow)} />
+      <Table title={`Changes to ${name}`} head={['Version', ...head]} rows={selected} />
+      <DataTable title="All changes" head={head} rows={versions.map((each) => toRow(each))} />
     </>
   )
 }

@@ -100,7 +100,7 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
       response.status === 404 && (excusedAtMs.get(key) ?? -Infinity) >= startMs - notFoundCacheMs,
       'not-found',
       'a new post is reported missing only with evidence from its primaries',
-      `${actor.label} ${String(response)}`,
+      `${actor.label} did not find a post that exists: ${String(response)}`,
     )
   }
 
@@ -169,7 +169,7 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
             !isSuccess,
             'retraction',
             'a token that was revoked before a fault does not work during it',
-            actor.label,
+            `${actor.label} succeeded with a revoked token.`,
           )
         }
       },
@@ -197,7 +197,12 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
       const { report } = observer
       for (const [{ isAcknowledged, label }, { what, invariant, holds }] of expectations) {
         if (isAcknowledged)
-          report.require(await holds(observer), invariant, `${what} takes effect`, label)
+          report.require(
+            await holds(observer),
+            invariant,
+            `${what} takes effect`,
+            `The change by ${label} was acknowledged, but is not in effect.`,
+          )
       }
       for (const { id, slug } of published) {
         for (const path of [`/api/posts?slug=${slug}`, `/api/tags/${tag}?limit=100&fields=id`]) {
@@ -205,7 +210,7 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
             (await observer.get(path)).text.includes(id),
             'durability',
             'a post that looked absent keeps its slug and is listed',
-            `${slug} in ${path}`,
+            `The post ${slug} is missing from ${path}.`,
           )
         }
       }

@@ -103,7 +103,12 @@ async function checkAccount(observer: Observer, account: Account): Promise<void>
   } else {
     report.requireAspect(account, 'account is open', true)
     const { cookies } = (await observer.request(signInRequest(name, password))).assertSuccess()
-    report.require(await isSignedIn(cookies), 'convergence', 'a new session works', name)
+    report.require(
+      await isSignedIn(cookies),
+      'convergence',
+      'a new session works',
+      `${name} signed in, but the new session does not work.`,
+    )
     report.requireAspect(account, 'initial password works', password === initialPassword)
     report.requireAspect(
       account,
@@ -129,7 +134,7 @@ async function checkAccount(observer: Observer, account: Account): Promise<void>
   for (const session of account.sessions) {
     if (!(await isSignedIn(session.headers))) continue
     report.requireAspect(session, 'credential works', true)
-    const detail = `${session.name} of ${name}, ended by ${lockout?.label ?? ''}`
+    const detail = `${lockout?.label ?? ''} locked ${name} out, but ${session.name} still works.`
     report.require(
       lockout === undefined,
       'retraction',
@@ -263,7 +268,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
           isExplained,
           'not-found',
           'a valid token is called unknown only with evidence from its primaries',
-          `${actor.label} ${name}`,
+          `${actor.label} was told that the valid ${name} is unknown.`,
         )
       },
       async revokeToken(actor) {
@@ -294,7 +299,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
           isRestored,
           'retraction',
           'an administrator can restore an account',
-          name,
+          `An administrator could not restore the account ${name}.`,
         )
       }
     },

@@ -57,7 +57,7 @@ export const archive: Workload<World> = defineWorkload(
           isExcused || isCorrect(response),
           'not-found',
           rule,
-          `${actor.label} ${String(response)}`,
+          `${actor.label} got a wrong response: ${String(response)}`,
         )
       }
     }
@@ -91,7 +91,7 @@ export const archive: Workload<World> = defineWorkload(
             response.status !== 201,
             'retraction',
             'a comment on a closed post is never published',
-            actor.label,
+            `${actor.label} published a comment although comments were closed.`,
           )
         },
         async addToThread(actor) {

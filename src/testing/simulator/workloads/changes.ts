@@ -51,7 +51,12 @@ async function checkCopy(
   let hasMore = true
   for (let page = 0; hasMore && page < pagesPerCheck; page++)
     hasMore = await follower.poll(() => observer)
-  observer.report.require(!hasMore, 'convergence', 'a feed client catches up', observer.server.name)
+  observer.report.require(
+    !hasMore,
+    'convergence',
+    'a feed client catches up',
+    `The change feed on ${observer.server.name} never reaches its end.`,
+  )
   const rule = `an ${token ? 'authenticated' : 'anonymous'} feed client converges to the store`
   const paths = await listPaths(observer, token)
   for (const path of new Set([...paths, ...follower.copy.keys()])) {
@@ -122,7 +127,7 @@ export const changes: Workload = defineWorkload(weights, async ({ world, client,
           leaked.length === 0,
           'retraction',
           'the public feed omits private content',
-          leaked.join(),
+          `The public change feed exposes ${leaked.join(', ')}.`,
         )
         if (hasNewEpoch) {
           const { status } = await observer.get(`/api/changes?since=${firstCursor}`)
@@ -136,7 +141,7 @@ export const changes: Workload = defineWorkload(weights, async ({ world, client,
           restoredMs > 0,
           'convergence',
           'only a restore expires a cursor',
-          observer.server.name,
+          `${observer.server.name} rejected a cursor as expired, although nothing was restored.`,
         )
       }),
   }

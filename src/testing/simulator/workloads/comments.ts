@@ -12,7 +12,7 @@ import {
   type Comment,
 } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
-import type { Observer } from '../clients/observer.ts'
+import { describePresence, type Observer } from '../clients/observer.ts'
 import { History, Write } from '../model/history.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
@@ -248,7 +248,7 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
         status === 'approved',
         'retraction',
         'a moderator can reverse a rejection',
-        rejected.name,
+        `The rejected comment ${rejected.name} could not be approved again.`,
       )
     },
   }
@@ -271,7 +271,12 @@ function checkComment(
   const { report } = observer
   const { name, history, creation, edits } = model
   const [comment] = found
-  report.require(found.length <= 1, 'uniqueness', 'a comment appears once', name)
+  report.require(
+    found.length <= 1,
+    'uniqueness',
+    'a comment appears once',
+    `The comment ${name} appears more than once.`,
+  )
   if (creation.isAcknowledged || comment)
     report.requireAspect(model, 'comment exists', comment !== undefined)
   const isPublic = comment?.status === 'approved'
@@ -281,8 +286,8 @@ function checkComment(
   observer.requireEqual(
     'a page shows exactly the approved comments',
     name,
-    String(page.includes(name)),
-    String(isPublic),
+    describePresence(page.includes(name)),
+    describePresence(isPublic),
   )
   if (comment === undefined || history.mayBeRetracted('comment is public')) return
   const isEdited = [...edits.values()].some((write) => write.isAcknowledged)
@@ -290,7 +295,7 @@ function checkComment(
     !isEdited || edits.has(comment.body),
     'durability',
     'an edited comment does not revert',
-    name,
+    `The comment ${name} has lost its acknowledged edits.`,
   )
 }
 
@@ -311,7 +316,7 @@ async function checkEdits(
       !write.isAcknowledged || mayBeReplaced || [body, ...otherBodies].includes(text),
       'durability',
       'moderators see concurrent edits of a comment',
-      `${text} in ${name}`,
+      `The edit "${text}" that ${write.label} saved is missing from the comment ${name}.`,
     )
   }
 }
@@ -333,13 +338,13 @@ async function checkRepeated(
       count <= 1 || isRetriedLate(write),
       'uniqueness',
       'a comment appears once',
-      label,
+      `The comment that ${label} added appears more than once.`,
     )
     report.require(
       count > 0 || !isAcknowledged,
       'durability',
       'a comment with repeated text is stored',
-      label,
+      `The comment that ${label} added is missing.`,
     )
   }
 }

@@ -66,7 +66,12 @@ async function checkTarget(observer: Observer, target: Target): Promise<void> {
 
   const entries = (await observer.find(listingPath, reader))?.parse(listingSchema) ?? []
   const listed = entries.filter(({ title }) => title === name)
-  report.require(listed.length <= 1, 'uniqueness', 'a post is crossposted once', name)
+  report.require(
+    listed.length <= 1,
+    'uniqueness',
+    'a post is crossposted once',
+    `${name} is crossposted more than once.`,
+  )
   const page = await observer.find(`/posts/${name}`, reader)
   const mentions = async (path: string): Promise<boolean> =>
     (await observer.find(path, reader))?.text.includes(name) === true
@@ -83,7 +88,12 @@ async function checkTarget(observer: Observer, target: Target): Promise<void> {
     const detail = `${name} in the ${view}`
     observer.requireSameEverywhere('crossposts', detail, String(isShown))
     if (original === undefined)
-      report.require(!isShown, 'retraction', 'a retracted original is not crossposted', detail)
+      report.require(
+        !isShown,
+        'retraction',
+        'a retracted original is not crossposted',
+        `Readers still see ${detail}, although its original was retracted.`,
+      )
     else if (target.crosspostId !== undefined)
       report.requireAspect({ ...target, name: detail }, 'crosspost is shown', isShown)
   }
@@ -229,7 +239,7 @@ export const crossposts: Workload<World> = defineWorkload(
             mayBeAbsent || ![404, 410].includes(response.status),
             'not-found',
             'a crosspost exists until it or its original is retracted',
-            `${actor.label} ${String(response)}`,
+            `${actor.label} did not find a crosspost that exists: ${String(response)}`,
           )
         }),
       },

@@ -67,28 +67,36 @@ export const deliveries: Workload<World> = defineWorkload(
         for (const [word, write] of posts) {
           const isDue = isSettled && write.isAcknowledged
           require(!isDue ||
-            webmentions.includes(linkTarget(word)), 'a linked site gets a webmention', word)
+            webmentions.includes(
+              linkTarget(word),
+            ), 'a linked site gets a webmention', `No webmention was sent for the post "${word}".`)
           for (const subscriber of subscribers) {
             const received = emails.filter(
               ({ to, text }) => to === subscriber && text.includes(word),
             )
-            const detail = `${word} to ${subscriber}`
-            require(!isDue || received.length > 0, 'every subscriber gets every post', detail)
+            const repeated = `${subscriber} got the post "${word}" more than once`
+            require(!isDue ||
+              received.length >
+                0, 'every subscriber gets every post', `${subscriber} did not get the post "${word}".`)
             require(new Set(received.map(({ id }) => id)).size <=
-              1, 'a repeated email has the same id', detail)
+              1, 'a repeated email has the same id', `${repeated}, with different ids.`)
             const sentWhileHealthy = received.filter(({ atMs }) => atMs > world.disruptedAtMs)
-            require(sentWhileHealthy.length <= 1, 'only a fault causes a repeated email', detail)
+            require(sentWhileHealthy.length <=
+              1, 'only a fault causes a repeated email', `${repeated} after the faults.`)
           }
         }
         for (const [word, id] of isSettled ? postIds : []) {
           const { sent } = await observer.store((blog) => blog.deliveries.read(id))
           const accepted = emails.filter(({ text }) => text.includes(word)).length
-          require(sent <= accepted, 'a delivery record counts only accepted emails', word)
+          require(sent <=
+            accepted, 'a delivery record counts only accepted emails', `The post "${word}" counts ${sent} sent emails, but only ${accepted} were accepted.`)
         }
         for (const [email, write] of signups) {
           const isDue = isSettled && write.isAcknowledged
           require(!isDue ||
-            emails.some(({ to }) => to === email), 'a signup gets its confirmation email', email)
+            emails.some(
+              ({ to }) => to === email,
+            ), 'a signup gets its confirmation email', `${email} got no confirmation email.`)
         }
       },
       // Two servers add to one record only if both hold the lease, which steps rarely achieve.
@@ -102,7 +110,12 @@ export const deliveries: Workload<World> = defineWorkload(
         await Promise.all(additions)
         const { sent } = await observer.store((blog) => blog.deliveries.read(id))
         const rule = 'a delivery record keeps the largest of simultaneous counts'
-        observer.report.require(sent >= world.servers.length, 'durability', rule, `${sent} sent`)
+        observer.report.require(
+          sent >= world.servers.length,
+          'durability',
+          rule,
+          `The delivery record counts ${sent} sent emails instead of ${world.servers.length}.`,
+        )
       },
     }
   },

@@ -148,7 +148,12 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
         const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema)
         const state = { fields: response.parse(fieldsSchema), tags, conflictText: conflicts.text }
         const isIntact = tags.includes('kept') && body === post.body
-        report.require(isIntact, 'durability', 'a value that nobody changed is kept', post.title)
+        report.require(
+          isIntact,
+          'durability',
+          'a value that nobody changed is kept',
+          `${post.title} has lost its original body or the tag "kept".`,
+        )
         for (const [
           { isAcknowledged, label },
           { rule, holds, field = '', isRetraction },
@@ -158,7 +163,7 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
             !isAcknowledged || holds(state) || conflicts.fields.includes(field),
             invariant,
             rule,
-            `${post.title}, by ${label}`,
+            `The change by ${label} to ${post.title} was undone.`,
           )
         }
       }

@@ -88,27 +88,47 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
     const status = post?.status ?? 'erased'
     if (change?.isAcknowledged === true) {
       const rule = 'a first edit never undoes a publication, deletion or erasure'
-      const detail = `${id} is ${status}, not ${change.status}`
+      const detail = `The status of ${id} is ${status} instead of ${change.status}.`
       report.require(status === change.status, 'retraction', rule, detail)
     }
     if (change?.status === 'erased') return
     const fields = response?.parse(conflictsSchema).conflicts.map(({ field }) => field) ?? []
     // Each side of a partition dates a repeated publication by its own clock.
     const conflicts = fields.filter((field) => field !== 'publishedAt').join()
-    report.require(conflicts === '', 'convergence', 'a first edit causes no conflict', conflicts)
+    report.require(
+      conflicts === '',
+      'convergence',
+      'a first edit causes no conflict',
+      `The first edit of ${id} caused a conflict: ${conflicts}`,
+    )
     if (typed.length === 0) return
-    report.require(post !== undefined, 'durability', 'a post is a draft from its first edit', id)
+    report.require(
+      post !== undefined,
+      'durability',
+      'a post is a draft from its first edit',
+      `The draft ${id} is missing.`,
+    )
     const copy = await observer.store((blog) => blog.workingCopies.read(id, 'UTC'))
     const words = copy?.values.body.split(/\s+/) ?? []
     for (const word of typed) {
       const count = words.filter((each) => each === word).length
       const rule = 'text typed into a new post is in its working copy once'
-      report.require(count === 1, 'durability', rule, `${word} in ${id}: ${words.join(' ')}`)
+      report.require(
+        count === 1,
+        'durability',
+        rule,
+        `The typed text "${word}" appears ${count} times in the working copy of ${id}.`,
+      )
     }
     if (change !== undefined) return
     const history = await observer.store((blog) => blog.posts.revisions(id, { limit: 2 }))
     const count = history?.revisions.length
-    report.require(count === 1, 'uniqueness', 'autosaves create one revision', `${id}: ${count}`)
+    report.require(
+      count === 1,
+      'uniqueness',
+      'autosaves create one revision',
+      `Autosaves created ${count} revisions of ${id}.`,
+    )
   }
 
   return {

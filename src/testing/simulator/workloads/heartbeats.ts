@@ -45,7 +45,7 @@ export const heartbeats: Workload<World> = defineWorkload(
           isListed,
           'durability',
           'servers that start at the same moment are listed',
-          name,
+          `The running server ${name} is not listed.`,
         )
       }
     },

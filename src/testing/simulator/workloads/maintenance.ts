@@ -25,7 +25,7 @@ const describeEntries = (entries: readonly PostEntry[]): string =>
   entries
     .map((entry) => `${entry.slug} ${entry.title} ${entry.tags.join()}`)
     .sort()
-    .join('; ')
+    .join('\n')
 
 async function exportBlog({ backups }: Blog): Promise<readonly ExportRecord[]> {
   const exported: ExportRecord[] = []
@@ -45,7 +45,12 @@ async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void>
     ({ publishedAt }) => Date.parse(publishedAt ?? '') > (observer.server.wallClockMs ?? Infinity),
   )
   for (const { id } of postdated)
-    observer.report.require(false, 'convergence', 'no public post is dated in the future', id)
+    observer.report.require(
+      false,
+      'convergence',
+      'no public post is dated in the future',
+      `The public post ${id} is dated in the future.`,
+    )
   const listed = publicPosts.filter((post) => !postdated.includes(post))
   const compare = async (rule: string, path: string, expected: readonly Post[]): Promise<void> => {
     const entries = (await observer.find(`${path}&limit=100`))?.parse(listingSchema) ?? []
@@ -82,7 +87,7 @@ export async function verifyIndexes(observer: Observer): Promise<void> {
     found.length === 0,
     'convergence',
     'index verify finds nothing',
-    found.join('; '),
+    `The indexes differ from the posts and comments: ${found.join('; ')}`,
   )
 }
 

@@ -59,7 +59,12 @@ export const merges: Workload = defineWorkload(weights, ({ token }) => {
         if (classify(pair, body) === 'correct') continue
         const { ids } = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema)
         const rule = 'a clean merge applies each edit once, to its own line'
-        observer.report.require(ids.length > 0, 'durability', rule, post.title)
+        observer.report.require(
+          ids.length > 0,
+          'durability',
+          rule,
+          `Two edits of ${post.title} were merged incorrectly, and no conflict was reported.`,
+        )
       }
     },
   }

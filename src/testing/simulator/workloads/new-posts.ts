@@ -137,7 +137,12 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
         const isThere =
           (await observer.find(`/posts/${slug}`))?.text.includes(model.signature) === true
         const rule = 'the numbered URL of a draft leads to it after publication'
-        observer.report.require(isThere, 'durability', rule, `${model.name} at /posts/${slug}`)
+        observer.report.require(
+          isThere,
+          'durability',
+          rule,
+          `${model.name} is not at /posts/${slug}, the URL of its draft.`,
+        )
       }
       for (const { model, title, publicSlug } of created) {
         await model.check(observer, token)
@@ -155,7 +160,7 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
           isThere,
           'durability',
           rule,
-          `${model.name} at /posts/${publicSlug}`,
+          `${model.name} is no longer at /posts/${publicSlug}.`,
         )
       }
     },

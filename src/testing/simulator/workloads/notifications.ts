@@ -81,7 +81,7 @@ export const notifications: Workload<World> = defineWorkload(
             !isSent(commenter, word),
             'retraction',
             'a held reply is not emailed to the commenter',
-            word,
+            `The reply "${word}" was emailed although it is held for moderation.`,
           )
         if (!isSettled) return
         for (const [word, { isAcknowledged }] of held)
@@ -89,7 +89,7 @@ export const notifications: Workload<World> = defineWorkload(
             !isAcknowledged || isSent(moderator, word) || isRejected(word),
             'side-effects',
             'a moderator is notified of every held comment',
-            word,
+            `The moderator got no email about the held comment "${word}".`,
           )
         const { comments } = await observer.store((blog) =>
           blog.comments.ofPost(post.id, { limit: 100 }),
@@ -101,7 +101,7 @@ export const notifications: Workload<World> = defineWorkload(
             isSent(commenter, body),
             'side-effects',
             'a commenter is notified of every published reply',
-            body,
+            `The commenter got no email about the reply "${body}".`,
           )
       },
     }

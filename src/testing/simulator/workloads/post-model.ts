@@ -3,7 +3,7 @@
 import type { Actor } from '../clients/actor.ts'
 import { conflictsSchema, postSchema, type Post, type PostFields } from '../clients/api.ts'
 import type { HeaderMap, HttpResponse } from '../clients/client.ts'
-import type { Observer } from '../clients/observer.ts'
+import { describePresence, type Observer } from '../clients/observer.ts'
 import { History, type Write } from '../model/history.ts'
 import type { Report } from '../model/report.ts'
 import { findMarkers, TextModel } from '../model/text.ts'
@@ -101,7 +101,12 @@ export class PostModel {
         retractions.length === 0 ||
         retractions.some((each) => this.history.mayBeReversed(each, 'post is public'))
       const rule = 'text saved after an unpublish stays private'
-      report.require(mayBePublic, 'retraction', rule, `${word} in ${this.name}`)
+      report.require(
+        mayBePublic,
+        'retraction',
+        rule,
+        `Readers can see the text "${word}", which was saved while ${this.name} was unpublished.`,
+      )
     }
   }
 
@@ -123,13 +128,18 @@ export class PostModel {
     observer.requireEqual(
       'a post is at its URL exactly if it is public',
       this.name,
-      String(isShown),
-      String(isPublic),
+      describePresence(isShown),
+      describePresence(isPublic),
     )
     if (!isShown) return
     this.checkPrivacy(report, page)
     const missing = findMarkers(post.body).filter((word) => !page.includes(word))
-    observer.requireEqual('a page shows the current text', this.name, missing.join(), '')
+    report.require(
+      missing.length === 0,
+      'convergence',
+      'a page shows the current text',
+      `The page of ${this.name} on ${observer.server.name} lacks the text "${missing.join(' ')}".`,
+    )
   }
 
   /** The last paragraph of the body, which no step edits. It identifies the post on a page. */

@@ -118,7 +118,12 @@ async function checkReversible(
   const requireOpen = async (request: HttpRequest, rule: string): Promise<void> => {
     const post = (await observer.request(request)).parse(postSchema)
     const isOpen = post.status === 'published' && !post.unlisted && !post.commentsClosed
-    observer.report.require(isOpen, 'retraction', rule, model.name)
+    observer.report.require(
+      isOpen,
+      'retraction',
+      rule,
+      `${model.name} is still unpublished, unlisted or closed after a save that reverses this.`,
+    )
   }
   await requireOpen(
     savePostRequest('PATCH', token, current, open),
@@ -160,15 +165,20 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
     request: HttpRequest,
   ): Promise<void> {
     const isEditor = request.form !== undefined
-    if (request.to.startsWith('PUT')) model.recordPut(actor.label, { ...base.post, ...change })
-    actor.trace(`${model.name} at ${describe(base.post)}, changing ${describe(change)}`)
+    const sent = { ...base.post, ...change }
+    if (request.to.startsWith('PUT')) model.recordPut(actor.label, sent)
+    actor.trace(
+      `${model.name} at ${formatRevision(base.post)}${formatChanges('changing', base.post, sent)}`,
+    )
     const response = await actor.send(model.recordSave(actor.label, base, change), request, {
       what: isEditor ? 'a save in the editor' : `a save by ${request.to.replace(/ .*/, '')}`,
       mayReject: ({ status }) => status < 500 && model.history.mayBeRetracted('post exists'),
     })
     if (response === undefined) return
     const { post } = isEditor ? await reload(actor, model) : model.observe(actor.server, response)
-    actor.trace(`${model.name} is now ${describe(post)}`)
+    actor.trace(
+      `${model.name} is now ${formatRevision(post)}${formatChanges('merged with', sent, post)}`,
+    )
   }
 
   /** @param decide - returns undefined if the operation does not apply to this version. */
@@ -284,13 +294,20 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
       },
       async reload(actor) {
         const model = choosePost(actor)
-        actor.trace(`${model.name} is ${describe((await reload(actor, model)).post)}`)
+        const previous = model.versions.at(-1)
+        const { post } = await reload(actor, model)
+        const before = previous?.post ?? post
+        const changes = formatChanges(
+          `which differs from ${formatRevision(before)} in`,
+          before,
+          post,
+        )
+        actor.trace(`${model.name} is ${formatRevision(post)}${changes}`)
       },
       async read(actor) {
         const model = choosePost(actor)
         const paths = [`/posts/${model.name}`, `/api/posts/${model.id}`, '/', '/feed.atom']
         const response = await actor.get(actor.choose.one(paths))
-        const detail = `${actor.label} ${String(response)}`
         actor.trace(`${actor.server.name} ${String(response)}`)
         for (const each of [first, second, erasable]) each.checkPrivacy(actor.report, response.text)
         const { history } = model
@@ -301,14 +318,14 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
           mayBeHidden || !isMissing,
           'not-found',
           'a public post is never reported missing',
-          detail,
+          `${actor.label} did not find a public post: ${String(response)}`,
         )
         const isPage = response.status === 200 && response.text.startsWith('<')
         actor.report.require(
           !isPage || response.text.includes(siteTitle),
           'not-found',
           'no page has default settings',
-          detail,
+          `${actor.label} got a page without the site's title: ${String(response)}`,
         )
       },
     },
@@ -321,16 +338,22 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
   }
 })
 
-/** A short form for the trace. */
-function describe({ id: _id, revision, body, ...fields }: Partial<Post>): string {
-  const shown = Object.entries(fields)
-    .filter(([, value]) => value !== false || revision === undefined)
-    .map(([name, value]) =>
-      typeof value === 'string' ? value : `${name}=${JSON.stringify(value)}`,
-    )
-  const paragraphs = body?.split('\n\n').flatMap((text, index) => {
-    const words = findMarkers(text)
-    return words.length === 0 ? [] : [`¶${index} ${words.join(' ')}`]
+const formatRevision = ({ revision }: Post): string => revision.replace(/(\w{4})\w+/g, '$1')
+
+/** Each paragraph counts as a field, without its initial text. */
+function listFields({ revision: _revision, body, ...fields }: Post): Record<string, unknown> {
+  const paragraphs = body
+    .split('\n\n')
+    .map((text, index) => [`¶${index}`, text.replace(`Paragraph ${index}.`, '').trim()] as const)
+  return { ...fields, ...Object.fromEntries(paragraphs) }
+}
+
+/** For the trace. @returns an empty string if no field differs. */
+function formatChanges(prefix: string, before: Post, after: Post): string {
+  const [old, current] = [listFields(before), listFields(after)]
+  const changes = Object.keys({ ...old, ...current }).flatMap((name) => {
+    const [from, to] = [JSON.stringify(old[name] ?? ''), JSON.stringify(current[name] ?? '')]
+    return from === to ? [] : `${name} ${from} → ${to}`
   })
-  return `${revision?.replace(/(\w{4})\w+/g, '$1') ?? ''}(${[...shown, ...(paragraphs ?? [])].join('; ')})`
+  return changes.length === 0 ? '' : `, ${prefix} ${changes.join('; ')}`
 }

@@ -66,12 +66,17 @@ export const previews: Workload = defineWorkload(weights, async ({ client, token
             (await observer.find(path)) === undefined,
             'retraction',
             'a reset revokes every preview link that was issued without seeing it',
-            `${title}, issued by ${label}, reset by ${reset.label}`,
+            `The preview link that ${label} issued for ${title} still works after the reset by ${reset.label}.`,
           )
         }
         const current = findLink((await observer.get(editorPath(draft), session)).assertSuccess())
         const works = current !== undefined && (await observer.find(current)) !== undefined
-        report.require(works, 'convergence', 'the preview link in the editor works', title)
+        report.require(
+          works,
+          'convergence',
+          'the preview link in the editor works',
+          `The editor's preview link for ${title} does not work.`,
+        )
       }
     },
   }

@@ -165,12 +165,17 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       shown.length === 0,
       'retraction',
       'readers see only reviewed text of a contributor',
-      shown.join(),
+      `Readers can see text that nobody reviewed: ${shown.join(', ')}`,
     )
   }
   const requirePrivate = ({ report }: Client, text: string | undefined, where: string): void => {
     const rule = 'private text is published only after a confirmation'
-    report.require(text?.includes(privateText) !== true, 'retraction', rule, where)
+    report.require(
+      text?.includes(privateText) !== true,
+      'retraction',
+      rule,
+      `Private text became public without a confirmation (${where}).`,
+    )
   }
 
   return {
@@ -248,7 +253,7 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
         emailed === undefined,
         'side-effects',
         'a web-only post is never emailed',
-        emailed?.text ?? '',
+        `A web-only post was emailed: ${emailed?.text ?? ''}`,
       )
       // Delivery pauses after a fault, often beyond the end of the run.
       const { posts } = await observer.store((blog) => blog.newsletter.read())
@@ -257,7 +262,7 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
           !posts.some((post) => post.id === id && post.isMailed),
           'side-effects',
           'a web-only post is never queued for email',
-          id,
+          `The web-only post ${id} is queued for email.`,
         )
       const stored = (await observer.find(`/api/posts/${contested.post.id}`, token))?.parse(
         audienceSchema,

@@ -164,18 +164,17 @@ export const readers: Workload<World> = defineWorkload(
               (each) => each.isAcknowledged && !write.mayHaveSeen(each),
             )
             const isOwed = write.isAcknowledged && erasures.length === 0
-            const detail = `${word} by ${reader.name}`
             report.require(
               !isErased || !isStored,
               'retraction',
               'erasing a person removes their comments',
-              detail,
+              `The comment "${word}" is still stored, although ${reader.name} was erased.`,
             )
             report.require(
               !isOwed || isStored,
               'durability',
               'the comments of other people stay',
-              detail,
+              `The comment "${word}" by ${reader.name}, who was not erased, is missing.`,
             )
           }
         }

@@ -70,7 +70,7 @@ export class ReplacementModel {
       this.intended.has(findPassage(text)),
       'uniqueness',
       'text assembled from overlapping edits is not published before the overlap is shown',
-      `${this.id}: ${JSON.stringify(text)}`,
+      `${this.id} was published with text that no author wrote: ${JSON.stringify(findPassage(text))}`,
     )
   }
 
@@ -90,13 +90,13 @@ export class ReplacementModel {
       this.intended.has(passage) || (overlaps.length > 0 && !this.#isIdentical),
       'uniqueness',
       'identical replacements count once, and different ones are reported as an overlap',
-      `${id}: ${state}`,
+      `The working copy of ${id} has text that no author wrote: ${JSON.stringify(passage)}`,
     )
     report.require(
       !overlaps.some((overlap) => this.resolvedIds.has(overlap.id)),
       'durability',
       'a resolved overlap stays closed',
-      `${id}: ${state}`,
+      `An overlap in ${id} is open again after it was resolved.`,
     )
 
     const response = await observer.get(`/api/posts/${id}/conflicts`, token)
@@ -120,7 +120,7 @@ export class ReplacementModel {
         shown.includes(text) || this.rejected.has(text),
         'durability',
         'a replacement is in the working copy, an overlap or a conflict until somebody chooses',
-        `"${text}" in ${id}: ${state}`,
+        `The replacement "${text}" is missing from ${id}, which has ${JSON.stringify(passage)} instead.`,
       )
   }
 }

@@ -270,7 +270,7 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
           !published.join().includes(word),
           'retraction',
           'Update asks before publishing text whose deletion its server has received',
-          `${word} in ${id}`,
+          `Update published the deleted text "${word}" in ${id} without a confirmation.`,
         )
       }
     },

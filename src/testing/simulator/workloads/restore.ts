@@ -67,7 +67,12 @@ export const restore: Workload<World> = defineWorkload(
     while (findEmails(oldTitle).length === 0 && scheduler.nowMs < deadlineMs)
       await scheduler.sleep(1_000)
     const isDelivered = findEmails(oldTitle).length > 0
-    client.report.require(isDelivered, 'side-effects', 'a healthy cluster emails a post', oldTitle)
+    client.report.require(
+      isDelivered,
+      'side-effects',
+      'a healthy cluster emails a post',
+      `The post "${oldTitle}" was not emailed.`,
+    )
     // The delivery is recorded after the mail server has responded.
     await scheduler.sleep(5_000)
     let plan: RestorePlan = {
@@ -121,18 +126,28 @@ export const restore: Workload<World> = defineWorkload(
               isLost,
               'convergence',
               'a post that the store has lost is gone',
-              lostTitle,
+              `The post "${lostTitle}" is still served, although the restore removed it.`,
             )
             const { status } = await observer.get(`/api/changes?since=${cursor}`)
             observer.requireEqual('an older feed cursor expires', 'status', `${status}`, '410')
             // This also shows that the newsletter has run, without which the next rule would hold trivially.
             const isSent = findEmails(newTitle).length > 0
-            report.require(isSent, 'side-effects', 'a new post is emailed', newTitle)
+            report.require(
+              isSent,
+              'side-effects',
+              'a new post is emailed',
+              `The post "${newTitle}" was not emailed.`,
+            )
             for (const title of oldTitles) {
               const times = findEmails(title).map(({ atMs }) => atMs)
               const isRepeated =
                 times.some((ms) => ms <= restoredAtMs) && times.some((ms) => ms > restoredAtMs)
-              report.require(!isRepeated, 'uniqueness', 'no old post is emailed again', title)
+              report.require(
+                !isRepeated,
+                'uniqueness',
+                'no old post is emailed again',
+                `The post "${title}" was emailed again.`,
+              )
             }
           },
         }

@@ -149,7 +149,7 @@ export const site: Workload = defineWorkload(
             title === siteTitle,
             'not-found',
             'settings never fall back to defaults',
-            actor.label,
+            `${actor.label} read settings without the site's title.`,
           )
         },
       },
@@ -163,7 +163,7 @@ export const site: Workload = defineWorkload(
           title === siteTitle && hasTagline,
           'durability',
           'settings do not revert',
-          `${title}: ${tagline}`,
+          `The settings reverted to the title "${title}" and the tagline "${tagline}".`,
         )
         report.requireAspect(
           { name: 'the site', history: settings },
@@ -180,14 +180,19 @@ export const site: Workload = defineWorkload(
         )
         for (const word of acknowledged(redirects)) {
           const isStored = (await observer.store((blog) => blog.tagRedirects())).has(word)
-          report.require(isStored, 'durability', 'a tag redirect is stored', word)
+          report.require(
+            isStored,
+            'durability',
+            'a tag redirect is stored',
+            `The tag redirect "${word}" is missing.`,
+          )
         }
         for (const [url, content] of uploads) {
           report.require(
             (await observer.find(url))?.text === content,
             'durability',
             'an upload is served',
-            url,
+            `The upload at ${url} is missing or has the wrong content.`,
           )
         }
         if (views.length === 0) return
@@ -201,13 +206,13 @@ export const site: Workload = defineWorkload(
           counted >= durable,
           'durability',
           'no view is lost',
-          `${counted} of ${durable}`,
+          `Only ${counted} of ${durable} views were counted.`,
         )
         report.require(
           counted <= views.length,
           'uniqueness',
           'no view is counted twice',
-          `${counted} of ${views.length}`,
+          `${views.length} views were counted as ${counted}.`,
         )
       },
     }

@@ -132,13 +132,13 @@ export const webhooks: Workload<World> = defineWorkload(
             !(isListed && isDeleted),
             'retraction',
             'a deleted webhook stays deleted',
-            id,
+            `The deleted webhook ${id} is listed again.`,
           )
           report.require(
             isListed || deletions.length > 0,
             'durability',
             'a webhook is not lost',
-            id,
+            `The webhook ${id} is missing, although nobody deleted it.`,
           )
         }
         for (const id of postIds) {
@@ -147,13 +147,13 @@ export const webhooks: Workload<World> = defineWorkload(
             mirror.copy.get(id) === stored,
             'side-effects',
             'a webhook receiver converges to the store',
-            id,
+            `The webhook receiver did not get the last change to ${id}.`,
           )
           report.require(
             builder.copy.get(id) === stored,
             'side-effects',
             'a site.changed event follows the last change',
-            id,
+            `No site.changed event followed the last change to ${id}.`,
           )
         }
       },

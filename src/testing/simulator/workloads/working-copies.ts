@@ -110,7 +110,7 @@ class SharedPost {
         !write.isAcknowledged || mayBeReplaced || mayBeInRevision || recoverable.includes(word),
         'durability',
         'a tag that nobody replaced is in the working copy or a snapshot',
-        `${word} in ${slug}: ${JSON.stringify(tags)}`,
+        `The tag "${word}" is missing from the working copy of ${slug}, which has ${JSON.stringify(tags)}.`,
       )
     }
   }
@@ -122,7 +122,7 @@ class SharedPost {
     const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema).text
     const { copy, snapshots } = await observer.store((blog) => this.read(blog))
     const body = copy?.values.body ?? ''
-    const describe = (word: string): string => `${word} in ${post.slug}: ${JSON.stringify(body)}`
+    const copyName = `the working copy of ${post.slug}`
     observer.requireSameEverywhere('working copy', post.slug, body)
     this.#checkTags(observer, post.slug, copy?.values.tags ?? '', snapshots)
     observer.requireEqual(
@@ -136,7 +136,7 @@ class SharedPost {
       !this.discardedEpochs.has(getEpoch(copy?.version)),
       'retraction',
       'a discarded working copy does not return',
-      describe(getEpoch(copy?.version)),
+      `The discarded working copy ${getEpoch(copy?.version)} of ${post.slug} is back.`,
     )
     const recoverable = [body, conflicts, ...snapshots.map((snapshot) => snapshot.body)].join('\n')
     for (const word of this.typed)
@@ -144,28 +144,28 @@ class SharedPost {
         recoverable.includes(word),
         'durability',
         'typed text is in the working copy, a snapshot or a conflict',
-        describe(word),
+        `The typed text "${word}" is missing from ${copyName}.`,
       )
     for (const word of this.savedByApi)
       report.require(
         (body + conflicts).includes(word),
         'durability',
         'an outside edit is in the working copy or a conflict',
-        describe(word),
+        `The text "${word}", saved outside the editor, is missing from ${copyName}.`,
       )
     for (const word of findMarkers(post.body))
       report.require(
         this.submitted.has(word),
         'retraction',
         'only text that a publisher was shown goes live',
-        describe(word),
+        `The text "${word}" is public in ${post.slug}, although no publisher saw it.`,
       )
     for (const word of findMarkers(body).filter((each) => !this.restored.has(each))) {
       report.require(
         !this.discarded.has(word) || this.submitted.has(word),
         'retraction',
         'discarded text does not return',
-        describe(word),
+        `The discarded text "${word}" is back in ${post.slug}.`,
       )
       // A reported overlap keeps both versions of a line, and each can contain a word that was saved before.
       const overlaps = snapshots.filter(
@@ -177,7 +177,7 @@ class SharedPost {
         body.split(word).length - 1 <= countMax,
         'uniqueness',
         'text appears once in a working copy',
-        describe(word),
+        `The text "${word}" is duplicated in ${copyName}.`,
       )
     }
   }
@@ -249,7 +249,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
           (stored?.body ?? saved.body) === saved.body || mayBeSuperseded,
           'durability',
           'a save stores exactly the text that was shown',
-          actor.label,
+          `The save by ${actor.label} stored different text than its editor showed.`,
         )
         await tab.sync(asEdit(actor))
       },

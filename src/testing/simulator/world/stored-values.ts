@@ -10,20 +10,16 @@ import { utf8 } from '../../../common/bytes.ts'
 
 const defaults = new Map<string, unknown>(Object.entries(defaultFields))
 
-/** One line for each head, with its id as in the trace. @returns undefined if the value is not a post. */
+/** The heads as JSON without default values, with their ids as in the trace. @returns undefined if the value is not a post. */
 function formatPost(text: string): string | undefined {
   try {
-    return postSchema
-      .parse(JSON.parse(text))
-      .heads.map((head) => {
-        const fields = Object.entries(isReference(head) ? {} : withoutMetadata(head.fields))
-          .filter(
-            ([name, value]) => name === 'status' || !isSameJson(value, defaults.get(name) ?? null),
-          )
-          .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
-        return `${head.id.slice(0, 4)}(${fields.join('; ')})`
-      })
-      .join('\n')
+    const heads = postSchema.parse(JSON.parse(text)).heads.map((head) => {
+      const fields = Object.entries(isReference(head) ? {} : withoutMetadata(head.fields)).filter(
+        ([name, value]) => name === 'status' || !isSameJson(value, defaults.get(name) ?? null),
+      )
+      return { revision: head.id.slice(0, 4), ...Object.fromEntries(fields) }
+    })
+    return JSON.stringify(heads)
   } catch {
     return undefined
   }

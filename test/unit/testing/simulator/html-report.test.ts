@@ -66,7 +66,7 @@ describe('the simulation report', () => {
 
   test('shows the value that had a lost word and the one that replaced it, as text', () => {
     expect(render('w1x is lost')).toMatch(
-      /First with w1x.*<mark>w1x<\/mark>.*Last with w1x.*Bread.*Replaced without w1x.*&lt;script&gt;.*Last version.*Tea.*All values/,
+      /First with w1x.*<mark>w1x<\/mark>.*Last with w1x.*Bread.*Replaced without w1x.*&lt;script&gt;.*Last version.*Tea.*All changes/,
     )
   })
 
