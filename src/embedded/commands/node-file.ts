@@ -13,6 +13,7 @@ import { mkdir, readFile, readdir, rename, rm, rmdir, stat, writeFile } from 'no
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
+import { ignoreMissing } from '../../common/errors.ts'
 import { tryParseJson } from '../../common/json.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
@@ -143,7 +144,10 @@ export async function removeNodeFile(
   pid: number,
   node: string = firstNode,
 ): Promise<void> {
-  const temporary = temporaryFolder(await folderId(dataFolder))
+  const id = await folderId(dataFolder).catch(ignoreMissing)
+  // The data folder was deleted, with the file in it.
+  if (id === undefined) return
+  const temporary = temporaryFolder(id)
   // If the disk has become read-only, a stale file remains, as it does after a kill.
   await removeNodeFileAt(nodeFilePath(riakFolder(dataFolder), node), pid).catch(() => undefined)
   await removeNodeFileAt(nodeFilePath(temporary, node), pid)
