@@ -415,12 +415,12 @@ function reportForeignNode(
     if (members.includes(node)) {
       return wrong(
         `${label} is a cluster of its own, though ${formatNames(members)} count it as a member: its disk was wiped, or restored from before it joined; ${exclusionNote}, and the cluster runs without it`,
-        `on ${node}: ${join}, then the remaining steps of "A node that comes back empty" in cluster/README.md; do not wipe or replace it first: data that other clients stored there has no other replica`,
+        `follow "A node that comes back empty" in cluster/README.md, with this join command on ${node}: ${join}; do not wipe or replace it first: data that other clients stored there has no other replica`,
       )
     }
     return wrong(
       `${label} and ${formatNames(members)} belong to different clusters: they were never joined and share no data; ${exclusionNote}`,
-      `if ${node} is empty, follow "${ours.some(({ hasData }) => hasData) ? 'Grow from three nodes to five' : 'The first time'}" in cluster/README.md, where its join command is ${join}; otherwise remove it from RIAK_NODES`,
+      `if ${node} is empty, follow "${ours.some(({ hasData }) => hasData) ? 'Grow from three nodes to five' : 'The first time'}" in cluster/README.md, with this join command on it: ${join}; otherwise remove it from RIAK_NODES`,
     )
   }
   if (lacks.length > 0 && peers.some((name) => members.includes(name))) {

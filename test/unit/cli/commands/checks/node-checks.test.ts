@@ -186,7 +186,9 @@ describe('assessCluster', () => {
         what: expect.stringMatching(
           /^b \(b:8087\) is a cluster of its own, though a, b and c count it as a member/,
         ) as string,
-        advice: expect.stringMatching(/^on b: riak admin cluster join a,/) as string,
+        advice: expect.stringMatching(
+          /comes back empty.* on b: riak admin cluster join a;/,
+        ) as string,
       },
     ])
     expect(JSON.stringify(findings)).not.toMatch(/cluster (?:plan|commit)|no partition/)
@@ -197,8 +199,8 @@ describe('assessCluster', () => {
     const wiped = ['b', 'c'].map((node) => seenBy(node, healthyKey(node)))
     const facts = [...wiped, seenBy('d', ...seen), seenBy('e', ...seen)]
     const [first, second] = cluster(facts, { unreachable: ['a:8087'] })
-    expect(first?.advice).toContain('on b: riak admin cluster join d,')
-    expect(second?.advice).toContain('on c: riak admin cluster join d,')
+    expect(first?.advice).toContain('on b: riak admin cluster join d;')
+    expect(second?.advice).toContain('on c: riak admin cluster join d;')
   })
 
   test('reports a foreign node, and a node that lost its bucket types', () => {
