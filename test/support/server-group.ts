@@ -94,11 +94,11 @@ export class ServerGroup {
   }
 
   /** Advances the clock until the work is done. */
-  async run<T>(work: Promise<T>): Promise<T> {
+  async run<T>(work: Promise<T>, stepMs = 5): Promise<T> {
     const state = { isDone: false }
     const finish = () => (state.isDone = true)
     work.then(finish, finish)
-    while (!state.isDone) await this.advance(5)
+    while (!state.isDone) await this.advance(stepMs)
     return work
   }
 

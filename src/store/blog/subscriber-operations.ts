@@ -227,4 +227,6 @@ export interface Newsletter {
   ): Promise<{ readonly post: PostView | undefined; readonly isConfirmed: boolean }>
   /** Whether nodes are down or recovering, so that other servers may not see this server's writes. */
   isUnsettled(): boolean
+  /** @internal Whether a node is down or recovering. Unlike `isUnsettled`, it ignores mere timeouts. */
+  hasFault(): boolean
 }

@@ -16,18 +16,20 @@ import { isSingleObjectError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { ReadTuning, WriteTuning } from '../blog/blog.ts'
 import type { ClusterPhase } from '../objects/cluster-phase.ts'
-import { isRetryableError } from '../objects/quorums.ts'
+import { isRetryableError, isTimeout } from '../objects/quorums.ts'
 import { keysUnder } from '../objects/remove.ts'
 import { parseSource, type StoredRecord } from './feed-store.ts'
 import { observe, type FeedContext, type Observation } from './observe.ts'
 
 /** Objects per sequence number. A new change waits for at most one batch of each background scan. */
 const batchSize = 100
-/** Attempts while other servers announce concurrently. The next deep scan picks up the rest. */
+/** Attempts while other servers announce concurrently, or a replica is slow. The next deep scan picks up the rest. */
 const attemptsMax = 3
+const allPrimaries = { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' } as const
 /** An index query reads a single primary, so a record must be on each reachable one before a cursor passes it. */
 const allReplicas: Partial<Record<ClusterPhase, ReadTuning & WriteTuning>> = {
-  healthy: { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' },
+  healthy: allPrimaries,
+  suspect: allPrimaries,
   'one-down': { r: 'all', w: 'all', dw: 'all' },
 }
 
@@ -54,6 +56,8 @@ export class Announcer {
   readonly #serially = limitConcurrency(1)
   /** The last known value, for when the head is unreachable. */
   #auditedMs = 0
+  /** Counts the objects that were not found while reads were timing out. */
+  #doubtfulMisses = 0
 
   constructor(context: FeedContext) {
     this.#context = context
@@ -95,8 +99,10 @@ export class Announcer {
       if (!post.record.state.affectsComments || post.outcome === 'raced') continue
       const keys = await keysUnder(this.#context, 'comments', parseSource(post.record.source).id)
       const comments = keys.map((key) => `comments/${key}`)
+      const missesBefore = this.#doubtfulMisses
       await this.#checkInBatches(comments, 'visible')
-      if (await this.#context.store.verifyReliable()) await this.#confirm(post)
+      if (this.#doubtfulMisses === missesBefore && (await this.#ruleOutFault()))
+        await this.#confirm(post)
     }
     const raced = written.flatMap(({ record, outcome }) =>
       outcome === 'raced' ? [record.source] : [],
@@ -108,7 +114,7 @@ export class Announcer {
 
   async #announce(sources: readonly string[], repeat: Repeat): Promise<readonly Written[]> {
     const { store, clock } = this.#context
-    const phase = store.phase()
+    const [phase, hadFault] = [store.phase(), store.hasFault()]
     const planned = await mapConcurrent(sources, limits.storeConcurrency, (source) =>
       this.#plan(source, repeat).catch((error: unknown) => {
         if (!isSingleObjectError(error)) throw error
@@ -133,12 +139,16 @@ export class Announcer {
     const preferAllReplicas = async <T>(
       send: (tuning?: ReadTuning & WriteTuning) => Promise<T>,
     ): Promise<T> => {
-      if (!replicas.haveAllResponded) return send()
-      return send(allReplicas[phase]).catch((error: unknown) => {
-        if (!isRetryableError(error)) throw error
-        replicas.haveAllResponded = false
-        return send()
-      })
+      for (let attempt = 1; replicas.haveAllResponded; attempt++) {
+        try {
+          return await send(allReplicas[phase])
+        } catch (error) {
+          if (!isRetryableError(error)) throw error
+          const mayRetry = isTimeout(error) && attempt < attemptsMax && (await store.hold())
+          if (!mayRetry) replicas.haveAllResponded = false
+        }
+      }
+      return send()
     }
     const puts = await mapConcurrent(updates, limits.storeConcurrency, async (update) => {
       const record = buildRecord(store.name, update, sequence)
@@ -151,13 +161,19 @@ export class Announcer {
       isOvertaken = (latest?.sequence ?? 0) >= sequence
       await store.raiseHead({ sequence })
     }
-    const isOnAllPrimaries = phase === 'healthy' && replicas.haveAllResponded
-    const outcome =
-      isOnAllPrimaries && (await store.verifyReliable()) ? 'confirmable' : 'unreliable'
+    const isOnAllPrimaries = !hadFault && replicas.haveAllResponded
+    const outcome = isOnAllPrimaries && (await this.#ruleOutFault()) ? 'confirmable' : 'unreliable'
     return puts.map((put) => ({
       ...put,
       outcome: isOvertaken || !put.stored.isUniform ? 'raced' : outcome,
     }))
+  }
+
+  async #ruleOutFault(): Promise<boolean> {
+    const { store, isStopped } = this.#context
+    let verdict = await store.verifyDeliveries()
+    while (verdict === 'hold' && !isStopped()) verdict = await store.verifyDeliveries()
+    return verdict === 'advance'
   }
 
   async #plan(source: string, repeat: Repeat): Promise<Update | undefined> {
@@ -166,7 +182,10 @@ export class Announcer {
     const before = await store.read(source)
     const { state: previous, sequence = 0 } = before?.value ?? {}
     const observed = await observe(this.#context, source, previous)
-    if (observed === undefined) return undefined
+    if (observed === undefined) {
+      if (!store.isReliable()) this.#doubtfulMisses++
+      return undefined
+    }
 
     const isVisible = observed.version !== null
     const isKnown = isVisible || sequence > 0 || (await mayBeKnown(source))

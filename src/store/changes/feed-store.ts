@@ -9,10 +9,15 @@ import {
   type FeedIndex,
   type FeedRecord,
 } from '../../../buckets/changes/bucket.ts'
+import { sleep } from '../../common/async.ts'
 import type { ChangeAudience, ReadTuning, WriteTuning } from '../blog/blog.ts'
-import type { ClusterPhase } from '../objects/cluster-phase.ts'
+import type { ClusterPhase, PhasePolicy } from '../objects/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
+
+/** Timeouts that last longer than this count as a fault. */
+const holdMsMax = 30_000
+const holdRetryMs = 1_000
 
 export type StoredRecord = MergedObject<FeedRecord>
 
@@ -30,6 +35,8 @@ export class FeedStore {
   readonly name: string
   readonly #core: StoreCore
   readonly #key: string
+  /** Monotonic. */
+  #heldSinceMs: number | undefined
 
   constructor(core: StoreCore, audience: ChangeAudience, centre: string | undefined) {
     this.#core = core
@@ -39,6 +46,29 @@ export class FeedStore {
 
   phase(): ClusterPhase {
     return this.#core.cluster.phase()
+  }
+
+  /** Whether nothing can be confirmed now. After a mere timeout, `verifyDeliveries` decides. */
+  hasFault(): boolean {
+    return this.#core.cluster.policy().deliveries === 'rewind'
+  }
+
+  /** Whether the step just taken counts (`advance`), must be verified again (`hold`), or is repeated after a fault. */
+  async verifyDeliveries(): Promise<PhasePolicy['deliveries']> {
+    const verdict = await this.#core.cluster.verifyDeliveries()
+    if (verdict === 'hold') return (await this.hold()) ? 'hold' : 'rewind'
+    this.#heldSinceMs = undefined
+    return verdict
+  }
+
+  /** Pauses after a timeout. @returns whether to retry: no fault is known, and the timeouts have not lasted too long. */
+  async hold(): Promise<boolean> {
+    const { clock } = this.#core
+    if (this.hasFault()) return false
+    this.#heldSinceMs ??= clock.monotonicMs()
+    if (clock.monotonicMs() - this.#heldSinceMs >= holdMsMax) return false
+    await sleep(clock, holdRetryMs)
+    return true
   }
 
   /** Whether reads are current and index queries complete, according to the last ring probe. */

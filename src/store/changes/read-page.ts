@@ -27,19 +27,13 @@ export async function readPage(
   const skipsScans =
     cursor.position.source !== undefined && !(isRewindPending && store.isReliable())
   const progress = skipsScans ? 'skipped' : await reconciler.catchUp(acceptsDelay)
-  const wasReliable = store.isReliable()
+  const [wasReliable, hadFault] = [store.isReliable(), store.hasFault()]
   // Rewinding before the unconfirmed records are repeated lists them twice, and so does reading the repeats first.
   const mayRewind = wasReliable && !skipsScans && reconciler.hasRepeated()
   const mayBeRepeating =
     (wasReliable || isAboutToSettle(context)) && !(progress instanceof StoreError)
-  if (waitsForRewind && isRewindPending && !mayRewind && mayBeRepeating) {
-    return {
-      changes: [],
-      next: encodeCursor(cursor),
-      hasMore: progress === 'running',
-      isSettled: false,
-    }
-  }
+  if (waitsForRewind && isRewindPending && !mayRewind && mayBeRepeating)
+    return holdCursor(cursor, progress === 'running')
   const head = (await store.readHead())?.sequence ?? 0
 
   let { position, rewindTo } = cursor
@@ -59,7 +53,13 @@ export async function readPage(
 
   const passed = lastPassedSequence(position)
   const isAdvancing = head > passed
-  if (isAdvancing && !(wasReliable && (await store.verifyReliable()))) rewindTo ??= passed
+  if (isAdvancing) {
+    // A read that timed out returns nothing.
+    const isComplete = records.length === sources.size || store.isReliable()
+    const verdict = !hadFault && isComplete ? await store.verifyDeliveries() : 'rewind'
+    if (verdict === 'hold') return holdCursor(cursor, true)
+    if (verdict === 'rewind') rewindTo ??= passed
+  }
   const last = entries.length > limit ? entries[limit - 1] : undefined
   return {
     changes: records.map((record) => toEntry(record, passed)),
@@ -69,8 +69,12 @@ export async function readPage(
       position: last ?? { order: Math.max(head, passed) },
     }),
     hasMore: last !== undefined || progress !== 'done',
-    isSettled: wasReliable && rewindTo === null,
+    isSettled: rewindTo === null && (isAdvancing || wasReliable),
   }
+}
+
+function holdCursor(cursor: Cursor, hasMore: boolean): ChangePage {
+  return { changes: [], next: encodeCursor(cursor), hasMore, isSettled: false }
 }
 
 function isAboutToSettle({ cluster }: FeedContext): boolean {

@@ -147,7 +147,8 @@ export class Reconciler {
     // days, so that phase repeats them once.
     const shouldRepeat = phase === 'healthy' || (phase === 'incomplete' && last?.phase !== phase)
     if (shouldRepeat) await this.#scanner.repeatUnconfirmed()
-    else await this.#scanner.releaseInterrupted()
+    // A writer that is only slow would be overtaken, and announce its records again.
+    else if (store.hasFault()) await this.#scanner.releaseInterrupted()
     this.#hasRepeated = phase === 'healthy' && store.isReliable()
     // A change of phase, which one timeout can cause, is no reason to read the sources early.
     const isEarly = last !== undefined && startedMs < last.endedMs + last.pauseMs

@@ -7,6 +7,8 @@ export interface ClusterHistory {
    */
   readonly ring: 'unwatched' | 'unknown' | 'one-node' | 'many-nodes'
   readonly hasHadManyNodes: boolean
+  /** Whether the last probe completed without a timeout. */
+  readonly isResponsive: boolean
   readonly timedOutMs: number
   readonly quorumUnmetMs: number
   /** The last failure of any kind. */
@@ -28,7 +30,12 @@ export interface Observation {
 export type ClusterEvent =
   | { readonly kind: 'watch-started' }
   /** A completed ring probe. All nodes that it does not list are up. */
-  | { readonly kind: 'probed'; readonly isOneNode: boolean; readonly down: readonly string[] }
+  | {
+      readonly kind: 'probed'
+      readonly isOneNode: boolean
+      readonly isResponsive: boolean
+      readonly down: readonly string[]
+    }
   /** A vnode is slow or partitioned. The next probes tell which. */
   | { readonly kind: 'timed-out' }
   | { readonly kind: 'quorum-unmet' }
@@ -41,6 +48,7 @@ const never: Observation = { localMs: -Infinity, latestMs: -Infinity }
 export const emptyHistory: ClusterHistory = {
   ring: 'unwatched',
   hasHadManyNodes: false,
+  isResponsive: false,
   timedOutMs: -Infinity,
   quorumUnmetMs: -Infinity,
   failed: never,
@@ -74,7 +82,7 @@ export function applyEvent(
 
 function applyProbe(
   history: ClusterHistory,
-  { isOneNode, down }: Extract<ClusterEvent, { kind: 'probed' }>,
+  { isOneNode, isResponsive, down }: Extract<ClusterEvent, { kind: 'probed' }>,
   atMs: number,
 ): ClusterHistory {
   const hasHadManyNodes = history.hasHadManyNodes || !isOneNode
@@ -84,6 +92,7 @@ function applyProbe(
     ...history,
     ring: hasHadManyNodes ? 'many-nodes' : 'one-node',
     hasHadManyNodes,
+    isResponsive,
     failedNodes: addObservations(history.failedNodes, { nodes }, atMs),
     downSinceMs: new Map(down.map((node) => [node, history.downSinceMs.get(node) ?? atMs])),
   }

@@ -47,13 +47,16 @@ export interface PhasePolicy {
    * stored one. `recheck` also rereads the changes of the fault.
    */
   readonly scans: 'checkpoint' | 'provisional' | 'hold' | 'restart' | 'recheck'
-  /** Whether a cursor of the change feed advances for good, or rewinds once the cluster is healthy. */
-  readonly deliveries: 'advance' | 'rewind'
+  /**
+   * What a cursor of the change feed does: it advances, holds until a probe has ruled out a fault, or advances now and
+   * rewinds once the cluster is healthy.
+   */
+  readonly deliveries: 'advance' | 'hold' | 'rewind'
 }
 
 export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
   healthy: { reads: 'any', absence: 'final', scans: 'checkpoint', deliveries: 'advance' },
-  suspect: { reads: 'quorum', absence: 'per-key', scans: 'hold', deliveries: 'rewind' },
+  suspect: { reads: 'quorum', absence: 'per-key', scans: 'hold', deliveries: 'hold' },
   degraded: { reads: 'all', absence: 'per-key', scans: 'restart', deliveries: 'rewind' },
   unresponsive: { reads: 'all', absence: 'per-key', scans: 'hold', deliveries: 'rewind' },
   'one-down': { reads: 'all', absence: 'provisional', scans: 'provisional', deliveries: 'rewind' },

@@ -30,7 +30,7 @@ import {
 /** The checks that the ring monitor makes on demand. Each gives up after a short wait. */
 export interface RingChecks {
   /** Probes the ring, unless a probe has started since this monotonic time. @returns false if it gave up. */
-  probeSince(atMs: number): Promise<boolean>
+  probeSince(atMs: number, waitMs?: number): Promise<boolean>
   /** @returns undefined if it gave up. */
   findOwners(at: Location): Promise<KeyOwners | undefined>
 }
@@ -169,6 +169,18 @@ export class ClusterState {
     return this.#verify(() => this.isSteady())
   }
 
+  /** The policy for deliveries after a new probe. If every node responds to it, earlier timeouts were only slowness. */
+  async verifyDeliveries(): Promise<PhasePolicy['deliveries']> {
+    if (this.policy().deliveries === 'rewind') return 'rewind'
+    // A probe in progress has to end first.
+    const waitMs = 2 * limits.ringProbeMs
+    const isProbed = await this.#checks.probeSince(this.#clock.monotonicMs(), waitMs)
+    const { deliveries } = this.policy()
+    if (deliveries === 'rewind') return 'rewind'
+    if (!isProbed) return 'hold'
+    return this.#history.isResponsive ? 'advance' : deliveries
+  }
+
   /** Like `assertSettled`, before reporting that a coverage query found nothing. */
   async assertSteady(subject: string): Promise<void> {
     if (!(await this.verifySteady())) throw unsettled(subject)
@@ -204,6 +216,6 @@ export class ClusterState {
 export function unsettled(subject: string): OperationError {
   return new OperationError(
     'BLOG_UNSETTLED',
-    `${subject} was not found, but may exist: nodes are down or recovering`,
+    `${subject} was not found, but may exist: nodes are down, recovering or rebalancing`,
   )
 }

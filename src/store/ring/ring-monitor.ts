@@ -104,7 +104,7 @@ export class RingMonitor implements Ring {
     this.#isStarted = true
     const { clock, cluster } = this.#options
     cluster.attachMonitor({
-      probeSince: (atMs) => this.#probeSince(atMs),
+      probeSince: (atMs, waitMs) => this.#probeSince(atMs, waitMs),
       findOwners: (at) => this.#findOwners(at),
     })
     const first = this.#job.once().then(() => {
@@ -164,7 +164,7 @@ export class RingMonitor implements Ring {
     }
   }
 
-  async #probeSince(atMs: number): Promise<boolean> {
+  async #probeSince(atMs: number, waitMs = ringWaitMs): Promise<boolean> {
     const isProbed = (): boolean => this.#probedMs >= atMs
     if (isProbed()) return true
     const probe = async (): Promise<void> => {
@@ -172,7 +172,7 @@ export class RingMonitor implements Ring {
       await this.#probing
       if (!isProbed()) await this.#probe()
     }
-    await waitAtMost(this.#options.clock, ringWaitMs, probe(), throwLater)
+    await waitAtMost(this.#options.clock, waitMs, probe(), throwLater)
     return isProbed()
   }
 
@@ -289,7 +289,8 @@ export class RingMonitor implements Ring {
     const isNodeDown = this.#view.fallbacks > 0
     if (isNodeDown) cluster.record({ kind: 'failed' })
     const down = await this.#findDownNodes()
-    cluster.record({ kind: 'probed', isOneNode: this.#view.isSingleNode(), down })
+    const isResponsive = results.every(({ presence }) => presence !== 'timeout')
+    cluster.record({ kind: 'probed', isOneNode: this.#view.isSingleNode(), isResponsive, down })
     cluster.record({ kind: 'nodes-failed', nodes: this.#view.findCutOff(down) })
     cluster.record({ kind: 'nodes-failed', nodes: this.#findReconnected() })
     if (isNodeDown === this.#isNodeDown) return

@@ -188,6 +188,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     postWork: options.jobRunner.lease('email-newsletter'),
     questionWork: options.jobRunner.lease('email-confirmations'),
     isUnsettled: () => !cluster.isSettled(),
+    hasFault: () => cluster.policy().deliveries === 'rewind',
 
     async hasNews() {
       const stored = await read()

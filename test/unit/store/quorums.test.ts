@@ -446,7 +446,7 @@ describe('ClusterState', () => {
       probeSince: () => Promise.resolve(true),
       findOwners: () => Promise.resolve(undefined),
     })
-    cluster.record({ kind: 'probed', isOneNode: false, down: [] })
+    cluster.record({ kind: 'probed', isOneNode: false, isResponsive: true, down: [] })
     clock.advance(1_000)
     riak.setHealth(2, 3)
     expect(cluster.isSettled()).toBe(false)

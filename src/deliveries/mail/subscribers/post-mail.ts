@@ -20,6 +20,8 @@ import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './sche
  * primary quorum. Otherwise a server on the other side of a partition might send it too.
  */
 const nodeWaitMs = 3_600_000
+/** A round that only a timeout has interrupted is repeated immediately. After this many, the next poll continues. */
+const heldRoundsMax = 5
 
 export function createPostMail(options: SubscriberMailOptions): JobGroup {
   const { blog, clock, log } = options
@@ -51,7 +53,7 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
   }
 
   /** Also stores why emails are waiting. */
-  const sendDue = async (run: JobRun): Promise<void> => {
+  const sendDue = async (run: JobRun, round = 1): Promise<void> => {
     await newsletter.announce(run.pace)
     const { posts, sending = {}, nodeWait } = await newsletter.read()
     const schedule = await readSchedule(options, posts)
@@ -64,16 +66,24 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
       isDue && maySend(sending, dueMs, clock.nowMs())
         ? await new PostRound(options, run, sending, mustWait).run()
         : { isStalled: false }
+    const isHeld = isStalled && !newsletter.hasFault()
+    if (isHeld && round < heldRoundsMax && !run.isOver()) return sendDue(run, round + 1)
     const ongoing = newsletter.isUnsettled() ? nodeWait : undefined
     const untilMs = isStalled ? waitEndMs(nodeWait, dueMs) : ongoing?.untilMs
-    await saveNodeWait(nodeWait, untilMs === undefined ? undefined : { untilMs, isStalled })
+    await saveNodeWait(
+      nodeWait,
+      untilMs === undefined ? undefined : { untilMs, isStalled: isStalled && !isHeld },
+    )
   }
 
   /** Index queries can fail while a node is down. The next poll tries again, with no backoff. */
   const waitForNodes = async (error: unknown): Promise<void> => {
     if (!(error instanceof StoreError) || !newsletter.isUnsettled()) throw error
     const { nodeWait } = await newsletter.read()
-    await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, 0), isStalled: true })
+    await saveNodeWait(nodeWait, {
+      untilMs: waitEndMs(nodeWait, 0),
+      isStalled: newsletter.hasFault(),
+    })
   }
 
   return blog.jobRunner.define('email-newsletter', {

@@ -167,6 +167,19 @@ describe('the newsletter names and retries', () => {
   })
 })
 
+test('a timeout on a healthy cluster does not pause the newsletter', async () => {
+  await lab.publish('Bread')
+  const { newsletter } = lab.blog
+  const lookUp = newsletter.lookUp.bind(newsletter)
+  vi.spyOn(newsletter, 'lookUp').mockImplementationOnce(async () => {
+    const found = await lookUp()
+    vi.spyOn(ClusterState.prototype, 'phase').mockReturnValue('suspect')
+    return found
+  })
+  await lab.run()
+  expect([listInboxes(), await isStalled()]).toEqual([[['Bread'], ['Bread']], false])
+})
+
 describe('while a node is down, the newsletter', () => {
   function failNode(keyWithoutQuorum?: string): void {
     lab.riak.setHealth(2, 3)
