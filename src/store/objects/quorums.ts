@@ -146,13 +146,14 @@ export const primaryWrite: PutOptions = {
 }
 
 const writePlan: readonly PutOptions[] = [
-  // Two of three replicas acknowledge, so the write survives the loss of one disk.
+  // Two of three vnodes acknowledge. They share a disk if the ring or a fallback puts both on one node.
   { w: 'quorum', timeoutMs: quorumWriteTimeoutMs },
   // One vnode is enough to accept an edit. Resending the same bytes is harmless if an earlier attempt was stored.
-  { w: 1, dw: 1, timeoutMs: quorumWriteTimeoutMs },
+  // `pw=0` overrides a `pw` of the bucket type, which a partition may not meet.
+  { w: 1, dw: 1, pw: 0, timeoutMs: quorumWriteTimeoutMs },
   // The node may have forwarded the write to an unresponsive coordinator, and waits longer for it than the timeouts
   // above.
-  { w: 1, dw: 1, timeoutMs: lastWriteTimeoutMs },
+  { w: 1, dw: 1, pw: 0, timeoutMs: lastWriteTimeoutMs },
 ]
 
 export function hasReadQuorum(tuning: ReadTuning | undefined): boolean {

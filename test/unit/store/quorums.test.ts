@@ -260,6 +260,14 @@ describe('quorums', () => {
     expect(two?.bytes).toEqual(one?.bytes)
   })
 
+  test('a bucket type with pw=1 rejects a write without primaries only if the caller set a quorum', async () => {
+    const { objects } = setUp(({ name, options }) =>
+      name === 'put' && options['pw'] !== 0 ? unmet : undefined,
+    )
+    await expect(objects.put(tokens, 'a', value, undefined)).resolves.toMatchObject({ value })
+    await expect(objects.put(tokens, 'b', value, undefined, { w: 1 })).rejects.toBe(unmet)
+  })
+
   test('write retries are logged once a minute with their count', async () => {
     const { objects, clock, log } = setUp(({ options }) =>
       options['w'] === 'quorum' ? unmet : undefined,
