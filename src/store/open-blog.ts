@@ -93,7 +93,8 @@ export function assembleBlog(options: BlogOptions): Blog {
   const editing = assembleEditing(parts)
   const erasures = assembleErasures(parts, editing)
   const serverJobs = [changes.changes.sharing, backfill.job, erasures.scheduler]
-  const maintenance = assembleMaintenance(parts, erasures, serverJobs)
+  const accounts = assembleAccounts(parts)
+  const maintenance = assembleMaintenance(parts, { ...accounts, erasures }, serverJobs)
   const site = assembleSite(parts)
   const blog: Blog = {
     ...site,
@@ -102,7 +103,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     ...editing,
     ...maintenance,
     ...assembleComments(parts, changes.changes),
-    ...assembleAccounts(parts),
+    ...accounts,
     ...assembleImports(parts, publishing, erasures),
     erasures,
     ring,
@@ -430,7 +431,11 @@ function assembleImports(
 /** @param serverJobs - other jobs that start and stop with the sweeper. */
 function assembleMaintenance(
   parts: SharedParts,
-  erasures: ReturnType<typeof openErasures>,
+  {
+    erasures,
+    tokens,
+    authors,
+  }: Pick<Blog, 'tokens' | 'authors'> & { readonly erasures: ReturnType<typeof openErasures> },
   serverJobs: readonly Pick<Sweeper, 'start' | 'stop'>[],
 ) {
   const { core, lists, source, deriver, commentDeriver, subscribers, clockJob } = parts
@@ -442,6 +447,7 @@ function assembleMaintenance(
     backfill: (rederiver, pace, shouldStop) =>
       backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),
     eraseAgain: (pace) => erasures.reapply(pace),
+    rereadAccess: () => Promise.all([tokens.list([]), authors.list([])]),
     reconcileSubscribers: (pace) => subscribers.reconcile(pace),
   })
 

@@ -31,7 +31,7 @@ import type { IndexJobsOptions } from './index-compare.ts'
 import { NightlyIndexScheduler } from './index-scheduler.ts'
 import { openRederiver, type Rederiver } from './rederiver.ts'
 import { RowJobs } from './row-jobs.ts'
-import { openSweeper } from './sweeper.ts'
+import { openSweeper, type SweeperOptions } from './sweeper.ts'
 import { rebuildIndexes } from './index-rebuild.ts'
 import { verifyIndexes } from './index-verify.ts'
 
@@ -50,6 +50,7 @@ export interface MaintenanceOptions extends StoreCore, Lists {
   readonly eraseAgain: (pace: Pace) => Promise<number>
   /** Adds the index entries that earlier releases did not write. */
   readonly backfill: (rederiver: Rederiver, pace: Pace, shouldStop: () => boolean) => Promise<void>
+  readonly rereadAccess: SweeperOptions['rereadAccess']
   readonly reconcileSubscribers: (pace: Pace) => Promise<void>
 }
 

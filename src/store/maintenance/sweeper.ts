@@ -9,7 +9,7 @@
 import type { LRUCache } from 'lru-cache'
 
 import { unpaced, type Pace } from '../../common/background-pace.ts'
-import { logStoreError } from '../../common/errors.ts'
+import { ignoreStoreError, logStoreError } from '../../common/errors.ts'
 import type { JobRun } from '../../common/job-runner.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import { readFullyDerivedMs } from '../backups/import-runs.ts'
@@ -39,6 +39,8 @@ export interface SweeperOptions extends StoreCore {
   /** Names of damaged listings. */
   readonly lost: readonly Set<string>[]
   readonly jobs: IndexJobs
+  /** Reads all tokens and accounts, which have no `changed_int`. Read repair then completes their indexes. */
+  readonly rereadAccess: () => Promise<unknown>
 }
 
 export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepairs'> {
@@ -92,6 +94,9 @@ export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepair
     isBackfilled ||= !isOver()
     const isRecheckDue = clock.monotonicMs() >= recheckAtMs
     const healedBefore = healedCount
+    // Each index query picks its replicas anew, so every sweep of a recovery finds objects that the last one missed.
+    const isRecovering = options.cluster.policy().scans === 'recheck' || subscription.isRecheckDue()
+    if (isRecovering) await pace(options.rereadAccess).catch(ignoreStoreError)
     await subscription.catchUp({ pace, recheck: isRecheckDue ? 'day' : undefined })
     if (isRecheckDue) recheckAtMs = clock.monotonicMs() + recheckEveryMs
     const healed = healedCount - healedBefore

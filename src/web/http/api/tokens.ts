@@ -67,6 +67,12 @@ const createdTokenSchema = defineResponse('MadeToken', 'A new token.', {
 const tokensSchema = defineResponse('Tokens', 'Tokens that are valid, newest first.', {
   tokens: z.array(z.object(view)),
   unread: unreadSchema,
+  incomplete: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Present while nodes are down, recovering or rebalancing. Valid tokens may be missing.',
+    ),
 })
 
 /** The token is derived from the Idempotency-Key and the server's secret: a repeated request gets the same one. */
@@ -88,7 +94,10 @@ export const tokenEndpoints: readonly Endpoint[] = [
     async run({ web }) {
       const unread: string[] = []
       const tokens = await web.blog.tokens.list(unread)
-      return { value: { tokens, ...(unread.length > 0 && { unread }) } }
+      const incomplete = !web.blog.ring.isSteady()
+      return {
+        value: { tokens, ...(unread.length > 0 && { unread }), ...(incomplete && { incomplete }) },
+      }
     },
   }),
   endpoint({
