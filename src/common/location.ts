@@ -9,3 +9,9 @@ export interface Location {
 export function formatLocation(location: Location): string {
   return `${location.type}/${location.bucket}/${location.key}`
 }
+
+/**
+ * The bucket, in the default type, for probes of the ring, disks and clocks. All sites share it, because
+ * `cluster/grants.sh` cannot know their names.
+ */
+export const monitoringBucket = '~disk-marks'

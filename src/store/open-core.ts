@@ -39,6 +39,8 @@ export interface BlogOptions {
   /** The size of the cache of parsed objects, by their stored size. Defaults to 32 MiB. */
   readonly cacheBytes?: number | undefined
   readonly eraseFromSearch?: EraseFromSearch | undefined
+  /** @internal See `ring/handoff-check.ts`. */
+  readonly isHandoffPending?: (() => Promise<boolean>) | undefined
 }
 
 /** Shared by the blogs in one process. */
@@ -54,7 +56,7 @@ export interface OpenedCore {
 
 export function openCore(options: BlogOptions, shared: ClusterMonitors | undefined): OpenedCore {
   const { riak, random, log, site, centre, isSingleNode = false, isAlone = false } = options
-  const { firstBlog } = options
+  const { firstBlog, isHandoffPending } = options
   const clockCheck = shared?.clockCheck ?? new ClockMonitor({ riak, clock: options.clock, log })
   const { clock } = clockCheck
   const cluster = shared?.cluster ?? new ClusterState({ riak, clock, isSingleNode })
@@ -92,7 +94,9 @@ export function openCore(options: BlogOptions, shared: ClusterMonitors | undefin
     events,
   }
 
-  const monitoring = shared ?? openRing(core, { centre, isSingleNode })
+  const readNodeTimeMs = () => clockCheck.readNodeTimeMs()
+  const monitoring =
+    shared ?? openRing(core, { centre, isSingleNode, readNodeTimeMs, isHandoffPending })
   const { centres, noteChange } = monitoring
   // An embedded node has the same clock, and additional sites share the first site's result.
   const clockJob = isSingleNode || shared ? undefined : clockCheck.schedule(jobRunner)

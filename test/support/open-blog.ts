@@ -66,6 +66,7 @@ export async function blogOn(
     readonly isAlone?: boolean
     readonly passwords?: Passwords
     readonly eraseFromSearch?: BlogOptions['eraseFromSearch']
+    readonly isHandoffPending?: BlogOptions['isHandoffPending']
     /** Off by default, because the real check takes a second to load. */
     readonly judgePassword?: CheckPasswordStrength
   } = {},
@@ -80,6 +81,7 @@ export async function blogOn(
     site: options.site ?? 'blog',
     centre: options.centre,
     eraseFromSearch: options.eraseFromSearch,
+    isHandoffPending: options.isHandoffPending,
     isSingleNode: options.isSingleNode ?? true,
     isAlone: options.isAlone ?? false,
   })

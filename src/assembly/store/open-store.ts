@@ -28,6 +28,7 @@ import { createSearchEraser } from '../startup/search-cluster.ts'
 import type { Machine } from '../startup/machine.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
+import { runTransfersCommand, showsHandoffToReachableNode } from './transfers-command.ts'
 
 export interface StoreRequest {
   readonly environment: Environment
@@ -74,10 +75,14 @@ export async function openCommandStore(request: StoreRequest): Promise<CommandSt
   const open = await openRiak(request)
   try {
     const { environment, machine } = request
-    const blog = await openBlogOn(open.riak, environment, machine, { isAlone: !open.isShared })
-    await warnIfSiteUnlisted(request, open.riak, blog)
+    const firstBlog = await openFirstSite(request, open.riak)
+    const blog = await openBlogOn(open.riak, environment, machine, {
+      isAlone: !open.isShared,
+      firstBlog,
+    })
     const close = async (): Promise<void> => {
       await blog.stop()
+      await firstBlog?.stop()
       await open.close()
     }
     return { ...open, blog, close }
@@ -87,17 +92,18 @@ export async function openCommandStore(request: StoreRequest): Promise<CommandSt
   }
 }
 
-/** An unlisted site may be a typo in `--site`. */
-async function warnIfSiteUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Promise<void> {
+/**
+ * Servers store what they know about the cluster in their first site, so a command for an additional site needs its ring
+ * monitor. An unlisted site has servers of its own, or is a typo in `--site`.
+ */
+async function openFirstSite(request: StoreRequest, riak: RiakKv): Promise<Blog | undefined> {
   const { environment, machine, terminal, firstSite = environment.site } = request
   const { site } = environment
-  if (site === firstSite) return
-  const first = await openBlogOn(riak, { ...environment, site: firstSite }, machine, {
-    firstBlog: blog,
-  })
+  if (site === firstSite) return undefined
+  const first = await openBlogOn(riak, { ...environment, site: firstSite }, machine)
   try {
     const names = (await first.otherSites.list()).map(({ name }) => name)
-    if (names.includes(site)) return
+    if (names.includes(site)) return first
     terminal.printStderr(
       `The site "${site}" is not served yet (ringpost site add ${site} --url URL); ` +
         `available sites: ${[firstSite, ...names].join(', ')}`,
@@ -105,9 +111,9 @@ async function warnIfSiteUnlisted(request: StoreRequest, riak: RiakKv, blog: Blo
   } catch (error) {
     // The command itself reports an unreachable store.
     if (!(error instanceof StoreError)) throw error
-  } finally {
-    await first.stop()
   }
+  await first.stop()
+  return undefined
 }
 
 /** Resolves after the first ring poll, which determines whether "not found" is reliable. */
@@ -118,6 +124,7 @@ export async function openBlogOn(
   options: Pick<BlogOptions, 'isAlone' | 'firstBlog'> = {},
 ): Promise<Blog> {
   const isSingleNode = environment.riakNodes === undefined
+  const { riakTransfersCommand: command } = environment
   const blog = await openBlog({
     riak,
     clock,
@@ -132,6 +139,10 @@ export async function openBlogOn(
     isSingleNode,
     cacheBytes: memory.parsedValues,
     eraseFromSearch: createSearchEraser(environment, { clock, log }),
+    isHandoffPending:
+      command === undefined
+        ? undefined
+        : () => runTransfersCommand(command, clock).then(showsHandoffToReachableNode),
     ...options,
   })
   await blog.ring.start()

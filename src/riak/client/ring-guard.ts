@@ -18,6 +18,7 @@
 
 import { assert } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
+import { monitoringBucket } from '../../common/location.ts'
 import type { Clock, Timer } from '../../common/ports.ts'
 import { toStoreError } from '../to-store-error.ts'
 import { hasPeers, type MembershipCheck } from './membership-check.ts'
@@ -246,7 +247,7 @@ export class RingGuard {
     const owners = new Map<number, string>()
     let membershipCheck: MembershipCheck | undefined
     for (const key of keys) {
-      const at = { type: 'default', bucket: this.#requirements.bucket, key }
+      const at = { type: 'default', bucket: monitoringBucket, key }
       const preflist = await sendRequest(pool, requests.preflist(at))
 
       if (preflist.kind === 'refused') {

@@ -74,6 +74,8 @@ export interface RingState {
   readonly fallbacks?: number
   /** Partitions that changed owner in the last hour, newest first. Absent if there are none. */
   readonly moves?: readonly PartitionMove[]
+  /** @internal Riak's message, while it denies the probes for lack of a permission. */
+  readonly denial?: string
   /** Time since any server last observed a node failure. Absent if none is known. */
   readonly troubleAgeMs?: number
   /** Nodes known to have lost data, for example after being restored from an old backup. */

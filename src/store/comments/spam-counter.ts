@@ -57,7 +57,7 @@ export class SpamCounter {
 
   /**
    * Like `read`, but waits longer and has the primary replicas confirm a missing counter. A command cannot rely on
-   * `isSteady`, because a new process does not know how long a node has been down.
+   * `isSteady`, because a new process may not know how long a node has been down.
    */
   async readForBackup(): Promise<{ readonly killed: number } | undefined> {
     const { riak, objects } = this.#core

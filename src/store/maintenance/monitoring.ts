@@ -8,6 +8,7 @@ import { unique } from '../../common/text.ts'
 import { dayMs } from '../../common/time-zone.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
 import type { Monitoring, StoreStatus } from '../blog/monitoring-operations.ts'
+import type { ClusterPhase } from '../objects/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { ClockMonitor } from '../ring/clock-monitor.ts'
 import { openServerRegistry } from '../ring/server-registry.ts'
@@ -17,9 +18,12 @@ const countedCommentsMax = 1_000
 /** Each post costs a read. */
 const countedPostsMax = 100
 
-function classifyRing({ fallbacks = 0, moves = [], isSettled }: RingState): StoreStatus['state'] {
+function classifyRing(
+  { fallbacks = 0, isSettled }: RingState,
+  phase: ClusterPhase,
+): StoreStatus['state'] {
   if (fallbacks > 0) return 'degraded'
-  if (moves.some(({ ageMs }) => ageMs < limits.unsettledMs)) return 'rebalancing'
+  if (phase === 'rebalancing') return 'rebalancing'
   return isSettled ? 'healthy' : 'recovering'
 }
 
@@ -33,7 +37,7 @@ export function openMonitoring(
     status() {
       const { up, nodes = [], refusal } = riak.health()
       return {
-        state: up === 0 ? 'unreachable' : classifyRing(ring.state()),
+        state: up === 0 ? 'unreachable' : classifyRing(ring.state(), core.cluster.phase()),
         nodes,
         reachableNodes: up,
         isReadOnly: refusal !== undefined,

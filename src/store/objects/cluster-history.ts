@@ -1,5 +1,8 @@
 /** What a server has observed of the cluster, as a value that events update. All times are monotonic. */
 
+/** If no server has watched a node for longer than this, it may have returned and failed again. */
+export const observationGapMsMax = 120_000
+
 export interface ClusterHistory {
   /**
    * `unwatched`: nothing probes the ring. `unknown`: the first probe has not completed. `one-node`: one node owns all
@@ -7,6 +10,9 @@ export interface ClusterHistory {
    */
   readonly ring: 'unwatched' | 'unknown' | 'one-node' | 'many-nodes'
   readonly hasHadManyNodes: boolean
+  /** The first and the last of the probes that have followed each other without a gap. */
+  readonly watchedSinceMs: number
+  readonly probedMs: number
   /** Whether the last probe completed without a timeout. */
   readonly isResponsive: boolean
   readonly timedOutMs: number
@@ -15,6 +21,8 @@ export interface ClusterHistory {
   readonly failed: Observation
   /** When each node was last down, cut off or given other partitions. It may lack data until handoff ends. */
   readonly failedNodes: ReadonlyMap<string, Observation>
+  /** When each node last gained or lost a partition. */
+  readonly movedNodes: ReadonlyMap<string, Observation>
   /** The nodes that the last probe found down, and since when. */
   readonly downSinceMs: ReadonlyMap<string, number>
   /** Nodes that have lost data (`../ring/disk-canaries.ts`). */
@@ -41,6 +49,9 @@ export type ClusterEvent =
   | { readonly kind: 'quorum-unmet' }
   | { readonly kind: 'failed'; readonly isRemote?: true }
   | { readonly kind: 'nodes-failed'; readonly nodes: readonly string[]; readonly isRemote?: true }
+  | { readonly kind: 'moved'; readonly nodes: readonly string[]; readonly isRemote?: true }
+  /** Other servers have seen the node down without interruption since the time of this event. */
+  | { readonly kind: 'outage-reported'; readonly node: string }
   | { readonly kind: 'disks-checked'; readonly incompleteNodes: readonly string[] }
 
 const never: Observation = { localMs: -Infinity, latestMs: -Infinity }
@@ -48,11 +59,14 @@ const never: Observation = { localMs: -Infinity, latestMs: -Infinity }
 export const emptyHistory: ClusterHistory = {
   ring: 'unwatched',
   hasHadManyNodes: false,
+  watchedSinceMs: -Infinity,
+  probedMs: -Infinity,
   isResponsive: false,
   timedOutMs: -Infinity,
   quorumUnmetMs: -Infinity,
   failed: never,
   failedNodes: new Map(),
+  movedNodes: new Map(),
   downSinceMs: new Map(),
   incompleteNodes: [],
 }
@@ -75,6 +89,15 @@ export function applyEvent(
       return { ...history, failed: addObservation(history.failed, atMs, event.isRemote) }
     case 'nodes-failed':
       return { ...history, failedNodes: addObservations(history.failedNodes, event, atMs) }
+    case 'moved':
+      return {
+        ...history,
+        failed: addObservation(history.failed, atMs, event.isRemote),
+        failedNodes: addObservations(history.failedNodes, event, atMs),
+        movedNodes: addObservations(history.movedNodes, event, atMs),
+      }
+    case 'outage-reported':
+      return backdateOutage(history, event.node, atMs)
     case 'disks-checked':
       return { ...history, incompleteNodes: event.incompleteNodes }
   }
@@ -88,14 +111,25 @@ function applyProbe(
   const hasHadManyNodes = history.hasHadManyNodes || !isOneNode
   // Include the nodes that were down at the previous probe, because they may have returned only now.
   const nodes = [...down, ...history.downSinceMs.keys()]
+  const hasGap = atMs - history.probedMs > observationGapMsMax
+  const { downSinceMs } = hasGap ? emptyHistory : history
   return {
     ...history,
     ring: hasHadManyNodes ? 'many-nodes' : 'one-node',
     hasHadManyNodes,
+    watchedSinceMs: hasGap ? atMs : history.watchedSinceMs,
+    probedMs: atMs,
     isResponsive,
     failedNodes: addObservations(history.failedNodes, { nodes }, atMs),
-    downSinceMs: new Map(down.map((node) => [node, history.downSinceMs.get(node) ?? atMs])),
+    downSinceMs: new Map(down.map((node) => [node, downSinceMs.get(node) ?? atMs])),
   }
+}
+
+/** A report counts only if this server has not seen the node up. */
+function backdateOutage(history: ClusterHistory, node: string, sinceMs: number): ClusterHistory {
+  const { downSinceMs, watchedSinceMs } = history
+  if (downSinceMs.get(node) !== watchedSinceMs || sinceMs >= watchedSinceMs) return history
+  return { ...history, downSinceMs: new Map(downSinceMs).set(node, sinceMs) }
 }
 
 function addObservation(

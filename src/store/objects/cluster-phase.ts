@@ -1,9 +1,9 @@
 /**
  * The state machine of the cluster: its phases, and what reads, scans and deliveries do in each.
  *
- *     suspect ◀─timeout─▶ healthy ──a node fails──▶ degraded ──5 minutes──▶ one-down
- *                            ▲                         │ it returns            │
- *                            └──────5 minutes────── healing ◀──────────────────┘
+ *     suspect ◀─a timeout─▶ healthy ──a node fails──▶ degraded ──5 minutes──▶ one-down
+ *                            ▲  ▲                        │ it returns            │
+ *     rebalancing ◀─a move───┘  └─────5 minutes────── healing ◀──────────────────┘
  *
  * The phase is a pure function of the observed events and the time, so no transition can be missed.
  *
@@ -31,6 +31,8 @@ export type ClusterPhase =
   | 'one-down'
   /** All nodes are back, and handoff may be in progress. */
   | 'healing'
+  /** All nodes are up, and a partition has changed owner in the last five minutes. */
+  | 'rebalancing'
   /** All nodes are up, but one has lost data. This can last for days. */
   | 'incomplete'
 
@@ -61,6 +63,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
   unresponsive: { reads: 'all', absence: 'per-key', scans: 'hold', deliveries: 'rewind' },
   'one-down': { reads: 'all', absence: 'provisional', scans: 'provisional', deliveries: 'rewind' },
   healing: { reads: 'all', absence: 'per-key', scans: 'recheck', deliveries: 'rewind' },
+  rebalancing: { reads: 'all', absence: 'per-key', scans: 'recheck', deliveries: 'rewind' },
   incomplete: { reads: 'all', absence: 'final', scans: 'restart', deliveries: 'rewind' },
 }
 
@@ -75,10 +78,18 @@ export function findPhase(snapshot: ClusterSnapshot): ClusterPhase {
 
 function findFaultPhase(snapshot: ClusterSnapshot): ClusterPhase {
   if (isOneDownForLong(snapshot)) return 'one-down'
+  if (isRebalancing(snapshot)) return 'rebalancing'
   const ageMs = measureFailureAge(snapshot)
   // While a node is down, every ring probe records a new failure.
   if (ageMs > 2 * limits.ringPollMs && ageMs < limits.unsettledMs) return 'healing'
   return hasRecentTimeout(snapshot) ? 'unresponsive' : 'degraded'
+}
+
+function isRebalancing({ nowMs, history, connections }: ClusterSnapshot): boolean {
+  if (connections.up === 0 || history.downSinceMs.size > 0) return false
+  return [...history.movedNodes.values()].some(
+    ({ latestMs }) => nowMs - latestMs < limits.unsettledMs,
+  )
 }
 
 function isOneDownForLong(snapshot: ClusterSnapshot): boolean {

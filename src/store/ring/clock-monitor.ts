@@ -17,15 +17,14 @@ import { findMajoritySkew } from '../../common/clock-skew.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { ClockCheck, JobGroup, JobRunner } from '../../common/job-runner.ts'
 import { limits } from '../../common/limits.ts'
-import type { Location } from '../../common/location.ts'
+import { monitoringBucket, type Location } from '../../common/location.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import type { Fetched, RiakKv } from '../../riak/riak-kv.ts'
-import { canaryBucket } from './disk-canaries.ts'
 
 /** Enough to reach about seven nodes of a large cluster. No site's canaries have these keys. */
 const probes: readonly Location[] = Array.from({ length: 12 }, (_, index) => ({
   type: 'default',
-  bucket: canaryBucket,
+  bucket: monitoringBucket,
   key: `~clock/${index}`,
 }))
 /** How long a measurement is used if it found the clock correct. */
@@ -106,7 +105,7 @@ export class ClockMonitor implements ClockCheck {
     }
   }
 
-  /** Unless this job is started, the monitor sends no requests and trusts the system clock, as in a CLI command. */
+  /** Unless this job is started, the monitor trusts the system clock, as in a CLI command. */
   schedule(jobRunner: JobRunner): Pick<JobGroup, 'start' | 'stop'> {
     const job = jobRunner.define('check-clock', {
       isDue: () => this.#isMeasurementDue(),
@@ -142,6 +141,13 @@ export class ClockMonitor implements ClockCheck {
     if (!isNeeded || clock.monotonicMs() - (this.#failedAtMs ?? -Infinity) < retryMs)
       return undefined
     return waitAtMost(clock, waitMs, this.#measure(), throwLater)
+  }
+
+  /** The median time of the reachable nodes, in epoch ms, or undefined if none responds. */
+  async readNodeTimeMs(): Promise<number | undefined> {
+    const { offsetsMs } = await this.#readNodeClocks()
+    const medianMs = offsetsMs.toSorted((a, b) => a - b)[Math.floor(offsetsMs.length / 2)]
+    return medianMs === undefined ? undefined : this.#options.clock.monotonicMs() + medianMs
   }
 
   #isMeasurementDue(): boolean {

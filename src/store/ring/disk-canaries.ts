@@ -18,7 +18,7 @@
  */
 
 import { StoreError, ignoreStoreError } from '../../common/errors.ts'
-import type { Location } from '../../common/location.ts'
+import { monitoringBucket, type Location } from '../../common/location.ts'
 import { limits } from '../../common/limits.ts'
 import { mapConcurrent } from '../../common/async.ts'
 import type { CausalContext } from '../../riak/riak-kv.ts'
@@ -57,8 +57,6 @@ interface RegressedCanary {
   readonly sinceMs: number
 }
 
-/** No site can have this name. */
-export const canaryBucket = '~disk-marks'
 const names = Array.from({ length: canaryCount }, (_, at) => String(at))
 
 export class DiskCanaries {
@@ -179,6 +177,6 @@ export class DiskCanaries {
   #at(name: string): Location {
     const { site, centre } = this.#options
     const prefix = centre === undefined ? site : `${site}/${centre}`
-    return { type: 'default', bucket: canaryBucket, key: `${prefix}/${name}` }
+    return { type: 'default', bucket: monitoringBucket, key: `${prefix}/${name}` }
   }
 }

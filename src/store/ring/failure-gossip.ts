@@ -1,6 +1,13 @@
 /**
- * Shares failure times between servers through stored watermarks: one for each node, and one for the whole cluster,
- * which is the only one that earlier releases know.
+ * Shares what servers observe through the watermarks of one stored object.
+ *
+ *     mark                        the last failure of any kind
+ *     node/<node>                 the last failure of a node
+ *     move/<node>                 when a node last gained or lost a partition
+ *     down/<node>, last/<node>    a continuing outage (`outage-marks.ts`)
+ *
+ * Earlier releases read whatever follows the fifth character as the name of a node that failed at that time, so every
+ * prefix has that length.
  *
  * At startup, a server computes each failure's age from its watermark. Afterwards it watches for changes, which is
  * independent of clock skew.
@@ -8,15 +15,28 @@
  * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
-import { measureFailureAge } from '../objects/cluster-trust.ts'
+import type { ClusterEvent, Observation } from '../objects/cluster-history.ts'
+import { isRingKnown, measureFailureAge } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { singleMarkName, type Watermarks } from '../objects/watermark.ts'
+import {
+  encodeOutage,
+  encodeOutageEnd,
+  isObserved,
+  parseOutages,
+  type Outage,
+} from './outage-marks.ts'
 
 const intervalMs = 60_000
 const nodePrefix = 'node/'
+const movePrefix = 'move/'
 
-type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & {
+type Mark = readonly [name: string, timeMs: number]
+
+export interface FailureGossipOptions extends Pick<StoreCore, 'clock' | 'cluster'> {
   readonly failures: Watermarks
+  /** The time on the Riak nodes, in epoch ms, or undefined if none responds. */
+  readonly readNodeTimeMs: () => Promise<number | undefined>
 }
 
 export class FailureGossip {
@@ -28,12 +48,14 @@ export class FailureGossip {
   #writtenMs = -Infinity
   /** Failures up to this monotonic time are published. */
   #publishedMs = -Infinity
+  /** The nodes that were down at the last write. */
+  #reportedDown: readonly string[] = []
 
   constructor(options: FailureGossipOptions) {
     this.#options = options
   }
 
-  /** At most one read and one write a minute. @throws StoreError */
+  /** At most one read and one write a minute, and a write when a node returns. @throws StoreError */
   async exchange(): Promise<void> {
     await this.#receive()
     await this.#publish()
@@ -47,41 +69,73 @@ export class FailureGossip {
     const marks = await failures.read()
     this.#readMs = now
     for (const [name, markMs] of marks) {
-      if (!this.#advance(name, markMs)) continue
+      const event = toRemoteEvent(name)
+      if (!this.#advance(name, markMs) || event === undefined) continue
       // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
-      const ageMs = Math.min(Math.max(0, clock.nowMs() - markMs), sinceMs + intervalMs)
-      if (name === singleMarkName) cluster.record({ kind: 'failed', isRemote: true }, ageMs)
-      else
-        cluster.record(
-          { kind: 'nodes-failed', nodes: [name.slice(nodePrefix.length)], isRemote: true },
-          ageMs,
-        )
+      cluster.record(event, Math.min(Math.max(0, clock.nowMs() - markMs), sinceMs + intervalMs))
     }
   }
 
   async #publish(): Promise<void> {
     const { clock, cluster, failures } = this.#options
     const now = clock.monotonicMs()
-    const observed = [
-      [singleMarkName, now - measureFailureAge(cluster.snapshot(), 'localMs')] as const,
-      ...[...cluster.snapshot().history.failedNodes].map(
-        ([node, { localMs }]) => [nodePrefix + node, localMs] as const,
-      ),
-    ].filter(([, atMs]) => atMs > this.#publishedMs)
-    if (observed.length === 0 || now - this.#writtenMs < intervalMs) return
+    const down = cluster.listDownNodes()
+    const hasNodeReturned = this.#reportedDown.some((node) => !down.includes(node))
+    if (now - this.#writtenMs < intervalMs && !hasNodeReturned) return
+    const observed = this.#encodeFailures()
+    if (observed.length === 0 && this.#listEndedOutages().length === 0) return
     // A failed write counts too, so a degraded store gets at most one attempt a minute.
     this.#writtenMs = now
-    const nowMs = clock.nowMs()
-    const marks = new Map(
-      observed.map(([name, atMs]) => {
-        // The watermark must move even if a fast clock has left it in the future.
-        const knownMs = this.#known.get(name) ?? 0
-        return [name, knownMs > nowMs ? knownMs + 1 : nowMs - Math.round(now - atMs)]
-      }),
-    )
+    this.#reportedDown = down
+    const marks = new Map([...observed, ...(await this.#reconcileOutages())])
     await failures.raise(marks)
     this.#publishedMs = now
     for (const [name, markMs] of marks) this.#advance(name, markMs)
+  }
+
+  /** What this server has observed since its last write. */
+  #encodeFailures(): readonly Mark[] {
+    const { clock, cluster } = this.#options
+    const [snapshot, nowMs] = [cluster.snapshot(), clock.nowMs()]
+    const listLocal = (prefix: string, nodes: ReadonlyMap<string, Observation>): Mark[] =>
+      [...nodes].map(([node, { localMs }]) => [prefix + node, localMs])
+    const observed: readonly Mark[] = [
+      [singleMarkName, snapshot.nowMs - measureFailureAge(snapshot, 'localMs')],
+      ...listLocal(nodePrefix, snapshot.history.failedNodes),
+      ...listLocal(movePrefix, snapshot.history.movedNodes),
+    ]
+    return observed
+      .filter(([, atMs]) => atMs > this.#publishedMs)
+      .map(([name, atMs]) => {
+        // The watermark must move even if a fast clock has left it in the future.
+        const knownMs = this.#known.get(name) ?? 0
+        return [name, knownMs > nowMs ? knownMs + 1 : nowMs - Math.round(snapshot.nowMs - atMs)]
+      })
+  }
+
+  /** Adopts the stored outages that are still being watched. @returns this server's account of all outages. */
+  async #reconcileOutages(): Promise<readonly Mark[]> {
+    const { cluster, readNodeTimeMs } = this.#options
+    if (cluster.listDownNodes().length === 0 && this.#listEndedOutages().length === 0) return []
+    const nodeTimeMs = await readNodeTimeMs()
+    const ended = this.#listEndedOutages().map((outage) => encodeOutageEnd(outage, nodeTimeMs ?? 0))
+    if (nodeTimeMs === undefined) return ended
+    for (const outage of parseOutages(this.#known)) {
+      if (isObserved(outage, nodeTimeMs))
+        cluster.record({ kind: 'outage-reported', node: outage.node }, nodeTimeMs - outage.sinceMs)
+    }
+    const { history, nowMs } = cluster.snapshot()
+    const offsetMs = nodeTimeMs - nowMs
+    const ongoing = [...history.downSinceMs].flatMap(([node, sinceMs]) =>
+      encodeOutage({ node, sinceMs: sinceMs + offsetMs, lastMs: history.probedMs + offsetMs }),
+    )
+    return [...ended, ...ongoing]
+  }
+
+  #listEndedOutages(): readonly Outage[] {
+    const { history } = this.#options.cluster.snapshot()
+    if (!isRingKnown(history)) return []
+    return parseOutages(this.#known).filter(({ node }) => !history.downSinceMs.has(node))
   }
 
   /** @returns whether the watermark is higher than the known one. */
@@ -90,4 +144,11 @@ export class FailureGossip {
     if (isHigher) this.#known.set(name, markMs)
     return isHigher
   }
+}
+
+function toRemoteEvent(name: string): ClusterEvent | undefined {
+  if (name === singleMarkName) return { kind: 'failed', isRemote: true }
+  const nodes = [name.slice(nodePrefix.length)]
+  if (name.startsWith(nodePrefix)) return { kind: 'nodes-failed', nodes, isRemote: true }
+  return name.startsWith(movePrefix) ? { kind: 'moved', nodes, isRemote: true } : undefined
 }

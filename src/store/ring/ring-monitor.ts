@@ -16,7 +16,7 @@ import {
   logStoreError,
 } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import type { Location } from '../../common/location.ts'
+import { monitoringBucket, type Location } from '../../common/location.ts'
 import type { GetOptions, PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
 import { mapConcurrent, waitAtMost, throwLater } from '../../common/async.ts'
@@ -25,7 +25,8 @@ import { Watermarks } from '../objects/watermark.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
-import { FailureGossip } from './failure-gossip.ts'
+import { FailureGossip, type FailureGossipOptions } from './failure-gossip.ts'
+import { HandoffCheck, type HandoffCheckOptions } from './handoff-check.ts'
 import { RingView, type OwnerChange } from './ring-view.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { KeyOwners } from '../objects/cluster-trust.ts'
@@ -49,9 +50,8 @@ const presenceOptions: GetOptions = {
 const allPrimaries: GetOptions = { ...presenceOptions, pr: 'all' }
 const firstPrimary: GetOptions = { ...presenceOptions, r: 1, firstOwnerOnly: true }
 
-export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
-  /** When any server last saw each node fail. */
-  readonly failures: Watermarks
+export interface RingMonitorOptions
+  extends Omit<StoreCore, 'objects' | 'queue'>, FailureGossipOptions, HandoffCheckOptions {
   readonly disks: DiskCanaries
   readonly centres: DataCentres
 }
@@ -80,6 +80,7 @@ export class RingMonitor implements Ring {
   readonly #options: RingMonitorOptions
   readonly #view = new RingView()
   readonly #gossip: FailureGossip
+  readonly #handoff: HandoffCheck
   readonly #job: Job
   #isStarted = false
   /** False if Riak rejects preflist requests (2.0). They are retried later. */
@@ -89,12 +90,16 @@ export class RingMonitor implements Ring {
   #probing: Promise<void> | undefined
   #isFirst = true
   #isNodeDown = false
+  #isRebalancing = false
+  /** Riak's message, while it denies the probes for lack of a permission. */
+  #denial: string | undefined
   /** The latest change of each partition, newest first, with its monotonic time. */
   #moves: readonly (OwnerChange & { readonly atMs: number })[] = []
 
   constructor(options: RingMonitorOptions) {
     this.#options = options
     this.#gossip = new FailureGossip(options)
+    this.#handoff = new HandoffCheck(options)
     this.#job = options.jobRunner.define('probe-ring', { run: () => this.#tick() })
   }
 
@@ -135,6 +140,7 @@ export class RingMonitor implements Ring {
       ...(this.#probedMs === -Infinity
         ? {}
         : { nodes: this.#view.nodes(), fallbacks: this.#view.fallbacks }),
+      ...(this.#denial === undefined ? {} : { denial: this.#denial }),
       ...(moves.length === 0 ? {} : { moves }),
       ...(age === undefined ? {} : { troubleAgeMs: age }),
       ...(incompleteNodes.length === 0 ? {} : { incompleteNodes }),
@@ -162,6 +168,31 @@ export class RingMonitor implements Ring {
         logStoreError(log, 'debug', 'cluster watermarks are unavailable', error, { of })
       })
     }
+    this.#logRebalancing()
+    // It runs a command, which must not delay the next probe.
+    this.#handoff.runIfDue().catch(throwLater)
+  }
+
+  #logRebalancing(): void {
+    const { cluster, log } = this.#options
+    if (!this.#isRebalancing && cluster.phase() === 'rebalancing') {
+      this.#isRebalancing = true
+      const event =
+        'the cluster is rebalancing; unknown URLs may get 503 until five minutes after the last transfer'
+      log.write('info', event, {})
+    } else if (this.#isRebalancing && cluster.isSteady()) {
+      this.#isRebalancing = false
+      log.write('info', 'the cluster has finished rebalancing', {})
+    }
+  }
+
+  /** @returns whether the error is a denial. */
+  #recordDenial(error: unknown): boolean {
+    if (!(error instanceof StoreError) || error.code !== 'BLOG_SECURITY_ON') return false
+    if (this.#denial === undefined)
+      this.#options.log.write('warn', 'Riak denies the ring probes', { error: error.message })
+    this.#denial = error.message
+    return true
   }
 
   async #probeSince(atMs: number, waitMs = ringWaitMs): Promise<boolean> {
@@ -209,9 +240,11 @@ export class RingMonitor implements Ring {
         this.#probeKey(key),
       )
       await this.#applyResults(results)
+      if (this.#hasPreflists) this.#denial = undefined
       this.#isFirst = false
       this.#probedMs = startedMs
     } catch (error) {
+      this.#recordDenial(error)
       // Any node may fail and return while this server reaches none.
       if (riak.health().up === 0)
         cluster.record({ kind: 'nodes-failed', nodes: this.#view.nodes() })
@@ -229,7 +262,7 @@ export class RingMonitor implements Ring {
 
   /** The default type always exists; the key need not exist. */
   #at(key: string): Location {
-    return { type: 'default', bucket: this.#options.site, key }
+    return { type: 'default', bucket: monitoringBucket, key }
   }
 
   /** @returns an empty list if the cluster does not support preflists. */
@@ -240,7 +273,7 @@ export class RingMonitor implements Ring {
       return await riak.preflist(at)
     } catch (error) {
       if (!(error instanceof StoreError) || isRetryableError(error)) throw error
-      if (this.#preflistRetryMs === -Infinity) {
+      if (!this.#recordDenial(error) && this.#preflistRetryMs === -Infinity) {
         const event = 'the cluster does not support preflists; node names are unknown'
         log.write('info', event, { error: String(error) })
       }
@@ -263,12 +296,9 @@ export class RingMonitor implements Ring {
   }
 
   #recordMoves(changes: readonly OwnerChange[]): void {
-    const { clock, cluster, log } = this.#options
-    if (changes.length > 0) {
-      log.write('info', 'partition ownership has changed', {})
-      cluster.record({ kind: 'failed' })
-      cluster.record({ kind: 'nodes-failed', nodes: changes.flatMap(({ from, to }) => [from, to]) })
-    }
+    const { clock, cluster } = this.#options
+    if (changes.length > 0)
+      cluster.record({ kind: 'moved', nodes: changes.flatMap(({ from, to }) => [from, to]) })
     const nowMs = clock.monotonicMs()
     const latest = new Map(changes.map((change) => [change.partition, { ...change, atMs: nowMs }]))
     const earlier = this.#moves.filter(
@@ -339,10 +369,13 @@ export interface OpenedRing {
 
 export function openRing(
   core: StoreCore,
-  options: { readonly centre: string | undefined; readonly isSingleNode: boolean },
+  options: Pick<RingMonitorOptions, 'readNodeTimeMs' | 'isHandoffPending'> & {
+    readonly centre: string | undefined
+    readonly isSingleNode: boolean
+  },
 ): OpenedRing {
   const { objects, cluster } = core
-  const { centre, isSingleNode } = options
+  const { centre, isSingleNode, ...checks } = options
   const centres = new DataCentres({
     ...core,
     localName: centre,
@@ -357,6 +390,7 @@ export function openRing(
     ? unwatchedRing(cluster)
     : new RingMonitor({
         ...core,
+        ...checks,
         failures: new Watermarks(objects, centres.localKey('ring/trouble')),
         disks,
         centres,

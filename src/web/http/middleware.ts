@@ -2,6 +2,7 @@
 
 import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
 
+import { StoreError } from '../../common/errors.ts'
 import { OperationError } from '../../common/errors.ts'
 import { addCorsHeaders } from './api/cors.ts'
 import { authenticate } from './api/endpoint.ts'
@@ -153,7 +154,10 @@ export function handleError(
   c: Context<Env>,
   error: unknown,
 ): Response | Promise<Response> {
-  logFailure(web, c, error)
+  // The ring monitor logs rebalancing once, instead of a warning for each unknown URL.
+  const isUnsettled = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+  if (!isUnsettled || web.blog.monitoring.status().state !== 'rebalancing')
+    logFailure(web, c, error)
   return isApi(c) ? problemResponse(error) : web.pages.once(c, errorPage(web, error))
 }
 

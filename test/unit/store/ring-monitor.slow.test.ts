@@ -6,6 +6,7 @@ import {
   ProvisionalAbsenceError,
   QuorumUnmetError,
 } from '../../../src/common/errors.ts'
+import { assessSettled } from '../../../src/cli/commands/checks/ring.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Clock } from '../../../src/common/ports.ts'
 import { ringWaitMs, ringFirstWaitMs } from '../../../src/store/ring/ring-monitor.ts'
@@ -14,6 +15,7 @@ import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { fakeRing, onRing, type FakeRing } from '../../support/fake-ring.ts'
+import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 
 const stops: (() => void)[] = []
@@ -37,6 +39,8 @@ interface Fixture {
     readonly skewMs?: number
     readonly riak?: RiakKv
     readonly centre?: string
+    readonly site?: string
+    readonly isHandoffPending?: () => Promise<boolean>
   }) => Promise<Server>
   readonly advance: (ms: number) => Promise<void>
 }
@@ -59,6 +63,8 @@ function setUp(nodes: readonly string[] = ['n1', 'n2', 'n3']): Fixture {
       clock: skewed,
       log,
       isSingleNode: false,
+      site: options.site ?? 'blog',
+      isHandoffPending: options.isHandoffPending,
       ...(options.centre === undefined ? {} : { centre: options.centre }),
     })
     stops.push(() => blog.ring.stop())
@@ -453,7 +459,9 @@ describe('sharing node failures between servers', () => {
 
   test('a server writes at most once a minute, and only for failures that it observed', async () => {
     const { riak, ring, open, advance } = setUp()
-    await open()
+    let writes = 0
+    const beforePut = ({ key }: { key: string }) => void (writes += Number(key === 'ring/trouble'))
+    await open({ riak: interceptRiak(onRing(riak, ring), { beforePut }) })
     await advance(10 * minuteMs)
     expect(await readWatermark(riak)).toBeUndefined()
     expect(riak.counts()['put']).toBe(0)
@@ -462,8 +470,8 @@ describe('sharing node failures between servers', () => {
     ring.down.clear()
     await advance(5 * minuteMs)
     const putCount = riak.counts()['put']!
-    expect(putCount).toBeGreaterThan(5)
-    expect(putCount).toBeLessThanOrEqual(12)
+    expect(writes).toBeGreaterThan(5)
+    expect(writes).toBeLessThanOrEqual(12)
     const other = await open()
     await advance(30 * minuteMs)
     expect(other.isSettled()).toBe(true)
@@ -506,4 +514,205 @@ describe('sharing node failures between servers', () => {
     await advance(2 * minuteMs)
     expect(await readWatermark(riak)).toBeDefined()
   })
+})
+
+describe('sharing how long a node has been down', () => {
+  /** One server has watched n3 down for six minutes. */
+  async function watchOutage(skewMs = 0) {
+    const fixture = setUp()
+    const { blog } = await fixture.open({ skewMs })
+    fixture.ring.down.add('n3')
+    await fixture.advance(6 * minuteMs)
+    /** Starts and stops a server, as a command does. */
+    const startsSteady = async (options?: { skewMs: number }): Promise<boolean> => {
+      const { ring } = (await fixture.open(options)).blog
+      ring.stop()
+      return ring.isSteady()
+    }
+    return { ...fixture, startsSteady, stopWatching: () => blog.ring.stop() }
+  }
+
+  test.each([0, 4, -4, 1_440])(
+    'a new server is steady immediately, whatever its clock, if the first is %i minutes ahead',
+    async (minutes) => {
+      const { startsSteady, stopWatching, advance } = await watchOutage(minutes * minuteMs)
+      stopWatching()
+      for (const skewMs of [0, 60 * minuteMs, -60 * minuteMs, 0]) {
+        await advance(30_000)
+        expect(await startsSteady({ skewMs })).toBe(true)
+      }
+    },
+  )
+
+  test('a new server with a fast clock waits for the rest of the five minutes', async () => {
+    const { ring, open, advance } = setUp()
+    await open()
+    ring.down.add('n3')
+    await advance(3 * minuteMs)
+    const { blog } = await open({ skewMs: 4 * minuteMs })
+    await advance(1.5 * minuteMs)
+    expect(blog.ring.isSteady()).toBe(false)
+    await advance(minuteMs)
+    expect(blog.ring.isSteady()).toBe(true)
+  })
+
+  test.each([
+    [0, 0],
+    [4, 0],
+    [0, -4],
+  ])(
+    'a gap of four minutes in observation restarts the wait (clocks %i and %i minutes ahead)',
+    async (first, second) => {
+      const { startsSteady, stopWatching, advance } = await watchOutage(first * minuteMs)
+      stopWatching()
+      await advance(4 * minuteMs)
+      expect([await startsSteady({ skewMs: second * minuteMs }), await startsSteady()]).toEqual([
+        false,
+        false,
+      ])
+    },
+  )
+
+  test('a server that was suspended waits again', async () => {
+    const { open, clock, advance } = await watchOutage()
+    const { blog } = await open()
+    clock.advance(4 * minuteMs)
+    await advance(limits.ringPollMs)
+    expect(blog.ring.isSteady()).toBe(false)
+  })
+
+  test.each(['the first server', 'only a command'])(
+    'a brief return of the node restarts the wait if %s sees it',
+    async (observer) => {
+      const { ring, startsSteady, stopWatching, advance } = await watchOutage(-4 * minuteMs)
+      ring.down.clear()
+      if (observer === 'only a command') await startsSteady()
+      else await advance(limits.ringPollMs)
+      stopWatching()
+      ring.down.add('n3')
+      expect(await startsSteady()).toBe(false)
+    },
+  )
+
+  test('an earlier release reads every new watermark as a failure of the same node', async () => {
+    const { riak, ring, advance } = await watchOutage()
+    ring.owners.fill('n1', 0, 30)
+    await advance(2 * minuteMs)
+    const stored = await riak.get({ type: 'indexes', bucket: 'blog', key: 'ring/trouble' })
+    const text = Buffer.from(stored!.siblings[0]!.value).toString()
+    const { entries } = JSON.parse(text) as { entries: { id: string }[] }
+    const names = entries.map(({ id }) => id).filter((id) => id !== 'mark')
+    expect(names).toEqual(expect.arrayContaining(['down/n3', 'last/n3', 'move/n1']))
+    expect(new Set(names.map((name) => name.slice('node/'.length)))).toEqual(
+      new Set(['n1', 'n2', 'n3']),
+    )
+  })
+})
+
+describe('pending handoff', () => {
+  test('keeps all servers unsettled until it ends', async () => {
+    const { ring, open, advance } = setUp()
+    let [isPending, checks] = [true, 0]
+    const servers = [
+      await open({ isHandoffPending: async () => ++checks > 0 && isPending }),
+      await open(),
+    ]
+    ring.down.add('n3')
+    await advance(6 * minuteMs)
+    expect(checks).toBe(0)
+    ring.down.clear()
+    for (let elapsedMs = 0; elapsedMs < 12 * minuteMs; elapsedMs += limits.ringPollMs) {
+      await advance(limits.ringPollMs)
+      expect(servers.map(({ isSettled }) => isSettled())).toEqual([false, false])
+    }
+    expect(checks).toBe(3)
+    isPending = false
+    await advance(5 * minuteMs)
+    expect(servers.map(({ isSettled }) => isSettled())).toEqual([true, true])
+  })
+
+  test('does not delay settling or probes if its check never ends', async () => {
+    const { ring, open, advance } = setUp()
+    const { isSettled } = await open({ isHandoffPending: () => new Promise(() => undefined) })
+    for (let outage = 0; outage < 2; outage++) {
+      ring.down.add('n3')
+      await advance(limits.ringPollMs)
+      expect(isSettled()).toBe(false)
+      ring.down.clear()
+      await advance(5.5 * minuteMs)
+      expect(isSettled()).toBe(true)
+    }
+  })
+})
+
+test('a new server knows that the cluster is rebalancing, also while transfers are stalled', async () => {
+  const { ring, open, advance } = setUp()
+  const { events } = await open({ isHandoffPending: () => Promise.resolve(true) })
+  ring.owners.fill('n4', 0, 16)
+  for (const minutes of [1, 8]) {
+    await advance(minutes * minuteMs)
+    expect((await open()).blog.monitoring.status().state).toBe('rebalancing')
+  }
+  expect(events()).toEqual([expect.stringContaining('is rebalancing')])
+})
+
+test('sweeps reread tokens and accounts during a recovery, so that read repair restores them without handoff', async () => {
+  const { riak, ring, open, advance } = setUp()
+  const types: string[] = []
+  const beforeGet = ({ type }: { type: string }) => void types.push(type)
+  const { blog } = await open({ riak: interceptRiak(onRing(riak, ring), { beforeGet }) })
+  await blog.tokens.create({ name: 'deploy', scope: 'read' })
+  await blog.authors.add(
+    { name: 'ada', role: 'admin', password: 'a long and unusual password' },
+    'ada',
+  )
+  blog.sweeper.startRepairs()
+  const countReads = async (minutes: number): Promise<number[]> => {
+    types.length = 0
+    await advance(minutes * minuteMs)
+    return ['tokens', 'authors'].map((wanted) => types.filter((type) => type === wanted).length)
+  }
+  ring.down.add('n3')
+  await advance(minuteMs)
+  ring.down.clear()
+  expect(Math.min(...(await countReads(7)))).toBeGreaterThanOrEqual(5)
+  expect(await countReads(3)).toEqual([0, 0])
+})
+
+describe('with Riak security enabled', () => {
+  const denial = new OperationError('BLOG_SECURITY_ON', 'Permission denied')
+
+  test('an additional site settles with the grants of grants.sh', async () => {
+    const { riak, ring, open } = setUp()
+    const secured = interceptRiak(onRing(riak, ring), {
+      beforeGet({ type, bucket }) {
+        if (type === 'default' && !['blog', '~disk-marks', '~doctor'].includes(bucket)) throw denial
+      },
+    })
+    expect((await open({ riak: secured, site: 'recipes' })).isSettled()).toBe(true)
+  })
+
+  test.each(['get', 'preflist'] as const)(
+    'a denied %s is logged once, and reported by doctor until it is granted',
+    async (call) => {
+      const { riak, open, advance, clock } = setUp()
+      const grant = riak.faults.inject(
+        { call, type: 'default', times: Infinity },
+        { kind: 'fail', error: denial },
+      )
+      const { blog, events } = await open()
+      const diagnose = () => assessSettled({ answers: true, ...blog.ring.state() })
+      await advance(minuteMs)
+      expect(events().filter((event) => /denies|preflists/.test(event))).toEqual([
+        'Riak denies the ring probes',
+      ])
+      expect(diagnose()).toMatchObject([
+        { state: 'wrong', what: expect.stringContaining('Permission denied') as unknown },
+      ])
+      grant()
+      clock.advance(limits.rejectedJobRetryMs)
+      await advance(3 * limits.ringPollMs)
+      expect(diagnose()).toMatchObject([{ state: 'ok' }])
+    },
+  )
 })

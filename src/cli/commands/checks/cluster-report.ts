@@ -19,7 +19,7 @@ import type { ServerIdentity } from '../../../store/blog/blog.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import type { NodeFacts } from './probe-nodes.ts'
 import { fetchStats } from './riak-stats.ts'
-import { runTransfersCommand } from './transfers-command.ts'
+import { runTransfersCommand } from '../../../assembly/store/transfers-command.ts'
 import { parseHandoff } from './handoff.ts'
 import { findPartitionOwners } from './ring-placement.ts'
 import { chooseAdminCommand, examineStore } from './examine-store.ts'
@@ -66,7 +66,7 @@ async function buildReport(
   const findings = [...((await serverFindings?.()) ?? [])]
   const [nodes, owners, servers, transfers] = await Promise.all([
     examineStore(store, 'quick', (finding) => findings.push(finding)),
-    findPartitionOwners(store.riak, store.site),
+    findPartitionOwners(store.riak),
     server && listServers(store, server),
     transfersCommand === undefined ? undefined : runTransfersCommand(transfersCommand, store.clock),
   ])

@@ -4,7 +4,7 @@ import type { CommandOutput, HandoffStatus } from '../../../web/http/app.tsx'
 import { pluralise } from '../../../common/text.ts'
 import type { CheckContext } from './check.ts'
 import { note, ok, withOutageRole, type Findings } from './finding.ts'
-import { runTransfersCommand } from './transfers-command.ts'
+import { runTransfersCommand } from '../../../assembly/store/transfers-command.ts'
 
 /** The report omits a node or some of its partitions, or lists a transfer such as a repair. */
 const inconclusive =

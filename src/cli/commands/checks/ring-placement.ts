@@ -4,6 +4,7 @@ import { mapConcurrent } from '../../../common/async.ts'
 import { StoreError } from '../../../common/errors.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { limits } from '../../../common/limits.ts'
+import { monitoringBucket } from '../../../common/location.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import { RingView } from '../../../store/ring/ring-view.ts'
 import type { CheckContext } from './check.ts'
@@ -20,12 +21,8 @@ const imbalanceMax = 2
 /** How many batches of `ringKeysMax` keys to sample. This covers a ring of 256 partitions. */
 const ringSampleRounds = 12
 
-export async function checkRingPlacement({
-  riak,
-  site,
-  isEmbedded,
-}: CheckContext): Promise<Findings> {
-  return isEmbedded ? [] : assessRingPlacement(await findPartitionOwners(riak, site))
+export async function checkRingPlacement({ riak, isEmbedded }: CheckContext): Promise<Findings> {
+  return isEmbedded ? [] : assessRingPlacement(await findPartitionOwners(riak))
 }
 
 /** @param owners - of each partition, if known. */
@@ -54,16 +51,13 @@ export function assessRingPlacement(owners: readonly (string | undefined)[]): Fi
 }
 
 /** Samples preflists until every partition's owner is known, for at most `ringSampleRounds` rounds. */
-export async function findPartitionOwners(
-  riak: RiakKv,
-  site: string,
-): Promise<readonly (string | undefined)[]> {
+export async function findPartitionOwners(riak: RiakKv): Promise<readonly (string | undefined)[]> {
   const view = new RingView()
   try {
     for (let round = 0; round < ringSampleRounds; round++) {
       const keys = view.nextKeys(limits.ringKeysMax)
       const preflists = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
-        riak.preflist({ type: 'default', bucket: site, key }),
+        riak.preflist({ type: 'default', bucket: monitoringBucket, key }),
       )
       for (const [index, key] of keys.entries()) view.recordOwners(key, preflists[index] ?? [])
       if (round > 0 && !view.owners().includes(undefined)) break

@@ -17,6 +17,7 @@ export async function checkSettled({ blog }: CheckContext): Promise<Findings> {
   return assessSettled({
     ...(await blog.health()),
     troubleAgeMs: blog.ring.state().troubleAgeMs,
+    denial: blog.ring.state().denial,
     isRebalancing: blog.monitoring.status().state === 'rebalancing',
   })
 }
@@ -28,6 +29,7 @@ export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
 interface SettledFacts {
   readonly answers: boolean
   readonly isSettled: boolean
+  readonly denial?: string | undefined
   readonly isRebalancing?: boolean
   /** The time since any server saw a node fail or recover, if one has. */
   readonly troubleAgeMs?: number | undefined
@@ -36,15 +38,17 @@ interface SettledFacts {
 /** Whether a node is down, or was in the last minutes. */
 export function assessSettled(facts: SettledFacts): Findings {
   if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
+  if (facts.denial !== undefined) {
+    const advice = 'run: npx ringpost riak bucket-types | cluster/grants.sh USER --apply'
+    return [wrong(`Riak denies the ring probes: ${facts.denial}`, advice)]
+  }
   if (facts.isSettled) return [ok('the store is reachable, and no node has been down recently')]
   const { troubleAgeMs: ageMs } = facts
   const seen = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
   const minutes = limits.unsettledMs / 60_000
   if (facts.isRebalancing === true) {
     const advice = `this clears automatically ${minutes} minutes after the last transfer`
-    return [
-      note('partitions have changed owner: missing pages may return 503 instead of 404', advice),
-    ]
+    return [note('the cluster is rebalancing: missing pages may return 503 instead of 404', advice)]
   }
   return [
     withOutageRole(

@@ -20,6 +20,7 @@ import {
   countOpenConflicts,
   countPendingComments,
 } from './common/admin-page.tsx'
+import { explainUnsettled } from './common/cluster-notice.ts'
 import { draftName } from './common/post-name.ts'
 import { type Stat, Stats, formatCount } from './common/components.tsx'
 import { hasRole } from './common/signed-in.ts'
@@ -121,7 +122,8 @@ function toStat(name: string, found: BoundedCount | undefined, path: string): re
 }
 
 /** Alerts for administrators: store problems, a full search index, a paused newsletter and an overdue backup. */
-async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly Alert[]> {
+async function readSiteAlerts(context: AdminContext): Promise<readonly Alert[]> {
+  const { web, locale } = context
   const { blog, clock } = web
   const messages = locale.admin.dashboard
   const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
@@ -137,7 +139,9 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
   const creationTimes = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...creationTimes)) > limits.exportAgeNoteMs
   return [
-    ...(health.isSettled ? [] : [{ message: messages.clusterDegraded, path }]),
+    ...(health.isSettled
+      ? []
+      : [{ message: explainUnsettled(context, messages.clusterDegraded), path }]),
     ...(web.search?.state().isFull === true
       ? [{ message: messages.searchFull, detail: messages.searchFullAdvice, path }]
       : []),

@@ -118,7 +118,7 @@ export async function show(context: AdminContext): Promise<Response> {
     answers &&
     (state.isSettled || isRebalancing) &&
     report?.nodes.some(isUnreachable) !== true &&
-    report?.handoff?.state !== 'pending'
+    (isRebalancing || report?.handoff?.state !== 'pending')
   return adminPage(context, {
     title: menu.cluster.label,
     headers: buildRefreshHeader(job, web.clock.nowMs()),
@@ -126,6 +126,7 @@ export async function show(context: AdminContext): Promise<Response> {
       <>
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
           <p>{answers ? messages.responding : messages.notResponding}</p>
+          {isRebalancing ? <p>{messages.rebalancingNotice}</p> : null}
           <p>{isRebalancing ? messages.rebalancing : describeRingState(locale, state, report)}</p>
           {report?.isEmbedded === true ? null : <p>{describeHandoff(locale, report)}</p>}
         </div>

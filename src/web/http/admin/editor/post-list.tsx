@@ -28,6 +28,7 @@ import {
 } from '../common/paths.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
+import { explainUnsettled } from '../common/cluster-notice.ts'
 import { draftName } from '../common/post-name.ts'
 import { Field, Select } from '../common/field.tsx'
 import {
@@ -297,13 +298,15 @@ function Entry(props: EntryProps): Child {
 }
 
 /** Notices about unreadable posts and an incomplete search. */
-function Notes({ page, isSteady, unreadAutosaves }: PostListProps): Child {
+function Notes({ context, page, isSteady, unreadAutosaves }: PostListProps): Child {
   const { posts, next, searched, unread } = page
   const locale = useLocale()
   const messages = useAdminMessages().posts
   return (
     <>
-      {isSteady ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
+      {isSteady ? null : (
+        <Notice isNeutral>{explainUnsettled(context, messages.clusterDegraded)}</Notice>
+      )}
       <UnreadableNotice ids={unread} message={messages.loadFailed} placeholder="texts" />
       <UnreadableRecords ids={unreadAutosaves} />
       {next !== null && posts.length < limits.adminPagePosts ? (

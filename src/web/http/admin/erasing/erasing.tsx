@@ -29,6 +29,7 @@ import {
 import { english, fill, fillWith } from '../../i18n/messages.ts'
 import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { explainUnsettled } from '../common/cluster-notice.ts'
 import { readPostName } from '../common/post-name.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { Form } from '../../pages/form.tsx'
@@ -211,7 +212,9 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
       {running.map((erasure) => (
         <Running erasure={erasure} />
       ))}
-      {isSettled && found?.isPartial !== true ? null : <p class="hint">{messages.outage}</p>}
+      {isSettled && found?.isPartial !== true ? null : (
+        <p class="hint">{explainUnsettled(context, messages.outage)}</p>
+      )}
       {found === undefined ? (
         <Form action={erasingPath} class="narrow">
           <p>{messages.intro}</p>

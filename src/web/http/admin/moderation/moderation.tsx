@@ -19,6 +19,7 @@ import { trimmedParts } from '../../../../common/text.ts'
 import { postPath, replyPath } from '../../urls/links.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { explainUnsettled } from '../common/cluster-notice.ts'
 import { loadDisplayNames, type DisplayNames } from '../common/display-names.ts'
 import {
   queuePath,
@@ -190,7 +191,9 @@ function ModerationPage(props: ModerationPageProps): Child {
     <>
       {isInline ? null : <Outcome {...props} />}
       {accountError === undefined ? null : <SpamCheckError reason={accountError} />}
-      {isSteady ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
+      {isSteady ? null : (
+        <Notice isNeutral>{explainUnsettled(context, messages.clusterDegraded)}</Notice>
+      )}
       <Tabs
         label={messages.statusFilter}
         tabs={selectVisibleLists(statuses, view.status, { counts, isSteady }).map((status) => {

@@ -8,6 +8,7 @@ import type { Scope, TokenView } from '../../../../store/blog/blog.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { explainUnsettled } from '../common/cluster-notice.ts'
 import {
   toFieldErrors,
   Field,
@@ -51,7 +52,9 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <UnreadableRecords ids={unread} />
         {outcome.created === undefined ? null : <TokenToCopy {...outcome.created} />}
         <p>{messages.intro}</p>
-        {web.blog.ring.isSteady() ? null : <p class="hint">{messages.clusterDegraded}</p>}
+        {web.blog.ring.isSteady() ? null : (
+          <p class="hint">{explainUnsettled(context, messages.clusterDegraded)}</p>
+        )}
         <TokenList tokens={tokens} action={path} />
         <NewToken {...outcome} secret={freshSecret(context)} />
       </>

@@ -28,6 +28,7 @@ import {
 } from '../common/account-names.tsx'
 import { tokensPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { explainUnsettled } from '../common/cluster-notice.ts'
 import {
   Button,
   Field,
@@ -267,7 +268,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <UnreadableRecords ids={unread} />
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
         {web.blog.ring.isSteady() ? null : (
-          <p class="hint">{locale.admin.accounts.clusterDegraded}</p>
+          <p class="hint">{explainUnsettled(context, locale.admin.accounts.clusterDegraded)}</p>
         )}
         <ul class="people">
           {accounts.map((account) => (

@@ -11,6 +11,7 @@ import { fill } from '../../i18n/messages.ts'
 import { requireFound } from '../../request/problem.ts'
 import { Form } from '../../pages/form.tsx'
 import { adminPage, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
+import { explainUnsettled } from '../common/cluster-notice.ts'
 import { CopyableValue, InEnglish, Notice, SavedAt } from '../common/components.tsx'
 import {
   ButtonForm,
@@ -58,7 +59,9 @@ async function showList(context: AdminContext, state: FormState = {}): Promise<R
           <CopyableValue id="secret" value={state.created.secret} label={messages.created} />
         )}
         <p>{messages.intro}</p>
-        {web.blog.ring.isSteady() ? null : <p class="hint">{messages.clusterDegraded}</p>}
+        {web.blog.ring.isSteady() ? null : (
+          <p class="hint">{explainUnsettled(context, messages.clusterDegraded)}</p>
+        )}
         {entries.length === 0 ? (
           <p class="empty">{messages.none}</p>
         ) : (

@@ -4,7 +4,10 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { readEnvironment } from '../../../../../src/assembly/startup/environment.ts'
 import { parseStats } from '../../../../../src/cli/commands/checks/riak-stats.ts'
-import { runTransfersCommand } from '../../../../../src/cli/commands/checks/transfers-command.ts'
+import {
+  runTransfersCommand,
+  showsHandoffToReachableNode,
+} from '../../../../../src/assembly/store/transfers-command.ts'
 import { freshFolder, until } from '../../../../support/program.ts'
 import { createVirtualClock } from '../../../../support/virtual-clock.ts'
 
@@ -57,3 +60,20 @@ test('a timeout kills the child processes of the transfers command', async () =>
   // Unlike the directory, this link also disappears for a zombie.
   await until('the child has exited', 30_000, () => !existsSync(`/proc/${pid}/exe`))
 })
+
+const waiting = "'riak@db1' waiting to handoff 20 partitions"
+const down = "Nodes ['riak@db3'] are currently down."
+
+test.each([
+  [[waiting], false, true],
+  [[waiting], true, false],
+  [[down, waiting], false, false],
+  [[down, waiting, 'transfer type: hinted'], false, true],
+  [['No transfers active'], false, false],
+  [['ok'], false, false],
+])(
+  'the transfers output %j (failed: %s) proves handoff to a reachable node: %s',
+  (lines, hasFailed, isPending) => {
+    expect(showsHandoffToReachableNode({ text: lines.join('\n'), hasFailed })).toBe(isPending)
+  },
+)

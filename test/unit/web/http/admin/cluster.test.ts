@@ -109,8 +109,11 @@ test('the cluster page presents an ownership change as a transfer, not as a fail
   const app = openTestApp({ cluster: () => Promise.resolve({ ...report, nodes: [up] }) })
   const moves = [{ partition: 7, from: 'n1', to: 'n4', ageMs: 1_000 }]
   app.blog.ring.state = () => ({ isSettled: false, troubleAgeMs: 1_000, moves })
+  const status = app.blog.monitoring.status()
+  app.blog.monitoring.status = () => ({ ...status, state: 'rebalancing' })
   app.blog.addAccount('ann', 'admin')
   const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  expect(html).toContain('is rebalancing')
   expect(html).toContain('Partitions have recently moved')
   expect(html).toContain('7</th><td>n1</td><td>n4</td>')
   expect(html).not.toContain('notice bad')

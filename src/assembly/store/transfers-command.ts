@@ -2,8 +2,8 @@
 
 import { spawn } from 'node:child_process'
 
-import type { CommandOutput } from '../../../web/http/app.tsx'
-import type { Clock } from '../../../common/ports.ts'
+import type { CommandOutput } from '../../web/http/app.tsx'
+import type { Clock } from '../../common/ports.ts'
 
 /** Each `riak admin` call starts an Erlang VM. */
 const timeoutMs = 10_000
@@ -38,4 +38,16 @@ export function runTransfersCommand(command: string, clock: Clock): Promise<Comm
       })
     }
   })
+}
+
+/**
+ * Whether the output proves that a reachable node awaits data. Riak does not name the target of a waiting partition, so
+ * while a node is down, only a transfer in progress does.
+ */
+export function showsHandoffToReachableNode({ text, hasFailed }: CommandOutput): boolean {
+  if (hasFailed) return false
+  if (/transfer type: (?:hinted|ownership)/.test(text)) return true
+  return (
+    text.includes('waiting to handoff') && !/are currently down|could not be contacted/.test(text)
+  )
 }

@@ -1,0 +1,37 @@
+/** What users and operators see while a node joins. */
+
+import { expect, onTestFinished, test } from 'vitest'
+
+import { startCluster } from '../../src/testing/index.ts'
+
+test('growth is logged once as rebalancing, and token lists say that they may be incomplete', async () => {
+  const events: string[] = []
+  const cluster = await startCluster({
+    servers: 1,
+    log: ({ host, level, event }) => {
+      if (host === 's0' && level !== 'debug') events.push(event)
+    },
+  })
+  onTestFinished(() => cluster.stop())
+  const [server] = cluster.servers
+  const { slug } = await server.createPost({ title: 'Boats' })
+  const readStatus = async (path: string) => (await server.fetch(path)).status
+  const headers = { authorization: `Bearer ${server.token}` }
+  const listTokens = async () => (await server.fetch('/api/tokens', { headers })).json()
+  expect(await readStatus('/')).toBe(200)
+  events.length = 0
+
+  await cluster.join()
+  await cluster.advance(30_000)
+  expect([await readStatus(`/posts/${slug}`), await readStatus('/posts/a')]).toEqual([200, 503])
+  expect(await listTokens()).toMatchObject({ incomplete: true })
+
+  await cluster.settle()
+  await cluster.advance(10_000)
+  expect(await readStatus('/posts/b')).toBe(404)
+  expect(await listTokens()).not.toHaveProperty('incomplete')
+  expect(events.filter((event) => /rebalancing|failed|down/.test(event))).toEqual([
+    expect.stringContaining('is rebalancing'),
+    'the cluster has finished rebalancing',
+  ])
+})
