@@ -16,7 +16,7 @@
  */
 
 import type { ClusterEvent, Observation } from '../objects/cluster-history.ts'
-import { isRingKnown, measureFailureAge } from '../objects/cluster-trust.ts'
+import { findUntrusted, isRingKnown, measureFailureAge } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { singleMarkName, type Watermarks } from '../objects/watermark.ts'
 import {
@@ -48,14 +48,14 @@ export class FailureGossip {
   #writtenMs = -Infinity
   /** Failures up to this monotonic time are published. */
   #publishedMs = -Infinity
-  /** The nodes that were down at the last write. */
-  #reportedDown: readonly string[] = []
+  /** Which nodes were down, and which untrusted, at the last write. */
+  #reportedNodes = ''
 
   constructor(options: FailureGossipOptions) {
     this.#options = options
   }
 
-  /** At most one read and one write a minute, and a write when a node returns. @throws StoreError */
+  /** At most one read and one write a minute, and a write when a node fails or returns. @throws StoreError */
   async exchange(): Promise<void> {
     await this.#receive()
     await this.#publish()
@@ -79,14 +79,13 @@ export class FailureGossip {
   async #publish(): Promise<void> {
     const { clock, cluster, failures } = this.#options
     const now = clock.monotonicMs()
-    const down = cluster.listDownNodes()
-    const hasNodeReturned = this.#reportedDown.some((node) => !down.includes(node))
-    if (now - this.#writtenMs < intervalMs && !hasNodeReturned) return
+    const nodes = JSON.stringify([cluster.listDownNodes(), findUntrusted(cluster.snapshot())])
+    if (now - this.#writtenMs < intervalMs && nodes === this.#reportedNodes) return
     const observed = this.#encodeFailures()
     if (observed.length === 0 && this.#listEndedOutages().length === 0) return
     // A failed write counts too, so a degraded store gets at most one attempt a minute.
     this.#writtenMs = now
-    this.#reportedDown = down
+    this.#reportedNodes = nodes
     const marks = new Map([...observed, ...(await this.#reconcileOutages())])
     await failures.raise(marks)
     this.#publishedMs = now

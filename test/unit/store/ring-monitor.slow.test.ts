@@ -457,7 +457,7 @@ describe('sharing node failures between servers', () => {
     }
   })
 
-  test('a server writes at most once a minute, and only for failures that it observed', async () => {
+  test('a server writes once a minute during an outage, and only for failures that it observed', async () => {
     const { riak, ring, open, advance } = setUp()
     let writes = 0
     const beforePut = ({ key }: { key: string }) => void (writes += Number(key === 'ring/trouble'))
@@ -593,6 +593,15 @@ describe('sharing how long a node has been down', () => {
       expect(await startsSteady()).toBe(false)
     },
   )
+
+  test('a new server is not steady just after a second node has restarted', async () => {
+    const { ring, startsSteady, advance } = await watchOutage()
+    await advance(15_000)
+    ring.down.add('n2')
+    await advance(limits.ringPollMs)
+    ring.down.delete('n2')
+    expect(await startsSteady()).toBe(false)
+  })
 
   test('an earlier release reads every new watermark as a failure of the same node', async () => {
     const { riak, ring, advance } = await watchOutage()
