@@ -44,7 +44,8 @@ const weights = {
   toggleComments: 2,
   resolveConflicts: 1,
   erase: 1,
-  reload: 4,
+  reload: 3,
+  keepHiddenSides: 1,
   read: 4,
   publishInBulk: 2,
 }
@@ -147,6 +148,16 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
 
   async function reload(actor: Actor, model: PostModel): Promise<Version> {
     return model.observe(actor.server, await actor.get(`/api/posts/${model.id}`, token))
+  }
+
+  /** Reads a post's conflicts, whose text its author may then discard. */
+  async function reviewConflicts(actor: Actor) {
+    const model = choosePost(actor)
+    const base = await reload(actor, model)
+    const response = await actor.get(`/api/posts/${model.id}/conflicts`, token)
+    const { text, ...conflicts } = response.parse(conflictsSchema)
+    model.text.resolve(text)
+    return { model, base, ...conflicts }
   }
 
   function chooseRequest({ choose }: Actor, base: Post, change: Change): HttpRequest {
@@ -266,25 +277,29 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
       toggleUnlisted: saving(({ unlisted }) => ({ unlisted: !unlisted })),
       toggleComments: saving(({ commentsClosed }) => ({ commentsClosed: !commentsClosed })),
       async resolveConflicts(actor) {
-        const model = choosePost(actor)
-        const base = await reload(actor, model)
-        const { ids, fields, text } = (
-          await actor.get(`/api/posts/${model.id}/conflicts`, token)
-        ).parse(conflictsSchema)
+        const { model, base, ids } = await reviewConflicts(actor)
         if (ids.length === 0) return
-        model.text.resolve(text)
-        const patch = savePostRequest('PATCH', token, base.post, { resolves: ids })
-        if (actor.choose.oneIn(3)) return save(actor, model, base, {}, patch)
+        await save(
+          actor,
+          model,
+          base,
+          {},
+          savePostRequest('PATCH', token, base.post, { resolves: ids }),
+        )
+      },
+      async keepHiddenSides(actor) {
+        const { model, ids, fields } = await reviewConflicts(actor)
+        if (ids.length === 0) return
+        const base = model.chooseBase(actor)
         // The hidden side of a status is a deletion, which this write does not record.
         const resolutions = ids.map((id, at) => ({
           id,
-          keep: fields[at] === 'status' || actor.choose.oneIn(3) ? 'shown' : 'hidden',
+          keep: fields[at] === 'status' ? 'shown' : 'hidden',
         }))
-        // It may be rejected: both sides must be readable, and the lines unchanged.
+        // It may be rejected: the base must have these conflicts, with readable sides and unchanged lines.
         const response = await actor.send(model.recordSave(actor.label, base, {}), {
-          ...patch,
+          ...savePostRequest('PATCH', token, base.post, { resolutions }),
           to: `POST /api/posts/${model.id}/resolve`,
-          json: { resolutions },
         })
         if (response !== undefined) model.observe(actor.server, response)
       },
