@@ -119,3 +119,16 @@ test('a post from a partition is searchable on its side, and reaches a watcher o
   ])
   expect(isFound).toBe(true)
 })
+
+test('assertInvariants reports a lost resolution', async () => {
+  const { cluster, a, post } = await setUp(3)
+  await a.posts.update(post, { body: 'Uno.' })
+  const seen = await a.posts.update(post, { body: 'Eins.' })
+  await cluster.advance(1_000)
+  await cluster.partition([cluster.servers[0], 'n0'])
+  await a.posts.resolve(seen, [{ id: seen.conflicts[0]!.id, text: 'Chosen.' }])
+  await cluster.wipe('n0')
+  await cluster.restart('s0')
+  await cluster.heal()
+  await expect(cluster.assertInvariants()).rejects.toThrow('Chosen')
+})
