@@ -272,7 +272,7 @@ const folders = {
 
   'src/testing/simulator/world': [],
   'src/testing/simulator/model': ['world'],
-  'src/testing/simulator/clients': ['world', 'model'],
+  'src/testing/simulator/clients': ['world', 'model', 'report'],
   'src/testing/simulator/workloads': ['world', 'model', 'clients'],
   'src/testing/simulator/report': ['world', 'model'],
 

@@ -5,7 +5,7 @@
 
 import { pickEditableFields } from '../../buckets/posts/fields/post-fields.ts'
 import type { Observer } from './simulator/clients/observer.ts'
-import { diffValues } from './simulator/model/difference.ts'
+import { diffValues } from './simulator/report/difference.ts'
 import { History, type Write } from './simulator/model/history.ts'
 import { addExplanation } from './simulator/model/report.ts'
 import { aspects, type Aspect, type Visibility } from './simulator/workloads/post-model.ts'

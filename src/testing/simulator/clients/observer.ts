@@ -2,7 +2,7 @@
 
 import { ignoreUnsettled } from '../../../common/errors.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
-import { diffValues } from '../model/difference.ts'
+import { diffValues } from '../report/difference.ts'
 import { addExplanation, type Report } from '../model/report.ts'
 import type { Server } from '../world/system.ts'
 import { Client, type HeaderMap, type HttpResponse } from './client.ts'

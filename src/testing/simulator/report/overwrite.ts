@@ -1,6 +1,6 @@
 /** Finds the write that replaced a lost change, from the versions that the nodes stored. */
 
-import { diffFields, listFieldLines, subtractLines } from '../model/difference.ts'
+import { diffFields, listFieldLines, subtractLines } from './difference.ts'
 import { descends } from '../model/replicas.ts'
 import { mentions } from '../model/names.ts'
 import { findMarkersInJson, markerWord } from '../model/text.ts'

@@ -2,7 +2,7 @@
 
 import type { Child, FC } from 'hono/jsx'
 
-import { diffValues } from '../model/difference.ts'
+import { diffValues } from './difference.ts'
 import { formatReplica } from '../model/replicas.ts'
 import type { ObjectVersion } from '../world/replica-log.ts'
 import { DataTable, Table } from './chart.tsx'

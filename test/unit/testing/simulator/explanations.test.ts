@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { diffValues } from '../../../../src/testing/simulator/model/difference.ts'
+import { diffValues } from '../../../../src/testing/simulator/report/difference.ts'
 import {
   addExplanation,
   getExplanation,
