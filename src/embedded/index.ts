@@ -10,14 +10,28 @@
  */
 
 import type { EmbeddedNodeOptions, RunningNode } from './commands/embedded-node.ts'
+import type { NodeFile } from './commands/node-file.ts'
 
 export async function startNode(options: EmbeddedNodeOptions): Promise<RunningNode> {
   const { startEmbeddedNode } = await import('./commands/embedded-node.ts')
   return startEmbeddedNode(options)
 }
+
+/** Whether the node that wrote this file is running. Unlike its name, port and PID, its control secret is unique. */
+export async function respondsToSecret(file: NodeFile): Promise<boolean> {
+  const { sendControlRequest } = await import('./commands/riak-admin.ts')
+  return (await sendControlRequest(file, [])) !== undefined
+}
+
 export type { RunningNode }
 export { whenFolderIsFree } from './commands/data-folder.ts'
-export { readNodeFile, readNodeFiles, shortName, type NodeFile } from './commands/node-file.ts'
+export {
+  levelFolder,
+  readNodeFile,
+  readNodeFiles,
+  shortName,
+  type NodeFile,
+} from './commands/node-file.ts'
 export {
   addRiak,
   addRiakAdmin,

@@ -5,6 +5,7 @@ import { z } from 'zod'
 
 import { readEnvironment, type Environment } from '../assembly/startup/environment.ts'
 import { systemMachine } from '../assembly/startup/machine.ts'
+import { libraryProgram } from '../assembly/store/folder-node.ts'
 import { openCommandStore } from '../assembly/store/open-store.ts'
 import { OperationError, ignoreStoreError } from '../common/errors.ts'
 import { keepAlive } from '../common/keep-alive.ts'
@@ -74,7 +75,7 @@ async function open(options: StoreOptions, onClosed: () => void): Promise<Conten
     environment,
     machine: { ...machine, log },
     terminal: { print, printStderr: print, prompt: print, isInteractive: false },
-    program: 'a program that called openStore',
+    program: libraryProgram,
     commandWaitMs: 0,
   }).catch((cause: unknown) => {
     if (!(cause instanceof CommandError)) throw cause
@@ -83,7 +84,7 @@ async function open(options: StoreOptions, onClosed: () => void): Promise<Conten
   })
   const { sweeper } = opened.blog
   // A script may end before the first scheduled sweep, and no server would complete its interrupted writes.
-  if (!opened.isShared) await sweeper.catchUp().catch(ignoreStoreError)
+  if (!opened.hasServer) await sweeper.catchUp().catch(ignoreStoreError)
   sweeper.startRepairs()
   return createStore(opened.blog, {
     clock: machine.clock,

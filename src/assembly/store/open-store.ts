@@ -1,28 +1,14 @@
-/**
- * How every command finds its store:
- *
- *     RIAK_NODES set ─────────────────────────────▶ those nodes
- *     a server's node runs on this data folder ───▶ that node
- *     another command's node runs there ──────────▶ wait until it has ended
- *     none ───────────────────────────────────────▶ a node of our own, on a free port, until we end
- *
- * Only one process can open the data folder. A command does not use the node of another command, because that one ends
- * with its command.
- */
+/** Opens the store of a command or of the library: on RIAK_NODES, or else on the node of the data folder. */
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import { InvalidInputError, StoreError, ignoreStoreError } from '../../common/errors.ts'
+import { InvalidInputError, StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import {
-  connectRiak,
-  type ConnectOptions,
-  type ClusterRequirements,
-} from '../../riak/client/connect-riak.ts'
+import type { ClusterRequirements } from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog, type BlogOptions } from '../../store/open-blog.ts'
-import { readNodeFile, startNode, whenFolderIsFree, type NodeFile } from '../../embedded/index.ts'
-import { blogTenant } from './tenant.ts'
+import { connect } from './connect.ts'
+import { isOwnNode, isServerNode, libraryProgram, openFolderNode } from './folder-node.ts'
 import { publicUrl, type Environment } from '../startup/environment.ts'
 import { createSearchEraser } from '../startup/search-cluster.ts'
 import type { Machine } from '../startup/machine.ts'
@@ -57,8 +43,10 @@ export interface OpenRiak {
   readonly addresses: readonly string[]
   /** A description for messages, such as `the data folder /srv/blog/data`. */
   readonly where: string
-  /** Whether other processes may use the store concurrently: a local server, or other clients of RIAK_NODES. */
+  /** Whether other processes may use the store concurrently. */
   readonly isShared: boolean
+  /** Whether a server runs the folder's node, or may run on RIAK_NODES. */
+  readonly hasServer: boolean
   /** Idempotent. */
   close(): Promise<void>
 }
@@ -66,9 +54,6 @@ export interface OpenRiak {
 export interface CommandStore extends OpenRiak {
   readonly blog: Blog
 }
-
-/** How long to wait for an unresponsive server that has locked the folder. It may be starting or busy. */
-const serverWaitMs = 10_000
 
 /** @throws CommandError, or StoreError if the store is unreachable. */
 export async function openCommandStore(request: StoreRequest): Promise<CommandStore> {
@@ -152,26 +137,14 @@ export async function openBlogOn(
 export async function openRiak(request: StoreRequest): Promise<OpenRiak> {
   const { environment, machine, mayStartDown = false } = request
   const { riakNodes: addresses, riakLogin: login, site } = environment
-  if (addresses === undefined)
-    return whenFolderIsFree(request, () => openFolder(request), serverWaitMs)
+  if (addresses === undefined) return openFolder(request)
   const riak = await connect(machine, addresses, {
     mayStartDown,
     home: getClusterRequirements(site),
     login,
   })
   const where = `the Riak nodes ${addresses.join(', ')}`
-  return { riak, addresses, where, isShared: true, close: () => riak.stop() }
-}
-
-export function connect(
-  { clock, random, log }: Machine,
-  nodes: readonly string[],
-  options: Pick<
-    ConnectOptions,
-    'mayStartDown' | 'home' | 'login' | 'isInProcess' | 'minTimeoutMs'
-  > = {},
-): Promise<RiakKv> {
-  return connectRiak({ nodes, clock, random, log, ...options })
+  return { riak, addresses, where, isShared: true, hasServer: true, close: () => riak.stop() }
 }
 
 /** The bucket and bucket types that identify this blog's cluster. */
@@ -179,39 +152,22 @@ export function getClusterRequirements(site: string): ClusterRequirements {
   return { bucket: site, types: bucketTypes.map(({ type }) => type) }
 }
 
-export const formatNodeAddress = ({ pb }: Pick<NodeFile, 'pb'>): string => `${pb.host}:${pb.port}`
-
 async function openFolder(request: StoreRequest): Promise<OpenRiak> {
   const { machine, program, sync = true, terminal } = request
   const { dataFolder } = request.environment
   const where = `the data folder ${dataFolder}`
   const minTimeoutMs = request.mayStartDown === true ? 0 : limits.embeddedTimeoutMs
-  const nodeFile = await readNodeFile(dataFolder)
-  // A file with our own PID was left by a previous container.
-  if (nodeFile?.lifetime === 'server' && nodeFile.pid !== process.pid) {
-    // The probe uses the normal timeouts, because the file may be stale.
-    const probe = await connectTo(nodeFile, machine)
-    await probe?.stop()
-    const addresses = [formatNodeAddress(nodeFile)]
-    const riak =
-      probe && (await connect(machine, addresses, { minTimeoutMs }).catch(ignoreStoreError))
-    if (riak) return { riak, addresses, where, isShared: true, close: () => riak.stop() }
-  }
-  const node = await startNode({
-    machine,
-    tenant: blogTenant,
-    dataFolder,
-    pbPort: 0,
-    sync,
-    javascript: false,
-    lifetime: 'command',
-    program,
+  const lifetime = program === libraryProgram ? 'server' : 'command'
+  const node = await openFolderNode({
+    ...request,
+    ownNode: { pbPort: 0, sync, javascript: false, lifetime, program },
   })
-  if (node.isNew) terminal.printStderr(formatNewBlogNotice(dataFolder))
-  const addresses = [formatNodeAddress(node)]
-  const riak = await connect(machine, addresses, { isInProcess: true, minTimeoutMs }).catch(
+  const { initial, addresses, findPort } = node
+  const isInProcess = isOwnNode(initial)
+  if (isInProcess && initial.isNew) terminal.printStderr(formatNewBlogNotice(dataFolder))
+  const riak = await connect(machine, addresses, { isInProcess, minTimeoutMs, findPort }).catch(
     async (error: unknown) => {
-      await node.stop()
+      await node.close()
       throw error
     },
   )
@@ -219,8 +175,9 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
     riak,
     addresses,
     where,
-    isShared: false,
-    close: () => riak.stop().then(() => node.stop()),
+    isShared: !isInProcess || lifetime === 'server',
+    hasServer: isServerNode(initial),
+    close: () => riak.stop().then(() => node.close()),
   }
 }
 
@@ -230,16 +187,6 @@ function formatNewBlogNotice(dataFolder: string): string {
     `Created a new blog in ${dataFolder}. ` +
     'To use an existing blog, run this command next to its data folder or set RINGPOST_DATA.'
   )
-}
-
-/** @returns undefined if the node has stopped, or another node now uses its port. */
-export async function connectTo(file: NodeFile, machine: Machine): Promise<RiakKv | undefined> {
-  const riak = await connect(machine, [formatNodeAddress(file)]).catch(ignoreStoreError)
-  if (riak === undefined) return undefined
-  const info = await riak.serverInfo().catch(() => undefined)
-  if (info?.node === file.name) return riak
-  await riak.stop()
-  return undefined
 }
 
 /** Runs a command on the store, and reports invalid input as a `CommandError`. */

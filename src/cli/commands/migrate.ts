@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 
+import { connect } from '../../assembly/store/connect.ts'
 import { readTargetLogin } from '../startup/target-login.ts'
 import { sleep } from '../../common/async.ts'
 import { StoreError } from '../../common/errors.ts'
@@ -26,7 +27,6 @@ import { assessBucketTypes, findBucketTypeFaults } from './checks/bucket-types.t
 import { formatFinding } from './checks/finding.ts'
 import { printMigrationReport } from './migrate-report.ts'
 import {
-  connect,
   getClusterRequirements,
   openBlogOn,
   openRiak,

@@ -13,17 +13,12 @@ import { probeDisk, startChecks } from './checks/startup-checks.ts'
 import { storeToExamine } from './checks/examine-store.ts'
 import { findConfigurationProblems, assessAkismetKey } from './checks/configuration.ts'
 import { createClusterReporter } from './checks/cluster-report.ts'
-import { startNode, whenFolderIsFree, type RunningNode } from '../../embedded/index.ts'
-import { blogTenant } from '../../assembly/store/tenant.ts'
+import { connect } from '../../assembly/store/connect.ts'
+import { isOwnNode, openFolderNode, type FolderNode } from '../../assembly/store/folder-node.ts'
 import { createSetupLink, type SetupLink } from '../../assembly/startup/first-account.ts'
 import { listenForShutdown, type Shutdown } from '../../common/terminal/shutdown.ts'
 import { publicUrl, type Environment } from '../../assembly/startup/environment.ts'
-import {
-  getClusterRequirements,
-  openBlogOn,
-  connect,
-  formatNodeAddress,
-} from '../../assembly/store/open-store.ts'
+import { getClusterRequirements, openBlogOn } from '../../assembly/store/open-store.ts'
 import { closeAll, openSite, createSiteOpener } from '../../assembly/server/open-site.ts'
 import type { CommandRuntime } from './program-options.ts'
 import { startPageServer } from '../../assembly/server/http-server.ts'
@@ -86,8 +81,8 @@ async function startServer(
   // Listen first, so that a port conflict is reported before anything is written to disk.
   const httpServer = await startPageServer({ host: environment.host, port: environment.port })
   stops.unshift(() => httpServer.close())
-  const node = environment.riakNodes === undefined ? await startEmbeddedNode(options) : undefined
-  stops.unshift(() => node?.stop())
+  const node = environment.riakNodes === undefined ? await openEmbeddedNode(options) : undefined
+  stops.unshift(() => node?.close())
   if (shutdown.isRequested()) return
   const nodes = nodeAddresses(environment, node)
   const riak = await connect(machine, nodes, {
@@ -95,6 +90,7 @@ async function startServer(
     home: getClusterRequirements(environment.site),
     mayStartDown: true,
     isInProcess: node !== undefined,
+    findPort: node?.findPort,
   })
   stops.unshift(() => riak.stop())
   if (shutdown.isRequested()) return
@@ -133,7 +129,8 @@ async function startServer(
     version: `${version}+${build}`,
   }
   const cluster = createClusterReporter(store, {
-    httpPorts: node?.http === undefined ? environment.riakHttpPorts : [node.http.port],
+    httpPorts:
+      node?.initial.http === undefined ? environment.riakHttpPorts : [node.initial.http.port],
     server: identity,
     serverFindings: findProblems,
   })
@@ -185,7 +182,7 @@ async function warnIfKeyRejected(check: SpamCheck, { printStderr }: Terminal): P
 
 function printAddresses(
   { environment, terminal }: ServeOptions,
-  node: RunningNode | undefined,
+  folderNode: FolderNode | undefined,
   url: string,
   setup: SetupLink | undefined,
 ): void {
@@ -196,35 +193,29 @@ function printAddresses(
       `Set up  ${url}${setup.path}`,
       '        creates the first account (single use, valid for one hour)',
     )
-  const riak = `Riak    ${nodeAddresses(environment, node).join(', ')}`
+  const node = folderNode?.initial
+  const riak = `Riak    ${nodeAddresses(environment, folderNode).join(', ')}`
   lines.push(node === undefined ? riak : `${riak} (Protocol Buffers, embedded node ${node.name})`)
+  if (node !== undefined && !isOwnNode(node))
+    lines.push(`        shared by ${node.program} (process ${node.pid})`)
   if (node?.http !== undefined)
     lines.push(`        http://${node.http.host}:${node.http.port} (HTTP)`)
   if (node !== undefined)
-    lines.push(`Data    ${environment.dataFolder}${node.isNew ? ' (new)' : ''}`)
+    lines.push(`Data    ${environment.dataFolder}${isOwnNode(node) && node.isNew ? ' (new)' : ''}`)
   // One write, so that a script that waits for the first line finds the others too.
   terminal.print(lines.join('\n'))
 }
 
-function startEmbeddedNode(options: ServeOptions): Promise<RunningNode> {
-  const { environment, machine, sync, javascript } = options
-  const { dataFolder, pbPort, riakHttpPort: httpPort } = environment
-  return whenFolderIsFree(options, () =>
-    startNode({
-      machine,
-      tenant: blogTenant,
-      dataFolder,
-      pbPort,
-      httpPort,
-      sync,
-      javascript,
-      lifetime: 'server',
-      program: 'ringpost serve',
-    }),
-  )
+function openEmbeddedNode(options: ServeOptions): Promise<FolderNode> {
+  const { environment, sync, javascript } = options
+  const { pbPort, riakHttpPort: httpPort } = environment
+  return openFolderNode({
+    ...options,
+    rejectsServer: true,
+    ownNode: { pbPort, httpPort, sync, javascript, lifetime: 'server', program: 'ringpost serve' },
+  })
 }
 
-function nodeAddresses(environment: Environment, node: RunningNode | undefined) {
-  if (environment.riakNodes !== undefined) return environment.riakNodes
-  return node === undefined ? [] : [formatNodeAddress(node)]
+function nodeAddresses(environment: Environment, node: FolderNode | undefined): readonly string[] {
+  return environment.riakNodes ?? node?.addresses ?? []
 }

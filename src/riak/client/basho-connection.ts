@@ -11,12 +11,7 @@
 
 import type { Socket, LookupFunction } from 'node:net'
 import type { RiakLogin } from '../riak-kv.ts'
-import {
-  ResponseDecoder,
-  type Connection,
-  type ConnectionOptions,
-  type MakeConnection,
-} from './connection.ts'
+import { ResponseDecoder, type Connection, type ConnectionOptions } from './connection.ts'
 import { authenticate } from './authenticate.ts'
 import { lookup as dnsLookup } from 'node:dns'
 import { assert } from '../../common/errors.ts'
@@ -24,8 +19,14 @@ import Module, { createRequire } from 'node:module'
 
 const lookup = sharedLookup()
 
+interface PatchedOptions extends ConnectionOptions {
+  /** Replaces `remotePort`, unless there is a login. */
+  readonly findPort?: (() => Promise<number>) | undefined
+}
+
 /** The connection class of basho-riak-client, which ships no types. */
 interface ClientConnection extends Connection {
+  remotePort: number
   _connection: Socket | null
   _receiveData(data: Buffer): void
   _buildProtobufArray: (data: Buffer) => readonly { msgCode: number; protobuf: unknown }[]
@@ -51,9 +52,9 @@ function addLookup(socket: Socket): void {
 
 function patchConnection(ClientConnection: ClientConnectionClass) {
   return class PatchedConnection extends ClientConnection {
-    readonly #options: ConnectionOptions
+    readonly #options: PatchedOptions
 
-    constructor(options: ConnectionOptions) {
+    constructor(options: PatchedOptions) {
       // Calls have their own deadlines, so a per-request socket timer would be pure overhead.
       super({ ...options, cork: false, requestTimeout: 0 })
       this.#options = options
@@ -64,13 +65,23 @@ function patchConnection(ClientConnection: ClientConnectionClass) {
 
     override connect(): void {
       const socket = this._connection
-      const { login } = this.#options
+      const { login, findPort } = this.#options
       if (socket !== null && login !== undefined) {
         void this.#authenticate(socket, login)
         return
       }
       if (socket !== null) addLookup(socket)
-      super.connect()
+      if (findPort === undefined) super.connect()
+      else void this.#connectToPort(findPort())
+    }
+
+    async #connectToPort(port: Promise<number>): Promise<void> {
+      try {
+        this.remotePort = await port
+        if (this._connection !== null) super.connect()
+      } catch (error) {
+        this._emitAndClose('connectFailed', error)
+      }
     }
 
     async #authenticate(plain: Socket, login: RiakLogin): Promise<void> {
@@ -188,7 +199,7 @@ export function requireQuietly(file: string, unused: readonly string[] = []): un
 let loaded: ReturnType<typeof patchConnection> | undefined
 
 /** Loads the client at the first call. */
-export const makeConnection: MakeConnection = (options) => {
+export function makeConnection(options: PatchedOptions): Connection {
   loaded ??= patchConnection(requireQuietly(connectionFile, replaced) as ClientConnectionClass)
   return new loaded(options)
 }

@@ -42,6 +42,8 @@ export interface ConnectOptions {
    * requests. If omitted, every responding node is used.
    */
   readonly home?: ClusterRequirements | undefined
+  /** @internal Called before each connection, for a node whose port can change. A rejection fails that connection. */
+  readonly findPort?: (() => Promise<number>) | undefined
   /** Default: the connections of basho-riak-client. */
   readonly makeConnection?: MakeConnection
 }
@@ -56,7 +58,9 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
   const dispatcher = new Dispatcher({
     ...options,
     addresses: parseAddresses(options.nodes),
-    makeConnection: options.makeConnection ?? makeConnection,
+    makeConnection:
+      options.makeConnection ??
+      ((target) => makeConnection({ ...target, findPort: options.findPort })),
   })
   try {
     await dispatcher.start({ mayBeDown: options.mayStartDown === true })

@@ -1,0 +1,128 @@
+/** Finds or starts the embedded node of a data folder, and does so again if its process stops. See ../README.md. */
+
+import { existsSync } from 'node:fs'
+
+import { limitConcurrency } from '../../common/async.ts'
+import { CommandError } from '../../common/terminal/command-error.ts'
+import type { Terminal } from '../../common/terminal/terminal.ts'
+import {
+  levelFolder,
+  readNodeFile,
+  respondsToSecret,
+  startNode,
+  whenFolderIsFree,
+  type NodeFile,
+  type RunningNode,
+} from '../../embedded/index.ts'
+import type { Environment } from '../startup/environment.ts'
+import type { Machine } from '../startup/machine.ts'
+import { connectTo, formatNodeAddress } from './connect.ts'
+import { blogTenant } from './tenant.ts'
+
+/** The `program` in the node file of an open store. */
+export const libraryProgram = 'a program that called openStore'
+
+/** How long to wait for an unresponsive server that has locked the folder. It may be starting or busy. */
+const serverWaitMs = 10_000
+
+/**
+ * Nodes start and stop one at a time. LevelDB uses a POSIX lock, which a second attempt in the same process would
+ * release, or bypass if its path is spelt differently.
+ */
+const serialise = limitConcurrency(1)
+
+export interface FolderRequest {
+  readonly environment: Pick<Environment, 'dataFolder'>
+  readonly machine: Machine
+  readonly terminal: Pick<Terminal, 'printStderr'>
+  readonly commandWaitMs?: number
+  /** Fails if `serve` or `riak start` runs the node, instead of using it. */
+  readonly rejectsServer?: boolean
+  /** The options of the node, if this process starts it. */
+  readonly ownNode: Omit<Parameters<typeof startNode>[0], 'machine' | 'tenant' | 'dataFolder'>
+}
+
+export interface FolderNode {
+  /** The node at the time of opening: one that was started for this request, or the file of somebody else's. */
+  readonly initial: RunningNode | NodeFile
+  /** The node's `host:port`, updated in place by `findPort`. */
+  readonly addresses: readonly string[]
+  /** The node's current port. If the store that ran it is gone, this process takes over. */
+  readonly findPort: () => Promise<number>
+  /** Stops the node if it was started for this request. Idempotent. */
+  close(): Promise<void>
+}
+
+export const isOwnNode = (node: RunningNode | NodeFile): node is RunningNode => 'stop' in node
+
+/** Whether `serve` or `riak start` runs the node. */
+export const isServerNode = (node: RunningNode | NodeFile): boolean =>
+  !isOwnNode(node) && node.lifetime === 'server' && node.program !== libraryProgram
+
+/** @throws CommandError if the folder is in use by a process that does not share its node. */
+export async function openFolderNode(request: FolderRequest): Promise<FolderNode> {
+  const { dataFolder } = request.environment
+  let node = await findOrStartNode(request)
+  const addresses = [formatNodeAddress(node)]
+  let finding: Promise<number> | undefined
+  let isClosed = false
+
+  async function findAgain(): Promise<number> {
+    if (isOwnNode(node)) return node.pb.port
+    // A busy server would fail the probe, and be reported as stopped.
+    const isUnchanged = (await readNodeFile(dataFolder))?.control.secret === node.control.secret
+    if (isUnchanged && isServerNode(node)) return node.pb.port
+    const owner = `${node.program} (process ${node.pid})`
+    node = await findOrStartNode(request, () => {
+      if (isClosed) throw new CommandError('the store is closed')
+      // An operator stops a server to restart it, or to work on the folder's files.
+      if (isServerNode(node))
+        throw new CommandError(
+          `${owner} no longer serves the data folder ${dataFolder}: start it again`,
+        )
+      if (!existsSync(levelFolder(dataFolder)))
+        throw new CommandError(`the data folder ${dataFolder} was moved or deleted`)
+    })
+    addresses[0] = formatNodeAddress(node)
+    return node.pb.port
+  }
+
+  return {
+    initial: node,
+    addresses,
+    findPort: () => (finding ??= findAgain().finally(() => (finding = undefined))),
+    async close() {
+      isClosed = true
+      await Promise.allSettled([finding])
+      const last = node
+      if (isOwnNode(last)) await serialise(() => last.stop())
+    },
+  }
+}
+
+async function findOrStartNode(
+  request: FolderRequest,
+  assertMayStart?: () => void,
+): Promise<RunningNode | NodeFile> {
+  const { machine, ownNode, rejectsServer = false } = request
+  const { dataFolder } = request.environment
+  const isRejected = (file: NodeFile | undefined): boolean =>
+    rejectsServer && file !== undefined && isServerNode(file)
+  const attempt = async (): Promise<RunningNode | NodeFile> => {
+    const file = await readNodeFile(dataFolder)
+    if (file?.lifetime === 'server' && !isRejected(file) && (await isRunning(file, machine)))
+      return file
+    assertMayStart?.()
+    return startNode({ ...ownNode, machine, tenant: blogTenant, dataFolder })
+  }
+  const waitMs = isRejected(await readNodeFile(dataFolder)) ? 0 : serverWaitMs
+  return whenFolderIsFree(request, () => serialise(attempt), waitMs)
+}
+
+async function isRunning(file: NodeFile, machine: Machine): Promise<boolean> {
+  // A file with our own PID is that of another store, or was left by a previous container.
+  if (file.pid === process.pid) return respondsToSecret(file)
+  const probe = await connectTo(file, { ...machine, log: { write: () => undefined } })
+  await probe?.stop()
+  return probe !== undefined
+}
