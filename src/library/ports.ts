@@ -11,4 +11,6 @@ export interface StorePorts {
   readonly startSearch: () => Promise<Search>
   /** Called once, after the last call has ended. */
   readonly disconnect: () => Promise<void>
+  /** Starts no worker thread for long posts, because virtual time cannot wait for one. */
+  readonly rendersInline?: boolean
 }

@@ -1,6 +1,5 @@
 /** A `ContentStore`, `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
 
-import type { ContentStore } from '../library/content-store.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { BlogServer } from './simulator/world/blog-server.ts'
 import type { ClientHost } from './simulator/world/client-host.ts'
@@ -23,15 +22,11 @@ export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
   return createProxy(server, time, 'blog', () => server.blog)
 }
 
-export function createStoreProxy(server: BlogServer, time: CallDriver): ContentStore {
-  return createProxy(server, time, 'store', () => server.process.store)
-}
-
 export function createRiakProxy(host: ClientHost, time: CallDriver): RiakKv {
   return createProxy(host, time, 'riak', () => host.process.riak)
 }
 
-function createProxy<Root extends object>(
+export function createProxy<Root extends object>(
   server: ClientHost,
   time: CallDriver,
   rootName: string,

@@ -3,6 +3,7 @@
  *
  *     nothing is pending   about real time
  *     a call is pending    at most 50 times faster, so that real I/O in a request (zlib) does not cause timeouts
+ *     only watchers        the same, but they neither time out nor slow a wait down
  *     only waits           as fast as the CPU allows
  */
 
@@ -20,7 +21,7 @@ const callMsMax = 300_000
 type Reject = (error: unknown) => void
 
 /** Runs a test's calls to a server. */
-export type CallDriver = Pick<TimeDriver, 'call' | 'isStopped'>
+export type CallDriver = Pick<TimeDriver, 'call' | 'watch' | 'isStopped'>
 
 export function parseDuration(ms: number): number {
   if (Number.isFinite(ms) && ms >= 0) return ms
@@ -31,6 +32,7 @@ export class TimeDriver {
   readonly #scheduler: Scheduler
   readonly #calls = new Set<Reject>()
   readonly #waits = new Set<Reject>()
+  readonly #watchers = new Set<Reject>()
   #stopReason: Error | undefined
   #wake: () => void = () => undefined
 
@@ -61,13 +63,18 @@ export class TimeDriver {
     })
   }
 
+  /** Advances time until an event that may never occur. */
+  watch<T>(next: () => Promise<T>): Promise<T> {
+    return this.#track(this.#watchers, next)
+  }
+
   sleep(ms: number): Promise<void> {
     return this.#track(this.#waits, () => this.#scheduler.sleep(ms))
   }
 
   stop(reason: Error): void {
     this.#stopReason ??= reason
-    for (const reject of [...this.#calls, ...this.#waits]) reject(reason)
+    for (const reject of [...this.#calls, ...this.#waits, ...this.#watchers]) reject(reason)
     this.#wake()
   }
 
@@ -87,7 +94,7 @@ export class TimeDriver {
   }
 
   #isIdle(): boolean {
-    return this.#calls.size + this.#waits.size === 0
+    return this.#calls.size + this.#waits.size + this.#watchers.size === 0
   }
 
   async #loop(): Promise<void> {

@@ -30,7 +30,11 @@ const functionMsMax = 120_000
 const writePattern =
   /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change(?!s\.|Log\.)|erase)|\.store\.\w+\.(?:update|delete|resolve|upload)|\.riak\.(?:put|delete|updateCounter)/
 
-const directDriver: CallDriver = { isStopped: false, call: (_describe, work) => work() }
+const directDriver: CallDriver = {
+  isStopped: false,
+  call: (_describe, work) => work(),
+  watch: (next) => next(),
+}
 
 const isUnknownType = (error: unknown): boolean =>
   error instanceof StoreError && error.code === 'BLOG_NO_BUCKET_TYPE'
@@ -64,7 +68,7 @@ function describeResult(call: string, value: unknown, recorder: WriteRecorder): 
 /** Adds a step's calls to the trace and the timeline. */
 function createRecordingDriver(actor: Actor, server: Server, recorder: WriteRecorder): CallDriver {
   return {
-    isStopped: false,
+    ...directDriver,
     async call(describe, work) {
       const startMs = actor.world.scheduler.nowMs
       const pending = work()

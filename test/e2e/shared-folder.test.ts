@@ -111,7 +111,7 @@ test.for([
 test('a store does not recreate a folder that was deleted under its owner', async () => {
   const [owner, store] = [await open(), await open()]
   rmSync(join(dataFolder(), 'riak'), { recursive: true })
-  await Promise.allSettled([owner.close()])
+  await owner.close()
   await expect(store.posts.create(published)).rejects.toThrow('was moved or deleted')
 })
 

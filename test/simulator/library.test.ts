@@ -132,3 +132,19 @@ test('assertInvariants reports a lost resolution', async () => {
   await cluster.heal()
   await expect(cluster.assertInvariants()).rejects.toThrow('Chosen')
 })
+
+test('a watcher of server.store has no timeout, fails with its server, and ends with the cluster', async () => {
+  const { cluster, a, b } = await setUp(1)
+  const watcher = a.changes.watch()
+  await watcher.next()
+  const waiting = watcher.next()
+  await cluster.advance(310_000)
+  const { id } = await b.posts.create({ title: 'Late' })
+  expect(await waiting).toMatchObject({ value: { changes: [{ id }] } })
+
+  await Promise.all([expect(watcher.next()).rejects.toThrow('s0 is down'), cluster.kill('s0')])
+  await expect(a.changes.watch().next()).rejects.toThrow('s0 is down')
+  const last = b.changes.watch({ since: 'now' }).next()
+  await cluster.stop()
+  expect((await last).done).toBe(true)
+})

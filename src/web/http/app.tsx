@@ -52,6 +52,8 @@ export type { SetupOffer } from './context/app-context.ts'
 export interface AppDeps extends SiteDeps {
   /** For an additional site: the first site's app. They share metrics and limits, and this site gets smaller caches. */
   readonly firstApp?: BlogApp | undefined
+  /** @internal Starts no worker thread for long posts, because virtual time cannot wait for one. */
+  readonly rendersInline?: boolean
 }
 
 export interface BlogApp extends Hono<Env> {

@@ -35,7 +35,7 @@ const workerFile = new URL(
 const closed = 'the renderer is closed'
 
 export function createRenderWorker(
-  deps: { readonly clock: Clock; readonly log: Log },
+  deps: { readonly clock: Clock; readonly log: Log; readonly rendersInline?: boolean },
   options: { readonly msMax?: number; readonly file?: URL; readonly youngHeapMb?: number } = {},
 ): RenderWorker {
   const { msMax = renderWorkerMsMax, file = workerFile, youngHeapMb } = options
@@ -46,7 +46,7 @@ export function createRenderWorker(
   /** Receives the result of the current task. */
   let settle: (result: RenderResult) => void = () => undefined
   let hasEverStarted = false
-  let isUnusable = false
+  let isUnusable = deps.rendersInline === true
   let isClosed = false
 
   async function terminate(target: Worker | undefined, error: string): Promise<void> {

@@ -84,6 +84,7 @@ export function createRenderedPosts(
     readonly clock: Clock
     readonly log: Log
     readonly blog: { readonly media: Pick<Media, 'beginning'> }
+    readonly rendersInline?: boolean
     readonly pictures?: ImageScaler
   },
   memory: Pick<MemoryBudget, 'renderedPosts' | 'threadYoungHeapMb'> = defaultMemory,
