@@ -88,6 +88,7 @@ const mayImport = {
     'src/riak',
     'src/store',
     'src/web/http',
+    'src/assembly/server',
   ],
 
   // The simulator assembles servers and nodes with its own port implementations. Only `simulate`, `chaos` and `ringpost/testing` load it.

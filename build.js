@@ -6,6 +6,7 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
+  appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -17,7 +18,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { createRequire } from 'node:module'
-import { join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
 const fromRoot = (path) => fileURLToPath(new URL(path, import.meta.url))
@@ -34,6 +35,9 @@ const external = [
   'quickjs-emscripten-core',
   'sharp',
 ]
+
+/** An application may import these too: `createApp` returns an instance of its `Hono`, and Yjs must be loaded once. */
+const sharedWithApplications = /^(?:hono|yjs)$/
 
 // The first `npx ringpost` in a checkout runs `prepare` again. Skip it: `bin` builds `dist` if it is missing.
 const { npm_command: command, npm_lifecycle_event: event } = process.env
@@ -123,16 +127,24 @@ async function bundleBrowserCode(esbuild) {
 }
 
 /**
- * Builds `dist/program`: the CLIs and `ringpost/riak`, bundled with their dependencies, which halves start-up time.
- * Worker threads and applications that import the package load `dist/src` instead.
+ * Builds `dist/program`: the CLIs and the package's exports, bundled with their dependencies for a faster start. They
+ * share their chunks, so each class exists once. Worker threads load `dist/src` instead.
  */
 async function bundleServer(esbuild) {
-  const entries = { main: 'main', 'main-admin': 'main-admin', riak: 'embedded/testing/index' }
+  const entries = {
+    main: 'main',
+    'main-admin': 'main-admin',
+    index: 'index',
+    riak: 'embedded/testing/index',
+    testing: 'testing/index',
+    simulation: 'testing/simulation-worker',
+  }
   const entryPoints = Object.entries(entries)
     .map(([name, source]) => ({ in: `${staging}/src/${source}.js`, out: name }))
     .filter((entry) => existsSync(entry.in))
   const outdir = join(staging, 'program')
-  await esbuild.build({
+  const { metafile } = await esbuild.build({
+    metafile: true,
     entryPoints,
     // Chunk hashes depend on source paths. Paths relative to the staging folder are the same in every build.
     absWorkingDir: staging,
@@ -155,11 +167,38 @@ async function bundleServer(esbuild) {
     },
     plugins: [{ name: 'modules', setup: prepareModules(outdir) }],
   })
+  if ('program/simulation.js' in metafile.outputs) prepareSimulator(metafile)
+}
+
+function prepareSimulator(metafile) {
+  for (const name of ['testing', 'simulation']) preloadChunks(metafile, `program/${name}.js`)
+  // A scenario can import the package, so its worker runs the bundle too. zlib is patched before any chunk is loaded.
+  writeFileSync(
+    join(staging, 'src/testing/simulation-worker.js'),
+    "import './simulator/world/synchronous-zlib.js'\nimport '../../program/simulation.js'\n",
+  )
+}
+
+/**
+ * Virtual time cannot wait for a file, so the simulator imports lazy modules in advance. In a bundle, `import()` loads
+ * another chunk, which re-exports the module. This imports those chunks too.
+ */
+function preloadChunks({ inputs, outputs }, file) {
+  const loaded = new Set([outputs[file].entryPoint])
+  for (const name of loaded) {
+    for (const { path, kind } of inputs[name]?.imports ?? [])
+      if (kind !== 'dynamic-import') loaded.add(path)
+  }
+  for (const [chunk, { entryPoint }] of Object.entries(outputs)) {
+    if (chunk !== file && loaded.has(entryPoint))
+      appendFileSync(join(staging, file), `import './${basename(chunk)}'\n`)
+  }
 }
 
 /** Points `import.meta.url` at the unbundled module, so that relative paths still resolve, and reduces parse time. */
 function prepareModules(outdir) {
   return (build) => {
+    build.onResolve({ filter: sharedWithApplications }, () => ({ external: true }))
     build.onLoad({ filter: /[\\/]\.dist-\d+[\\/].*\.js$/ }, ({ path }) => {
       const modulePath = JSON.stringify(relative(outdir, path).replaceAll('\\', '/'))
       const moduleUrl = `new URL(${modulePath}, import.meta.url).href`

@@ -13,6 +13,7 @@ import { changesSuite } from './changes-suite.ts'
 import { clusterSuite } from './cluster-suite.ts'
 import { editorSuite } from './editor-suite.ts'
 import { mapReduceSuite } from './mapreduce-suite.ts'
+import { librarySuite } from './library-suite.ts'
 import { loadSuite } from './load-suite.ts'
 import { describeMachine } from './machine.ts'
 import { mergeAccuracySuite, realMergeSuite } from './merge-accuracy-suite.ts'
@@ -47,6 +48,7 @@ const suites: readonly Suite[] = [
   realMergeSuite,
   pagesSuite,
   apiSuite,
+  librarySuite,
   wordpressSuite,
   mapReduceSuite,
   searchSuite,

@@ -73,6 +73,58 @@ test('the testing package replaces no globals, and leaves no timer or listener a
   expect(runNode('--input-type=module', '-e', script)).toBe('Timeout\n')
 })
 
+test('all entry points share their classes, and createApp returns the application’s Hono', () => {
+  const script = `
+    import assert from 'node:assert/strict'
+    import { Hono } from 'hono'
+    import { connectRiak, createApp, openStore, InvalidInputError, OperationError, StoreError } from 'ringpost'
+    import { startRiak } from 'ringpost/riak'
+    import { startCluster } from 'ringpost/testing'
+    await assert.rejects(openStore({}), InvalidInputError)
+    await assert.rejects(connectRiak({ nodes: [] }), OperationError)
+
+    const cluster = await startCluster({ nodes: 1, servers: 1 })
+    const [{ store, blog }] = cluster.servers
+    await assert.rejects(store.posts.create({ title: 1 }), InvalidInputError)
+    await assert.rejects(store.media.delete('x'), InvalidInputError)
+    await assert.rejects((await cluster.connect()).typeProps(''), StoreError)
+    assert.ok(createApp({ blog, config: { publicUrl: 'http://127.0.0.1' } }) instanceof Hono)
+    await cluster.stop()
+
+    const node = await startRiak()
+    await assert.rejects(startRiak({ pbPort: node.pbPort }), StoreError)
+    await node.stop()`
+  runNode('--input-type=module', '-e', script)
+})
+
+test('a scenario can use every service of server.store, and the package’s error classes', () => {
+  const source = String.raw`
+    import assert from 'node:assert/strict'
+    import { InvalidInputError } from 'ringpost'
+    export default {
+      async setUp({ server, sleep }) {
+        const { posts, comments, media, changes, search } = server.store
+        await assert.rejects(posts.create({ title: 1 }), InvalidInputError)
+        const body = '$x^2$ :smile:\n\n~~~js\nlet a\n~~~\n\n' + 'A long post. '.repeat(20_000)
+        const post = await posts.create({ title: 'Otters', body, math: true, tags: ['sea'], status: 'published' })
+        assert.match((await posts.render(post)).html, /<math/)
+        assert.match(await (await server.fetch('/posts/otters')).text(), /<math/)
+        assert.match((await comments.render({ body: '*Hi*' })).html, /<em>/)
+        assert.equal((await changes.watch().next()).value.changes[0].id, post.id)
+        assert.equal((await posts.revisions(post.id)).revisions.length, 1)
+        const bytes = Buffer.from('R0lGODlhAQABAAAAACwAAAAAAQABAAACAkQBADs=', 'base64')
+        const { url } = await media.upload({ name: 'dot.gif', bytes })
+        assert.match(await (await media.fetch(new Request('http://127.0.0.1' + url))).text(), /^GIF/)
+        await sleep(5_000)
+        assert.equal((await search({ q: 'otter' })).total, 1)
+      },
+      operations: { none() {} },
+    }`
+  writeFileSync(join(project.path, 'services.mjs'), source)
+  const options = '--seed 1 --nodes 3 --faults none --duration 5 --shrink-runs 0'.split(' ')
+  runNode(join(installed, 'bin/ringpost.js'), 'simulate', '--scenario', 'services.mjs', ...options)
+})
+
 test('the testing package’s types compile without @types packages', () => {
   const source = `
     import { startCluster, type RiakScenario, type StoreScenario, type TestCluster, type TestServer } from 'ringpost/testing'

@@ -10,7 +10,8 @@ import {
   type DeprecatedConnectOptions,
 } from './deprecated.ts'
 import { keepAliveInCalls, keepAliveInParts, keepAliveUntil } from './pending-calls.ts'
-import { createApp as appOf, type AppDeps, type BlogApp } from '../../web/http/app.tsx'
+import { findAppFactory, registerAppFactory } from '../../assembly/server/app-factory.ts'
+import type { AppDeps, BlogApp } from '../../web/http/app.tsx'
 import { checkConfig } from '../../web/http/context/check-config.ts'
 import { connectRiak as connect, type ConnectOptions } from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
@@ -52,7 +53,8 @@ export function connectRiak({
   return keepAliveUntil(connecting).then(keepAliveInCalls)
 }
 
-export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blog> {
+export async function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blog> {
+  registerAppFactory((await import('../../web/http/app.tsx')).createApp)
   return open({
     clock,
     random: dice ?? random,
@@ -68,10 +70,11 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
  * @throws TypeError if `blog` or `config.publicUrl` is invalid.
  */
 export function createApp(options: AppOptions): BlogApp {
+  const create = findAppFactory()
   // oxlint-disable-next-line typescript/no-unnecessary-condition -- JavaScript callers can pass anything.
-  if (options?.blog?.events === undefined)
+  if (options?.blog?.events === undefined || create === undefined)
     throw new TypeError('createApp: blog must be the result of `await openBlog({ riak, site })`')
   const { beside, ...deps } = options
   const config = checkConfig(deps.config, deps.log ?? log, random)
-  return keepAliveInCalls(appOf({ clock, log, firstApp: beside, ...deps, config }))
+  return keepAliveInCalls(create({ clock, log, firstApp: beside, ...deps, config }))
 }

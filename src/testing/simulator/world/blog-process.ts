@@ -11,6 +11,7 @@ import '../../../store/working-copies/forms.ts'
 import '../../../store/working-copies/replica.ts'
 import '../../../store/working-copies/saves.ts'
 
+import { registerAppFactory } from '../../../assembly/server/app-factory.ts'
 import { startJobs } from '../../../assembly/server/site-jobs.ts'
 import { createWorkers, type Workers } from '../../../assembly/server/site-workers.ts'
 import { getClusterRequirements } from '../../../assembly/store/open-store.ts'
@@ -31,6 +32,9 @@ import { forceQuorums, type Quorums } from './quorums.ts'
 import { riakConnections } from './riak-connection.ts'
 import { searchThreads } from './search-threads.ts'
 import { blogUrl, sessionSecret } from './system.ts'
+
+// A test can pass `server.blog` to the public `createApp`.
+registerAppFactory(createApp)
 
 const site = 'blog'
 
@@ -97,6 +101,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     config: { publicUrl: blogUrl, trustProxy: 1, secret: sessionSecret, sendsMail: true },
     spam: { check: services.spamCheck, mode: 'act' },
     copies: { file: file('pages'), version: 'simulator' },
+    rendersInline: true,
     stateFile: file('state'),
     webhookClient: services.webhookClient(clock),
   })
@@ -111,6 +116,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
   const store = createStore(blog, {
     clock,
     log,
+    rendersInline: true,
     // The server keeps running if a test closes its store.
     startSearch: () => Promise.resolve({ ...search, stop: () => Promise.resolve() }),
     disconnect: () => Promise.resolve(),

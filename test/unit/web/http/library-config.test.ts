@@ -2,20 +2,22 @@ import { createHmac, createSecretKey } from 'node:crypto'
 import { expect, test } from 'vitest'
 
 import { checkConfig } from '../../../../src/web/http/context/check-config.ts'
-import { createApp } from '../../../../src/index.ts'
+import { createApp, openBlog } from '../../../../src/index.ts'
 import { cryptoRandom } from '../../../../src/common/adapters/crypto-random.ts'
-import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
+import { memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 
 const valid = { publicUrl: 'https://blog.example', secret: 's'.repeat(32) }
 /** As called from JavaScript. */
 const create = createApp as (options?: object) => ReturnType<typeof createApp>
+
+const openMemoryBlog = () => openBlog({ riak: memoryRiak(), site: 'blog', isSingleNode: true })
 
 test.each([
   [undefined, 'config must be an object with publicUrl and secret'],
   [{}, 'config.publicUrl must be the URL'],
   [{ ...valid, publicUrl: 'blog.example' }, 'config.publicUrl must be the URL'],
 ])('createApp rejects the config %j', async (config, message) => {
-  const blog = await blogOn(memoryRiak())
+  const blog = await openMemoryBlog()
   expect(() => create({ blog, config })).toThrow(message)
 })
 
@@ -30,7 +32,7 @@ test.each([
   ['setup', false],
 ])('createApp warns about %s: %j, and serves pages', async (name, value) => {
   const log = recordingLog()
-  const app = create({ blog: await blogOn(memoryRiak()), log, config: { ...valid, [name]: value } })
+  const app = create({ blog: await openMemoryBlog(), log, config: { ...valid, [name]: value } })
   expect((await app.request('/')).status).toBe(200)
   expect(JSON.stringify(log.lines)).toContain(`config.${name} must be`)
   await app.close()
@@ -55,7 +57,7 @@ test('createApp names a forgotten await', () => {
 test('createApp accepts a trailing slash, and warns about a short secret and unknown options', async () => {
   const log = recordingLog()
   const config = { publicUrl: 'https://blog.example/', secret: 'short', trustproxy: 1 }
-  const app = createApp({ blog: await blogOn(memoryRiak()), log, config })
+  const app = createApp({ blog: await openMemoryBlog(), log, config })
   expect(await (await app.request('/robots.txt')).text()).toContain(
     'https://blog.example/sitemap.xml',
   )
