@@ -167,6 +167,9 @@ async function bundleServer(esbuild) {
     },
     plugins: [{ name: 'modules', setup: prepareModules(outdir) }],
   })
+  // `publish` keeps the chunks of earlier builds, which do not belong in the package.
+  const current = Object.keys(metafile.outputs).map((path) => `!${basename(path)}\n`)
+  writeFileSync(join(outdir, '.npmignore'), `*\n${current.join('')}`)
   if ('program/simulation.js' in metafile.outputs) prepareSimulator(metafile)
 }
 

@@ -1,10 +1,19 @@
 /** `openStore`, in a project that has the package's published files and its dependencies. */
 
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { marked } from 'marked'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import manifest from '../../package.json' with { type: 'json' }
@@ -15,16 +24,23 @@ const [example = '', resolution = ''] = readFileSync(`${root}/docs/library.md`, 
   /(?<=```js\n)[^]*?(?=```)/g,
 )!
 const { path: project, remove } = freshFolder('library')
+const installed = join(project, 'node_modules/ringpost')
+const oldChunk = 'dist/program/chunk-OLD.js'
 const { env, remember } = stage('library-server')
 
 beforeAll(() => {
   // Packs a copy without scripts, because they rebuild the `dist` that other tests are running.
   const checkout = join(project, 'checkout')
-  for (const name of manifest.files)
-    cpSync(join(root, name), join(checkout, name), { recursive: true })
-  writeFileSync(join(checkout, 'package.json'), JSON.stringify({ ...manifest, scripts: {} }))
+  const filter = (path: string) =>
+    !/^(?:node_modules|data|lab|coverage|\.git|\.dist-.*)$/.test(relative(root, path))
+  cpSync(root, checkout, { recursive: true, filter })
+  writeFileSync(join(checkout, oldChunk), '')
+  writeFileSync(
+    join(checkout, 'package.json'),
+    JSON.stringify({ ...manifest, scripts: {}, overrides: {} }),
+  )
+  execFileSync('node', ['pack.js', 'before'], { cwd: checkout })
   execFileSync('npm', ['pack', '--silent', '--no-update-notifier'], { cwd: checkout })
-  const installed = join(project, 'node_modules/ringpost')
   mkdirSync(installed, { recursive: true })
   const tarball = join(checkout, `ringpost-${manifest.version}.tgz`)
   execFileSync('tar', ['-xzf', tarball, '--strip-components=1', '-C', installed])
@@ -48,6 +64,24 @@ function compile(...args: readonly string[]): void {
   const flags = '--strict --module nodenext --types node --skipLibCheck'.split(' ')
   runNode(join(root, 'node_modules/typescript-7/bin/tsc'), ...flags, ...args)
 }
+
+test('every relative link in the packed Markdown resolves inside the package', () => {
+  const paths = new Set(readdirSync(installed, { recursive: true, encoding: 'utf8' }))
+  const pages = [...paths].filter((path) => path.endsWith('.md') && !path.startsWith('dist/'))
+  expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/library.md']))
+  const broken = pages.flatMap((page) => {
+    const html = marked(readFileSync(join(installed, page), 'utf8'), { async: false })
+    return [...html.matchAll(/ (?:href|src|srcset)="(?!\w+:)([^"#]+)/g)]
+      .map(([, link]) => link!.replace(/\/$/, ''))
+      .filter((link) => !paths.has(join(dirname(page), link)))
+      .map((link) => `${page}: ${link}`)
+  })
+  expect(broken).toEqual([])
+})
+
+test('the package omits the chunks of earlier builds', () => {
+  expect(existsSync(join(installed, oldChunk))).toBe(false)
+})
 
 test('the example passes a strict type check, merges both edits and exits', () => {
   writeFileSync(join(project, 'boats.mts'), example)
@@ -153,4 +187,31 @@ test.concurrent.for([
   const args = ['--input-type=module', '--eval', script]
   const { stdout } = await promisify(execFile)('node', args, { cwd: project, timeout: 60_000 })
   expect(stdout).toBe('BLOG_UNAVAILABLE\n')
+})
+
+test('search, rendering and media load on first use, and let the process exit after close', () => {
+  // Modules are recognised by a log message, because bundling renames their files. It also wraps long strings.
+  const printed = run(`
+    import { Session } from 'node:inspector'
+    import { readFileSync } from 'node:fs'
+    import { openStore } from 'ringpost'
+    const sources = []
+    const session = new Session()
+    session.connect()
+    session.on('Debugger.scriptParsed', ({ params: { url } }) => {
+      if (url.includes('/ringpost/dist/')) sources.push(readFileSync(new URL(url, 'file:'), 'utf8').replaceAll('\\\\\\n', ''))
+    })
+    session.post('Debugger.enable')
+    const messages = ['finished building the search index', 'a post is shown unrendered', 'failed to resize an image']
+    const countLoaded = () => messages.filter((text) => sources.some((source) => source.includes(text))).length
+
+    const store = await openStore({ data: 'lazy' })
+    await store.posts.create({ title: 'Otters', status: 'published' })
+    console.log(countLoaded(), (await store.search({ q: 'otter' })).total)
+    console.log((await store.posts.render({ body: 'Long enough for a worker. '.repeat(9000) })).html.slice(0, 7))
+    await store.media.list()
+    console.log(countLoaded())
+    void store.changes.watch({ since: 'now' }).next()
+    await store.close()`)
+  expect(printed).toBe('0 1\n<p>Long\n3\n')
 })
