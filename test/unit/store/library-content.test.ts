@@ -5,14 +5,22 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import type { ContentStore, Post, PostChange } from '../../../src/index.ts'
 import { createStore } from '../../../src/library/create-store.ts'
+import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
 
 let store: ContentStore
+let failingType: string | undefined
 
 beforeEach(async () => {
   const clock = systemClock()
-  const blog = await blogOn(memoryRiak(), { isSingleNode: true, clock })
+  failingType = undefined
+  const riak = interceptRiak(memoryRiak(), {
+    beforePut({ type }) {
+      if (type === failingType) throw lost()
+    },
+  })
+  const blog = await blogOn(riak, { isSingleNode: true, clock })
   store = createStore(blog, {
     clock,
     log: recordingLog(),
@@ -160,6 +168,13 @@ test('search immediately reflects each write, and finds only listed posts', asyn
   })
   await store.posts.delete(first)
   expect(await store.search({ q })).toMatchObject({ posts: [{ id: second.id }], total: 1 })
+})
+
+test('search finds a new post whose slug could not be claimed', async () => {
+  await store.search({ q: 'boats' })
+  failingType = 'slugs'
+  await publish()
+  expect((await store.search({ q: 'boats' })).total).toBe(1)
 })
 
 test('revisions are paged, and each has the fields of its save', async () => {
