@@ -135,6 +135,8 @@ function measure(nodes: number): Promise<ReadonlyMap<string, RequestCounts>[]> {
     for (let at = 1; at <= samples; at++) {
       const post = posts[Math.floor((at * posts.length) / (samples + 1))]!
       const [path, init = {}] = kind.send({ n: n++, post, token })
+      // The change watcher must not read the posts of earlier saves during this one.
+      if (init.method === 'PATCH') await world.server(0).blog.changes.poll()
       counts.push(
         await count(async () => {
           const [response] = await world.server(0).fetch(path, init)
