@@ -303,3 +303,9 @@ export interface PeerNetwork extends Network {
     readonly timeoutMs: number
   }): Promise<Connection>
 }
+
+/** The result of an operator's shell command. */
+export interface CommandOutput {
+  readonly text: string
+  readonly hasFailed: boolean
+}

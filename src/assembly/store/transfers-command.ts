@@ -2,8 +2,7 @@
 
 import { spawn } from 'node:child_process'
 
-import type { CommandOutput } from '../../web/http/app.tsx'
-import type { Clock } from '../../common/ports.ts'
+import type { Clock, CommandOutput } from '../../common/ports.ts'
 
 /** Each `riak admin` call starts an Erlang VM. */
 const timeoutMs = 10_000

@@ -26,7 +26,7 @@ export async function addAuthor(
     terminal.print(`Added ${account.name} with the role ${account.role}.`)
     if (!isSettled) {
       terminal.printStderr(
-        'A node is down or recovering. If an account with this name already exists, ' +
+        'A node is down, recovering or rebalancing. If an account with this name already exists, ' +
           'it takes precedence and this one is ignored. See: ringpost author list',
       )
     }
@@ -39,7 +39,8 @@ export async function listAuthors({ blog, terminal, environment }: BlogCommand):
   const accounts = await blog.authors.list(unread)
   reportUnread(terminal, unread)
   for (const account of accounts) terminal.print(formatAccount(account))
-  if (!isSettled) terminal.printStderr('A node is down or recovering: accounts may be missing.')
+  if (!isSettled)
+    terminal.printStderr('A node is down, recovering or rebalancing: accounts may be missing.')
   if (accounts.length + unread.length === 0) {
     const { site } = environment
     terminal.printStderr(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)

@@ -143,7 +143,7 @@ function printSummary(
       ? '--allow-node-down applies only if a running server has seen one node down for five minutes, and no other node has failed, lost data or transferred partitions. '
       : 'If one node stays down, use --allow-node-down. '
     throw new CommandError(
-      `the export in ${destination} can be imported, but may be incomplete because a Riak node is down or recovering. ` +
+      `the export in ${destination} can be imported, but may be incomplete because a Riak node is down, recovering or rebalancing. ` +
         'Keep your previous export too, and export again once all nodes have been up for five minutes. ' +
         flagAdvice +
         'To check the nodes, run `ringpost doctor`',

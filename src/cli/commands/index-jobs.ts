@@ -28,7 +28,7 @@ export async function verifyIndexes(command: BlogCommand): Promise<void> {
   }
   if (!isSettled) {
     throw new CommandError(
-      `${pluralise(differences.length, 'difference')}, but a node is down or recovering, so its data may not be visible yet: ` +
+      `${pluralise(differences.length, 'difference')}, but a node is down, recovering or rebalancing, so its data may not be visible yet: ` +
         'verify again five minutes after it recovers, and rebuild only if differences remain',
     )
   }

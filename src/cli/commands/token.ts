@@ -30,7 +30,8 @@ export async function listTokens({ blog, terminal }: BlogCommand): Promise<void>
   for (const token of tokens) terminal.print(formatToken(token))
   if (tokens.length + unread.length === 0)
     terminal.printStderr('No tokens: ringpost token create --name NAME')
-  if (!isSettled) terminal.printStderr('A node is down or recovering: tokens may be missing.')
+  if (!isSettled)
+    terminal.printStderr('A node is down, recovering or rebalancing: tokens may be missing.')
 }
 
 /** @param prefix - a unique prefix of the token's id. */

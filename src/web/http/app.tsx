@@ -34,12 +34,7 @@ import { createParts, type AppParts, type SiteDeps } from './parts.ts'
 export { postPath } from './urls/links.ts'
 export { outwardLinks } from './apps/outward-links.ts'
 export type { ClusterReport, ReportedNodeStats, ReportedNode } from './context/app-context.ts'
-export type {
-  CommandOutput,
-  HandoffStatus,
-  ReportedMember,
-  ReportedServers,
-} from './context/app-context.ts'
+export type { HandoffStatus, ReportedMember, ReportedServers } from './context/app-context.ts'
 export type { SlowPhase } from './request/env.ts'
 export type { Metrics } from './metrics/metrics.ts'
 export type { FileToImport, Imports, ImportState } from './context/app-context.ts'

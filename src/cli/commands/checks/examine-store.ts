@@ -230,7 +230,7 @@ function reportFailure({ name }: Check, error: unknown): Findings {
   if (error.code === 'BLOG_UNSETTLED') {
     const message = `${name}: cannot be checked now, because too few replicas are reliable`
     const advice =
-      'a node is down or recovering (try again in five minutes), or the cluster is responding slowly'
+      'a node is down, recovering or rebalancing (try again in five minutes), or the cluster is responding slowly'
     return [withOutageRole('unchecked', note(message, advice))]
   }
   if (error.code === 'BLOG_NO_INDEXES') {

@@ -1,6 +1,7 @@
 /** Whether handoff is pending. Riak reports that only through `riak admin transfers`, never to its clients. */
 
-import type { CommandOutput, HandoffStatus } from '../../../web/http/app.tsx'
+import type { CommandOutput } from '../../../common/ports.ts'
+import type { HandoffStatus } from '../../../web/http/app.tsx'
 import { pluralise } from '../../../common/text.ts'
 import type { CheckContext } from './check.ts'
 import { note, ok, withOutageRole, type Findings } from './finding.ts'

@@ -136,7 +136,7 @@ export function assessIndexes(facts: IndexFacts): Findings {
         'unchecked',
         wrong(
           'a query did not find a newly written index entry',
-          'if a node is down or recovering, try again in five minutes; otherwise check error.log on the nodes',
+          'if a node is down, recovering or rebalancing, try again in five minutes; otherwise check error.log on the nodes',
         ),
       ),
     ]

@@ -37,7 +37,10 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
   const saveNodeWait = async (before: NodeWait | undefined, wait: NodeWait | undefined) => {
     if (before?.untilMs === wait?.untilMs && before?.isStalled === wait?.isStalled) return
     if (wait?.isStalled === true) {
-      log.write('warn', 'newsletter delivery is paused: a Riak node is down or recovering')
+      log.write(
+        'warn',
+        'newsletter delivery is paused: a Riak node is down, recovering or rebalancing',
+      )
     }
     await newsletter.saveStatus({ nodeWait: wait ?? null })
   }

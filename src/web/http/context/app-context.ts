@@ -1,7 +1,14 @@
 /** The services and configuration that all of an app's routes share. */
 
 import type { ImportCounts } from '../../../import-export/import/run/import-run.ts'
-import type { Clock, Downloads, Log, ImageScaler, WebhookClient } from '../../../common/ports.ts'
+import type {
+  CommandOutput,
+  Clock,
+  Downloads,
+  Log,
+  ImageScaler,
+  WebhookClient,
+} from '../../../common/ports.ts'
 import type { Search } from '../../../search/search.ts'
 import type { SpamClassifier } from '../../spam/classifier.ts'
 import type { Blog, OtherSite } from '../../../store/blog/blog.ts'
@@ -247,11 +254,6 @@ export interface ReportedServers {
   readonly own: ServerIdentity
   /** Undefined if the list could not be read. */
   readonly others: readonly ListedServer[] | undefined
-}
-
-export interface CommandOutput {
-  readonly text: string
-  readonly hasFailed: boolean
 }
 
 export type HandoffStatus =
