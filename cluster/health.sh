@@ -43,8 +43,8 @@ check_member() {
   # member-status and the ring also report a dead node as "valid". Only this column shows availability.
   case $3 in
     up) ;;
-    'down!') found "$1 is not responding. Start it (riak start); if it is permanently lost, replace it (cluster/README.md)" ;;
-    down) found "$1 is marked as down. Start it (riak start) to clear the mark, or replace it (cluster/README.md)" ;;
+    'down!') found "$1 is not responding. Start it (systemctl start riak); if it or its disk is lost, replace it (cluster/README.md)" ;;
+    down) found "$1 is marked as down. Start it (systemctl start riak) to clear the mark, or replace it (cluster/README.md)" ;;
     'up!') found "$1 is responding but is marked as down: the mark clears within a minute" ;;
     *) found "$1 has the unexpected availability '$3'" ;;
   esac
@@ -238,7 +238,10 @@ check_nodes() {
   output=
   [ -z "$riak_command" ] || output=$(riak_eval "$nodes_expression")
   together=$(printf '%s\n' "$output" | sed -n 's/^together //p')
-  [ "${together:-0}" = 0 ] || echo "replicas: $together % of all keys have two of their three replicas on one node (\"Improve the ring\" in cluster/README.md)"
+  # The best ring of three nodes and 64 partitions has 3 %.
+  remedy=
+  ! reaches "$together" 13 || remedy=' ("Improve the ring" in cluster/README.md)'
+  [ "${together:-0}" = 0 ] || echo "replicas: $together % of all keys have two of their three replicas on one node$remedy"
   # Protocol Buffers clients, including ringpost doctor, cannot read this property.
   confirms=$(printf '%s\n' "$output" | sed -n 's/^node_confirms //p')
   case $confirms in

@@ -29,7 +29,10 @@ test('a command for an additional site knows the failures that the servers of th
   const { blog, riak } = await open('blog')
   await blog.otherSites.add({ name: 'recipes', url: 'https://recipes.example' }, 'ada')
   const value = catalogs.encode(encodeWatermarks(new Map([['mark', Date.now()]])))
-  await riak.put({ type: catalogs.type, bucket: 'blog', key: 'ring/trouble' }, { value, contentType: 'application/json' })
+  await riak.put(
+    { type: catalogs.type, bucket: 'blog', key: 'ring/trouble' },
+    { value, contentType: 'application/json' },
+  )
 
   const [unlisted, listed] = [await open('other'), await open('recipes')]
   await expect.poll(() => listed.blog.ring.state().troubleAgeMs, { timeout: 30_000 }).toBeDefined()

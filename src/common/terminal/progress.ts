@@ -75,6 +75,8 @@ function createLineProgress(terminal: Terminal, clock: Clock, label: string): Pr
     },
     reached: (count) => {
       done = count
+      // Objects can be added after they were counted.
+      if (total > 0) total = Math.max(total, done)
       if (clock.monotonicMs() - reportedAtMs >= lineIntervalMs) report()
     },
     printLine: (text) => terminal.printStderr(text),

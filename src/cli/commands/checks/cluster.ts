@@ -336,7 +336,7 @@ function assessDownNodes(
   const subject = `${formatNames([...down])} ${down.size === 1 ? 'is' : 'are'}`
   const effect =
     down.size === 1
-      ? 'with one node down, the blog works normally after five minutes; a missing page returns 503 instead of 404 if most of its primary replicas are down'
+      ? 'with one node down, the blog works normally after five minutes; if most primary replicas of a key are down, a missing page returns 503 instead of 404, and the newsletter can pause for an hour'
       : 'with several nodes down, some pages come from the cache or return 503, and lists in /admin may fail'
   const isHung = [...down].every((node) =>
     facts.some(({ members }) => members?.get(node) === 'hung'),

@@ -260,7 +260,9 @@ describe('a newsletter delivery pause', () => {
   test('caused by a node outage is visible to other servers, even during a long delivery', async () => {
     await start(4, undefined, { count: 2, periodMs: hour })
     await lab.run(2)
-    const spies = (['isUnsettled', 'hasFault'] as const).map((name) => vi.spyOn(lab.blog.newsletter, name).mockReturnValue(true))
+    const spies = (['isUnsettled', 'hasFault'] as const).map((name) =>
+      vi.spyOn(lab.blog.newsletter, name).mockReturnValue(true),
+    )
     await lab.run(1, 2 * hour)
     expect((await lab.other.newsletter.read()).nodeWait?.isStalled).toBe(true)
     expect(recipients()).toHaveLength(2)
