@@ -1,7 +1,9 @@
 /** An open store shares the node of its data folder with other stores, commands and `serve`. */
 
+import { once } from 'node:events'
 import { readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Worker } from 'node:worker_threads'
 import { expect, onTestFinished, test } from 'vitest'
 
 import { readNodeFile } from '../../src/embedded/index.ts'
@@ -69,6 +71,17 @@ test('a stale node file with our PID does not lead to the node of another folder
   const reused = { ...stale, pb, control: { ...stale.control, port: control.port } }
   writeFileSync(join(dataFolder(), 'riak/node.json'), JSON.stringify(reused))
   expect(await (await open()).posts.get(id)).toBeUndefined()
+})
+
+test('a worker thread uses the node of the main thread', async () => {
+  const store = await open()
+  const program = `import('ringpost').then(async ({ openStore }) => {
+    const store = await openStore({ data: ${JSON.stringify(dataFolder())} })
+    await store.posts.create(${JSON.stringify(published)})
+    await store.close()
+  })`
+  await once(new Worker(program, { eval: true }), 'exit')
+  expect((await store.posts.list()).posts).toMatchObject([published])
 })
 
 test('ringpost export reads a folder that a store has open', async () => {
