@@ -103,6 +103,8 @@ export interface SaveOptions extends WriteTuning, RetryOptions {
   readonly by: string
   /** Ids of the open conflicts that this save resolves. */
   readonly resolves?: readonly string[]
+  /** @internal Rejects the save, unless it is a retry, if a save since its base has resolved one of `resolves`. */
+  readonly needsOpenConflicts?: true
   /**
    * The input is a form, which submits every checkbox. An unchanged checkbox then does not count as unlisting or
    * closing comments again.

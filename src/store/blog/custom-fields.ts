@@ -82,7 +82,9 @@ export function checkData(
 ): PostData {
   const parsed = postDataSchema.safeParse(input)
   if (!parsed.success) {
-    issues.add('data', 'must be an object of strings, numbers, booleans and string arrays')
+    const name = parsed.error.issues[0]?.path[0]
+    const advice = name === undefined ? '' : `; change or omit "${String(name)}"`
+    issues.add('data', `must be an object of strings, numbers, booleans and string arrays${advice}`)
     return {}
   }
   const data = parsed.data

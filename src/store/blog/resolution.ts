@@ -7,6 +7,7 @@
 
 import { isTextField } from '../../../buckets/posts/fields/post-fields.ts'
 import {
+  formatPart,
   getFieldName,
   joinFields,
   parsePart,
@@ -14,6 +15,8 @@ import {
 } from '../../../buckets/posts/field-parts.ts'
 import { isSameLines, sliceLines } from '../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../buckets/text/hunks.ts'
+import { isListItem } from '../../../buckets/text/lines.ts'
+import { findFence } from '../../../buckets/text/tokens.ts'
 import type { ConflictView, PostInput, PostView } from './blog.ts'
 import { unavailableConflictPrefix } from './revision-views.ts'
 
@@ -39,8 +42,37 @@ export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
 /** Keeps the indentation of the first line, which nests a list item or makes a code block. */
 export const trimBlankLines = (text: string): string => text.replace(/^\s*\n/, '').trimEnd()
 
-export function combineSides({ hidden, shown }: Pick<ConflictView, 'hidden' | 'shown'>): string {
-  return `${trimBlankLines(hidden.text)}\n\n${trimBlankLines(shown.text)}`
+const tableDelimiter = /^(?=.*\|)(?=.*-)[ \t>|:-]+$/m
+
+function endsInCodeBlock(text: string): boolean {
+  let openFence: string | undefined
+  for (const fence of text.split('\n').map(findFence)) {
+    if (openFence === undefined) openFence = fence
+    else if (fence?.startsWith(openFence)) openFence = undefined
+  }
+  return openFence !== undefined
+}
+
+/** Whether a blank line between these texts would end a table or loosen a list. */
+function continuesBlock(before: string, after: string): boolean {
+  const block = before.split('\n\n').at(-1) ?? ''
+  if (isListItem(after)) return block.split('\n').some(isListItem)
+  return tableDelimiter.test(block) && /^.*\|/.test(after) && !tableDelimiter.test(after)
+}
+
+/** @param body - the text that `at` refers to. */
+export function combineSides({ hidden, shown, at }: ConflictView, body: string): string {
+  const [first, second] = [trimBlankLines(hidden.text), trimBlankLines(shown.text)]
+  if (at === undefined) return `${first}\n\n${second}`
+  const before = sliceLines(body, [0, at[0]])
+  const throughFirst = before + hidden.text.trimEnd()
+  const [startsInCode, endsInCode] = [endsInCodeBlock(before), endsInCodeBlock(throughFirst)]
+  // If the sides include one fence of a code block, repeating it would turn the rest of the post into code.
+  const [upper, lower] = [first.split('\n'), second.split('\n')]
+  if (startsInCode && !endsInCode && findFence(upper.at(-1) ?? '')) upper.pop()
+  if (!startsInCode && endsInCode && findFence(lower[0] ?? '')) lower.shift()
+  const isOneBlock = startsInCode || endsInCode || continuesBlock(throughFirst, second)
+  return [...upper, ...(isOneBlock ? [] : ['']), ...lower].join('\n')
 }
 
 /** Whether the field accepts custom replacement text. */
@@ -51,6 +83,16 @@ export function allowsCustomText({ field }: ConflictView): boolean {
 /** Whether its lines are still in the text, so that they can be replaced. */
 export function isInPlace({ field, at }: ConflictView): boolean {
   return field !== 'body' || at !== undefined
+}
+
+/** The current text of a field other than the body, unless that is the conflict's shown side. */
+export function findLaterText(
+  post: PostView,
+  { field, part, shown }: ConflictView,
+): string | undefined {
+  if (field === 'body') return undefined
+  const text = formatPart(post, part ?? field)
+  return text === shown.text ? undefined : text
 }
 
 export interface ResolvedChanges {
@@ -75,7 +117,7 @@ export function applyResolutions(
       resolves.push(id)
       continue
     }
-    const text = chosenText(conflict, choice)
+    const text = chosenText(conflict, choice, post.body)
     if (text === undefined) continue
     if (conflict.field !== 'body') {
       const part = conflict.part ?? conflict.field
@@ -104,14 +146,16 @@ function matchesBody(body: string, { at, shown }: ConflictView): boolean {
 
 /** @returns undefined if the chosen version is unavailable. */
 function chosenText(
-  { hidden, shown }: ConflictView,
+  conflict: ConflictView,
   { resolution, customText }: Choice,
+  body: string,
 ): string | undefined {
+  const { hidden, shown } = conflict
   if (resolution === 'own') return withSurroundingWhitespace(customText, shown.text || hidden.text)
   if (hidden.isUnreadable) return undefined
   if (resolution === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
-  return withSurroundingWhitespace(combineSides({ hidden, shown }), shown.text)
+  return withSurroundingWhitespace(combineSides(conflict, body), shown.text)
 }
 
 /** Adds the blank lines around the old text, which separate paragraphs and are not in the form. */

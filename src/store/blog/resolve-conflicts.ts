@@ -17,6 +17,7 @@ import {
   allowsCustomText,
   applyResolutions,
   canKeepBoth,
+  findLaterText,
   getStoredId,
   type Choice,
 } from './resolution.ts'
@@ -66,13 +67,14 @@ export async function resolveConflicts(
     if (conflict === undefined)
       return 'this revision of the post has no such conflict; read the post and its conflicts again'
     if (resolution === 'shown') return undefined
-    if (!resolves.includes(id)) assertReadable(conflict)
+    const isReplaceable = resolves.includes(id) && findLaterText(post, conflict) === undefined
+    if (!isReplaceable) assertReadable(conflict)
     if (resolution === 'both' && !canKeepBoth(conflict))
       return 'both sides can be kept only in the body or summary, and if neither is empty; keep shown or hidden'
     if (resolution === 'own' && !allowsCustomText(conflict))
       return `${conflict.part ?? conflict.field} accepts no text; keep shown or hidden`
-    if (!resolves.includes(id))
-      return 'the shown lines were changed by another edit or resolution; keep shown, and update the body'
+    if (!isReplaceable)
+      return 'the shown text was changed by another edit or resolution; keep shown, and update the post'
     if (conflict.field === 'body') return undefined
     return isMorePublic(post, applyResolutions(post, [conflict], choices).input, clock.nowMs())
       ? 'the hidden side would make the post more public; keep shown, and then update the post'
@@ -88,6 +90,7 @@ export async function resolveConflicts(
     ...options,
     mode: 'change',
     resolves,
+    needsOpenConflicts: true,
     idempotencyKey: 'resolve',
   })
 }

@@ -33,7 +33,7 @@ import {
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
-import { OperationError, ignoreStoreError } from '../../common/errors.ts'
+import { InvalidInputError, OperationError, ignoreStoreError } from '../../common/errors.ts'
 import { isHash } from '../../common/ids.ts'
 import { systemActors } from '../../common/reserved-names.ts'
 import type { Random } from '../../common/ports.ts'
@@ -94,6 +94,7 @@ export async function planSave(
   const { request, edit } = chooseRequest(current.value, view, requested, described)
   const details = { ...described, request }
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
+    if (options.needsOpenConflicts) assertConflictsOpen(current, edit)
     const planned = await planMerge(context, current, saved)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
@@ -106,11 +107,7 @@ export async function planSave(
   if (view === undefined) {
     const earlier = findEarlierAttempt(current.value, request, options)
     if (earlier !== undefined) return repeat(earlier)
-    const ancestors = collectAncestors(
-      buildRevisionGraph(current.value, current.bases),
-      current.view.heads,
-    )
-    const descendsFromBase = parents.every((id) => ancestors.has(id))
+    const descendsFromBase = descendsFrom(current, parents)
     return put(deferSave(edit, { ...current.view, descendsFromBase }, details))
   }
 
@@ -137,6 +134,20 @@ export async function planSave(
     ...(provisional && { provisional }),
   })
   return classifyRevision(current.value, saved.id) === undefined ? put(saved) : repeat(saved.id)
+}
+
+function descendsFrom({ value, bases, view }: MergedPost, ids: readonly string[]): boolean {
+  const ancestors = collectAncestors(buildRevisionGraph(value, bases), view.heads)
+  return ids.every((id) => ancestors.has(id))
+}
+
+/** Two resolutions of one conflict can merge cleanly, into a text that neither user chose. */
+function assertConflictsOpen(current: MergedPost, { base, resolves }: Edit): void {
+  const { conflicts, isPending } = current.view
+  const closed = resolves.find((id) => !conflicts.some((conflict) => conflict.id === id))
+  if (closed === undefined || isPending || !descendsFrom(current, base)) return
+  const message = `another save has already resolved conflict ${closed}; read the post again`
+  throw new InvalidInputError([{ field: 'resolutions', message }])
 }
 
 interface RequestIdentity extends Pick<Revision, 'key'> {

@@ -56,7 +56,9 @@ describe('posts.resolve', () => {
     ['- tea\n- milk', '- tea\n- oat milk', '- tea', { keep: 'shown' }, '- tea'],
     ['- tea\n- milk', '- tea\n- oat milk', '- tea', { text: '- soy' }, '- tea\n- soy'],
     ['- a\n  - b', '- a\n  - c', '- a\n  - d', { text: '  - e' }, '- a\n  - e'],
-    ['- a\n  - b', '- a\n  - c', '- a\n  - d', { keep: 'both' }, '- a\n  - c\n\n  - d'],
+    ['- a\n  - b', '- a\n  - c', '- a\n  - d', { keep: 'both' }, '- a\n  - c\n  - d'],
+    ['|a|\n|-|\n|1|', '|a|\n|-|\n|5|', '|a|\n|-|\n|9|', { keep: 'both' }, '|a|\n|-|\n|5|\n|9|'],
+    ['```\na\n```', '```\nb\n```', '```\nc\n```', { keep: 'both' }, '```\nb\nc\n```'],
     ['A.\n\nB.\n\nC.', 'A.\n\nBee.\n\nC.', 'A.\n\nC.', { text: 'D.' }, 'A.\n\nD.\n\nC.'],
   ] as const)(
     '%j edited to %j and %j, with %j, becomes %j',
@@ -87,6 +89,35 @@ describe('posts.resolve', () => {
       conflicts: unseen,
     })
     expect(await keepAll(post, 'both')).toEqual(resolved)
+  })
+
+  test.for([
+    ['hidden', 'both'],
+    ['both', 'hidden'],
+    ['hidden', 'shown'],
+  ] as const)('after keeping %s, rejects a stale choice of %s', async ([first, second]) => {
+    const post = await createConflict(
+      { body: 'Boil it.' },
+      { body: 'Fry it.' },
+      { body: 'Bake it.' },
+    )
+    const [resolved] = await Promise.all([
+      keepAll(post, first),
+      expect(keepAll(post, second)).rejects.toThrow('already resolved'),
+    ])
+    expect(await store.posts.get(post.id)).toEqual(resolved)
+  })
+
+  test.for<[string, (text: string) => PostChange]>([
+    ['title', (title) => ({ title })],
+    ['summary', (summary) => ({ summary })],
+    ['custom field', (dish) => ({ type: 'recipe', data: { dish } })],
+  ])('replaces a %s only if it still has the shown text', async ([, set]) => {
+    const post = await createConflict(set('Soup'), set('Stew'), set('Broth'))
+    const edited = await store.posts.update(post, set('Chowder'))
+    await expect(keepAll(edited, 'hidden')).rejects.toThrow('changed by another edit')
+    const reverted = await store.posts.update(edited, set('Broth'))
+    expect(await keepAll(reverted, 'hidden')).toMatchObject(set('Stew'))
   })
 
   test('repeating the choice of a deletion does not delete the restored post', async () => {
@@ -139,6 +170,10 @@ test('an uploaded image is listed, measured and served until it is deleted', asy
   expect(response.headers.get('content-security-policy')).toContain('sandbox')
   await store.media.delete(file.hash)
   expect((await store.media.fetch(request)).status).toBe(404)
+})
+
+test('the error for an invalid custom field names it', async () => {
+  await expect(publish({ type: 'recipe', data: { serves: NaN } })).rejects.toThrow('"serves"')
 })
 
 test('an upload that is not media is invalid input', async () => {

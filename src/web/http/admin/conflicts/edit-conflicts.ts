@@ -17,6 +17,7 @@ import type {
 import {
   canKeepBoth,
   combineSides,
+  findLaterText,
   getStoredId,
   isInPlace,
   trimBlankLines,
@@ -65,9 +66,15 @@ export interface EditConflicts {
 /** Reads the conflicts between saved revisions, in the order of the text. */
 export async function readSavedConflicts(
   { web }: AdminContext,
-  { id, revision }: PostView,
+  post: PostView,
 ): Promise<readonly ConflictView[]> {
-  const conflicts = (await web.blog.posts.conflicts(id, { seen: parseHeads(revision) })) ?? []
+  const stored = await web.blog.posts.conflicts(post.id, { seen: parseHeads(post.revision) })
+  // A choice replaces the field's current text, so the user must see that text.
+  const conflicts = (stored ?? []).map((conflict) => {
+    const text = conflict.shown.isUnreadable ? undefined : findLaterText(post, conflict)
+    if (text === undefined) return conflict
+    return { ...conflict, shown: { ...conflict.shown, text, by: '', savedAt: post.updatedAt } }
+  })
   const position = ({ field, at }: ConflictView): number =>
     field === 'body' ? (at?.[0] ?? Infinity) : -1
   return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
@@ -154,13 +161,14 @@ async function describeSavedConflict(
   })
   const describeBoth = async () => ({
     title: messages.bothVersions,
-    passage: await renderPassage(context, copy, field, combineSides(saved)),
+    passage: await renderPassage(context, copy, field, combineSides(saved, post.body)),
     label: messages.keepBoth,
     action: choose('both', true),
   })
   const isDeletion = field === 'status' && hidden.text === 'deleted'
   const isEdited =
     !isInPlace(saved) ||
+    (shown.by === '' && !shown.isUnreadable) ||
     ((field === 'body' || field === 'title') && !copy.values[field].includes(shown.text.trim()))
   const keep = isEdited || name === other ? messages.keepCurrent : messages.keepVersionBy
   const replace = name === other ? messages.useThis : messages.useVersionBy

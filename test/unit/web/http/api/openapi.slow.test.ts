@@ -136,10 +136,15 @@ describe('successful responses match the OpenAPI document', () => {
     expect(now.conflicts).toEqual([])
     const { revisions } = (await call('listRevisions', { params, token: 'read' })).json
     expect(revisions).toHaveLength(5)
+    const again = await callValid('changePost', {
+      params,
+      headers: etag,
+      body: { body: 'one\nZwei.\nthree\n' },
+    })
     await callValid('resolveConflicts', {
       params,
-      headers: { 'if-match': merged.revision },
-      body: { resolutions: [{ id: json.conflicts[0]!.id, keep: 'shown' }] },
+      headers: { 'if-match': again.revision },
+      body: { resolutions: [{ id: again.conflicts[0]!.id, keep: 'shown' }] },
     })
     await call('readRevision', { params: { ...params, revision: post.revision }, token: 'read' })
     for (const query of ['', '?view=summary', '?status=published', '?status=draft&view=summary']) {

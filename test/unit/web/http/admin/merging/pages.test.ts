@@ -171,6 +171,20 @@ describe('open conflicts', () => {
     expect(titles?.map(({ hidden }) => hidden.text)).toEqual(['Dark sky'])
   })
 
+  test('show the current summary if it was edited after the conflict', async () => {
+    const post = await saveConcurrently(
+      await createPost(),
+      { summary: 'Stew' },
+      { summary: 'Broth' },
+    )
+    const options = { ifMatch: [post.revision], mode: 'change', by: 'ana' } as const
+    await blog.posts.save(post.id, { summary: 'Chowder' }, options)
+    const html = await page(ben, path(post, 'conflicts'))
+    expect(html).toContain('<mark>Chowder</mark>')
+    await ben.post(path(post, 'conflicts'), buttonField(html, 'Keep both'))
+    expect((await blog.posts.read(post.id))?.summary).toBe('Stew\n\nChowder')
+  })
+
   test('preserve the submitted text if someone else resolved them first', async () => {
     const post = await saveConcurrently(await createPost(), ...skies)
     const [conflict] = post.conflicts
