@@ -67,8 +67,17 @@ test('retractions survive later writes on the other side of a partition', async 
 test('server.store rejects calls while its server is down, and works after the restart', async () => {
   const { cluster, a, post } = await setUp(1)
   const { posts } = a
-  await cluster.kill('s0')
-  await expect(posts.get(post.id)).rejects.toThrow('s0 is down')
+  const expectUnavailable = (outcome: string) =>
+    expect(posts.create({ title: 'T' })).rejects.toMatchObject({
+      code: 'BLOG_UNAVAILABLE',
+      outcome,
+    })
+  await cluster.pause('s0')
+  await expectUnavailable('definite')
+  await cluster.resume('s0')
+  await Promise.all([expectUnavailable('indefinite'), cluster.kill('s0')])
+  await expectUnavailable('definite')
+  await a.close()
   await cluster.restart('s0')
   expect(await posts.update(post, { title: 'Restarted' })).toMatchObject({ title: 'Restarted' })
 })
