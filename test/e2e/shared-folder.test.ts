@@ -128,7 +128,7 @@ test('a store does not recreate a folder that was deleted under its owner', asyn
   await expect(store.posts.create(published)).rejects.toThrow('was moved or deleted')
 })
 
-test('serve takes over the node of a store, and a store waits for a stopped server', async () => {
+test('serve takes over the node of a store, and a store takes it back', async () => {
   const first = await open()
   await first.posts.create(published)
   const server = remember(await serve(env()))
@@ -149,12 +149,20 @@ test('serve takes over the node of a store, and a store waits for a stopped serv
 
   const second = await open()
   expect(await server.kill('SIGTERM')).toBe(0)
-  await expect(second.posts.create(published)).rejects.toMatchObject({
+  expect(server.output()).toContain('Took over the embedded node')
+  expect(await second.posts.create(published)).toMatchObject({ slug: 'boats-2' })
+})
+
+test('a store waits for the restart of a server that opened the folder first', async () => {
+  const server = remember(await serve(env()))
+  const store = await open()
+  expect(await server.kill('SIGTERM')).toBe(0)
+  await expect(store.posts.create(published)).rejects.toMatchObject({
     code: 'BLOG_UNAVAILABLE',
     message: expect.stringMatching(
       /ringpost serve .* no longer serves the data folder .* start it again/,
     ),
   })
   remember(await serve(env()))
-  await until('the store has found the new port', 30_000, () => second.posts.create(published))
+  await until('the store has found the new port', 30_000, () => store.posts.create(published))
 })

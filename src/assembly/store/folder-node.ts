@@ -22,6 +22,9 @@ import { blogTenant } from './tenant.ts'
 /** The `program` in the node file of an open store. */
 export const libraryProgram = 'a program that called openStore'
 
+/** Ends the `program` of a server or command that has taken over a store's node. */
+const takeoverSuffix = ' in place of a store'
+
 /** How long to wait for an unresponsive server that has locked the folder. It may be starting or busy. */
 const serverWaitMs = 10_000
 
@@ -47,7 +50,7 @@ export interface FolderNode {
   readonly initial: RunningNode | NodeFile
   /** The node's `host:port`, updated in place by `findPort`. */
   readonly addresses: readonly string[]
-  /** The node's current port. If the store that ran it is gone, this process takes over. */
+  /** The node's current port. If a transferable node has stopped, this process takes over. */
   readonly findPort: () => Promise<number>
   /** Stops the node if it was started for this request. Idempotent. */
   close(): Promise<void>
@@ -55,9 +58,23 @@ export interface FolderNode {
 
 export const isOwnNode = (node: RunningNode | NodeFile): node is RunningNode => 'stop' in node
 
-/** Whether `serve` or `riak start` runs the node. */
+/** A node that a store started passes from user to user. One that a server started has clients that rely on its ports. */
+const isTransferable = ({ program }: NodeFile): boolean =>
+  program === libraryProgram || program.endsWith(takeoverSuffix)
+
+/** Whether `serve` or `riak start` runs the node. Only they open an HTTP port. */
 export const isServerNode = (node: RunningNode | NodeFile): boolean =>
-  !isOwnNode(node) && node.lifetime === 'server' && node.program !== libraryProgram
+  !isOwnNode(node) && node.http !== undefined
+
+/** The node's other users need it shared, even by a command. */
+function toTakeover(request: FolderRequest): FolderRequest {
+  const { ownNode } = request
+  if (ownNode.program === libraryProgram) return request
+  return {
+    ...request,
+    ownNode: { ...ownNode, lifetime: 'server', program: ownNode.program + takeoverSuffix },
+  }
+}
 
 /** @throws CommandError if the folder is in use by a process that does not share its node. */
 export async function openFolderNode(request: FolderRequest): Promise<FolderNode> {
@@ -69,14 +86,14 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
 
   async function findAgain(): Promise<number> {
     if (isOwnNode(node)) return node.pb.port
+    const mayTakeOver = isTransferable(node)
     // A busy server would fail the probe, and be reported as stopped.
     const isUnchanged = (await readNodeFile(dataFolder))?.control.secret === node.control.secret
-    if (isUnchanged && isServerNode(node)) return node.pb.port
+    if (isUnchanged && !mayTakeOver) return node.pb.port
     const owner = `${node.program} (process ${node.pid})`
-    node = await findOrStartNode(request, () => {
+    node = await findOrStartNode(toTakeover(request), () => {
       if (isClosed) throw new CommandError('the store is closed')
-      // An operator stops a server to restart it, or to work on the folder's files.
-      if (isServerNode(node))
+      if (!mayTakeOver)
         throw new CommandError(
           `${owner} no longer serves the data folder ${dataFolder}: start it again`,
         )
@@ -84,6 +101,10 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
         throw new CommandError(`the data folder ${dataFolder} was moved or deleted`)
     })
     addresses[0] = formatNodeAddress(node)
+    if (isOwnNode(node))
+      request.terminal.printStderr(
+        `Took over the embedded node from ${owner}. It now listens on ${addresses[0]}.`,
+      )
     return node.pb.port
   }
 
