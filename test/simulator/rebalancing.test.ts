@@ -17,7 +17,8 @@ test('growth is logged once as rebalancing, and token lists say that they may be
   const { slug } = await server.createPost({ title: 'Boats' })
   const readStatus = async (path: string) => (await server.fetch(path)).status
   const headers = { authorization: `Bearer ${server.token}` }
-  const listTokens = async () => (await server.fetch('/api/tokens', { headers })).json()
+  const listTokens = async (): Promise<unknown> =>
+    (await server.fetch('/api/tokens', { headers })).json()
   expect(await readStatus('/')).toBe(200)
   events.length = 0
 

@@ -37,7 +37,10 @@ export class HandoffCheck {
     if (!(await isHandoffPending())) return
 
     const nodes = recovering.map(({ node }) => node)
-    if (cluster.phase() === 'rebalancing') return cluster.record({ kind: 'moved', nodes })
+    if (cluster.phase() === 'rebalancing') {
+      cluster.record({ kind: 'moved', nodes })
+      return
+    }
     log.write('warn', 'handoff is still pending, so the cluster stays unsettled', { nodes })
     cluster.record({ kind: 'failed' })
     cluster.record({ kind: 'nodes-failed', nodes })

@@ -529,7 +529,7 @@ describe('sharing how long a node has been down', () => {
       ring.stop()
       return ring.isSteady()
     }
-    return { ...fixture, startsSteady, stopWatching: () => blog.ring.stop() }
+    return { ...fixture, startsSteady, stopWatching: (): void => blog.ring.stop() }
   }
 
   test.each([0, 4, -4, 1_440])(
