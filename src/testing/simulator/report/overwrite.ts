@@ -10,6 +10,8 @@ import { formatTime } from './text-report.ts'
 
 export interface Overwrite {
   readonly object: ObjectHistory
+  /** The step whose change was lost. */
+  readonly label: string
   /** The first and the last version with the change. */
   readonly first: ObjectVersion
   readonly last: ObjectVersion
@@ -121,16 +123,17 @@ export function findOverwrite(
   const last = versions.findLast((each) => descends(each, first) && hasChange(each))
   const replacement =
     last && versions.slice(versions.indexOf(last) + 1).find((each) => descends(each, last))
-  return replacement && { object, first, last, replacement, lines }
+  return replacement && { object, label, first, last, replacement, lines }
 }
 
 export function describeOverwrite(
-  { object, first, last, replacement, lines }: Overwrite,
+  { object, label: lostLabel, first, last, replacement, lines }: Overwrite,
   attempts: readonly WriteAttempt[],
   words: readonly string[],
 ): readonly string[] {
   const origin = findOrigin(object, replacement)
-  const steps = findWriters(object, origin, attempts).map(
+  const others = attempts.filter(({ label }) => label !== lostLabel)
+  const steps = findWriters(object, origin, others).map(
     ({ label, operation, server }) => `${label} (${operation} on ${server})`,
   )
   const source =
