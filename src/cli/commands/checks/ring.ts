@@ -55,7 +55,7 @@ export function assessSettled(facts: SettledFacts): Findings {
       'effect',
       note(
         `the store is reachable, but a node is down or recovering${seen}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
-        `this clears automatically ${minutes} minutes after the node recovers`,
+        `this clears automatically ${minutes} minutes after the node recovers, or later while RIAK_TRANSFERS_COMMAND shows pending handoff`,
       ),
     ),
   ]
