@@ -148,11 +148,11 @@ export const timeMsMax = 8_640_000_000_000_000
  * Source: Kulkarni, Demirbas, Madappa, Avva, Leone 2014, "Logical Physical Clocks".
  *
  * @param nowMs - wall time.
- * @param seen - clocks of what the write is based on.
+ * @param knownClocks - clocks of what the write is based on.
  * @returns max(now, seen) + 1.
  */
-export function nextClock(nowMs: number, seen: readonly number[]): number {
-  return Math.min(seen.reduce((max, clock) => Math.max(max, clock), nowMs) + 1, timeMsMax)
+export function nextClock(nowMs: number, knownClocks: readonly number[]): number {
+  return Math.min(knownClocks.reduce((max, clock) => Math.max(max, clock), nowMs) + 1, timeMsMax)
 }
 
 /** Id, parents and clock, which heads and ancestors both have. */

@@ -67,22 +67,25 @@ export function retractableSchema<W extends Clocked>(
 }
 
 /**
- * Creates a write that replaces everything in `seen` and `unread`, and nothing else. Its clock is raised above theirs.
+ * Creates a write that replaces everything in `previous` and `unread`, and nothing else. Its clock is raised above theirs.
  *
- * @param seen - the register as the writer saw it. Pass `undefined` for a first write, and for one that must not reverse
+ * @param previous - the register as the writer saw it. Pass `undefined` for a first write, and for one that must not reverse
  *   a retraction (an import, a retry); merge the result with the stored register in that case.
  * @param nonce - distinguishes writes with equal clocks: random, or constant if repeating the write must change nothing.
  * @param unread - the ids of further writes to replace, which the user has seen but the server could not read.
  */
 export function writeRetractable<W extends Clocked>(
-  seen: Retractable<NoInfer<W>> | undefined,
+  previous: Retractable<NoInfer<W>> | undefined,
   write: W,
   nonce: string,
   unread: readonly string[] = [],
 ): Retractable<W> {
   const { heads, replaced, floor } =
-    seen === undefined ? { heads: [], replaced: [], floor: 0 } : unpack<W>(seen)
-  const clocks = [...(seen === undefined ? [] : [seen.clock]), ...unread.map(parseWriteClock)]
+    previous === undefined ? { heads: [], replaced: [], floor: 0 } : unpack<W>(previous)
+  const clocks = [
+    ...(previous === undefined ? [] : [previous.clock]),
+    ...unread.map(parseWriteClock),
+  ]
   const clock = clocks.length === 0 ? write.clock : Math.max(write.clock, nextClock(0, clocks))
   const causal = {
     id: `${timeDigits(clock)}.${nonce}`,

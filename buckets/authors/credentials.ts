@@ -23,14 +23,14 @@ import {
 } from '../retractable.ts'
 import type { Passkey, PasskeySet } from './passkeys.ts'
 
-interface SeenCredentials {
+interface KnownCredentials {
   readonly email: string
   readonly passkeys: readonly string[]
 }
 
 interface PasswordWrite extends Register<string> {
   /** The credentials that were valid when the password was changed. Older servers omit this field. */
-  readonly seen?: SeenCredentials
+  readonly seen?: KnownCredentials
   /** Set by an administrator or the operator, so it does not depend on the previous password. */
   readonly isImposed?: true
 }
@@ -87,10 +87,13 @@ export function withPassword<A extends Credentials & { readonly name: string }>(
   write: Register<string>,
   nonce: string,
 ): A {
-  const seen = { email: validEmail(account), passkeys: validPasskeys(account).map(({ id }) => id) }
+  const knownCredentials = {
+    email: validEmail(account),
+    passkeys: validPasskeys(account).map(({ id }) => id),
+  }
   const next: PasswordWrite = {
     ...write,
-    seen,
+    seen: knownCredentials,
     ...(write.by === account.name ? {} : { isImposed: true }),
   }
   return { ...account, password: writeRetractable(account.password, next, nonce) }
@@ -127,11 +130,12 @@ export function passwordHashes(account: Credentials): readonly string[] {
 function isValid(
   account: Credentials,
   setUnder: readonly string[] | undefined,
-  isAmong: (seen: SeenCredentials) => boolean,
+  isAmong: (knownCredentials: KnownCredentials) => boolean,
 ): boolean {
   if (setUnder === undefined) return true
   return currentPasswords(account).every(
-    ({ id, write: { seen } }) => seen === undefined || setUnder.includes(id) || isAmong(seen),
+    ({ id, write: { seen: knownCredentials } }) =>
+      knownCredentials === undefined || setUnder.includes(id) || isAmong(knownCredentials),
   )
 }
 

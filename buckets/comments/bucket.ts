@@ -105,8 +105,16 @@ export function newComment(
 }
 
 /** Replaces the text. An edited comment is `pending` until it is moderated again. */
-export function editText(value: CommentValue, text: CommentText, seen?: string): CommentValue {
-  const edited = { ...value, text: { ...value.text, ...text }, edits: writeEdit(value, text, seen) }
+export function editText(
+  value: CommentValue,
+  text: CommentText,
+  displayedVersion?: string,
+): CommentValue {
+  const edited = {
+    ...value,
+    text: { ...value.text, ...text },
+    edits: writeEdit(value, text, displayedVersion),
+  }
   if (!isRetracted(value)) return edited
   // This edit has seen the retraction, so the retraction now applies only to the previous text.
   return moderate(edited, { ...value.moderation, clock: text.clock }, 'edit')

@@ -66,9 +66,9 @@ export function writeDecision(
   const { judged, ...retraction } = moderation
   const isAutomatic = moderation.by === systemActors.check || moderation.by === systemActors.server
   const isRetraction = moderation.status !== 'approved' && !isAutomatic && judged === currentHash
-  const seen = isAsSubmitted(value, 'moderation') ? undefined : readRegister(value)
+  const previous = isAsSubmitted(value, 'moderation') ? undefined : readRegister(value)
   return toFields(
-    writeRetractable<Decision>(seen, isRetraction ? retraction : moderation, nonce),
+    writeRetractable<Decision>(previous, isRetraction ? retraction : moderation, nonce),
     currentHash,
   )
 }

@@ -7,7 +7,7 @@
 
 import { hashId } from '../canonical-json.ts'
 import { mergeRetractable, readHeads, writeRetractable, type Retractable } from '../retractable.ts'
-import { hasSeen } from '../seen.ts'
+import { hasSeen } from '../displayed-version.ts'
 import type { CommentEdit, CommentText, CommentValue } from './schema.ts'
 import { isAsSubmitted, pickOverSubmission } from './submissions.ts'
 
@@ -37,14 +37,15 @@ export function listOtherBodies(value: CommentValue): readonly string[] {
   return [...new Set(bodies)].filter((body) => body !== value.text.body)
 }
 
-/** @param seen - the version of the body that was edited. Defaults to the current one. */
+/** @param displayedVersion - the version of the body that was edited. Defaults to the current one. */
 export function writeEdit(
   value: CommentValue,
   { body, clock }: CommentText,
-  seen: string | undefined,
+  displayedVersion: string | undefined,
 ): Retractable<CommentEdit> {
   const isFirst = isAsSubmitted(value, 'text')
-  const isStale = !isFirst && seen !== undefined && !hasSeen(seen, value.text.body)
+  const isStale =
+    !isFirst && displayedVersion !== undefined && !hasSeen(displayedVersion, value.text.body)
   const unseen = [...listOtherBodies(value), ...(isStale ? [value.text.body] : [])].slice(
     -unseenMax,
   )

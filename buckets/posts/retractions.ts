@@ -92,8 +92,8 @@ export function isRetractedSince(
   side: Visibility,
   retraction: Retraction,
 ): boolean {
-  const seen = readTags(base, retraction)
-  return readTags(side, retraction).some((tag) => !seen.includes(tag))
+  const baseTags = readTags(base, retraction)
+  return readTags(side, retraction).some((tag) => !baseTags.includes(tag))
 }
 
 function withTags(

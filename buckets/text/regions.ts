@@ -71,16 +71,16 @@ export function findRegions(
     .sort((a, b) => a.base[0] - b.base[0] || a.base[1] - b.base[1] || (a.rank ?? 0) - (b.rank ?? 0))
   /** The index of each group's first hunk. */
   const starts: number[] = []
-  const seen = mapBoth((): [number, SideHunk][] => [])
+  const visited = mapBoth((): [number, SideHunk][] => [])
   for (const [index, hunk] of sorted.entries()) {
     // The last hunk of the other side may be at the same position, so the one before it is a neighbour too.
     const [first = index] =
-      seen[otherSide(hunk.by)]
+      visited[otherSide(hunk.by)]
         .slice(-2)
         .find(([, other]) => hunk.base[0] < other.base[1] || !areIndependent(other, hunk)) ?? []
     starts.push(index)
     while ((starts.at(-1) ?? 0) > first) starts.pop()
-    seen[hunk.by].push([index, hunk])
+    visited[hunk.by].push([index, hunk])
   }
 
   const regions: Region[] = []

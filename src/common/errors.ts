@@ -172,7 +172,7 @@ export class InvalidInputError extends StoreError {
   }
 }
 
-/** A write that would reverse a retraction that its user has not seen (`buckets/seen.ts`). Nothing was stored. */
+/** A write that would reverse a retraction that its user has not seen (`buckets/displayed-version.ts`). Nothing was stored. */
 export class UnseenRetractionError extends InvalidInputError {
   constructor(fields: readonly string[]) {
     super(fields.map((field) => ({ field, ...reason('unseenRetraction') })))

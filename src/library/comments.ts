@@ -37,9 +37,9 @@ const pagingSchema = z.strictObject(pagingShape)
 const queueSchema = pagingSchema.extend({ status: statusSchema.default('pending') })
 
 function toComment(view: CommentView): Comment {
-  const { id, postId, parent, author, email, url, body, status, createdAt, seen } = view
+  const { id, postId, parent, author, email, url, body, status, createdAt, seen: revision } = view
   const comment = { id, postId, parent, author, email, url, body, status, createdAt }
-  return seen === undefined ? comment : { ...comment, revision: seen }
+  return revision === undefined ? comment : { ...comment, revision }
 }
 
 export function createCommentMethods({
@@ -54,7 +54,7 @@ export function createCommentMethods({
       const { idempotencyKey = posts.freshId() } = parseWriteOptions(options)
       const added = await comments.add(parseId('postId', postId), input, {
         verdict: status,
-        returnsSeen: true,
+        returnsToken: true,
         // In a partition, the store cannot detect that a key was reused for a different comment.
         idempotencyKey: hashId([idempotencyKey, input.author, input.body, input.parent]),
       })
@@ -92,7 +92,7 @@ export function createCommentMethods({
       const { id, postId, revision = '' } = parseArgument('comment', reviewedSchema, comment)
       const { by = systemActors.operator } = parseWriteOptions(options)
       parseArgument('status', statusSchema, status)
-      const selection = { postId, ifMatch: [revision], returnsSeen: true } as const
+      const selection = { postId, ifMatch: [revision], returnsToken: true } as const
       const stored = isId(postId) ? await comments.moderate(id, status, by, selection) : undefined
       if (stored === undefined)
         throw new OperationError('BLOG_NOT_FOUND', `there is no comment ${id} on post ${postId}`)

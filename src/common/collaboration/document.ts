@@ -32,7 +32,7 @@ interface FieldBase {
   readonly seen: readonly unknown[]
 }
 
-const seenValuesMax = 64
+const replacedHashesMax = 64
 
 export const getFieldArray = (doc: Y.Doc): Y.Array<unknown> => doc.getArray('fields')
 
@@ -49,12 +49,12 @@ export function readFieldEntries(doc: Y.Doc): readonly FieldEntry[] {
 }
 
 export function readFieldBase(entry: FieldEntry): FieldBase | undefined {
-  const { value, kind, zone, seen } = (entry[2] ?? {}) as Record<string, unknown>
+  const { value, kind, zone, seen: replacedHashes } = (entry[2] ?? {}) as Record<string, unknown>
   return typeof value === 'string' &&
     typeof kind === 'string' &&
     typeof zone === 'string' &&
-    Array.isArray(seen)
-    ? { value, kind, zone, seen }
+    Array.isArray(replacedHashes)
+    ? { value, kind, zone, seen: replacedHashes }
     : undefined
 }
 
@@ -96,11 +96,11 @@ export function writeFieldEntries(
   const entries = Object.entries(values).flatMap(([name, value]): FieldEntry[] => {
     if (value === (saved[name] ?? '')) return []
     const replaced = previous.get(name)
-    const seen = [
+    const replacedHashes = [
       ...((replaced && readFieldBase(replaced)?.seen) ?? []),
       ...(replaced && !isUnsent ? [hashFieldValue(name, replaced[1])] : []),
-    ].slice(-seenValuesMax)
-    const base: FieldBase = { value: saved[name] ?? '', kind, zone, seen }
+    ].slice(-replacedHashesMax)
+    const base: FieldBase = { value: saved[name] ?? '', kind, zone, seen: replacedHashes }
     const entry = [name, value, base] as const
     // A date is meaningless without the time zone in which it was entered.
     return name === 'at' ? [entry, ['zone', zone]] : [entry]

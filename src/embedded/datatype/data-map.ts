@@ -101,13 +101,17 @@ interface Field extends FieldName {
 type FieldState = FieldStates[FieldKind]
 
 export interface DataMap {
-  readonly seen: VersionVector
+  readonly clock: VersionVector
   /** Keyed by `fieldId`. */
   readonly fields: ReadonlyMap<string, Field>
   readonly deferred: Deferred
 }
 
-export const emptyMap: DataMap = { seen: emptyVector, fields: new Map(), deferred: nothingDeferred }
+export const emptyMap: DataMap = {
+  clock: emptyVector,
+  fields: new Map(),
+  deferred: nothingDeferred,
+}
 
 const types: {
   readonly [K in FieldKind]: FieldType<FieldStates[K], FieldValues[K]>
@@ -118,7 +122,7 @@ const types: {
     module: 'riak_dt_map',
     empty: emptyMap,
     value: mapValue,
-    within: (seen, map) => ({ ...map, seen }),
+    within: (clock, map) => ({ ...map, clock }),
     update: updateMap,
     merge: mergeMaps,
     toTerm: mapToTerm,
@@ -129,7 +133,7 @@ const types: {
     module: 'riak_dt_orswot',
     empty: emptySet,
     value: setValue,
-    within: (seen, set) => ({ ...set, seen }),
+    within: (clock, set) => ({ ...set, clock }),
     update: updateSet,
     merge: mergeSets,
     toTerm: setToTerm,
@@ -180,7 +184,7 @@ export function fieldUpdate(field: FieldName, operation: Term): Term {
 
 /** A mutable map, used during an update or merge. */
 interface Draft {
-  readonly seen: VersionVector
+  readonly clock: VersionVector
   readonly fields: Map<string, Field>
   deferred: Deferred
 }
@@ -191,9 +195,9 @@ interface Draft {
  */
 export function updateMap(map: DataMap, operation: Term, change: Change): DataMap {
   const { actor } = change
-  const event = change.event ?? (map.seen.get(actor) ?? 0) + 1
+  const event = change.event ?? (map.clock.get(actor) ?? 0) + 1
   const draft: Draft = {
-    seen: mergeVectors(map.seen, new Map([[actor, event]])),
+    clock: mergeVectors(map.clock, new Map([[actor, event]])),
     fields: new Map(map.fields),
     deferred: map.deferred,
   }
@@ -207,7 +211,7 @@ export function updateMap(map: DataMap, operation: Term, change: Change): DataMa
 }
 
 function updateField(
-  { seen, fields: fieldEntries }: Draft,
+  { clock, fields: fieldEntries }: Draft,
   { kind, name }: FieldName,
   operation: Term,
   change: Change & { readonly event: number },
@@ -216,7 +220,7 @@ function updateField(
   const type = getFieldType({ kind, name })
   const before = fieldEntries.get(id)
   const old = before === undefined ? type.empty : mergeFieldState(before)
-  const state = type.update(type.within(seen, old), operation, change)
+  const state = type.update(type.within(clock, old), operation, change)
   const updates = new Map([[change.actor, { event: change.event, state }]])
   fieldEntries.set(id, { kind, name, updates, tombstone: type.empty })
 }
@@ -229,7 +233,7 @@ function removeField(draft: Draft, name: FieldName, context: VersionVector | und
     draft.fields.delete(id)
     return
   }
-  draft.deferred = defer(draft.deferred, draft.seen, context, [id])
+  draft.deferred = defer(draft.deferred, draft.clock, context, [id])
   if (field === undefined) return
   const updates = new Map(
     [...field.updates].filter(([actor, { event }]) => !hasSeen(context, actor, event)),
@@ -240,13 +244,13 @@ function removeField(draft: Draft, name: FieldName, context: VersionVector | und
   }
   // The tombstone removes everything the context has seen from the surviving updates.
   const type = getFieldType(field)
-  const removed = type.within(intersectVectors(context, draft.seen), type.empty)
+  const removed = type.within(intersectVectors(context, draft.clock), type.empty)
   draft.fields.set(id, { ...field, updates, tombstone: type.merge(removed, field.tombstone) })
 }
 
 export function mergeMaps(a: DataMap, b: DataMap): DataMap {
   const draft: Draft = {
-    seen: mergeVectors(a.seen, b.seen),
+    clock: mergeVectors(a.clock, b.clock),
     fields: new Map(),
     deferred: nothingDeferred,
   }
@@ -255,8 +259,8 @@ export function mergeMaps(a: DataMap, b: DataMap): DataMap {
     if (updates.size === 0) continue
     const type = getFieldType({ kind, name })
     // A replica that lacks the field has removed every update to it that it has seen.
-    const removedBy = ({ fields: fieldEntries, seen }: DataMap): FieldState =>
-      fieldEntries.get(id)?.tombstone ?? type.within(seen, type.empty)
+    const removedBy = ({ fields: fieldEntries, clock }: DataMap): FieldState =>
+      fieldEntries.get(id)?.tombstone ?? type.within(clock, type.empty)
     const tombstone = type.merge(removedBy(a), removedBy(b))
     draft.fields.set(id, { kind, name, updates, tombstone })
   }
@@ -271,7 +275,7 @@ function survivingUpdates(id: string, from: DataMap, other: DataMap) {
   const theirs = other.fields.get(id)?.updates
   return [...(from.fields.get(id)?.updates ?? [])].filter(
     ([actor, { event }]) =>
-      theirs?.get(actor)?.event === event || !hasSeen(other.seen, actor, event),
+      theirs?.get(actor)?.event === event || !hasSeen(other.clock, actor, event),
   )
 }
 
@@ -294,9 +298,9 @@ function nameFromTerm(term: Term | undefined): FieldName {
   return { kind, name: latin1(expectBinary(name)) }
 }
 
-export function mapToTerm({ seen, fields: fieldEntries, deferred }: DataMap): Term {
+export function mapToTerm({ clock, fields: fieldEntries, deferred }: DataMap): Term {
   return tuple(
-    vectorToTerm(seen),
+    vectorToTerm(clock),
     [...fieldEntries.values()]
       .toSorted(byName)
       .map((field) => tuple(nameToTerm(field), toTerm(field))),
@@ -317,9 +321,9 @@ function toTerm(field: Field): Term {
 
 /** @throws {TermError} if the term is not a map. */
 export function mapFromTerm(term: Term): DataMap {
-  const [seen, fieldEntries, deferred] = expectTuple(term, 3)
+  const [clock, fieldEntries, deferred] = expectTuple(term, 3)
   return {
-    seen: vectorFromTerm(seen),
+    clock: vectorFromTerm(clock),
     fields: new Map(
       readDictionary(fieldEntries).map(([name, field]) => {
         const decoded = fromTerm(nameFromTerm(name), field)

@@ -41,13 +41,13 @@ import { readDictionary } from './stored-terms.ts'
 import { latin1, toBytes } from '../../common/bytes.ts'
 
 export interface DataSet {
-  readonly seen: VersionVector
+  readonly clock: VersionVector
   readonly elements: ReadonlyMap<string, VersionVector>
   readonly deferred: Deferred
 }
 
 export const emptySet: DataSet = {
-  seen: emptyVector,
+  clock: emptyVector,
   elements: new Map(),
   deferred: nothingDeferred,
 }
@@ -69,7 +69,7 @@ export function setOperation(
  * @throws {NotPresentError} if a missing element is removed without a context.
  */
 export function updateSet(set: DataSet, operations: Term, change: Change): DataSet {
-  const seen = new Map(set.seen)
+  const clock = new Map(set.clock)
   const elements = new Map(set.elements)
   const { actor, context } = change
   let { deferred } = set
@@ -79,8 +79,8 @@ export function updateSet(set: DataSet, operations: Term, change: Change): DataS
     const isAddition = isAtomNamed(kind, 'add_all')
     for (const element of names) {
       if (isAddition) {
-        const event = change.event ?? (seen.get(actor) ?? 0) + 1
-        if (!hasSeen(seen, actor, event)) seen.set(actor, event)
+        const event = change.event ?? (clock.get(actor) ?? 0) + 1
+        if (!hasSeen(clock, actor, event)) clock.set(actor, event)
         elements.set(element, new Map([[actor, event]]))
       } else if (context === undefined) {
         if (!elements.delete(element)) throw new NotPresentError(toBytes(element))
@@ -91,23 +91,23 @@ export function updateSet(set: DataSet, operations: Term, change: Change): DataS
       }
     }
     if (!isAddition && context !== undefined && names.length > 0) {
-      deferred = defer(deferred, seen, context, names)
+      deferred = defer(deferred, clock, context, names)
     }
   }
-  return { seen, elements, deferred }
+  return { clock, elements, deferred }
 }
 
 export function mergeSets(a: DataSet, b: DataSet): DataSet {
   const elements = new Map<string, VersionVector>()
   for (const element of new Set([...a.elements.keys(), ...b.elements.keys()])) {
-    const side = ({ elements: members, seen }: DataSet) => ({
+    const side = ({ elements: members, clock }: DataSet) => ({
       dots: members.get(element) ?? emptyVector,
-      seen,
+      clock,
     })
     const dots = survivingDots(side(a), side(b))
     if (dots.size > 0) elements.set(element, dots)
   }
-  const merged = { seen: mergeVectors(a.seen, b.seen), elements, deferred: nothingDeferred }
+  const merged = { clock: mergeVectors(a.clock, b.clock), elements, deferred: nothingDeferred }
   return [...mergeDeferred(a.deferred, b.deferred).values()].reduce<DataSet>(
     (set, { context, names }) => {
       const removal = setOperation('remove_all', [...names].map(toBytes))
@@ -117,9 +117,9 @@ export function mergeSets(a: DataSet, b: DataSet): DataSet {
   )
 }
 
-export function setToTerm({ seen, elements, deferred }: DataSet): Term {
+export function setToTerm({ clock, elements, deferred }: DataSet): Term {
   return tuple(
-    vectorToTerm(seen),
+    vectorToTerm(clock),
     sortedEntries(elements).map(([element, dots]) => tuple(toBytes(element), vectorToTerm(dots))),
     sortedEntries(deferred).map(([, { context, names }]) =>
       tuple(vectorToTerm(context), [...names].toSorted().map(toBytes)),
@@ -129,9 +129,9 @@ export function setToTerm({ seen, elements, deferred }: DataSet): Term {
 
 /** @throws {TermError} if the term is not a set. */
 export function setFromTerm(term: Term): DataSet {
-  const [seen, elements, deferred] = expectTuple(term, 3)
+  const [clock, elements, deferred] = expectTuple(term, 3)
   return {
-    seen: vectorFromTerm(seen),
+    clock: vectorFromTerm(clock),
     elements: new Map(
       readDictionary(elements).map(([element, dots]) => [
         latin1(expectBinary(element)),

@@ -170,11 +170,11 @@ export function readCrdtResult(values: readonly CrdtSibling[], kind: DataKind): 
       return { kind, value: [...readCrdtState(values, kind)].toSorted() }
     case 'set': {
       const set = readCrdtState(values, kind)
-      return { kind, value: setValue(set), ...contextField(set.seen) }
+      return { kind, value: setValue(set), ...contextField(set.clock) }
     }
     case 'map': {
       const map = readCrdtState(values, kind)
-      return { kind, value: mapValue(map), ...contextField(map.seen) }
+      return { kind, value: mapValue(map), ...contextField(map.clock) }
     }
   }
 }
@@ -184,6 +184,6 @@ export function readCounterValue(values: readonly CrdtSibling[], form: CounterFo
   return counterValue(readCrdtState(values, form))
 }
 
-function contextField(seen: VersionVector): { readonly context?: Uint8Array } {
-  return seen.size === 0 ? {} : { context: encodeContext(seen) }
+function contextField(clock: VersionVector): { readonly context?: Uint8Array } {
+  return clock.size === 0 ? {} : { context: encodeContext(clock) }
 }

@@ -44,7 +44,7 @@ export interface FieldType<S, V> {
   readonly empty: S
   value(state: S): V
   /** Returns the state with the enclosing map's version vector. */
-  within(seen: VersionVector, state: S): S
+  within(clock: VersionVector, state: S): S
   update(state: S, operation: Term, change: Change): S
   merge(a: S, b: S): S
   toTerm(state: S): Term
@@ -59,23 +59,23 @@ interface FieldSum {
 }
 
 export interface FieldCounter {
-  readonly seen: VersionVector
+  readonly clock: VersionVector
   readonly sums: ReadonlyMap<string, FieldSum>
 }
 
 export const fieldCounter: FieldType<FieldCounter, bigint> = {
   module: 'riak_dt_emcntr',
-  empty: { seen: emptyVector, sums: new Map() },
+  empty: { clock: emptyVector, sums: new Map() },
   value: ({ sums }) => [...sums.values()].reduce((sum, { up, down }) => sum + up - down, 0n),
-  within: (seen, counter) => ({ ...counter, seen }),
+  within: (clock, counter) => ({ ...counter, clock }),
   /** @param operation - an integer. */
-  update({ seen, sums }, operation, { actor, event = 0 }) {
+  update({ clock, sums }, operation, { actor, event = 0 }) {
     const amount = expectInteger(operation)
     const { up, down } = sums.get(actor) ?? { up: 0n, down: 0n }
     const updated =
       amount > 0n ? { event, up: up + amount, down } : { event, up, down: down - amount }
     return {
-      seen: mergeVectors(seen, new Map([[actor, event]])),
+      clock: mergeVectors(clock, new Map([[actor, event]])),
       sums: new Map([...sums, [actor, updated]]),
     }
   },
@@ -83,21 +83,21 @@ export const fieldCounter: FieldType<FieldCounter, bigint> = {
     const sums = new Map<string, FieldSum>()
     for (const [from, other] of [[a, b] as const, [b, a] as const]) {
       for (const [actor, sum] of from.sums) {
-        const survives = other.sums.has(actor) || !hasSeen(other.seen, actor, sum.event)
+        const survives = other.sums.has(actor) || !hasSeen(other.clock, actor, sum.event)
         const isNewer = sum.event >= (sums.get(actor)?.event ?? 0)
         if (survives && isNewer) sums.set(actor, sum)
       }
     }
-    return { seen: mergeVectors(a.seen, b.seen), sums }
+    return { clock: mergeVectors(a.clock, b.clock), sums }
   },
-  toTerm({ seen, sums }) {
+  toTerm({ clock, sums }) {
     const entries = sortedEntries(sums).map(([actor, { event, up, down }]) =>
       tuple(toBytes(actor), tuple(event, up, down)),
     )
-    return tuple(vectorToTerm(seen), entries)
+    return tuple(vectorToTerm(clock), entries)
   },
   fromTerm(term) {
-    const [seen, sums] = expectTuple(term, 2)
+    const [clock, sums] = expectTuple(term, 2)
     const entries = readDictionary(sums).map(([actor, sum]): [string, FieldSum] => {
       const [event, up, down] = expectTuple(sum, 3)
       if (typeof event !== 'number') throw new TermError('expected an event counter')
@@ -106,52 +106,52 @@ export const fieldCounter: FieldType<FieldCounter, bigint> = {
         { event, up: expectInteger(up), down: expectInteger(down) },
       ]
     })
-    return { seen: vectorFromTerm(seen), sums: new Map(entries) }
+    return { clock: vectorFromTerm(clock), sums: new Map(entries) }
   },
 }
 
 /** A flag is enabled while it has at least one dot. */
 export interface Flag {
-  readonly seen: VersionVector
+  readonly clock: VersionVector
   readonly dots: VersionVector
   readonly deferred: Deferred
 }
 
 export const fieldFlag: FieldType<Flag, boolean> = {
   module: 'riak_dt_od_flag',
-  empty: { seen: emptyVector, dots: emptyVector, deferred: nothingDeferred },
+  empty: { clock: emptyVector, dots: emptyVector, deferred: nothingDeferred },
   value: ({ dots }) => dots.size > 0,
-  within: (seen, flag) => ({ ...flag, seen }),
+  within: (clock, flag) => ({ ...flag, clock }),
   /** @param operation - `enable` or `disable`. */
-  update({ seen, dots, deferred }, operation, { actor, event = 0, context }) {
+  update({ clock, dots, deferred }, operation, { actor, event = 0, context }) {
     if (isAtomNamed(operation, 'enable')) {
       const dot = new Map([[actor, event]])
-      return { seen: mergeVectors(seen, dot), dots: mergeVectors(dots, dot), deferred }
+      return { clock: mergeVectors(clock, dot), dots: mergeVectors(dots, dot), deferred }
     }
-    if (context === undefined) return { seen, dots: emptyVector, deferred }
+    if (context === undefined) return { clock, dots: emptyVector, deferred }
     return {
-      seen,
+      clock,
       dots: unseenDots(dots, context),
-      deferred: defer(deferred, seen, context, []),
+      deferred: defer(deferred, clock, context, []),
     }
   },
   merge(a, b) {
-    const seen = mergeVectors(a.seen, b.seen)
-    const merged = { seen, dots: survivingDots(a, b), deferred: nothingDeferred }
+    const clock = mergeVectors(a.clock, b.clock)
+    const merged = { clock, dots: survivingDots(a, b), deferred: nothingDeferred }
     return [...mergeDeferred(a.deferred, b.deferred).values()].reduce<Flag>(
       (flag, { context }) =>
         fieldFlag.update(flag, atom('disable'), { actor: '', micros: 0, context }),
       merged,
     )
   },
-  toTerm({ seen, dots, deferred }) {
+  toTerm({ clock, dots, deferred }) {
     const contexts = sortedEntries(deferred).map(([, { context }]) => vectorToTerm(context))
-    return tuple(vectorToTerm(seen), vectorToTerm(dots), contexts)
+    return tuple(vectorToTerm(clock), vectorToTerm(dots), contexts)
   },
   fromTerm(term) {
-    const [seen, dots, deferred] = expectTuple(term, 3)
+    const [clock, dots, deferred] = expectTuple(term, 3)
     return {
-      seen: vectorFromTerm(seen),
+      clock: vectorFromTerm(clock),
       dots: vectorFromTerm(dots),
       deferred: expectList(deferred).reduce<Deferred>(
         (all, context) => defer(all, emptyVector, vectorFromTerm(context), []),

@@ -67,14 +67,14 @@ export function intersectVectors(a: VersionVector, b: VersionVector): VersionVec
   return common
 }
 
-export function unseenDots(dots: VersionVector, seen: VersionVector): VersionVector {
-  return new Map([...dots].filter(([actor, event]) => !hasSeen(seen, actor, event)))
+export function unseenDots(dots: VersionVector, clock: VersionVector): VersionVector {
+  return new Map([...dots].filter(([actor, event]) => !hasSeen(clock, actor, event)))
 }
 
 /** One replica's view of a set element or flag. */
 export interface Side {
   readonly dots: VersionVector
-  readonly seen: VersionVector
+  readonly clock: VersionVector
 }
 
 /** A dot survives if both sides have it, or if the other side has not seen it and so cannot have removed it. */
@@ -82,7 +82,7 @@ export function survivingDots(a: Side, b: Side): VersionVector {
   const survives =
     (other: Side) =>
     ([actor, event]: readonly [string, number]): boolean =>
-      other.dots.get(actor) === event || !hasSeen(other.seen, actor, event)
+      other.dots.get(actor) === event || !hasSeen(other.clock, actor, event)
   return mergeVectors(
     new Map([...a.dots].filter(survives(b))),
     new Map([...b.dots].filter(survives(a))),
@@ -97,14 +97,14 @@ export type Deferred = ReadonlyMap<
 
 export const nothingDeferred: Deferred = new Map()
 
-/** Defers a removal if `seen` does not cover its context. @param names - empty to remove the entire value. */
+/** Defers a removal if `clock` does not cover its context. @param names - empty to remove the entire value. */
 export function defer(
   deferred: Deferred,
-  seen: VersionVector,
+  clock: VersionVector,
   context: VersionVector,
   names: Iterable<string>,
 ): Deferred {
-  if (vectorDescends(seen, context)) return deferred
+  if (vectorDescends(clock, context)) return deferred
   const id = JSON.stringify(sortedEntries(context))
   return mergeDeferred(deferred, new Map([[id, { context, names: new Set(names) }]]))
 }

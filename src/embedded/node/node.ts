@@ -272,8 +272,8 @@ export class EmbeddedRiakNode {
     const at = toBkey(of, key)
     const steps: DeleteSteps = {
       get: (fsmOptions) => this.get(of, key, fsmOptions),
-      putTombstone: async (seen, fsmOptions) => {
-        const tombstone = { vclock: seen, content: { value: noBytes } }
+      putTombstone: async (readVclock, fsmOptions) => {
+        const tombstone = { vclock: readVclock, content: { value: noBytes } }
         await this.write(at, tombstone, { ...fsmOptions, isDeleted: true })
       },
       reapSoon: (fsmOptions) => {

@@ -159,15 +159,15 @@ export async function* listBuckets(
 ): AsyncGenerator<readonly Uint8Array[], undefined, undefined> {
   settingsFor(deps, { type, bucket: noBytes })
   const deadline = new Deadline(deps.clock, options.timeoutMs ?? listTimeoutMsDefault)
-  const seen = new Set<string>()
+  const visited = new Set<string>()
   const { ring, isUp } = deps.cluster
   for (const [partition, node] of ring.owners.entries()) {
     if (!isUp(node)) continue
     const fresh: Uint8Array[] = []
     for await (const bucket of deps.folds.buckets({ partition, node }, { type })) {
       const id = latin1(bucket)
-      if (seen.has(id)) continue
-      seen.add(id)
+      if (visited.has(id)) continue
+      visited.add(id)
       fresh.push(bucket)
     }
     if (fresh.length > 0) yield fresh

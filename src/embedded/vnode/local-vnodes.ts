@@ -357,10 +357,11 @@ export class LocalVnodes implements VnodeTransport {
   /**
    * Deletes this vnode's replica after handoff, unless it has changed since it was sent.
    *
-   * @param seen - the vector clock that was sent, or undefined if the object was corrupt.
+   * @param expectedVclock - the vector clock that was sent, or undefined if the object was corrupt.
    */
-  async drop(to: VnodeRef, at: Bkey, seen: Vclock | undefined): Promise<void> {
-    if (seen !== undefined) return this.removeUnchanged(to, at, seen, () => true)
+  async drop(to: VnodeRef, at: Bkey, expectedVclock: Vclock | undefined): Promise<void> {
+    if (expectedVclock !== undefined)
+      return this.removeUnchanged(to, at, expectedVclock, () => true)
     const name = bkeyName(at)
     await this.keyQueue.run(name, async () => {
       if (this.isStopped) return
@@ -374,14 +375,19 @@ export class LocalVnodes implements VnodeTransport {
   private async removeUnchanged(
     to: VnodeRef,
     at: Bkey,
-    seen: Vclock,
+    expectedVclock: Vclock,
     canRemove: (stored: RiakObject) => boolean,
   ): Promise<void> {
     const name = bkeyName(at)
     await this.keyQueue.run(name, async () => {
       if (this.isStopped) return
       const [stored] = await this.read([to], at)
-      if (stored === undefined || !canRemove(stored) || !equalVclocks(stored.vclock, seen)) return
+      if (
+        stored === undefined ||
+        !canRemove(stored) ||
+        !equalVclocks(stored.vclock, expectedVclock)
+      )
+        return
       const terms = indexChanges(stored, undefined)
       await this.write(name, objectChanges(to.partition, at, undefined, terms))
       this.watchers.emit(to.partition, at, stored, undefined)

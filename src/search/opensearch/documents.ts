@@ -116,11 +116,11 @@ async function analyse(
   language: string,
   { pause }: DocumentOptions,
 ): Promise<readonly string[]> {
-  const seen = new Set<string>()
+  const visited = new Set<string>()
   const inexact = new Set<string>()
   const addStems = (term: string, spelling = term): void => {
-    if (seen.has(spelling)) return
-    seen.add(spelling)
+    if (visited.has(spelling)) return
+    visited.add(spelling)
     for (const stem of listStems(term, spelling === term ? [] : [spelling], language))
       inexact.add(stemTerm(language, stem))
   }

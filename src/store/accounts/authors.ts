@@ -70,11 +70,11 @@ export function openAuthors(options: AuthorsOptions): Authors {
     value: Role | 'none',
     by: string,
     reopen = true,
-    seen?: string,
+    displayedVersion?: string,
   ) =>
     update(name, (account, writeClock, id) => {
       if (!reopen && readRole(account) === 'none') return account
-      assertRoleSeen(account.name, account, value, seen)
+      assertRoleSeen(account.name, account, value, displayedVersion)
       return {
         ...withGeneration(account, { value: id, clock: writeClock, by }),
         role: writeRetractable(account.role, { ...encodeRole(value), clock: writeClock, by }, id),
@@ -82,7 +82,8 @@ export function openAuthors(options: AuthorsOptions): Authors {
     })
 
   return {
-    add: (input, by, { seen } = {}) => addAccount(options, input, by, seen),
+    add: (input, by, { seen: displayedVersion } = {}) =>
+      addAccount(options, input, by, displayedVersion),
 
     async read(name) {
       const value = await source.readCurrent(name)
@@ -136,11 +137,11 @@ export function openAuthors(options: AuthorsOptions): Authors {
       }
     },
 
-    async setRole(name, role, by, { reopen, seen } = {}) {
+    async setRole(name, role, by, { reopen, seen: displayedVersion } = {}) {
       const issues = new Issues()
       issues.choice('role', role, roles)
       issues.throwIfAny()
-      return assignRole(name, role, by, reopen, seen)
+      return assignRole(name, role, by, reopen, displayedVersion)
     },
 
     close: (name, by) => assignRole(name, 'none', by),
@@ -207,7 +208,7 @@ async function addAccount(
   options: AuthorsOptions,
   input: Parameters<Authors['add']>[0],
   by: string,
-  seen: string | undefined,
+  displayedVersion: string | undefined,
 ): Promise<AuthorView> {
   const { source, passwords, clock, random } = options
   const issues = new Issues()
@@ -226,7 +227,7 @@ async function addAccount(
   const id = freshId(clock, random)
   const stored = await source.create(name, (existing, writeClock) => {
     if (existing !== undefined && readRole(existing) !== 'none') return undefined
-    assertRoleSeen(name, existing, role, seen)
+    assertRoleSeen(name, existing, role, displayedVersion)
     const register = <T>(value: T): Register<T> => ({ value, clock: writeClock, by })
     const empty = register('')
     const account: AuthorValue = {

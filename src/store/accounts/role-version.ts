@@ -1,5 +1,5 @@
 /**
- * The version of a role that a form displayed. It extends that of `buckets/seen.ts`, so that a server can tell when
+ * The version of a role that a form displayed. It extends that of `buckets/displayed-version.ts`, so that a server can tell when
  * its replica is older than the form.
  *
  *     <hashes of the role's writes>.<hash of the username>-<rank>-<clock in base 36>
@@ -11,7 +11,7 @@ import {
   reversesUnseen,
   toRegistersVersion,
   toVersion,
-} from '../../../buckets/seen.ts'
+} from '../../../buckets/displayed-version.ts'
 import { UnseenRetractionError } from '../../common/errors.ts'
 
 const ranks = { none: 0, contributor: 1, author: 2, editor: 3, admin: 4 } as const
@@ -27,9 +27,10 @@ function losesToDisplayed(
   name: string,
   stored: AuthorValue | undefined,
   role: Role | 'none',
-  seen = '',
+  displayedVersion = '',
 ): boolean {
-  const [, rank, clock] = new RegExp(`${toVersion([name])}-(\\d)-(\\w+)`).exec(seen) ?? []
+  const [, rank, clock] =
+    new RegExp(`${toVersion([name])}-(\\d)-(\\w+)`).exec(displayedVersion) ?? []
   if (clock === undefined) return false
   if (stored === undefined) return true
   return stored.role.clock < Number.parseInt(clock, 36) && Number(rank) < ranks[role]
@@ -40,10 +41,13 @@ export function assertRoleSeen(
   name: string,
   stored: AuthorValue | undefined,
   role: Role | 'none',
-  seen: string | undefined,
+  displayedVersion: string | undefined,
 ): void {
   const isLower = (write: AuthorValue['role']): boolean =>
     stored !== undefined && ranks[readRole({ ...stored, role: write })] < ranks[role]
-  if (reversesUnseen(stored?.role, seen, isLower) || losesToDisplayed(name, stored, role, seen))
+  if (
+    reversesUnseen(stored?.role, displayedVersion, isLower) ||
+    losesToDisplayed(name, stored, role, displayedVersion)
+  )
     throw new UnseenRetractionError(['role'])
 }

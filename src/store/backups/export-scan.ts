@@ -197,13 +197,13 @@ export class ExportScan {
     scan: Peekable<FetchedObject<CommentValue>>,
     { addresses }: Request,
   ): AsyncGenerator<ExportScanStep> {
-    const seen = new Set<string>()
+    const visitedKeys = new Set<string>()
     const parentKeys = new Set<string>()
     const trim = (value: CommentValue): CommentValue =>
       addresses ? withoutVisitor(value) : withoutAddresses(value)
     const exportComment = (fetched: FetchedObject<CommentValue>): Generator<ExportScanStep> => {
       const { key, found } = fetched
-      seen.add(key)
+      visitedKeys.add(key)
       const value = found?.value && trim(found.value)
       if (value && value.parent !== null) parentKeys.add(`${postId}/${value.parent}`)
       const trimmed = found && value ? { key, found: { ...found, value } } : fetched
@@ -212,7 +212,7 @@ export class ExportScan {
     for await (const comment of takeForPost(scan, postId)) yield* exportComment(comment)
     // The scan may have seen a reply but missed a parent written during the export.
     for (const key of parentKeys) {
-      if (seen.has(key)) continue
+      if (visitedKeys.has(key)) continue
       const fetched = await this.#fetch(commentBucket, key)
       // An imported reply's parent may never have existed in the source.
       if (fetched.found?.value !== undefined) yield* exportComment(fetched)

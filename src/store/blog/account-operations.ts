@@ -2,7 +2,7 @@
 
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
 import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
-import type { SeenVersion, WriteTuning } from './tuning.ts'
+import type { DisplayedVersion, WriteTuning } from './tuning.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
 
@@ -102,7 +102,7 @@ export interface Authors {
       readonly password?: string
     } & Partial<AuthorProfile>,
     by: string,
-    options?: SeenVersion,
+    options?: DisplayedVersion,
   ): Promise<AuthorView>
   /** Also returns closed accounts. */
   read(name: string): Promise<AuthorView | undefined>
@@ -143,7 +143,7 @@ export interface Authors {
     name: string,
     role: Role,
     by: string,
-    options?: SeenVersion & { readonly reopen?: boolean },
+    options?: DisplayedVersion & { readonly reopen?: boolean },
   ): Promise<AuthorView | undefined>
   close(name: string, by: string): Promise<AuthorView | undefined>
 }

@@ -51,7 +51,7 @@ import type { OtherSites, Views, ChangeWatcher, LocalState } from './site-operat
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
 import type { Collaboration } from './collaboration-operations.ts'
 import type { WorkingCopies } from './working-copy-operations.ts'
-import type { SeenVersion, AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
+import type { DisplayedVersion, AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 import type { JobRunner } from '../../common/job-runner.ts'
 
 export type * from './account-operations.ts'
@@ -339,7 +339,7 @@ export const emptySettings: SiteSettings = {
   kinds: [],
 }
 
-export interface SettingsOptions extends WriteTuning, SeenVersion {
+export interface SettingsOptions extends WriteTuning, DisplayedVersion {
   /** The values were inferred by an import, and do not overwrite fields that are already set. */
   readonly isGuess?: boolean
   /** The `commentOrigins` that the user edited. If set, only the differences are saved. */

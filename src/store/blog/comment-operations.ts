@@ -10,7 +10,7 @@ import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { ModeratorNotificationState } from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
-import type { ReadTuning, SeenVersion, WriteTuning } from './tuning.ts'
+import type { ReadTuning, DisplayedVersion, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 import type { LeasedJob } from '../../common/lease-keeper.ts'
 
@@ -32,7 +32,7 @@ export interface CommentView {
   readonly updatedAt: string
   /** Written by a signed-in user. */
   readonly byAccount?: true
-  /** @internal With `returnsSeen`. See `QueuedComment.seen`. */
+  /** @internal With `returnsToken`. See `QueuedComment.seen`. */
   readonly seen?: string
 }
 
@@ -89,7 +89,7 @@ export interface Comments {
        */
       readonly isFormKey?: boolean
       /** @internal Adds `seen` to the result. */
-      readonly returnsSeen?: boolean
+      readonly returnsToken?: boolean
       /** Skips reading the post, because a signed form proves that it exists. */
       readonly postIsKnown?: boolean
       /**
@@ -266,7 +266,7 @@ export interface CommentSelection {
   /** Unless one of these `seen` tokens is current, the decision can only make the comment less public. */
   readonly ifMatch?: readonly string[]
   /** @internal Adds `seen` to the result. */
-  readonly returnsSeen?: boolean
+  readonly returnsToken?: boolean
 }
 
 /**
@@ -402,7 +402,7 @@ export interface ReplyNotifications {
     choice: ReaderChoice,
     postId: string | undefined,
     /** @internal */
-    options?: SeenVersion,
+    options?: DisplayedVersion,
   ): Promise<ReaderChoices>
   /** Reads the notification progress of the moderator with this email address. */
   newsOf(email: string): Promise<ModeratorNotificationState>

@@ -2,7 +2,7 @@
 
 import type { Ranking } from '../../../buckets/views/bucket.ts'
 import type { Journals, AtomicFile } from '../../common/ports.ts'
-import type { SeenVersion } from './tuning.ts'
+import type { DisplayedVersion } from './tuning.ts'
 
 export interface OtherSite {
   /** Its bucket, as in RINGPOST_SITE. */
@@ -26,7 +26,12 @@ export interface OtherSites {
    * @param firstUrl - the primary site's URL, which no other site may use.
    * @throws InvalidInputError naming `name` or `url`.
    */
-  add(site: OtherSite, by: string, firstUrl?: string, options?: SeenVersion): Promise<OtherSite>
+  add(
+    site: OtherSite,
+    by: string,
+    firstUrl?: string,
+    options?: DisplayedVersion,
+  ): Promise<OtherSite>
   /** Unregisters a site without deleting its data. @returns false if it is not registered. */
   remove(name: string, by: string): Promise<boolean>
 }

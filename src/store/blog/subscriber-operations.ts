@@ -19,7 +19,7 @@ import type { Pace } from '../../common/background-pace.ts'
 import type { BoundedCount, LeasedJob } from './comment-operations.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
-import type { SeenVersion } from './tuning.ts'
+import type { DisplayedVersion } from './tuning.ts'
 
 export type {
   Announcement,
@@ -96,7 +96,7 @@ export interface Subscribers {
     subscription: Subscription,
     by: string,
     /** @internal */
-    options?: SeenVersion,
+    options?: DisplayedVersion,
   ): Promise<Subscriber | undefined>
   /**
    * Imports a subscriber. A choice made on this blog wins; between two imports, the one that sends less email wins.
@@ -140,7 +140,7 @@ export interface Subscribers {
   restore(
     reader?: string,
     /** @internal */
-    displayed?: SeenVersion & { readonly frequency?: Frequency },
+    displayed?: DisplayedVersion & { readonly frequency?: Frequency },
   ): Promise<number>
   /**
    * Queues a post for the active subscribers who missed it. Call `Newsletter.renew` first.
@@ -207,7 +207,7 @@ export interface Newsletter {
   }): Promise<void>
   /** Restarts the five days in which an announced post is delivered. */
   renew(id: string): Promise<void>
-  setEnabled(isOn: boolean, by: string, options?: SeenVersion): Promise<void>
+  setEnabled(isOn: boolean, by: string, options?: DisplayedVersion): Promise<void>
   /** Whether a published post has yet to be announced. */
   hasNews(): Promise<boolean>
   /** Decides, once for each newly published post, whether to email it. */

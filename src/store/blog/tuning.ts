@@ -22,7 +22,7 @@ export interface WriteTuning {
   readonly pw?: Quorum
 }
 
-export interface SeenVersion {
+export interface DisplayedVersion {
   /**
    * The version that the user's form displayed. A write that would reverse a later retraction throws
    * `InvalidInputError` and stores nothing.

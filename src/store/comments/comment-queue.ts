@@ -24,7 +24,7 @@ import {
 } from '../objects/index-pagination.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { toCommentView, type CommentSource } from './comment-source.ts'
-import { seenToken } from './seen-token.ts'
+import { toModerationToken } from './moderation-token.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 
 export interface QueueOptions extends StoreCore {
@@ -95,7 +95,7 @@ export function toQueuedComment(value: CommentValue, post: QueuedPost | undefine
   const otherBodies = listOtherBodies(value)
   return {
     ...toCommentView(value),
-    seen: seenToken(value),
+    seen: toModerationToken(value),
     ...(otherBodies.length > 0 && { otherBodies }),
     decision: {
       status: moderation.status,

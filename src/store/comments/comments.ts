@@ -52,7 +52,7 @@ import { toCommentView, type CommentSource, type WrittenComment } from './commen
 import { commentCursor, wasRemovedFromThread } from './comment-threads.ts'
 import { contentId, findDuplicates, isSameSubmission } from './duplicates.ts'
 import { withSeenRetractions } from './seen-retractions.ts'
-import { isStaleDecision, reversesUnseenDecision, seenToken } from './seen-token.ts'
+import { isStaleDecision, reversesUnseenDecision, toModerationToken } from './moderation-token.ts'
 import type { SpamCounter } from './spam-counter.ts'
 
 export interface CommentsOptions extends StoreCore {
@@ -207,7 +207,7 @@ export function openComments(options: CommentsOptions): Comments {
             return {
               id,
               outcome: 'done',
-              ...(isUndoable && isOwn && { seen: seenToken(stored.value) }),
+              ...(isUndoable && isOwn && { seen: toModerationToken(stored.value) }),
             } as const
           } catch (error) {
             logStoreError(log, 'warn', 'failed to store a moderation decision', error, { id })
@@ -243,16 +243,19 @@ export function openComments(options: CommentsOptions): Comments {
 
 function withSeen(
   value: CommentValue,
-  { returnsSeen }: Pick<AddOptions, 'returnsSeen'>,
+  { returnsToken }: Pick<AddOptions, 'returnsToken'>,
 ): CommentView {
-  return { ...toCommentView(value), ...(returnsSeen === true && { seen: seenToken(value) }) }
+  return {
+    ...toCommentView(value),
+    ...(returnsToken === true && { seen: toModerationToken(value) }),
+  }
 }
 
 /** Leaves the comment as it is if its text or status is not what the moderator saw. */
 function decideAs(
   status: CommentStatus,
   by: string,
-  { seen, was, ifMatch }: Omit<CommentSelection, 'id'>,
+  { seen: token, was, ifMatch }: Omit<CommentSelection, 'id'>,
   { cluster, random }: StoreCore,
 ): (value: CommentValue, nowMs: number) => CommentValue {
   const nonce = random.uint32().toString(36)
@@ -260,7 +263,7 @@ function decideAs(
     if (ifMatch !== undefined && reversesUnseenDecision(value, status, ifMatch)) return value
     const mayBeOld = cluster.policy().reads !== 'any'
     const found = effectiveStatus(value)
-    const isStale = seen !== undefined && isStaleDecision(value, status, seen)
+    const isStale = token !== undefined && isStaleDecision(value, status, token)
     const isDecided = was !== undefined && was !== found && found !== status
     return isStale || isDecided ? value : decide(value, status, by, { nowMs, mayBeOld, nonce })
   }
@@ -383,13 +386,13 @@ function decide(
 /** The commenter's own edit. Without a result of the spam check the new text waits for a moderator. */
 function decideEdit(
   value: CommentValue,
-  { body, seen }: Parameters<Comments['edit']>[1],
+  { body, seen: displayedVersion }: Parameters<Comments['edit']>[1],
   checked: SpamCheckOutcome | undefined,
   nowMs: number,
 ): CommentValue {
   if (value.text.body === body) return value
   const text: CommentText = { ...value.text, body, clock: clockAfter(value, nowMs) }
-  const edited = withCheck(editText(value, text, seen), checked?.check)
+  const edited = withCheck(editText(value, text, displayedVersion), checked?.check)
   const status = checked?.verdict ?? 'pending'
   if (status === 'pending' || (status === 'approved' && !mayAutoApprove(value))) return edited
   const decided = moderate(edited, {

@@ -11,7 +11,11 @@ import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
+import {
+  listUnreadWrites,
+  reversesUnseen,
+  toReversibleVersion,
+} from '../../../buckets/displayed-version.ts'
 import {
   byErasure,
   readerObjectKey,
@@ -169,17 +173,17 @@ export function openReplyNotifications(
       await change(reader, () => ({ schema: 1, askedMs: clock.nowMs() }))
     },
 
-    async choose(reader, choice, postId, { seen } = {}) {
+    async choose(reader, choice, postId, { seen: displayedVersion } = {}) {
       const choices = await change(reader, (stored, now) => {
         const nonce = random.uint32().toString(36)
         const postChoice = stored.posts?.find(({ id }) => id === postId)
         const wants = choice === 'mail'
         const hasUnseenOptOut =
-          reversesUnseen(stored.wants, seen, (write) => !write.value) ||
-          reversesUnseen(postChoice, seen, (write) => !write.wants)
+          reversesUnseen(stored.wants, displayedVersion, (write) => !write.value) ||
+          reversesUnseen(postChoice, displayedVersion, (write) => !write.wants)
         if (wants && hasUnseenOptOut) throw new UnseenRetractionError(['choice'])
         const unread = (name: string, register: { readonly clock: number } | undefined) =>
-          listUnreadWrites(name, register, seen, clock.nowMs())
+          listUnreadWrites(name, register, displayedVersion, clock.nowMs())
         const appliesToPost = choice !== 'none' && postId !== undefined
         return {
           schema: 1,

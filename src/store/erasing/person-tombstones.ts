@@ -25,7 +25,8 @@ export async function writeTombstones(
 ): Promise<number> {
   const optOut = { clock: atMs, by: byErasure }
   // Attempts that have seen different opt-outs need different ids, or reversing one attempt would reverse what the other replaced.
-  const nonce = (seen: object | undefined): string => hashId([id, seen ?? null]).slice(0, 12)
+  const nonce = (previous: object | undefined): string =>
+    hashId([id, previous ?? null]).slice(0, 12)
   let written = 0
   for (const identity of identities) {
     written += await replace(core, subscribers, subscriberObjectKey(identity), (known) => {

@@ -174,8 +174,8 @@ function tombstonePost({ objects, queue, clock }: PostEraserOptions, id: string)
     if (found?.value?.erased !== undefined && isAlreadyStored(postBucket, found.value, found))
       return
     const heads = found?.value?.heads ?? []
-    const seen = heads.map((head) => head.clock)
-    const erasedClock = found?.value?.erased ?? nextClock(clock.nowMs(), seen)
+    const knownClocks = heads.map((head) => head.clock)
+    const erasedClock = found?.value?.erased ?? nextClock(clock.nowMs(), knownClocks)
     // Unreadable siblings would be copied to quarantine before they are replaced.
     const before = found && { ...found, unreadable: [] }
     await objects.putUnion(postBucket, id, erasedPost(id, erasedClock), before)
@@ -243,8 +243,8 @@ function tombstoneComment(core: StoreCore, key: string): Promise<boolean> {
       postId: postOfKey(key),
       createdAtMs: value?.createdAtMs ?? 0,
     }
-    const seen = value === undefined ? [] : [commentClock(value), value.report?.clock ?? 0]
-    const next = erasedComment(identity, value?.erased ?? nextClock(clock.nowMs(), seen))
+    const knownClocks = value === undefined ? [] : [commentClock(value), value.report?.clock ?? 0]
+    const next = erasedComment(identity, value?.erased ?? nextClock(clock.nowMs(), knownClocks))
     if (found !== undefined && isAlreadyStored(commentBucket, next, found)) return false
     // Unreadable siblings would be copied to quarantine before they are replaced.
     await objects.putUnion(commentBucket, key, next, found && { ...found, unreadable: [] })

@@ -74,10 +74,10 @@ export function openMedia(options: StoreCore): StoredMedia {
     return isDeletedFile(value) ? undefined : value
   }
 
-  /** Replaces only the deletions in `seen`. */
-  const writeDeleted = (seen: MediaValue | undefined, value: boolean, by: string) =>
+  /** Replaces only the deletions in `previous`. */
+  const writeDeleted = (previous: MediaValue | undefined, value: boolean, by: string) =>
     writeRetractable(
-      seen?.deleted,
+      previous?.deleted,
       { value, clock: clock.nowMs(), by },
       random.uint32().toString(36),
     )
@@ -113,17 +113,17 @@ export function openMedia(options: StoreCore): StoredMedia {
     },
 
     async remove(fileId, by) {
-      const seen = await readManifest(fileId, 'edit')
-      if (seen === undefined) {
+      const previous = await readManifest(fileId, 'edit')
+      if (previous === undefined) {
         cluster.assertAbsenceIsFinal('media', fileId)
         return undefined
       }
       // Written even if the file looks deleted: it may have been restored on an unreachable replica.
-      await objects.mergeInto(mediaBucket, seen.hash, {
-        ...seen,
-        deleted: writeDeleted(seen, true, by),
+      await objects.mergeInto(mediaBucket, previous.hash, {
+        ...previous,
+        deleted: writeDeleted(previous, true, by),
       })
-      return toMediaFile(seen)
+      return toMediaFile(previous)
     },
 
     usage: (fileId, cursor) => findUsage(options, fileId, cursor),

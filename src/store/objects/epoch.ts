@@ -16,15 +16,15 @@ export function readEpoch(objects: Objects): Promise<number> {
 /**
  * Raises one watermark above both, even if this clock is behind.
  *
- * @param seen - an epoch that the store may have lost.
+ * @param knownEpoch - an epoch that the store may have lost.
  * @returns the new epoch. @throws StoreError
  */
 export async function startEpoch(
   { objects, clock }: Pick<StoreCore, 'objects' | 'clock'>,
   key: typeof restoredAtKey | typeof cacheResetKey,
-  seen = 0,
+  knownEpoch = 0,
 ): Promise<number> {
-  const epoch = nextClock(clock.nowMs(), [await readEpoch(objects), seen])
+  const epoch = nextClock(clock.nowMs(), [await readEpoch(objects), knownEpoch])
   await new Watermark(objects, key).raise(epoch)
   return epoch
 }

@@ -107,8 +107,12 @@ export class Lease implements LeasedJob {
     return this.#serialise(async () => {
       const lookup = await this.#objects.lookUp(catalogs, this.#key, 'latest')
       if (lookup.status !== 'found' || !lookup.isConfirmed) return false
-      const seen = this.#observe(lookup.object)
-      return this.#isValid(seen) && seen.entry?.holder === this.#holder && seen.competing.size === 0
+      const snapshot = this.#observe(lookup.object)
+      return (
+        this.#isValid(snapshot) &&
+        snapshot.entry?.holder === this.#holder &&
+        snapshot.competing.size === 0
+      )
     })
   }
 
@@ -125,48 +129,50 @@ export class Lease implements LeasedJob {
 
   async #tryAcquire(): Promise<'acquired' | 'collided' | 'unavailable'> {
     const untilMs = this.#clock.monotonicMs() + leaseValidityMs(this.#takeoverMs)
-    let seen = await this.#read('edit')
+    let snapshot = await this.#read('edit')
     // Other claims do not stop a renewal in time: their servers see this one's claim, and withdraw.
-    if (this.#isValid(seen)) seen = await this.#putEntry(seen)
-    if (!this.#isValid(seen)) {
-      if (seen.competing.size > 0) {
-        await this.#withdraw(seen).catch(ignoreStoreError)
+    if (this.#isValid(snapshot)) snapshot = await this.#putEntry(snapshot)
+    if (!this.#isValid(snapshot)) {
+      if (snapshot.competing.size > 0) {
+        await this.#withdraw(snapshot).catch(ignoreStoreError)
         return 'unavailable'
       }
-      if (!(await this.#compete(seen, untilMs))) return 'collided'
+      if (!(await this.#compete(snapshot, untilMs))) return 'collided'
     }
     this.#validUntilMs = untilMs
     return 'acquired'
   }
 
-  #isValid(seen: Snapshot): boolean {
-    return this.#clock.monotonicMs() < this.#validUntilMs && !isHeldByOther(seen)
+  #isValid(snapshot: Snapshot): boolean {
+    return this.#clock.monotonicMs() < this.#validUntilMs && !isHeldByOther(snapshot)
   }
 
   /** Claims a lease that appears to be free. @returns whether this server won it. */
   async #compete(free: Snapshot, untilMs: number): Promise<boolean> {
-    let seen = free
+    let snapshot = free
     let hasWon = false
     try {
-      seen = await this.#put(seen, this.#nextClaim(seen), undefined, { prefersPrimaries: true })
-      if (seen.competing.size === 0) seen = await this.#read('claim')
-      if (seen.competing.size > 0) return false
-      seen = await this.#putEntry(seen)
+      snapshot = await this.#put(snapshot, this.#nextClaim(snapshot), undefined, {
+        prefersPrimaries: true,
+      })
+      if (snapshot.competing.size === 0) snapshot = await this.#read('claim')
+      if (snapshot.competing.size > 0) return false
+      snapshot = await this.#putEntry(snapshot)
       // If the requests stalled for long enough, another server may have taken over from the claim.
-      const mayBeTakenOver = this.#clock.monotonicMs() >= untilMs && seen.competing.size > 0
-      hasWon = seen.entry?.holder === this.#holder && !mayBeTakenOver
+      const mayBeTakenOver = this.#clock.monotonicMs() >= untilMs && snapshot.competing.size > 0
+      hasWon = snapshot.entry?.holder === this.#holder && !mayBeTakenOver
       return hasWon
     } finally {
       // A put that failed may still be stored. A claim that cannot be withdrawn expires.
-      if (!hasWon) await this.#withdraw(seen).catch(ignoreStoreError)
+      if (!hasWon) await this.#withdraw(snapshot).catch(ignoreStoreError)
     }
   }
 
   /** Ends this server's claim and its lease entry, unless they are known to have ended. */
-  async #withdraw(seen: Snapshot): Promise<void> {
+  async #withdraw(snapshot: Snapshot): Promise<void> {
     this.#validUntilMs = -Infinity
     const holder = this.#holder
-    const { entry, claims } = seen
+    const { entry, claims } = snapshot
     const ownClaim = claims.find((claim) => claim.holder === holder)
     const hasClaim = this.#mayHaveClaim || (ownClaim?.expiresAtMs ?? 0) > 0
     const hasEntry =
@@ -176,8 +182,8 @@ export class Lease implements LeasedJob {
     // The clock advances by only one, so that a late release does not replace the next holder's entry.
     const released = { holder, expiresAtMs: 0, clock: nextClock(this.#entryClock, []) }
     await this.#put(
-      seen,
-      { ...this.#nextClaim(seen), expiresAtMs: 0 },
+      snapshot,
+      { ...this.#nextClaim(snapshot), expiresAtMs: 0 },
       hasEntry ? released : undefined,
     )
     this.#mayHaveClaim = false
@@ -193,10 +199,10 @@ export class Lease implements LeasedJob {
     }
   }
 
-  #putEntry(seen: Snapshot): Promise<Snapshot> {
-    const record = this.#nextClaim(seen)
+  #putEntry(snapshot: Snapshot): Promise<Snapshot> {
+    const record = this.#nextClaim(snapshot)
     this.#entryClock = record.clock
-    return this.#put(seen, record, record)
+    return this.#put(snapshot, record, record)
   }
 
   /** Also ends the claims of crashed servers, so that nobody has to wait for them again. */

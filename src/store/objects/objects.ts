@@ -157,17 +157,17 @@ export class Objects {
       return { status: 'found', object: known.found, isConfirmed: false }
     const readAtMs = this.#clock.monotonicMs()
     const isPage = purpose === 'page'
-    const seen = isPage && known ? { context: known.found.context, siblings: [] } : undefined
+    const cached = isPage && known ? { context: known.found.context, siblings: [] } : undefined
     const lookup = await this.#replicas.read(this.at(bucket.type, key), {
       purpose: isPage && this.#cluster.policy().reads !== 'any' ? 'unsettledPage' : purpose,
       tuning,
-      known: seen,
+      known: cached,
       provesAbsence,
     })
     if (lookup.status !== 'found') return lookup
     const fetched = lookup.object
     if (known) {
-      const isUnchanged = fetched === seen || isParsedFrom(known, fetched)
+      const isUnchanged = fetched === cached || isParsedFrom(known, fetched)
       known.readAtMs = isUnchanged ? readAtMs : -Infinity
       if (isUnchanged) return { ...lookup, object: known.found }
     }

@@ -165,15 +165,15 @@ async function findOriginalSave(
 /**
  * Saves that are not among the given revisions or their ancestors, newest first, without merges made by servers.
  *
- * @param seen - revisions that the author knows.
+ * @param knownRevisions - revisions that the author knows.
  */
 export async function listIncomingSaves(
   history: History,
   value: PostValue,
-  seen: readonly string[],
+  knownRevisions: readonly string[],
 ): Promise<readonly IncomingSave[]> {
   const graph = buildRevisionGraph(value, new Map())
-  const known = collectAncestors(graph, seen)
+  const known = collectAncestors(graph, knownRevisions)
   const others = [...graph.known.values()].filter(({ id }) => !known.has(id)).sort(newestFirst)
   // Twice as many, because every other one may be a merge.
   const read = await mapConcurrent(

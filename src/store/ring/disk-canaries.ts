@@ -37,7 +37,7 @@ const reportMsMax = 604_800_000
 
 export interface DiskCanariesOptions extends Omit<StoreCore, 'random' | 'objects' | 'queue'> {
   /** The highest value observed for each canary on its first primary. */
-  readonly seen: Watermarks
+  readonly watermarks: Watermarks
   /** Each data centre has separate canaries, since remote ones reveal nothing about local disks. */
   readonly centre: string | undefined
 }
@@ -81,12 +81,12 @@ export class DiskCanaries {
 
   /** Checks the canaries at most once a minute, ignoring unreachable ones. @throws StoreError */
   async check(): Promise<void> {
-    const { clock, seen } = this.#options
+    const { clock, watermarks } = this.#options
     const now = clock.monotonicMs()
     if (now - this.#checkedMs < checkIntervalMs) return
     this.#checkedMs = now
     // Read the watermarks first, because another server may raise them while the canaries are being read.
-    const highest = await seen.read()
+    const highest = await watermarks.read()
     const highestSeen = ({ name }: Canary): number => highest.get(name) ?? 0
     const read = await mapConcurrent(names, limits.storeConcurrency, (name) => this.#read(name))
     const canaries = read.filter((canary) => canary !== undefined)
@@ -97,7 +97,7 @@ export class DiskCanaries {
 
     const higher = canaries.filter((canary) => canary.number > highestSeen(canary))
     if (higher.length > 0)
-      await seen.raise(new Map(higher.map(({ name, number }) => [name, number])))
+      await watermarks.raise(new Map(higher.map(({ name, number }) => [name, number])))
     const due = canaries.filter((canary) => {
       // A future timestamp must not freeze the canary.
       const isOld = Math.abs(canary.ageMs) >= incrementIntervalMs

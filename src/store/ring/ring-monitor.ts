@@ -383,7 +383,7 @@ export function openRing(
   })
   const disks = new DiskCanaries({
     ...core,
-    seen: new Watermarks(objects, centres.localKey('ring/disks')),
+    watermarks: new Watermarks(objects, centres.localKey('ring/disks')),
     centre,
   })
   const ring = isSingleNode

@@ -13,20 +13,20 @@ import { InvalidInputError } from '../../common/errors.ts'
 const entriesMax = 200
 
 /**
- * @param seen - the list that the user edited. Only the differences from it are written, so an outdated form does not
+ * @param displayedOrigins - the list that the user edited. Only the differences from it are written, so an outdated form does not
  *   restore a removed origin. Without it, every known origin is written, because another replica may disagree.
  * @throws InvalidInputError
  */
 export function planOriginWrites(
   wanted: readonly string[],
-  seen: readonly string[] | undefined,
+  displayedOrigins: readonly string[] | undefined,
   stored: StoredOrigins | undefined,
   { nowMs, by, nonce }: { readonly nowMs: number; readonly by: string; readonly nonce: string },
 ): readonly StoredOrigin[] {
   const entries = stored?.entries ?? []
   const known = entries.map(({ origin }) => origin)
-  const changed = [...new Set([...wanted, ...(seen ?? known)])].filter(
-    (origin) => seen?.includes(origin) !== wanted.includes(origin),
+  const changed = [...new Set([...wanted, ...(displayedOrigins ?? known)])].filter(
+    (origin) => displayedOrigins?.includes(origin) !== wanted.includes(origin),
   )
   if (new Set([...known, ...changed]).size > Math.max(entriesMax, known.length)) {
     const message = `a site can use at most ${entriesMax} different origins, including removed ones`

@@ -17,9 +17,9 @@ import { Objects } from '../objects/objects.ts'
 import {
   findLostWrite,
   isStored,
-  seenWritesSchema,
-  type SeenSave,
-  type SeenWrites,
+  knownWritesSchema,
+  type KnownSave,
+  type KnownWrites,
 } from './lost-writes.ts'
 import type { StoredSite } from './sites.ts'
 
@@ -30,7 +30,7 @@ const savesMax = 8
  * Drops the save that was followed soonest by another, if there are too many. The best evidence of a restore is the
  * last save before it, which is followed by the downtime.
  */
-function limitSaves(saves: readonly SeenSave[]): readonly SeenSave[] {
+function limitSaves(saves: readonly KnownSave[]): readonly KnownSave[] {
   if (saves.length <= savesMax) return saves
   const gaps = saves.map(({ atMs }, index) => (saves[index + 1]?.atMs ?? Infinity) - atMs)
   return saves.toSpliced(gaps.lastIndexOf(Math.min(...gaps)), 1)
@@ -48,15 +48,15 @@ export function openLocalState(options: LocalStateOptions): LocalState {
   const serially = limitConcurrency(1)
   let stateFile: AtomicFile | undefined
   let savedText = ''
-  let saves: readonly SeenSave[] = []
+  let saves: readonly KnownSave[] = []
   let resetAtMs: number | undefined
 
-  const snapshot = (): SeenWrites => ({ settings: settings.lastSeen(), saves, resetAtMs })
+  const snapshot = (): KnownWrites => ({ settings: settings.lastSeen(), saves, resetAtMs })
 
-  async function read(file: AtomicFile): Promise<SeenWrites | undefined> {
+  async function read(file: AtomicFile): Promise<KnownWrites | undefined> {
     try {
       const bytes = await file.read()
-      return bytes && seenWritesSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
+      return bytes && knownWritesSchema.parse(JSON.parse(Buffer.from(bytes).toString()))
     } catch (error) {
       log.write('warn', 'the state file is unreadable and is ignored', { error: String(error) })
       return undefined
@@ -102,14 +102,14 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     options.events.emit({ kind: 'many' })
   }
 
-  function forget(stored: readonly SeenSave[]): void {
+  function forget(stored: readonly KnownSave[]): void {
     saves = saves.filter((each) => !stored.includes(each))
   }
 
   /** Keeps the latest save. Unlike a missing save, a stored one is conclusive while nodes are down. */
   async function forgetStoredSaves(): Promise<void> {
-    for (const seen of saves.slice(0, -1)) {
-      if (await isStored(options, seen).catch(ignoreStoreError)) forget([seen])
+    for (const knownSave of saves.slice(0, -1)) {
+      if (await isStored(options, knownSave).catch(ignoreStoreError)) forget([knownSave])
     }
   }
 
@@ -118,10 +118,10 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     resetAtMs ??= storedAtMs
     if (storedAtMs > resetAtMs) discardCaches(storedAtMs)
     if (!options.cluster.isSettled()) return forgetStoredSaves()
-    const seen = snapshot()
-    const lostWrite = await findLostWrite(options, seen)
+    const knownWrites = snapshot()
+    const lostWrite = await findLostWrite(options, knownWrites)
     if (lostWrite === undefined) {
-      forget(seen.saves.slice(0, -1))
+      forget(knownWrites.saves.slice(0, -1))
       return
     }
     log.write('warn', 'the store seems to be restored from a backup: resetting caches and search', {
@@ -160,9 +160,9 @@ export function openLocalState(options: LocalStateOptions): LocalState {
       return names
     },
     async diagnose(file) {
-      const [seen, storedAtMs] = await Promise.all([read(file), resetMark.read()])
-      const isInUse = seen !== undefined && storedAtMs <= (seen.resetAtMs ?? 0)
-      const lostWrite = isInUse ? await findLostWrite(options, seen) : undefined
+      const [knownWrites, storedAtMs] = await Promise.all([read(file), resetMark.read()])
+      const isInUse = knownWrites !== undefined && storedAtMs <= (knownWrites.resetAtMs ?? 0)
+      const lostWrite = isInUse ? await findLostWrite(options, knownWrites) : undefined
       return { resetAtMs: storedAtMs, ...(lostWrite === undefined ? {} : { lostWrite }) }
     },
   }

@@ -9,22 +9,22 @@ import type { ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { settingsKey } from './sites.ts'
 
-export interface SeenSave {
+export interface KnownSave {
   readonly id: string
   /** The ids of the heads, joined by dots. */
   readonly revision: string
   readonly atMs: number
 }
 
-export interface SeenWrites {
+export interface KnownWrites {
   readonly settings: SiteValue
   /** Recent saves, oldest first. */
-  readonly saves: readonly SeenSave[]
+  readonly saves: readonly KnownSave[]
   /** Time of the last cache reset in epoch ms, or 0 if there was none. Absent until it is read. */
   readonly resetAtMs?: number | undefined
 }
 
-export const seenWritesSchema: z.ZodType<SeenWrites> = z.object({
+export const knownWritesSchema: z.ZodType<KnownWrites> = z.object({
   settings: siteSchema,
   saves: z
     .array(z.object({ id: z.string().min(1), revision: z.string(), atMs: z.number() }))
@@ -38,24 +38,24 @@ export const seenWritesSchema: z.ZodType<SeenWrites> = z.object({
  */
 export async function findLostWrite(
   core: StoreCore,
-  seen: SeenWrites,
+  knownWrites: KnownWrites,
 ): Promise<string | undefined> {
-  const suspect = await findMissing(core, seen)
+  const suspect = await findMissing(core, knownWrites)
   if (suspect === undefined) return undefined
   await core.cluster.assertSettled(suspect)
-  return findMissing(core, seen, { r: 'all' })
+  return findMissing(core, knownWrites, { r: 'all' })
 }
 
 async function findMissing(
   core: StoreCore,
-  seen: SeenWrites,
+  knownWrites: KnownWrites,
   tuning?: ReadTuning,
 ): Promise<string | undefined> {
   const stored = listClocks((await core.objects.read(sites, settingsKey, 'merge', tuning))?.value)
-  for (const [name, clock] of listClocks(seen.settings)) {
+  for (const [name, clock] of listClocks(knownWrites.settings)) {
     if (clock > (stored.get(name) ?? 0)) return `a change of ${name}`
   }
-  for (const save of seen.saves) {
+  for (const save of knownWrites.saves) {
     if (!(await isStored(core, save, tuning))) return `a revision of post ${save.id}`
   }
   return undefined
@@ -64,7 +64,7 @@ async function findMissing(
 /** Also true if the post's history is no longer complete enough to tell. */
 export async function isStored(
   { objects }: StoreCore,
-  { id, revision }: SeenSave,
+  { id, revision }: KnownSave,
   tuning?: ReadTuning,
 ): Promise<boolean> {
   const post = (await objects.read(posts, id, 'merge', tuning))?.value

@@ -10,7 +10,7 @@ import {
   type OtherSitesValue,
   type OtherSiteValue,
 } from '../../../buckets/sites/bucket.ts'
-import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/displayed-version.ts'
 import { reason } from '../../common/faults.ts'
 import { Issues } from '../../common/input-issues.ts'
 import { parseHostName, isBareHost, siteNamePattern } from '../../common/site-names.ts'
@@ -31,11 +31,11 @@ export function openOtherSites(
   let last: OtherSitesValue = { schema: 1, sites: [] }
   let activeSites: readonly OtherSite[] = []
   /** The last value read. An unchanged object keeps its identity across reads. */
-  let seen: OtherSitesValue | undefined
+  let lastRead: OtherSitesValue | undefined
 
   const mergeIntoCache = (value: OtherSitesValue | undefined): readonly OtherSite[] => {
-    if (value === undefined || value === seen) return activeSites
-    seen = value
+    if (value === undefined || value === lastRead) return activeSites
+    lastRead = value
     last = mergeOtherSites(last, value)
     activeSites = last.sites.filter(isListed).map(({ name, url }) => ({ name, url: url.value }))
     return activeSites
@@ -63,13 +63,13 @@ export function openOtherSites(
     forget() {
       last = { schema: 1, sites: [] }
       activeSites = []
-      seen = undefined
+      lastRead = undefined
     },
 
     async list() {
       // Until a value is known, a false miss would route every host to the primary site.
       const found =
-        seen === undefined
+        lastRead === undefined
           ? requireKnown(await objects.lookUp(otherSites, key, 'latest'), 'the list of sites')
           : await objects.read(otherSites, key, 'expectAbsent')
       return mergeIntoCache(found?.value)
@@ -89,8 +89,8 @@ export function openOtherSites(
         const before = last.sites.find((entry) => entry.name === name)
         if (reversesUnseen(before?.url, form?.seen, ({ isRemoval }) => isRemoval === true))
           throw new UnseenRetractionError(['name'])
-        const seen = [before?.url.clock ?? 0, before?.removed ?? 0]
-        const added = { value: url, clock: nextClock(clock.nowMs(), seen), by }
+        const knownClocks = [before?.url.clock ?? 0, before?.removed ?? 0]
+        const added = { value: url, clock: nextClock(clock.nowMs(), knownClocks), by }
         const register = writeRetractable(before?.url, added, nonce())
         return { delta: { schema: 1, sites: [{ name, url: register }] }, result: site }
       }),

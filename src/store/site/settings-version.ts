@@ -1,6 +1,6 @@
-/** The version of the settings that a form displays (`buckets/seen.ts`). */
+/** The version of the settings that a form displays (`buckets/displayed-version.ts`). */
 
-import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/displayed-version.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { getStrictness, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
 import { UnseenRetractionError } from '../../common/errors.ts'
@@ -40,17 +40,17 @@ function listRegisters(site: SiteValue): readonly Entry[] {
 export const toSettingsVersion = (site: SiteValue): string =>
   toRegistersVersion(listRegisters(site).map(({ register }) => register))
 
-/** @throws UnseenRetractionError naming the fields of `delta` that were cleared or restricted after `seen`. */
+/** @throws UnseenRetractionError naming the fields of `delta` that were cleared or restricted after `displayedVersion`. */
 export function assertRetractionsSeen(
   stored: SiteValue,
   delta: SiteValue,
-  seen: string | undefined,
+  displayedVersion: string | undefined,
 ): void {
   const before = listRegisters(stored)
   const stale = listRegisters(delta).filter(({ field, key, register, strictness }) =>
     reversesUnseen(
       before.find((entry) => entry.field === field && entry.key === key)?.register,
-      seen,
+      displayedVersion,
       ({ value }) => strictness(value) > strictness(register.value),
     ),
   )

@@ -158,7 +158,7 @@ export function openSite(
   const change = async (
     requested: SettingsChange,
     by: string,
-    { isGuess = false, seenOrigins, seen, ...tuning }: SettingsOptions,
+    { isGuess = false, seenOrigins, seen: displayedVersion, ...tuning }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
@@ -179,7 +179,7 @@ export function openSite(
     const origins =
       commentOrigins && planOriginWrites(commentOrigins, seenOrigins, last.commentOrigins, write)
     const delta = { ...buildDelta(wanted, mustWrite, last, write), ...buildOriginsField(origins) }
-    assertRetractionsSeen(last, delta, seen)
+    assertRetractionsSeen(last, delta, displayedVersion)
     return registerCount(delta) > 0 || hasWriteQuorum(tuning) ? store(delta, found, tuning) : before
   }
 
@@ -269,14 +269,14 @@ export function mergeSettings(known: SiteValue, imported: SiteValue, nowMs: numb
 
 type Setting = Register<unknown>
 
-/** The stored form of a write that replaces `seen`. @param name - null for a content type or origin. */
+/** The stored form of a write that replaces `previous`. @param name - null for a content type or origin. */
 function supersede(
   name: StoredSetting | null,
-  seen: Setting | undefined,
+  previous: Setting | undefined,
   write: Setting,
   nonce: string,
 ): Setting {
-  return name === null || isRetractable(name) ? writeRetractable(seen, write, nonce) : write
+  return name === null || isRetractable(name) ? writeRetractable(previous, write, nonce) : write
 }
 
 /**

@@ -45,17 +45,22 @@ export function openDeliveryState(
       })
     },
 
-    restore: (reader, { seen, frequency: displayed } = {}) =>
+    restore: (reader, { seen: displayedVersion, frequency: displayed } = {}) =>
       records.updateAll(
         reader === undefined ? records.readersIn(subscriberField, termRange('dropped')) : [reader],
         (stored, register) => {
           const isDropUnread =
-            stored.subscription?.value !== 'left' && records.listUnread(stored, seen).length > 0
+            stored.subscription?.value !== 'left' &&
+            records.listUnread(stored, displayedVersion).length > 0
           if (!isDropUnread && !isRestorable(stored)) return undefined
           const former = stored.delivery?.value.frequency ?? stored.question?.value.frequency
           const frequency = (isDropUnread ? displayed : former) ?? 'each'
           return {
-            subscription: records.replaceSubscription(stored, register(frequency, byRestore), seen),
+            subscription: records.replaceSubscription(
+              stored,
+              register(frequency, byRestore),
+              displayedVersion,
+            ),
           }
         },
       ),

@@ -21,7 +21,11 @@ import {
   queuePosition,
 } from '../../../buckets/subscribers/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
-import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
+import {
+  listUnreadWrites,
+  reversesUnseen,
+  toReversibleVersion,
+} from '../../../buckets/displayed-version.ts'
 import { mapConcurrent } from '../../common/async.ts'
 import { mapPaced, unpaced, type Pace } from '../../common/background-pace.ts'
 import { limits } from '../../common/limits.ts'
@@ -244,8 +248,8 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
     saveStatus: ({ sending, nodeWait }) =>
       change((stored) => {
-        const seen = [stored.sending?.clock ?? 0, stored.nodeWait?.clock ?? 0]
-        const write = { clock: nextClock(clock.nowMs(), seen), by: '' }
+        const knownClocks = [stored.sending?.clock ?? 0, stored.nodeWait?.clock ?? 0]
+        const write = { clock: nextClock(clock.nowMs(), knownClocks), by: '' }
         return {
           ...stored,
           ...(sending !== undefined && { sending: { ...write, value: sending } }),
@@ -261,11 +265,14 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         ),
       })),
 
-    async setEnabled(value, by, { seen } = {}) {
+    async setEnabled(value, by, { seen: displayedVersion } = {}) {
       await change((stored) => {
-        const unread = listUnreadWrites('isOn', stored.isOn, seen, clock.nowMs())
+        const unread = listUnreadWrites('isOn', stored.isOn, displayedVersion, clock.nowMs())
         if (value && stored.isOn.value && unread.length === 0) return stored
-        if (value && reversesUnseen(stored.isOn, seen, (write) => !write.value && write.clock > 0))
+        if (
+          value &&
+          reversesUnseen(stored.isOn, displayedVersion, (write) => !write.value && write.clock > 0)
+        )
           throw new UnseenRetractionError(['isOn'])
         const write = { value, clock: nextClock(clock.nowMs(), []), by }
         const nonce = options.random.uint32().toString(36)

@@ -3,7 +3,7 @@
 import { timeDigits } from '../../../buckets/bucket.ts'
 import { nextClock, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable, type Retractable } from '../../../buckets/retractable.ts'
-import { listUnreadWrites } from '../../../buckets/seen.ts'
+import { listUnreadWrites } from '../../../buckets/displayed-version.ts'
 import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
 import {
   isErasedSubscriber,
@@ -57,21 +57,26 @@ export class SubscriberRecords {
 
   readonly listUnread = (
     stored: SubscriberValue,
-    seen: string | undefined,
+    displayedVersion: string | undefined,
   ): ReturnType<typeof listUnreadWrites> =>
-    listUnreadWrites('subscription', stored.subscription, seen, this.#core.clock.nowMs())
+    listUnreadWrites(
+      'subscription',
+      stored.subscription,
+      displayedVersion,
+      this.#core.clock.nowMs(),
+    )
 
   /** Replaces the subscription that was read or that the user has seen. A concurrent unsubscribe still wins. */
   readonly replaceSubscription = (
     stored: SubscriberValue,
     write: Register<Subscription>,
-    seen?: string,
+    displayedVersion?: string,
   ): Retractable<Register<Subscription>> =>
     writeRetractable(
       stored.subscription,
       write,
       this.#core.random.uint32().toString(36),
-      this.listUnread(stored, seen),
+      this.listUnread(stored, displayedVersion),
     )
 
   readonly readValue = async (reader: string): Promise<SubscriberValue | undefined> =>

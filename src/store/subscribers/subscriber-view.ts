@@ -1,6 +1,6 @@
 /** Converts a stored subscriber to what `Blog` returns. */
 
-import { toReversibleVersion } from '../../../buckets/seen.ts'
+import { toReversibleVersion } from '../../../buckets/displayed-version.ts'
 import {
   isErasedSubscriber,
   isFrequency,

@@ -1,7 +1,7 @@
 /** Subscribes, unsubscribes and imports readers. Sending and scheduling are in `src/deliveries/mail/subscribers`. */
 
 import { timeMsSchema } from '../../../buckets/bucket.ts'
-import { reversesUnseen } from '../../../buckets/seen.ts'
+import { reversesUnseen } from '../../../buckets/displayed-version.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
@@ -62,7 +62,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       if (written !== undefined) listeners.emit()
     },
 
-    async choose(reader, subscription, by, { seen } = {}) {
+    async choose(reader, subscription, by, { seen: displayedVersion } = {}) {
       // An unsubscribe is always stored: the subscription may not have arrived from another data centre yet.
       const written = await records.change(
         reader,
@@ -70,15 +70,22 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
         (stored, register) => {
           if (subscription !== 'left') {
             if (isErasedSubscriber(stored)) return undefined
-            if (reversesUnseen(stored.subscription, seen, ({ value }) => value === 'left'))
+            if (
+              reversesUnseen(stored.subscription, displayedVersion, ({ value }) => value === 'left')
+            )
               throw new UnseenRetractionError(['subscription'])
           }
           const wasActive =
-            isFrequency(stored.subscription?.value) && records.listUnread(stored, seen).length === 0
+            isFrequency(stored.subscription?.value) &&
+            records.listUnread(stored, displayedVersion).length === 0
           const begins = isFrequency(subscription) && !wasActive
           const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
           return {
-            subscription: records.replaceSubscription(stored, register(subscription, by), seen),
+            subscription: records.replaceSubscription(
+              stored,
+              register(subscription, by),
+              displayedVersion,
+            ),
             ...(begins ? fresh : {}),
             ...(subscription === 'left' &&
               stored.question && { question: register({ ...stored.question.value, dueMs: null }) }),

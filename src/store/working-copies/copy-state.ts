@@ -236,20 +236,22 @@ export class CopyState {
   }
 
   async discard(version: string): Promise<void> {
-    const seen = parseVersion(version)
-    if (seen === undefined || !this.#isPlausible(seen.epoch))
+    const displayedVersion = parseVersion(version)
+    if (displayedVersion === undefined || !this.#isPlausible(displayedVersion.epoch))
       throw new InvalidInputError([{ field: 'copy', message: 'is invalid; reload the editor' }])
-    if (this.#isDiscarded(seen.epoch)) return
+    if (this.#isDiscarded(displayedVersion.epoch)) return
     const { document, post } = this
     if ((document ?? post) === undefined) await this.#core.cluster.assertSettled('the saved post')
     if (document !== undefined) {
       const { content } = document
       if (post === undefined && content.base.heads.length > 0) throw unsettled('the saved post')
-      const offeredTo = document.writersAfter(seen.epoch === document.epoch ? [seen.vector] : [])
+      const offeredTo = document.writersAfter(
+        displayedVersion.epoch === document.epoch ? [displayedVersion.vector] : [],
+      )
       this.snapshots.take('discard', content, { offeredTo, ends: content.version })
     }
     this.document = this.#seed(
-      parseEpoch(seen.epoch).discards + 1,
+      parseEpoch(displayedVersion.epoch).discards + 1,
       document?.content.base.fields.author,
     )
   }

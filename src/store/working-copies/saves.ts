@@ -116,7 +116,7 @@ async function traceAncestry(
 ): Promise<Ancestry> {
   const base = await lookUp(readSavedContent(history, post, save.basedOn))
   // Without the base, every retraction counts as unseen.
-  const seen = base.status === 'found' ? base.object.fields : defaultFields
+  const baseFields = base.status === 'found' ? base.object.fields : defaultFields
   const graph = buildRevisionGraph(post.value, post.bases)
   const ancestors = new Set([...save.basedOn, ...collectAncestors(graph, save.basedOn)])
   const included = [...save.basedOn]
@@ -132,7 +132,7 @@ async function traceAncestry(
     const isOwn = revision.author === save.account
     isSuperseded ||= isOwn && (order === 'earlier' || (order === 'same' && lacksDeletions))
     if (order === 'earlier' || order === 'concurrent' || (lacksDeletions && !isOwn)) continue
-    if (reversesUnseen(save, seen, revision)) continue
+    if (reversesUnseen(save, baseFields, revision)) continue
     repeatsText ||= order === 'later' && revision.fields.body === save.values.body
     ancestors.add(id)
     included.push(id)

@@ -138,13 +138,13 @@ const regressions = {
   'stale-undo': {
     workloads: ['undo'],
     file: 'src/web/http/admin/editor/bulk-actions.tsx',
-    find: 'await reversesUnseenStatus(context.web.blog.posts, post, status, seen)',
+    find: 'await reversesUnseenStatus(context.web.blog.posts, post, status, displayedVersion)',
     replace: 'false',
   },
   'stale-settings': {
     workloads: ['site'],
     file: 'src/store/site/sites.ts',
-    find: 'assertRetractionsSeen(last, delta, seen)',
+    find: 'assertRetractionsSeen(last, delta, displayedVersion)',
     replace: 'undefined',
   },
   'stale-approval': {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { timeDigits } from '../../../buckets/bucket.ts'
 import { timeMsMax } from '../../../buckets/lattice.ts'
-import { listUnreadWrites } from '../../../buckets/seen.ts'
+import { listUnreadWrites } from '../../../buckets/displayed-version.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'

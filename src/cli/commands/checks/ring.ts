@@ -44,7 +44,7 @@ export function assessSettled(facts: SettledFacts): Findings {
   }
   if (facts.isSettled) return [ok('the store is reachable, and no node has been down recently')]
   const { troubleAgeMs: ageMs } = facts
-  const seen = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
+  const age = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
   const minutes = limits.unsettledMs / 60_000
   if (facts.isRebalancing === true) {
     const advice = `this clears automatically ${minutes} minutes after the last transfer`
@@ -54,7 +54,7 @@ export function assessSettled(facts: SettledFacts): Findings {
     withOutageRole(
       'effect',
       note(
-        `the store is reachable, but a node is down or recovering${seen}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
+        `the store is reachable, but a node is down or recovering${age}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
         `this clears automatically ${minutes} minutes after the node recovers, or later while RIAK_TRANSFERS_COMMAND shows pending handoff`,
       ),
     ),

@@ -251,10 +251,10 @@ async function* publishedPosts(
   { blog, nowMs }: GraphSource,
   missing: (id: string) => void,
 ): AsyncGenerator<PostView> {
-  const seen = new Set<string>()
+  const visited = new Set<string>()
   for await (const page of blog.postScan.changedSince(0)) {
-    const ids = page.map(({ id }) => id).filter((id) => !seen.has(id))
-    for (const id of ids) seen.add(id)
+    const ids = page.map(({ id }) => id).filter((id) => !visited.has(id))
+    for (const id of ids) visited.add(id)
     // Read in small batches, because a full page of posts can take a gigabyte.
     for (const part of toBatches(ids, batchSize)) {
       const found = await blog.postScan.readMany(part)

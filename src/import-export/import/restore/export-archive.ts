@@ -81,7 +81,7 @@ async function verifyChecksums(
   }
   const records: string[] = []
   const edited: string[] = []
-  const seen = new Set<string>()
+  const visited = new Set<string>()
   const sums = await archive.read(sumsName)
   if (sums === undefined) throw new ArchiveError(`its ${sumsName} is missing`)
   const hash = new Sha256()
@@ -98,11 +98,11 @@ async function verifyChecksums(
     if (!isPage && !sum.name.endsWith('.ndjson')) continue
     // A hostile list could make a large file be read again and again.
     // defence: files-listed-again
-    if (seen.has(sum.name)) {
+    if (visited.has(sum.name)) {
       report(`${sumsName}, line ${number}: duplicate entry for ${sum.name}`)
       continue
     }
-    seen.add(sum.name)
+    visited.add(sum.name)
     const fault = await verifyFile(archive, sum)
     if (isPage) {
       // A missing `index.md` does not delete the post, whose records are complete.

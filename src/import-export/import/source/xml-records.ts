@@ -157,10 +157,10 @@ export class XmlReader {
   #skip(text: string): void {
     if (this.#skipping === undefined) return
     const { until, before } = this.#skipping
-    const seen = before + text
-    const found = until.exec(seen)
-    this.#skipping = found === null ? { until, before: seen.slice(-tagCharsMax) } : undefined
-    if (found !== null) this.#read(seen.slice(found.index + found[0].length))
+    const pending = before + text
+    const found = until.exec(pending)
+    this.#skipping = found === null ? { until, before: pending.slice(-tagCharsMax) } : undefined
+    if (found !== null) this.#read(pending.slice(found.index + found[0].length))
   }
 
   #onOpen(name: string, attributes: Record<string, string>): void {

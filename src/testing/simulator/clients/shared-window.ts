@@ -58,14 +58,14 @@ export class SharedWindow {
       ? undefined
       : { update: toBase64(update), since: toBase64(since), client: this.doc.clientID }
     const has = toBase64(Y.encodeStateVector(this.doc))
-    const seen = { has, stamp: this.#stamp, basis: this.#was, caret: '' }
+    const displayed = { has, stamp: this.#stamp, basis: this.#was, caret: '' }
     return {
       window: String(this.doc.clientID).padStart(16, '0'),
       count: ++this.#count,
       account: this.#account,
       isClosed: false,
       was: this.#was.split('.'),
-      shared: { text: this.#post.revision, ...seen, typed },
+      shared: { text: this.#post.revision, ...displayed, typed },
     }
   }
 

@@ -78,10 +78,10 @@ export class PostModel {
     this.#saves.set(key, write)
     this.text.edit(write, fullText(before), fullText(after))
     if (after.status !== 'published') {
-      const seen = this.history
+      const knownRetractions = this.history
         .retractions('post is public')
         .filter((each) => write.mayHaveSeen(each))
-      this.#hiddenBy.set(write, retracts.includes('post is public') ? [write] : seen)
+      this.#hiddenBy.set(write, retracts.includes('post is public') ? [write] : knownRetractions)
     }
     return write
   }

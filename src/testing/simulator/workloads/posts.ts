@@ -1,6 +1,6 @@
 /** Authors edit, retract and restore the same few posts, through the API and the editor, often from a stale version. */
 
-import { toVersion } from '../../../../buckets/seen.ts'
+import { toVersion } from '../../../../buckets/displayed-version.ts'
 import { formatRelation } from '../../../../buckets/posts/fields/relations.ts'
 import type { Actor } from '../clients/actor.ts'
 import {

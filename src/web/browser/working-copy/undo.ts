@@ -31,7 +31,7 @@ function findOriginals(doc: Y.Doc, clients: readonly number[]): ReadonlyMap<stri
 }
 
 function findDuplicates(text: Y.Text, originals: ReadonlyMap<string, string>) {
-  const seen = new Set<string>()
+  const visited = new Set<string>()
   const ranges: { from: number; to: number }[] = []
   let start = 0
   for (const { id, length, deleted } of Y.getTypeChildren(text)) {
@@ -40,7 +40,7 @@ function findDuplicates(text: Y.Text, originals: ReadonlyMap<string, string>) {
       let key = characterKey(id, index)
       for (let next = originals.get(key); next; next = originals.get(key)) key = next
       const last = ranges.at(-1)
-      if (!seen.has(key)) seen.add(key)
+      if (!visited.has(key)) visited.add(key)
       else if (last?.to === start + index) last.to++
       else ranges.push({ from: start + index, to: start + index + 1 })
     }

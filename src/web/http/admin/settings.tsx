@@ -36,7 +36,7 @@ import {
   type ShownHashes,
 } from './common/changed-fields.tsx'
 import { Notice, linkTo } from './common/components.tsx'
-import { readSeen } from './common/seen.ts'
+import { readDisplayedVersion } from './common/displayed-version.ts'
 
 export const path = '/admin/settings'
 
@@ -63,7 +63,7 @@ interface SettingsState {
   readonly hashes: ShownHashes
   /** The comment origins as they were first shown. Each is added or removed separately. */
   readonly seenOrigins: readonly string[]
-  readonly seen: string | undefined
+  readonly displayedVersion: string | undefined
   /** Changes that would have replaced a value that the form did not display. */
   readonly skipped?: Submitted
   readonly errors?: FieldErrors
@@ -102,7 +102,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
         {hasErrors ? <Notice isBad>{messages.validationFailed}</Notice> : null}
         <SkippedFields fields={skipped.map(([name, text]) => [settings[name].label, text])} />
         <Form action={path}>
-          <Hidden seen={state.seen} seenOrigins={state.seenOrigins.join(' ')} />
+          <Hidden seen={state.displayedVersion} seenOrigins={state.seenOrigins.join(' ')} />
           <ShownHashFields hashes={hashes} />
           {settingNames.map((name) => {
             const field = { ...settings[name], ...fieldProps(name) }
@@ -133,14 +133,14 @@ async function readDisplayedSettings({ web }: AdminContext): Promise<SiteSetting
 }
 
 export async function show(context: AdminContext, skipped: Submitted = []): Promise<Response> {
-  const seen = await context.web.blog.settingsVersion()
+  const displayedVersion = await context.web.blog.settingsVersion()
   const settings = await readDisplayedSettings(context)
   const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
   return renderSettings(context, {
     values,
     hashes: hashFields([...values]),
     seenOrigins: settings.commentOrigins,
-    seen,
+    displayedVersion,
     skipped,
     isSaved: context.c.req.query('done') === 'saved',
   })
@@ -160,7 +160,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
       : formatSetting(current, name),
   )
   const seenOrigins = parseOrigins(form.get('seenOrigins') ?? '')
-  const seen = readSeen(form)
+  const displayedVersion = readDisplayedVersion(form)
   /** @returns the fields that were saved. */
   const saveFields = async (fields: Submitted): Promise<Submitted> => {
     const change = fields.reduce<Partial<SiteSettings>>(
@@ -168,7 +168,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
       {},
     )
     try {
-      await web.blog.changeSettings(change, signedIn.name, { seenOrigins, seen })
+      await web.blog.changeSettings(change, signedIn.name, { seenOrigins, seen: displayedVersion })
       return fields
     } catch (error) {
       if (!(error instanceof UnseenRetractionError)) throw error
@@ -189,7 +189,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
       values: new Map(submitted),
       hashes,
       seenOrigins,
-      seen,
+      displayedVersion,
       errors: toFieldErrors(error, context.locale),
     })
   }

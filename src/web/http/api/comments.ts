@@ -178,7 +178,7 @@ function fakePendingComment(
 }
 
 /** A moderator's ETag is `<seen token>.<hash of the body>`. @returns undefined if any version matches. */
-function readSeenTokens(ifMatch = '*'): readonly string[] | undefined {
+function readModerationTokens(ifMatch = '*'): readonly string[] | undefined {
   return ifMatch.trim() === '*' ? undefined : ifMatch.split(/[".]/)
 }
 
@@ -363,7 +363,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     async run({ web, c, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)
       const { w, dw, pw, ...selection } = query
-      const ifMatch = readSeenTokens(c.req.header('if-match'))
+      const ifMatch = readModerationTokens(c.req.header('if-match'))
       const options = { ...selection, ...writeTuning({ w, dw, pw }), ...(ifMatch && { ifMatch }) }
       const comment = requireFound(
         await web.blog.comments.moderate(id(), status, caller.name, options),

@@ -103,8 +103,8 @@ export function openCrossposts({ blog: { events }, clock, library }: Deps): Cros
     carries: Crosspost,
     at: Library,
   ): Promise<PostView | 'deleted' | 'draft'> => {
-    const seen = { id, slug, tags, publishedAt: publishedAt ?? '' }
-    shown.set(originalKey(carries.site, carries.post), seen)
+    const linkTarget = { id, slug, tags, publishedAt: publishedAt ?? '' }
+    shown.set(originalKey(carries.site, carries.post), linkTarget)
     if (!at.sites().some(({ name }) => name === carries.site)) return 'draft'
     const original = await at.post(carries)
     // A crosspost of a crosspost is not allowed.

@@ -27,13 +27,13 @@ export interface EditProps {
   readonly stamp: string
   readonly body: string
   /** The version of the body that the form first displayed. */
-  readonly seen: string | undefined
+  readonly displayedVersion: string | undefined
   readonly errors: ReadonlyMap<string, string>
   readonly preview: CommentView | undefined
 }
 
 export function EditForm(props: EditProps): Child {
-  const { path, id, untilMs, stamp, body, seen, errors, preview } = props
+  const { path, id, untilMs, stamp, body, displayedVersion, errors, preview } = props
   const action = editCommentPath(path, id)
   const { messages, dates } = useLocale()
   const { editComment, commentForm } = messages
@@ -47,7 +47,7 @@ export function EditForm(props: EditProps): Child {
       <FormErrors errors={errors} />
       <Form action={action} class="respond">
         <input type="hidden" name="stamp" value={stamp} />
-        <input type="hidden" name="seen" value={seen} />
+        <input type="hidden" name="seen" value={displayedVersion} />
         <BodyField value={body} error={errors.get('body')} isFocused={errors.has('body')} />
         <Honeypot />
         <SubmitButtons send={commentForm.save} />

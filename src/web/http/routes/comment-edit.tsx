@@ -8,7 +8,7 @@
 
 import type { Context } from 'hono'
 
-import { toVersion } from '../../../../buckets/seen.ts'
+import { toVersion } from '../../../../buckets/displayed-version.ts'
 import { ignoreStoreError, InvalidInputError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
@@ -64,7 +64,7 @@ function notSaved(
 
 function buildFormProps(
   { web, path, comment, untilMs }: Edit,
-  submitted: Pick<EditProps, 'body' | 'stamp' | 'seen'>,
+  submitted: Pick<EditProps, 'body' | 'stamp' | 'displayedVersion'>,
   rest: Partial<EditProps> = {},
 ): EditProps {
   const stamp = reuseOrCreateStamp(
@@ -73,16 +73,30 @@ function buildFormProps(
     web.clock.nowMs(),
     web.config.secret,
   )
-  const { body, seen } = submitted
+  const { body, displayedVersion } = submitted
   const { id } = comment
-  return { path, id, untilMs, body, seen, errors: new Map(), preview: undefined, ...rest, stamp }
+  return {
+    path,
+    id,
+    untilMs,
+    body,
+    displayedVersion,
+    errors: new Map(),
+    preview: undefined,
+    ...rest,
+    stamp,
+  }
 }
 
 /** Saves the edit. The spam check decides whether it is published or held. */
 async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Promise<Response> {
   const { web, c, path, comment } = edit
-  const seen = form.get('seen') ?? undefined
-  const submitted = { body: readCommentBody(form), seen, stamp: form.get('stamp') ?? '' }
+  const displayedVersion = form.get('seen') ?? undefined
+  const submitted = {
+    body: readCommentBody(form),
+    displayedVersion,
+    stamp: form.get('stamp') ?? '',
+  }
   const { locale } = web.layoutCache.cached()
   const changed = { ...comment, body: submitted.body }
   const redisplay = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
@@ -120,7 +134,8 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
       ...checkResult,
       verdict: verdict === 'discard' ? ('spam' as const) : holdUnlessOpen(verdict, isOpen),
     }
-    const edited = await web.blog.comments.edit(comment.id, submitted, moderation)
+    const change = { body: submitted.body, seen: displayedVersion }
+    const edited = await web.blog.comments.edit(comment.id, change, moderation)
     if (edited === undefined) {
       return await web.pages.privately(c, editGonePage(web, path, submitted.body))
     }
@@ -169,7 +184,11 @@ async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined
   } catch (error) {
     if (form === undefined || form.has('delete')) throw error
     const stamp = form.get('stamp') ?? ''
-    const rest = { seen: form.get('seen') ?? undefined, errors: new Map(), preview: undefined }
+    const rest = {
+      displayedVersion: form.get('seen') ?? undefined,
+      errors: new Map(),
+      preview: undefined,
+    }
     return notSaved(web, c, error, { path, id, untilMs, stamp, body: submitted, ...rest })
   }
 }
@@ -179,7 +198,7 @@ export async function showCommentEdit(web: AppContext, c: Context<Env>): Promise
   const edit = await openEdit(web, c, undefined)
   if (edit instanceof Response) return edit
   const { body } = edit.comment
-  const form = buildFormProps(edit, { body, seen: toVersion([body]), stamp: '' })
+  const form = buildFormProps(edit, { body, displayedVersion: toVersion([body]), stamp: '' })
   return web.pages.privately(c, editPage(web, form))
 }
 

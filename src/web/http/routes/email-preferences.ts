@@ -33,7 +33,7 @@ async function respond(
   web: AppContext,
   c: Context<Env>,
   choice?: ReaderChoice,
-  seen?: string,
+  displayedVersion?: string,
 ): Promise<Response> {
   const { replyNotifications, subscribers } = web.blog
   const key = c.req.query('key') ?? ''
@@ -50,7 +50,9 @@ async function respond(
   if (choice === undefined) return show(await replyNotifications.choicesOf(reader))
   if (choice === 'none') await subscribers.choose(reader, 'left', systemActors.author)
   try {
-    return await show(await replyNotifications.choose(reader, choice, comment?.postId, { seen }))
+    return await show(
+      await replyNotifications.choose(reader, choice, comment?.postId, { seen: displayedVersion }),
+    )
   } catch (error) {
     if (!(error instanceof UnseenRetractionError)) throw error
     return show(await replyNotifications.choicesOf(reader), 409)

@@ -104,11 +104,11 @@ export function showSubscription(web: AppContext, c: Context<Env>): Promise<Resp
 export async function receiveSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
   const { subscribers } = web.blog
   const form = await readForm(c, limits.formBytesMax)
-  const [choice, seen] = [form.get('choice'), form.get('seen')]
+  const [choice, displayedVersion] = [form.get('choice'), form.get('seen')]
   const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
   try {
     return await show(web, c, (reader) =>
-      subscribers.choose(reader, subscription, systemActors.author, { seen }),
+      subscribers.choose(reader, subscription, systemActors.author, { seen: displayedVersion }),
     )
   } catch (error) {
     if (!(error instanceof UnseenRetractionError)) throw error

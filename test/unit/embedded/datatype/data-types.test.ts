@@ -68,7 +68,7 @@ function histories<F extends Form>(form: F): fc.Arbitrary<readonly DataStates[F]
     for (const [n, { at, from, by }] of steps.entries()) {
       const local = states[at]!
       const remote = states[from]!
-      const context = 'seen' in remote ? remote.seen : undefined
+      const context = 'clock' in remote ? remote.clock : undefined
       const change = { actor: `actor${at}`, micros: n + 1, context }
       states[at] = by === null ? merge(local, remote) : update(local, by, change)
     }
@@ -123,7 +123,7 @@ describe('a set', () => {
     const removed = update(both, by('remove_all', 'x', 'y'), {
       actor: 'b',
       micros: 2,
-      context: both.seen,
+      context: both.clock,
     })
     expect(readSet(removed)).toEqual([])
     expect(readSet(merge(added, removed))).toEqual(['x'])
@@ -133,7 +133,7 @@ describe('a set', () => {
     const removed = update(empty, by('remove_all', 'x'), {
       actor: 'b',
       micros: 2,
-      context: both.seen,
+      context: both.clock,
     })
     expect(readSet(merge(removed, both))).toEqual(['y'])
   })
@@ -153,7 +153,7 @@ test('a map field that is concurrently updated and removed keeps only the update
   const first = update(empty, adding('old'), { actor: 'a', micros: 1 })
   const updated = update(first, adding('new'), { actor: 'a', micros: 2 })
   const removal = [fieldRemoval({ kind: 'set', name: 'tags' })]
-  const removed = update(first, removal, { actor: 'b', micros: 2, context: first.seen })
+  const removed = update(first, removal, { actor: 'b', micros: 2, context: first.clock })
   const value = encode(merge(removed, updated))
   expect(readCrdtResult([{ ...stamp, value }], 'map').value).toEqual([
     { kind: 'set', name: 'tags', value: ['new'] },

@@ -18,8 +18,8 @@ export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
 /** @returns undefined if the post has not been saved yet. @throws WebError BLOG_ROLE_TOO_LOW */
 export async function readEditablePost(context: AdminContext): Promise<PostView | undefined> {
   const id = getPostId(context)
-  const seen = getSeenRevisions(context.c.req.raw.headers, id)
-  const read = context.web.blog.posts.read(id, { seen })
+  const knownRevisions = getKnownRevisions(context.c.req.raw.headers, id)
+  const read = context.web.blog.posts.read(id, { seen: knownRevisions })
   const post = await (context.c.req.method === 'POST' ? read : read.catch(ignoreProvisionalAbsence))
   if (post !== undefined) requirePostAccess(context.signedIn, post)
   return post
@@ -73,7 +73,7 @@ function parseSeenCookie(headers: Headers): readonly (readonly string[])[] {
 }
 
 /** The revisions of a post that this browser saved last. */
-export function getSeenRevisions(headers: Headers, postId: string): readonly string[] {
+export function getKnownRevisions(headers: Headers, postId: string): readonly string[] {
   return (
     parseSeenCookie(headers)
       .find(([id]) => id === postId)
@@ -82,7 +82,7 @@ export function getSeenRevisions(headers: Headers, postId: string): readonly str
 }
 
 /** Adds the saved revision to the response's cookie. Call it after every save. */
-export function recordSeenRevision(
+export function recordKnownRevision(
   { c, web }: AdminContext,
   post: Pick<PostView, 'id' | 'revision'>,
 ): void {

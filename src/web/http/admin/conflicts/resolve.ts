@@ -10,7 +10,7 @@ import type { PostView } from '../../../../store/blog/blog.ts'
 import { applyResolutions, type Choice } from '../../../../store/blog/resolution.ts'
 import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
-import { getPostId, recordSeenRevision } from '../common/post-access.ts'
+import { getPostId, recordKnownRevision } from '../common/post-access.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { readSavedConflicts } from './edit-conflicts.ts'
 import { parseResolveAction, readChoices } from './resolution-form.ts'
@@ -24,24 +24,24 @@ export interface ResolveOutcome {
   readonly unapplied?: ReadonlyMap<string, Choice>
 }
 
-/** @param seen - the post as the user's page showed it. */
+/** @param displayed - the post as the user's page showed it. */
 async function resolveSavedConflicts(
   context: AdminFormContext,
   post: PostView,
   choices: ReadonlyMap<string, Choice>,
-  seen: { readonly was: Heads; readonly isLive: boolean },
+  displayed: { readonly was: Heads; readonly isLive: boolean },
 ): Promise<Response | ResolveOutcome> {
   const conflicts = await readSavedConflicts(context, post)
   const { input, resolves } = applyResolutions(post, conflicts, choices)
   if (resolves.length > 0) {
-    const { was, isLive } = seen
+    const { was, isLive } = displayed
     const options = { ifMatch: was.length === 0 ? getHeads(post) : was, resolves }
     // The page showed both versions, but the post may have been published since.
     const isUpdate = isLive || isSameHeads(was, getHeads(post))
     const result = await saveOrPublish(context, [{ id: post.id, post, input, options, isUpdate }])
     if (result instanceof Response) return result
     const [saved] = result
-    if (saved !== undefined) recordSeenRevision(context, saved.post)
+    if (saved !== undefined) recordKnownRevision(context, saved.post)
   }
   const unapplied = new Map(
     [...choices].filter(([id, { resolution }]) => resolution !== 'later' && !resolves.includes(id)),
@@ -57,16 +57,16 @@ export async function resolveConflicts(
   const { web, form, signedIn } = context
   const button = form.get('resolve')
   if (button === null) {
-    const seen = { was: parseHeads(context.field('was')), isLive: form.has('live') }
-    return resolveSavedConflicts(context, requireFound(post), readChoices(form), seen)
+    const displayed = { was: parseHeads(context.field('was')), isLive: form.has('live') }
+    return resolveSavedConflicts(context, requireFound(post), readChoices(form), displayed)
   }
   const action = parseResolveAction(button)
   if (action === undefined) return { count: 0, status: 'failed' }
   if ('resolution' in action) {
     const { id, resolution, was, isLive } = action
     const choices = new Map([[id, { resolution, customText: '' }]])
-    const seen = { was: parseHeads(was), isLive }
-    return resolveSavedConflicts(context, requireFound(post), choices, seen)
+    const displayed = { was: parseHeads(was), isLive }
+    return resolveSavedConflicts(context, requireFound(post), choices, displayed)
   }
   const { id, edit } = action
   if (!(await web.blog.workingCopies.resolveOverlap(getPostId(context), signedIn.name, id, edit)))

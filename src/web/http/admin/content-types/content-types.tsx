@@ -36,7 +36,7 @@ import { getInputType, type FieldInputType } from '../../../../store/blog/custom
 import { tryParseJson } from '../../../../common/json.ts'
 import { upperFirst } from '../../../../common/text.ts'
 import { Form } from '../../pages/form.tsx'
-import { readSeen } from '../common/seen.ts'
+import { readDisplayedVersion } from '../common/displayed-version.ts'
 
 export const path = '/admin/kinds'
 /** The number of empty rows for new fields. */
@@ -60,7 +60,7 @@ export async function show(
     saved: messages.saved,
     removed: messages.removed,
   }
-  const seen = await web.blog.settingsVersion()
+  const displayedVersion = await web.blog.settingsVersion()
   const { kinds } = await web.blog.settings()
   const kind = edited ?? kinds.find(({ name }) => name === c.req.query('kind'))
   return adminPage(context, {
@@ -74,7 +74,7 @@ export async function show(
         </Notice>
         <SkippedFields fields={skipped} />
         {kind === undefined ? (
-          <ContentTypeList kinds={kinds} seen={seen} />
+          <ContentTypeList kinds={kinds} displayedVersion={displayedVersion} />
         ) : (
           <ContentTypeForm kind={kind} was={edited && was} />
         )}
@@ -83,7 +83,13 @@ export async function show(
   })
 }
 
-function ContentTypeList({ kinds, seen }: { kinds: readonly ContentType[]; seen: string }): Child {
+function ContentTypeList({
+  kinds,
+  displayedVersion,
+}: {
+  kinds: readonly ContentType[]
+  displayedVersion: string
+}): Child {
   const { contentTypes: messages, presets } = useAdminMessages()
   const others = buildStarterTypes(presets).filter(
     ({ name }) => !kinds.some((kind) => kind.name === name),
@@ -120,7 +126,7 @@ function ContentTypeList({ kinds, seen }: { kinds: readonly ContentType[]; seen:
       {others.length === 0 ? null : (
         <Form action={path}>
           <h2>{messages.presets}</h2>
-          <Hidden do="begin" seen={seen} />
+          <Hidden do="begin" seen={displayedVersion} />
           <p class="acts">
             {others.map(({ name, schema }) => (
               <Button name="kind" value={name} label={schema.title} />
@@ -130,7 +136,7 @@ function ContentTypeList({ kinds, seen }: { kinds: readonly ContentType[]; seen:
       )}
       <Form action={path} class="narrow">
         <h2>{messages.custom}</h2>
-        <Hidden seen={seen} />
+        <Hidden seen={displayedVersion} />
         <Field name="title" label={messages.name} hint={messages.nameHint} isRequired />
         <p>
           <Button name="do" value="make" label={messages.create} />
@@ -266,13 +272,16 @@ function readChange(
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   // The edit form names no version. It must not reverse a removal that follows the read below.
-  const seen = form.get('do') === 'save' ? await web.blog.settingsVersion() : readSeen(form)
+  const displayedVersion =
+    form.get('do') === 'save' ? await web.blog.settingsVersion() : readDisplayedVersion(form)
   const change = readChange(context, (await web.blog.settings()).kinds)
   if (change === undefined)
     return show(context, { errorMessage: context.locale.admin.contentTypes.notFound })
   const { name, schema, skipped = [] } = change
   try {
-    await web.blog.changeSettings({ kinds: [{ name, schema }] }, signedIn.name, { seen })
+    await web.blog.changeSettings({ kinds: [{ name, schema }] }, signedIn.name, {
+      seen: displayedVersion,
+    })
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
     const edited = isForm ? { name, schema } : undefined

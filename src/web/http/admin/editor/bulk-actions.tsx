@@ -8,7 +8,7 @@ import type { Child } from 'hono/jsx'
 
 import { tagDisplayNames, tagKey } from '../../../../../buckets/names.ts'
 import { isPublic } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { toVersion } from '../../../../../buckets/seen.ts'
+import { toVersion } from '../../../../../buckets/displayed-version.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
@@ -39,7 +39,11 @@ import {
 } from '../../../../store/blog/retag.ts'
 import { checkPostInput } from '../../../../store/blog/post-input.ts'
 import { Form } from '../../pages/form.tsx'
-import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
+import {
+  readDisplayedVersion,
+  reversesUnseenStatus,
+  toPostsVersion,
+} from '../common/displayed-version.ts'
 import { readPostName } from '../common/post-name.ts'
 import { buildInput } from './build-input.ts'
 import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
@@ -69,7 +73,11 @@ interface Outcome {
   /** The number of posts that were scheduled instead of published, because their date is in the future. */
   readonly scheduled?: number
   /** The inverse change for each post. A change of status has the version that it applies to. */
-  readonly undo: readonly (readonly [id: string, change: Change, seen?: string | undefined])[]
+  readonly undo: readonly (readonly [
+    id: string,
+    change: Change,
+    displayedVersion?: string | undefined,
+  ])[]
   /** Whether the rename, or its undo, has posts left to process. */
   readonly isMore?: boolean
   /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
@@ -161,7 +169,7 @@ interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
 
 async function readTarget(
   context: AdminFormContext,
-  [id, { status }, seen]: Outcome['undo'][number],
+  [id, { status }, displayedVersion]: Outcome['undo'][number],
 ): Promise<Target | undefined> {
   const post = await readChangeable(context, id)
   const isTagging = status === undefined
@@ -170,7 +178,7 @@ async function readTarget(
   return (
     post && {
       post,
-      isSkipped: await reversesUnseenStatus(context.web.blog.posts, post, status, seen),
+      isSkipped: await reversesUnseenStatus(context.web.blog.posts, post, status, displayedVersion),
     }
   )
 }
@@ -180,12 +188,16 @@ async function readForPublishing(
   context: AdminFormContext,
   id: string,
 ): Promise<Target | undefined> {
-  const seen = readSeen(context.form)
-  const target = await readTarget(context, [id, { status: 'published' }, seen])
+  const displayedVersion = readDisplayedVersion(context.form)
+  const target = await readTarget(context, [id, { status: 'published' }, displayedVersion])
   if (target?.post === undefined || target.isSkipped) return target
   const { post } = target
   // Without a version, only the list of deleted posts is known to have displayed a deletion.
-  if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
+  if (
+    displayedVersion === undefined &&
+    post.status === 'deleted' &&
+    context.c.req.query('shelf') !== 'deleted'
+  )
     return { post, isSkipped: true }
   const { current, copy } = await readCurrentContent(context.web, post, { isStrict: true })
   if (current.title.trim() === '') return { ...target, isUntitled: true }
@@ -214,7 +226,7 @@ async function changeEach(
   let failed = 0
   const skipped: string[] = []
   let scheduled = 0
-  for (const [at, [id, change, seen]] of changes.entries()) {
+  for (const [at, [id, change, displayedVersion]] of changes.entries()) {
     const target = targets[at]
     if (target === undefined) failed++
     else if (target.isSkipped) skipped.push(id)
@@ -246,7 +258,7 @@ async function changeEach(
       options: { ifMatch: getHeads(post), isForm: true, together, isSlugImplicit },
       writers: together?.writers,
       isFromStore: true,
-      wasPublished: context.form.has('undo') && toPostsVersion([post]) === seen,
+      wasPublished: context.form.has('undo') && toPostsVersion([post]) === displayedVersion,
       back: draft?.back ?? planned?.back,
     })
   }
@@ -354,7 +366,7 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
       : form.getAll('post[]')
     const change = readChange(form)
     const ids = [...new Set(selected.filter(isId))].slice(0, selectedMax)
-    const changes = ids.map((id) => [id, change, readSeen(form)] as const)
+    const changes = ids.map((id) => [id, change, readDisplayedVersion(form)] as const)
     const result = await (change.status === 'published'
       ? publishEach(context, changes)
       : changeEach(context, changes))

@@ -10,7 +10,7 @@ import type { PostView } from '../../../../store/blog/blog.ts'
 import { cookieOptions } from '../../request/cookies.ts'
 import { verifySignature, createSignature } from '../../request/security.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { getPostId, getSeenRevisions } from '../common/post-access.ts'
+import { getPostId, getKnownRevisions } from '../common/post-access.ts'
 import { requirePostAccess, mayWrite, hasRole } from '../common/signed-in.ts'
 
 const cookieName = 'ringpost_editable'
@@ -64,7 +64,7 @@ export async function readForSave(
   const { c, web, signedIn } = context
   const id = getPostId(context)
   try {
-    const post = await web.blog.posts.read(id, { seen: getSeenRevisions(c.req.raw.headers, id) })
+    const post = await web.blog.posts.read(id, { seen: getKnownRevisions(c.req.raw.headers, id) })
     // A post that was rebuilt from a later save does not record who created it.
     const isOwnerUnknown = post?.startedBy === undefined
     if (post !== undefined && !(isOwnerUnknown && hasAccess(context)))

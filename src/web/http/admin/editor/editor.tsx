@@ -32,7 +32,7 @@ import {
 import { draftName } from '../common/post-name.ts'
 import { toFieldErrors } from '../common/field.tsx'
 import {
-  recordSeenRevision,
+  recordKnownRevision,
   requireSameUser,
   getPostId,
   readEditableOrNewPost,
@@ -200,7 +200,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
     content = received.content
     const saved = await savePost(context, received)
     if (saved instanceof Response) return saved
-    recordSeenRevision(context, saved.post)
+    recordKnownRevision(context, saved.post)
     recordAccess(context, saved.post)
     await clearAutosaves(context, id, request.autosaves)
     // Update also publishes, for example if it releases a scheduled post.

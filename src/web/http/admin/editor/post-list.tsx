@@ -47,7 +47,7 @@ import {
 } from '../common/components.tsx'
 import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
-import { toPostsVersion } from '../common/seen.ts'
+import { toPostsVersion } from '../common/displayed-version.ts'
 import {
   findPosts,
   getOwnerFilter,

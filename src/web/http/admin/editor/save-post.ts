@@ -6,7 +6,7 @@
  * Invariant: only content that the user has seen, in the editor or on the publish step, is published.
  */
 
-import { toVersion } from '../../../../../buckets/seen.ts'
+import { toVersion } from '../../../../../buckets/displayed-version.ts'
 import { OperationError } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
 import { foundObject, type Lookup } from '../../../../common/lookup.ts'
@@ -18,7 +18,7 @@ import { editorPath } from '../common/paths.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
 import { attempt, attemptLookup } from '../common/best-effort.ts'
 import { getPostId, readEditablePost } from '../common/post-access.ts'
-import { reversesUnseenStatus } from '../common/seen.ts'
+import { reversesUnseenStatus } from '../common/displayed-version.ts'
 import { hasRole } from '../common/signed-in.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { findLaterEdits, toBaseline } from '../publishing/later-edits.ts'
@@ -182,8 +182,8 @@ async function act(
   if (isOutside) await mergeContent(context, updated, post)
   // Continuing from the working copy would count as having seen an unpublishing or a deletion. The editor shows those.
   const { status } = statusAfter(save.action, web.clock.nowMs())
-  const seen = basedOn.length > 0 ? toVersion(basedOn) : undefined
-  if (post && (await reversesUnseenStatus(web.blog.posts, post, status, seen)))
+  const displayedVersion = basedOn.length > 0 ? toVersion(basedOn) : undefined
+  if (post && (await reversesUnseenStatus(web.blog.posts, post, status, displayedVersion)))
     return reopen(context, post, 'outdated')
   const lookup = await attemptLookup(
     context,

@@ -38,12 +38,12 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const messages = locale.admin.crosspost
   const post = await requireEditablePost(context)
   if (post.carries === undefined) return c.redirect(editorPath(post.id), 303)
-  const seen = await web.crossposts.post(post)
+  const resolved = await web.crossposts.post(post)
   const { submitted = toCrosspostValues(post), was = post.revision, errors } = outcome
-  const hasOriginal = seen.home !== undefined
+  const hasOriginal = resolved.home !== undefined
   const fieldProps = createFieldProps(submitted, errors)
   return adminPage(context, {
-    title: seen.title,
+    title: resolved.title,
     script: web.assets.unsavedTextScript.path,
     status: outcome.errors === undefined ? 200 : 422,
     children: (
@@ -52,7 +52,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
           <a href={postLibraryPath}>{messages.library}</a>
         </p>
         {c.req.query('done') === undefined ? null : <Notice>{messages.saved}</Notice>}
-        <CrosspostStatus post={post} seen={seen} />
+        <CrosspostStatus post={post} resolved={resolved} />
         <Form action={crosspostPath(post.id)}>
           <input type="hidden" name="was" value={was} />
           <Field
@@ -81,9 +81,9 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
 }
 
 /** @param props.seen - the post as readers see it. */
-function CrosspostStatus({ post, seen }: Record<'post' | 'seen', PostView>): Child {
+function CrosspostStatus({ post, resolved }: Record<'post' | 'resolved', PostView>): Child {
   const messages = useAdminMessages().crosspost
-  if (post.status !== 'published' || seen.home === undefined) {
+  if (post.status !== 'published' || resolved.home === undefined) {
     const site = post.carries?.site ?? ''
     return (
       <div class="notice bad">
@@ -93,7 +93,10 @@ function CrosspostStatus({ post, seen }: Record<'post' | 'seen', PostView>): Chi
   }
   return (
     <p>
-      {fillWith(messages.published, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}
+      {fillWith(messages.published, {
+        here: linkTo(postPath(post)),
+        home: linkTo(resolved.home.url),
+      })}
     </p>
   )
 }

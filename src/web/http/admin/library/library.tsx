@@ -35,7 +35,11 @@ import { Options, ButtonForm, formatValidationError } from '../common/field.tsx'
 import { Pagination, Notice, linkTo } from '../common/components.tsx'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
-import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
+import {
+  readDisplayedVersion,
+  reversesUnseenStatus,
+  toPostsVersion,
+} from '../common/displayed-version.ts'
 import {
   allowedSites,
   findByUrl,
@@ -84,7 +88,7 @@ async function createCrosspost(
     }
   }
   const existing = before ?? requireFound(await posts.read(id))
-  if (await reversesUnseenStatus(posts, existing, 'published', readSeen(context.form)))
+  if (await reversesUnseenStatus(posts, existing, 'published', readDisplayedVersion(context.form)))
     throw new UnseenRetractionError(['post'])
   const ifMatch = getHeads(existing)
   return publish({ post: existing, input: { status: 'published' }, options: { ifMatch } })
@@ -101,7 +105,7 @@ function inputFor(site: string, original: PostView): PostInput {
 interface ListedPost extends RemotePost {
   /** The id of the local crosspost, if there is one. */
   readonly crosspostId: string | undefined
-  readonly seen: string
+  readonly displayedVersion: string
 }
 
 const getHost = ({ url }: OtherSite): string => new URL(url).host
@@ -159,7 +163,7 @@ function PostList({
   const messages = useAdminMessages().library
   return (
     <ul class="sessions">
-      {candidates.map(({ site, post, crosspostId, seen }) => (
+      {candidates.map(({ site, post, crosspostId, displayedVersion }) => (
         <li>
           <p>
             <strong dir="auto">
@@ -176,7 +180,12 @@ function PostList({
           {crosspostId === undefined ? (
             <ButtonForm
               action={postLibraryPath}
-              fields={{ site: site.name, post: post.id, only: siteFilter ?? '', seen }}
+              fields={{
+                site: site.name,
+                post: post.id,
+                only: siteFilter ?? '',
+                seen: displayedVersion,
+              }}
               aria-label={fill(messages.crosspostAriaLabel, { post: post.title })}
               label={messages.crosspost}
             />
@@ -269,8 +278,12 @@ function withCrossposts(
     const id = crosspostId(web.blog, { site: candidate.site.name, post: candidate.post.id })
     // A failed read is harmless, because crossposting is idempotent.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)
-    const seen = toPostsVersion(crosspost ? [crosspost] : [])
-    return { ...candidate, seen, crosspostId: crosspost?.status === 'published' ? id : undefined }
+    const displayedVersion = toPostsVersion(crosspost ? [crosspost] : [])
+    return {
+      ...candidate,
+      displayedVersion,
+      crosspostId: crosspost?.status === 'published' ? id : undefined,
+    }
   })
 }
 

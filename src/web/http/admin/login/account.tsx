@@ -336,11 +336,11 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
   const dates = useDates()
   const browser = browserName(agent, account)
   const start = dates.exactDate(new Date(addedAtMs).toISOString())
-  const seen = dates.exactDate(new Date(Math.max(addedAtMs, usedAtMs)).toISOString())
+  const lastUsed = dates.exactDate(new Date(Math.max(addedAtMs, usedAtMs)).toISOString())
   return (
     <li>
       <p>
-        {browser} <small>{fill(account.sessionTimes, { start, seen })}</small>
+        {browser} <small>{fill(account.sessionTimes, { start, seen: lastUsed })}</small>
       </p>
       <ButtonForm
         action={passkeysPath}

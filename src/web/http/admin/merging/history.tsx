@@ -23,8 +23,8 @@ import { comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { formatHeads, getHeads } from '../../../../common/heads.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
-  recordSeenRevision,
-  getSeenRevisions,
+  recordKnownRevision,
+  getKnownRevisions,
   requireEditablePost,
   getPostId,
   readEditablePost,
@@ -209,7 +209,7 @@ export async function showHistory(context: AdminContext): Promise<Response> {
   const cursor = c.req.query('cursor')
   const found = await web.blog.posts.revisions(post.id, {
     limit: historyPageRevisions,
-    seen: getSeenRevisions(c.req.raw.headers, post.id),
+    seen: getKnownRevisions(c.req.raw.headers, post.id),
     cursor,
   })
   const page = requireFound(found)
@@ -344,7 +344,7 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
       { id: post.id, post, input: { status: 'draft' }, options },
     ])
     if (result instanceof Response) return result
-    recordSeenRevision(context, requireFound(result[0]).post)
+    recordKnownRevision(context, requireFound(result[0]).post)
   }
   const copy = await readEditableCopy(context, post)
   const current = copy === undefined ? post : previewFields(web, copy.values, post)

@@ -87,14 +87,14 @@ export function parseSelections(
   const picks = new Map<string, CommentSelection>()
   for (const text of texts) {
     // A page that was opened before an upgrade sends no post id.
-    const [id = '', seen = '', postId] = text.split('.')
-    if (id === '' || seen === '') {
+    const [id = '', token = '', postId] = text.split('.')
+    if (id === '' || token === '') {
       throw new WebError(
         'BLOG_BAD_PARAMETER',
         'Each selected comment needs an id and a content hash.',
       )
     }
-    picks.set(id, { id, seen, was: status, ...(postId === undefined ? {} : { postId }) })
+    picks.set(id, { id, seen: token, was: status, ...(postId === undefined ? {} : { postId }) })
   }
   if (picks.size > queueSelectionMax) {
     throw new WebError('BLOG_BAD_PARAMETER', `Select at most ${queueSelectionMax} comments.`)
@@ -130,8 +130,8 @@ export function buildOutcome(
   return {
     ...transition,
     done: picks.flatMap((pick) => {
-      const { outcome, seen } = decided.find(({ id }) => id === pick.id) ?? {}
-      return outcome === 'done' ? { ...pick, ...(seen !== undefined && { seen }) } : []
+      const { outcome, seen: token } = decided.find(({ id }) => id === pick.id) ?? {}
+      return outcome === 'done' ? { ...pick, ...(token !== undefined && { seen: token }) } : []
     }),
     changed: ids('changed'),
     gone: ids('gone'),

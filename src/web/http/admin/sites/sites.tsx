@@ -18,7 +18,7 @@ import {
   Hidden,
 } from '../common/field.tsx'
 import { Notice, CopyableValue } from '../common/components.tsx'
-import { readSeen } from '../common/seen.ts'
+import { readDisplayedVersion } from '../common/displayed-version.ts'
 
 export const path = '/admin/sites'
 
@@ -31,7 +31,7 @@ interface FormState extends FormErrors {
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
   const { menu, sites: messages } = locale.admin
-  const seen = await web.blog.otherSites.version()
+  const displayedVersion = await web.blog.otherSites.version()
   const others = await web.blog.otherSites.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
   const fieldProps = createFieldProps(outcome.submitted ?? { name: '', url: '' }, outcome.errors)
@@ -50,7 +50,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         {others.length === 0 ? <p class="empty">{messages.none}</p> : <List others={others} />}
         <Form action={path} class="narrow">
           <h2>{messages.add}</h2>
-          <Hidden seen={seen} />
+          <Hidden seen={displayedVersion} />
           <Field
             {...fieldProps('name')}
             label={messages.name}
@@ -123,7 +123,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const submitted = { name: field('name'), url: withScheme(field('url'), web.links.publicUrl) }
   try {
     const site = await others.add(submitted, by, web.links.publicUrl, {
-      seen: readSeen(context.form),
+      seen: readDisplayedVersion(context.form),
     })
     await web.sites?.refresh()
     const invitation = await web.sites?.invite(site, by, by)

@@ -10,7 +10,7 @@ import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { ButtonForm } from '../common/field.tsx'
 import { formatCount } from '../common/components.tsx'
 import { deliveryPath } from '../common/paths.ts'
-import { readSeen } from '../common/seen.ts'
+import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { awaitOrDetach } from './background.ts'
 
 /** This many recent posts are always listed. Older posts are listed only if a subscriber has missed them. */
@@ -105,7 +105,7 @@ export async function restoreOrResend({
     const work =
       restore === 'all'
         ? subscribers.restore()
-        : subscribers.restore(restore, { seen: readSeen(form), frequency })
+        : subscribers.restore(restore, { seen: readDisplayedVersion(form), frequency })
     const count = await awaitOrDetach(
       web,
       work,

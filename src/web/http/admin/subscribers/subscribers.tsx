@@ -25,7 +25,7 @@ import {
   subscriberLine,
 } from '../../../../import-export/import/csv/subscriber-csv.ts'
 import { Form } from '../../pages/form.tsx'
-import { readSeen } from '../common/seen.ts'
+import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
 import { ImportSummary } from './import-summary.tsx'
 import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
@@ -87,7 +87,7 @@ export async function show(
         <Notice isBad>{formError}</Notice>
         <Notice isNeutral>{describePause(newsletter, locale)}</Notice>
         {web.config.sendsMail === true ? (
-          <Switch isOn={newsletter.isOn} seen={newsletter.version} />
+          <Switch isOn={newsletter.isOn} displayedVersion={newsletter.version} />
         ) : (
           <Notice isNeutral>
             {messages.emailNotConfigured} <a href={emailSetupPath}>{messages.emailSetup}</a>
@@ -122,12 +122,18 @@ export async function show(
   })
 }
 
-function Switch({ isOn, seen }: { isOn: boolean; seen: string | undefined }): Child {
+function Switch({
+  isOn,
+  displayedVersion,
+}: {
+  isOn: boolean
+  displayedVersion: string | undefined
+}): Child {
   const messages = useAdminMessages().subscribers
 
   return (
     <Form action={path} class="panel setting">
-      <Hidden seen={seen} />
+      <Hidden seen={displayedVersion} />
       <p>{isOn ? fillWith(messages.isOn, { page: linkTo('/subscribe') }) : messages.isOff}</p>
       <p>
         <Button
@@ -260,7 +266,9 @@ export async function submit(request: AdminFormContext): Promise<Response> {
   }
   if (turn !== 'on' && turn !== 'off') return c.redirect(path, 303)
   try {
-    await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name, { seen: readSeen(form) })
+    await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name, {
+      seen: readDisplayedVersion(form),
+    })
   } catch (error) {
     return show(request, { formError: formatValidationError(error, request.locale) })
   }

@@ -6,7 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { joinVersions } from '../../../../../buckets/seen.ts'
+import { joinVersions } from '../../../../../buckets/displayed-version.ts'
 import { parseUrl } from '../../../../common/text.ts'
 import type { AuthorView, Role } from '../../../../store/blog/blog.ts'
 import {
@@ -55,7 +55,7 @@ import {
   revokeSelectedTokens,
   TokenChoices,
 } from '../common/remaining-access.tsx'
-import { readSeen } from '../common/seen.ts'
+import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { createInvitationUrl, emailInvitation } from './invitation.ts'
 
 export const path = '/admin/people'
@@ -213,7 +213,11 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
   )
 }
 
-function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: string }): Child {
+function Invite({
+  errors = new Map(),
+  submitted,
+  displayedVersion,
+}: FormState & { displayedVersion: string }): Child {
   const fieldProps = createFieldProps(
     { name: submitted?.name ?? '', email: submitted?.email ?? '' },
     errors,
@@ -222,7 +226,7 @@ function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: str
   return (
     <Form action={path} class="narrow">
       <h2>{messages.title}</h2>
-      <Hidden seen={seen} />
+      <Hidden seen={displayedVersion} />
       <p class="hint">{messages.intro}</p>
       <Field
         {...fieldProps('name')}
@@ -277,7 +281,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         </ul>
         <Invite
           {...outcome}
-          seen={joinVersions(accounts.flatMap(({ roleVersion }) => roleVersion ?? []))}
+          displayedVersion={joinVersions(accounts.flatMap(({ roleVersion }) => roleVersion ?? []))}
         />
       </>
     ),
@@ -339,7 +343,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   }
   if (action === 'role' && isRole(role)) {
     // Deactivated accounts have no role form, so the submitter of one has not seen the deactivation.
-    const options = { reopen: false, seen: readSeen(context.form) }
+    const options = { reopen: false, seen: readDisplayedVersion(context.form) }
     const formError = await authors.setRole(account.name, role, by, options).then(
       (changed) => (changed?.role === 'none' ? messages.pageOutdated : undefined),
       (error: unknown) => formatValidationError(error, locale),
@@ -469,7 +473,7 @@ async function invite(context: AdminFormContext, submitted: Invitee): Promise<Re
   let account: AuthorView
   try {
     account = await web.blog.authors.add({ ...newAccount(submitted), email, role }, signedIn.name, {
-      seen: readSeen(context.form),
+      seen: readDisplayedVersion(context.form),
     })
   } catch (error) {
     return show(context, { submitted, errors: toNameErrors(error, submitted, locale) })

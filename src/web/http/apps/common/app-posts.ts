@@ -44,8 +44,8 @@ export function relativizeMediaUrls({ links }: AppContext, text: string): string
 
 /** @throws AppError if the post does not exist or the token may not edit it. */
 export async function requirePost({ web, holder }: TokenContext, id: string): Promise<PostView> {
-  const seen = holder.known.get(id)?.split('.') ?? []
-  const post = await web.blog.posts.read(id, { seen })
+  const knownRevisions = holder.known.get(id)?.split('.') ?? []
+  const post = await web.blog.posts.read(id, { seen: knownRevisions })
   if (post === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
   if (mayEditPost(holder, post)) return post
   throw new AppError('forbidden', `${holder.name} can edit only their own posts.`)

@@ -112,20 +112,23 @@ async function findBlocked(
 ): Promise<readonly VisibilityField[]> {
   const nowMs = context.web.clock.nowMs()
   const accesses = listAccesses(context.holder, post.id)
-  const seen = accesses.filter(({ use }) => use === 'opened').map(({ revision }) => revision)
-  if (isBaseSeen(context, base)) seen.push(base.revision)
+  const knownRevisions = accesses
+    .filter(({ use }) => use === 'opened')
+    .map(({ revision }) => revision)
+  if (isBaseSeen(context, base)) knownRevisions.push(base.revision)
   if (!changesText && state.tags === undefined) {
     // A read, followed by a request that only changes the visibility, is deliberate. A retried save has no new read.
     const lastSave = accesses.findLastIndex(
       (access) => !isServed(access) || access.isSuperseded === true,
     )
     const reads = accesses.slice(lastSave + 1).filter(({ use }) => use === 'read' || !isForm)
-    seen.push(...reads.map(({ revision }) => revision))
+    knownRevisions.push(...reads.map(({ revision }) => revision))
   }
   const blocked: VisibilityField[] = []
   for (const name of visibilityFields) {
     const reverses = name in state && restricts(post, name, nowMs) && !restricts(state, name, nowMs)
-    if (reverses && (await hasUnseenRetraction(context, post, name, seen))) blocked.push(name)
+    if (reverses && (await hasUnseenRetraction(context, post, name, knownRevisions)))
+      blocked.push(name)
   }
   return blocked
 }

@@ -22,22 +22,22 @@ export function restricts(fields: PostInput, name: VisibilityField, nowMs: numbe
  * An unavailable revision counts as a retraction. So does another author's edit of an unpublished post, which may hold
  * private notes.
  *
- * @param seen - revisions that the app's user has seen.
+ * @param knownRevisions - revisions that the app's user has seen.
  */
 export async function hasUnseenRetraction(
   { web, holder }: TokenContext,
   post: PostView,
   name: VisibilityField,
-  seen: readonly string[],
+  knownRevisions: readonly string[],
 ): Promise<boolean> {
-  if (seen.includes(post.revision)) return false
+  if (knownRevisions.includes(post.revision)) return false
   const isRestricted = (fields: PostInput = {}): boolean =>
     restricts(fields, name, web.clock.nowMs())
   const walk = (from: readonly string[], stop?: History): Promise<History> =>
     walkHistory(web.blog.posts, post.id, from, {
       descends: ({ id, fields }) => isRestricted(fields) && stop?.has(id) !== true,
     })
-  const known = await walk(seen)
+  const known = await walk(knownRevisions)
   const recent = await walk([post.revision], known)
   const own = listAccesses(holder, post.id).filter(({ use }) => use === 'retracted')
   const wasPublished = [...known.values(), ...recent.values()].some(

@@ -16,7 +16,8 @@ export const joinVersions = (versions: readonly string[]): string => versions.jo
 export const toVersion = (displayed: readonly unknown[]): string =>
   joinVersions(displayed.map((item) => hashId(item).slice(0, 8)))
 
-export const hasSeen = (seen: string, item: unknown): boolean => seen.includes(toVersion([item]))
+export const hasSeen = (displayedVersion: string, item: unknown): boolean =>
+  displayedVersion.includes(toVersion([item]))
 
 export const toRegistersVersion = (registers: readonly { readonly clock: number }[]): string =>
   toVersion(registers.flatMap((register) => readHeads(register)))
@@ -35,10 +36,10 @@ export function toReversibleVersion(
 export function listUnreadWrites(
   name: string,
   register: { readonly clock: number } | undefined,
-  seen: string | undefined,
+  displayedVersion: string | undefined,
   nowMs: number,
 ): readonly string[] {
-  return (seen?.split('~') ?? [])
+  return (displayedVersion?.split('~') ?? [])
     .flatMap((part) => (part.startsWith(`${name}:`) ? part.slice(name.length + 1) : []))
     .filter((id) => parseWriteClock(id) < nowMs + clockAheadMsMax)
     .filter((id) => register === undefined || !includesWrite(register, id))
@@ -47,13 +48,15 @@ export function listUnreadWrites(
 /**
  * Whether a write would replace a stricter one that the user has not seen.
  *
- * @param seen - undefined for a request without a version, which has seen whatever the server has read.
+ * @param displayedVersion - undefined for a request without a version, which has seen whatever the server has read.
  */
 export function reversesUnseen<W extends { readonly clock: number }>(
   register: Retractable<W> | undefined,
-  seen: string | undefined,
+  displayedVersion: string | undefined,
   isStricter: (stored: W) => boolean,
 ): boolean {
-  if (register === undefined || seen === undefined) return false
-  return readHeads<W>(register).some((head) => isStricter(head.write) && !hasSeen(seen, head))
+  if (register === undefined || displayedVersion === undefined) return false
+  return readHeads<W>(register).some(
+    (head) => isStricter(head.write) && !hasSeen(displayedVersion, head),
+  )
 }

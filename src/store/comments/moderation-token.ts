@@ -3,9 +3,9 @@
 import { effectiveStatus, textHash } from '../../../buckets/comments/bucket.ts'
 import { isRetracted, isStricter } from '../../../buckets/comments/decisions.ts'
 import type { CommentStatus, CommentValue } from '../../../buckets/comments/schema.ts'
-import { toVersion } from '../../../buckets/seen.ts'
+import { toVersion } from '../../../buckets/displayed-version.ts'
 
-export function seenToken(value: CommentValue): string {
+export function toModerationToken(value: CommentValue): string {
   const retraction = isRetracted(value) ? toVersion([value.decisions]) : ''
   return `${textHash(value.text).slice(0, 16)}-${effectiveStatus(value).charAt(0)}${retraction}`
 }
@@ -17,7 +17,7 @@ export function isStaleDecision(
   token: string,
 ): boolean {
   const [seenText, seenState = ''] = token.split('-')
-  const [text, state = ''] = seenToken(value).split('-')
+  const [text, state = ''] = toModerationToken(value).split('-')
   if (seenText !== text) return true
   // A different status is checked through `CommentSelection.was`, so that a caller can reuse the token.
   return (
@@ -34,5 +34,5 @@ export function reversesUnseenDecision(
   status: CommentStatus,
   tokens: readonly string[],
 ): boolean {
-  return isStricter(effectiveStatus(value), status) && !tokens.includes(seenToken(value))
+  return isStricter(effectiveStatus(value), status) && !tokens.includes(toModerationToken(value))
 }

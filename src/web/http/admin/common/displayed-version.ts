@@ -1,6 +1,6 @@
-/** Forms that can reverse a retraction submit the version that their page displayed (`buckets/seen.ts`). */
+/** Forms that can reverse a retraction submit the version that their page displayed (`buckets/displayed-version.ts`). */
 
-import { hasSeen, toVersion } from '../../../../../buckets/seen.ts'
+import { hasSeen, toVersion } from '../../../../../buckets/displayed-version.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { getHeads } from '../../../../common/heads.ts'
 import type { Posts, PostView } from '../../../../store/blog/blog.ts'
@@ -13,7 +13,8 @@ const revisionsSearched = 20
 const strictness = { published: 0, draft: 1, deleted: 2 } as const
 
 /** @returns undefined for a page that an older server rendered. */
-export const readSeen = (form: URLSearchParams): string | undefined => form.get('seen') ?? undefined
+export const readDisplayedVersion = (form: URLSearchParams): string | undefined =>
+  form.get('seen') ?? undefined
 
 export const toPostsVersion = (posts: readonly Pick<PostView, 'revision'>[]): string =>
   toVersion(posts.flatMap(getHeads))
@@ -37,18 +38,21 @@ export async function reversesUnseenStatus(
   posts: Posts,
   post: PostView,
   status: PostView['status'] | undefined,
-  seen: string | undefined,
+  displayedVersion: string | undefined,
 ): Promise<boolean> {
-  if (seen === undefined || strictness[status ?? post.status] >= strictness[post.status])
+  if (
+    displayedVersion === undefined ||
+    strictness[status ?? post.status] >= strictness[post.status]
+  )
     return false
-  const unseen = new Set(getHeads(post).filter((id) => !hasSeen(seen, id)))
+  const unseen = new Set(getHeads(post).filter((id) => !hasSeen(displayedVersion, id)))
   if (unseen.size === 0) return false
   if (post.status === 'deleted') return true
   const history = await posts
     .revisions(post.id, { limit: revisionsSearched })
     .catch(ignoreStoreError)
   const ancestors = new Set<string>()
-  const isSeen = (id: string): boolean => ancestors.has(id) || hasSeen(seen, id)
+  const isSeen = (id: string): boolean => ancestors.has(id) || hasSeen(displayedVersion, id)
   // The history lists each revision before its parents.
   for (const revision of history?.revisions ?? []) {
     if (!isSeen(revision.id) && maySetStatus(revision)) return true
