@@ -18,11 +18,15 @@ export function createStore(blog: Blog, ports: StorePorts): ContentStore {
   const stops: (() => unknown)[] = []
   let closing: Promise<void> | undefined
 
-  /** Starts a service on first use, and stops it with the store. */
+  /** Starts a service on first use, and stops it with the store. After a failed start, the next use tries again. */
   function lazily<T>(start: () => Promise<T>, stop?: (service: T) => Promise<void>) {
     let started: Promise<T> | undefined
     stops.push(() => started?.then(stop, () => undefined))
-    return (): Promise<T> => (started ??= start())
+    return (): Promise<T> =>
+      (started ??= start().catch((error: unknown) => {
+        started = undefined
+        throw error
+      }))
   }
   const loadSearch = lazily(ports.startSearch, (search) => search.stop())
   const loadMedia = lazily(async () => (await import('./media.ts')).createMediaMethods(blog, ports))

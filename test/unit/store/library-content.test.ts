@@ -1,6 +1,6 @@
 /** The methods that `ContentStore` adds to `Store`, on an in-memory node. */
 
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import type { ContentStore, Post, PostChange } from '../../../src/index.ts'
@@ -9,6 +9,7 @@ import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
 
+const beforeSearchStart = vi.fn<() => Promise<void>>()
 let store: ContentStore
 let failingType: string | undefined
 
@@ -26,6 +27,7 @@ beforeEach(async () => {
     log: recordingLog(),
     disconnect: () => blog.stop(),
     async startSearch() {
+      await beforeSearchStart()
       const search = searchOn(blog, { clock })
       search.start()
       return search
@@ -36,6 +38,13 @@ afterEach(() => store.close())
 
 const publish = (fields: PostChange = {}) =>
   store.posts.create({ title: 'Boats', status: 'published', ...fields })
+
+test('a search starts the index again after a failed start', async () => {
+  const { id } = await publish()
+  beforeSearchStart.mockRejectedValueOnce(new Error('no threads left'))
+  await expect(store.search({ q: 'boats' })).rejects.toThrow('no threads left')
+  expect((await store.search({ q: 'boats' })).posts).toMatchObject([{ id }])
+})
 
 describe('posts.resolve', () => {
   async function createConflict(fields: PostChange, earlier: PostChange, later: PostChange) {
