@@ -25,11 +25,11 @@ import { observe, type FeedContext, type Observation } from './observe.ts'
 const batchSize = 100
 /** Attempts while other servers announce concurrently, or a replica is slow. The next deep scan picks up the rest. */
 const attemptsMax = 3
-const allPrimaries = { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' } as const
+const readAndWriteAll = { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' } as const
 /** An index query reads a single primary, so a record must be on each reachable one before a cursor passes it. */
 const allReplicas: Partial<Record<ClusterPhase, ReadTuning & WriteTuning>> = {
-  healthy: allPrimaries,
-  suspect: allPrimaries,
+  healthy: readAndWriteAll,
+  suspect: readAndWriteAll,
   'one-down': { r: 'all', w: 'all', dw: 'all' },
 }
 

@@ -47,7 +47,7 @@ const presenceOptions: GetOptions = {
   skipsMembershipCheck: true,
 }
 
-const allPrimaries: GetOptions = { ...presenceOptions, pr: 'all' }
+const presenceOnPrimaries: GetOptions = { ...presenceOptions, pr: 'all' }
 const firstPrimary: GetOptions = { ...presenceOptions, r: 1, firstOwnerOnly: true }
 
 export interface RingMonitorOptions
@@ -255,7 +255,7 @@ export class RingMonitor implements Ring {
   async #probeKey(key: string): Promise<KeyProbe> {
     const [preflist, presence] = await Promise.all([
       this.#preflist(this.#at(key)),
-      this.#presence(key, allPrimaries),
+      this.#presence(key, presenceOnPrimaries),
     ])
     return { key, preflist, presence }
   }
