@@ -39,14 +39,35 @@ export function runTransfersCommand(command: string, clock: Clock): Promise<Comm
   })
 }
 
+interface Transfers {
+  readonly waitingPartitions: number
+  readonly isHandoffRunning: boolean
+  readonly omitsNode: boolean
+  /** Every node runs all its partitions, and reports no transfer of any kind. */
+  readonly isIdle: boolean
+}
+
+/** @param text - the output of `riak admin transfers`, on Riak or on embedded nodes. */
+export function parseTransfers(text: string): Transfers {
+  const waiting = [...text.matchAll(/waiting to handoff (\d+) partitions/g)]
+  const omitsNode = /are currently down|could not be contacted/.test(text)
+  return {
+    waitingPartitions: waiting.reduce((sum, [, count]) => sum + Number(count), 0),
+    isHandoffRunning: /transfer type: (?:hinted|ownership)/.test(text),
+    omitsNode,
+    isIdle:
+      !omitsNode &&
+      text.includes('No transfers active') &&
+      !/primary partitions running|transfer type:/.test(text),
+  }
+}
+
 /**
  * Whether the output proves that a reachable node awaits data. Riak does not name the target of a waiting partition, so
  * while a node is down, only a transfer in progress does.
  */
 export function showsHandoffToReachableNode({ text, hasFailed }: CommandOutput): boolean {
   if (hasFailed) return false
-  if (/transfer type: (?:hinted|ownership)/.test(text)) return true
-  return (
-    text.includes('waiting to handoff') && !/are currently down|could not be contacted/.test(text)
-  )
+  const { isHandoffRunning, waitingPartitions, omitsNode } = parseTransfers(text)
+  return isHandoffRunning || (waitingPartitions > 0 && !omitsNode)
 }

@@ -20,7 +20,7 @@ import type { RiakKv } from '../../../riak/riak-kv.ts'
 import type { NodeFacts } from './probe-nodes.ts'
 import { fetchStats } from './riak-stats.ts'
 import { runTransfersCommand } from '../../../assembly/store/transfers-command.ts'
-import { parseHandoff } from './handoff.ts'
+import { toHandoffStatus } from './handoff.ts'
 import { findPartitionOwners } from './ring-placement.ts'
 import { chooseAdminCommand, examineStore } from './examine-store.ts'
 import type { StoreToExamine } from './check.ts'
@@ -88,7 +88,7 @@ async function buildReport(
       (found, index) => found !== undefined && reported[index]?.isStranger !== true,
     )?.members,
     transfers,
-    handoff: store.isEmbedded ? { state: 'none' } : parseHandoff(transfers),
+    handoff: store.isEmbedded ? { state: 'none' } : toHandoffStatus(transfers),
     servers,
     owners,
     findings: [...filterByState('wrong'), ...filterByState('note')].map(

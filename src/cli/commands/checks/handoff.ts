@@ -5,21 +5,13 @@ import type { HandoffStatus } from '../../../web/http/app.tsx'
 import { pluralise } from '../../../common/text.ts'
 import type { CheckContext } from './check.ts'
 import { note, ok, withOutageRole, type Findings } from './finding.ts'
-import { runTransfersCommand } from '../../../assembly/store/transfers-command.ts'
+import { parseTransfers, runTransfersCommand } from '../../../assembly/store/transfers-command.ts'
 
-/** The report omits a node or some of its partitions, or lists a transfer such as a repair. */
-const inconclusive =
-  /are currently down|could not be contacted|primary partitions running|transfer type:/
-
-/** @param output - of `riak admin transfers`, on Riak or on embedded nodes. */
-export function parseHandoff(output: CommandOutput | undefined): HandoffStatus {
+export function toHandoffStatus(output: CommandOutput | undefined): HandoffStatus {
   if (output === undefined) return { state: 'unknown' }
-  const { text, hasFailed } = output
-  const waiting = [...text.matchAll(/waiting to handoff (\d+) partitions/g)]
-  const partitions = waiting.reduce((sum, [, count]) => sum + Number(count), 0)
+  const { waitingPartitions: partitions, isIdle } = parseTransfers(output.text)
   if (partitions > 0) return { state: 'pending', partitions }
-  const isComplete = !hasFailed && text.includes('No transfers active') && !inconclusive.test(text)
-  return { state: isComplete ? 'none' : 'unknown' }
+  return { state: isIdle && !output.hasFailed ? 'none' : 'unknown' }
 }
 
 export async function checkHandoff(
@@ -31,7 +23,7 @@ export async function checkHandoff(
     const advice = `run ${admin} transfers, or set RIAK_TRANSFERS_COMMAND (see cluster/monitoring.md)`
     return [note('handoff status is unknown: Riak does not report it to clients', advice)]
   }
-  const handoff = parseHandoff(await runTransfersCommand(transfersCommand, clock))
+  const handoff = toHandoffStatus(await runTransfersCommand(transfersCommand, clock))
   if (handoff.state === 'none') return [ok('no handoff is pending')]
   return [
     handoff.state === 'pending'
