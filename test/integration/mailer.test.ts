@@ -102,13 +102,13 @@ test('does not send a password to a remote server without TLS', async () => {
 
 describe('mailer without authentication', () => {
   let smtpServer: SMTPServer | undefined
-  const start = async (options: SMTPServerOptions): Promise<Mailer> => {
+  const start = async (options: SMTPServerOptions, from = 'me@blog.example'): Promise<Mailer> => {
     smtpServer = new SMTPServer({ authOptional: true, disabledCommands: ['STARTTLS'], ...options })
     smtpServer.on('error', () => undefined)
     const listening = smtpServer.listen(0, '127.0.0.1')
     await once(listening, 'listening')
     const url = `smtp://127.0.0.1:${(listening.address() as AddressInfo).port}`
-    return openMailer({ url, from: 'me@blog.example' })
+    return openMailer({ url, from })
   }
   const reply = (responseCode: number) => Object.assign(new Error('a reason'), { responseCode })
 
@@ -200,6 +200,13 @@ describe('mailer without authentication', () => {
     })
     smtpServer?.server.on('connection', (socket: Socket) => sockets.push(socket))
     await expect(mailer.send(email, 'ann@a.example')).rejects.toThrow(EmailDeferred)
+  })
+
+  test('treats a malformed sender as a configuration error, not as a rejected email', async () => {
+    const mailer = await start({}, '"me@blog.example"')
+    const error = await captureSendError(mailer)
+    expect(error).not.toBeInstanceOf(EmailRejected)
+    expect(String(error)).toContain('MAIL_FROM is malformed')
   })
 
   test('treats a rejected sender or an early disconnect as a server failure', async () => {

@@ -127,6 +127,9 @@ function buildUnsubscribeHeaders(url: string) {
 /** Distinguishes the failure of one email from an unavailable server or a rejected sender. */
 function classifySendError(error: unknown, isBodySent: boolean): unknown {
   if (!(error instanceof Error)) return error
+  // Nodemailer gives this the code of a malformed recipient, but the email can be sent once the sender is corrected.
+  if (error.message.startsWith('Invalid sender'))
+    return new Error('MAIL_FROM is malformed: set it to one address, without quotes or separators')
   const isReply =
     'code' in error &&
     ['EENVELOPE', 'EMESSAGE'].includes(String(error.code)) &&

@@ -3,7 +3,7 @@
  * a class in `math.css` replaces it with a light colour of the nearest hue.
  */
 
-import { createRequire } from 'node:module'
+import cssColours from 'color-name'
 
 import {
   contrast,
@@ -14,7 +14,7 @@ import {
 } from '../../../common/colours.ts'
 import { listChildren, type MathNode } from './temml.ts'
 
-const require = createRequire(import.meta.url)
+const coloursByName = new Map<string, Colour>(Object.entries(cssColours))
 
 /** Slightly darker than any background of the light themes. */
 const lightBackground = '#eaeaea'
@@ -28,8 +28,7 @@ function resolveColour(value: unknown): string | undefined {
   const name = value.toLowerCase()
   if (/^#[\da-f]{6}$/.test(name)) return name
   if (/^#[\da-f]{3}$/.test(name)) return name.replace(/\w/g, '$&$&')
-  const names = require('color-name') as Readonly<Record<string, Colour>>
-  const colour = Object.hasOwn(names, name) ? names[name] : undefined
+  const colour = coloursByName.get(name)
   return colour && toHex(colour)
 }
 

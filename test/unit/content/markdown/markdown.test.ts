@@ -399,7 +399,7 @@ test.each(['<Tabs>one</Tabs>', '<Badge text="new"> one', '<Badge /> one', 'one <
 test('supports JSX-style self-closing elements', () => {
   const html = renderPostMarkdown('<iframe src="https://a.example/b" />\n\nOne\n\n- two\n')
   expect(html.match(/a\.example/g)).toHaveLength(2)
-  expect(html).toContain('</a><p>One</p>')
+  expect(html).toContain('</a>\n<p>One</p>')
 })
 
 describe('Markdown extensions', () => {
