@@ -4,20 +4,11 @@
  *
  * The suite builds its image from the local Node.js instead of the Dockerfile, so it needs no registry.
  */
-import { execFileSync, spawn } from 'node:child_process'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { until } from '../support/program.ts'
+import { freshFolder, until } from '../support/program.ts'
 
 export interface Engine {
   readonly image: string
@@ -33,6 +24,7 @@ export const checkoutMount = {
   mode: 'ro',
 } as const
 
+const image = 'localhost/ringpost-under-test:latest'
 const quiet = { stdio: ['ignore', 'pipe', 'pipe'] as ['ignore', 'pipe', 'pipe'] }
 
 function commandSucceeds(command: string, args: readonly string[]): boolean {
@@ -61,7 +53,6 @@ function makeRootFileSystem(into: string): void {
 function trackResources(
   command: string,
   env: NodeJS.ProcessEnv,
-  image: string,
 ): { volume: (name: string) => string; clean: () => void } {
   const volumes: string[] = []
   return {
@@ -78,41 +69,23 @@ function trackResources(
   }
 }
 
-/** Why container tests must be skipped, or undefined if they can run. */
-export function whyNoEngine(): string | undefined {
-  if (commandSucceeds('docker', ['info']) || commandSucceeds('podman', ['--version']))
+/**
+ * An installed engine may still be unable to start containers, as podman is inside an unprivileged container.
+ *
+ * @returns the engine's error, or undefined if a container ran.
+ */
+function importAndRun(command: string, env: NodeJS.ProcessEnv, tar: string): string | undefined {
+  try {
+    execFileSync(command, ['import', tar, image], { ...quiet, env })
+    execFileSync(command, ['run', '--rm', image, '/usr/bin/node', '--version'], { ...quiet, env })
     return undefined
-  return 'no container engine: install podman and runc, or start a Docker daemon (.ci/install does)'
+  } catch (error) {
+    spawnSync(command, ['rmi', '-f', image], { env })
+    return String(error).trim()
+  }
 }
 
-export async function startEngine(): Promise<Engine> {
-  if (!existsSync(new URL('../../dist/src/main.js', import.meta.url))) {
-    throw new Error('dist is missing: run `npm run build` first')
-  }
-  const work = mkdtempSync(join(tmpdir(), 'ringpost-engine-'))
-  process.env['TESTCONTAINERS_RYUK_DISABLED'] = 'true'
-  const image = 'localhost/ringpost-under-test:latest'
-  const tar = join(work, 'image.tar')
-  const rootFs = join(work, 'root')
-  makeRootFileSystem(rootFs)
-  execFileSync('tar', ['-C', rootFs, '-cf', tar, '.'], quiet)
-  rmSync(rootFs, { recursive: true, force: true })
-
-  if (commandSucceeds('docker', ['info'])) {
-    execFileSync('docker', ['import', tar, image], quiet)
-    const { volume, clean } = trackResources('docker', process.env, image)
-    return {
-      image,
-      volume,
-      stop: () => {
-        clean()
-        rmSync(work, { recursive: true, force: true })
-        return Promise.resolve()
-      },
-    }
-  }
-
-  const socket = join(work, 'podman.sock')
+function configurePodman(work: string): NodeJS.ProcessEnv {
   const conf = join(work, 'containers.conf')
   // Limits that an engine may set without CAP_SYS_RESOURCE; runc because crun refuses cgroups v1.
   const runtime = commandSucceeds('runc', ['--version']) ? '[engine]\nruntime = "runc"\n' : ''
@@ -120,24 +93,59 @@ export async function startEngine(): Promise<Engine> {
     conf,
     `[containers]\ndefault_ulimits = ["nofile=8192:8192", "nproc=4096:4096"]\n${runtime}`,
   )
-  const env = { ...process.env, CONTAINERS_CONF: conf }
-  execFileSync('podman', ['import', tar, image], { ...quiet, env })
+  return { ...process.env, CONTAINERS_CONF: conf }
+}
+
+/** @returns a function that stops the service. */
+async function startPodmanService(
+  work: string,
+  env: NodeJS.ProcessEnv,
+): Promise<() => Promise<void>> {
+  const socket = join(work, 'podman.sock')
   const service = spawn('podman', ['system', 'service', '--time=0', `unix://${socket}`], {
     env,
     stdio: 'ignore',
   })
+  const ended = new Promise((resolve) => service.once('close', resolve))
   await until("podman's socket exists", 30_000, () => existsSync(socket))
   process.env['DOCKER_HOST'] = `unix://${socket}`
-  const { volume, clean } = trackResources('podman', env, image)
+  return async () => {
+    service.kill('SIGTERM')
+    await ended
+  }
+}
+
+/** @returns the engine, or the reason why this machine cannot run containers. */
+export async function startEngine(): Promise<Engine | string> {
+  const command = commandSucceeds('docker', ['info']) ? 'docker' : 'podman'
+  if (!commandSucceeds(command, ['--version']))
+    return 'no container engine: start a Docker daemon, or install podman and runc (.ci/install does)'
+  if (!existsSync(new URL('../../dist/src/main.js', import.meta.url))) {
+    throw new Error('dist is missing: run `npm run build` first')
+  }
+  const { path: work, remove } = freshFolder('engine')
+  process.env['TESTCONTAINERS_RYUK_DISABLED'] = 'true'
+  const tar = join(work, 'image.tar')
+  const rootFs = join(work, 'root')
+  makeRootFileSystem(rootFs)
+  execFileSync('tar', ['-C', rootFs, '-cf', tar, '.'], quiet)
+  rmSync(rootFs, { recursive: true, force: true })
+
+  const env = command === 'podman' ? configurePodman(work) : process.env
+  const failure = importAndRun(command, env, tar)
+  if (failure !== undefined) {
+    remove()
+    return `${command} cannot start a container here: ${failure}`
+  }
+  const stopService = command === 'podman' ? await startPodmanService(work, env) : undefined
+  const { volume, clean } = trackResources(command, env)
   return {
     image,
     volume,
     stop: async () => {
       clean()
-      const ended = new Promise((resolve) => service.once('close', resolve))
-      service.kill('SIGTERM')
-      await ended
-      rmSync(work, { recursive: true, force: true })
+      await stopService?.()
+      remove()
     },
   }
 }

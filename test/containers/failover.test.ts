@@ -1,12 +1,9 @@
 /** Black-box test of a Riak outage, with the server and the node in separate containers. */
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import type { StartedTestContainer } from 'testcontainers'
-import { freshFolder, until } from '../support/program.ts'
-import { checkoutMount, type Engine, startEngine, whyNoEngine } from './engine.ts'
-import { removeSettings, createBucketTypes, riakImage, startRealRiak } from './real-riak.ts'
-
-const reason = whyNoEngine()
-if (reason !== undefined) console.log(`container tests skipped: ${reason}`)
+import { until } from '../support/program.ts'
+import { checkoutMount, startEngine } from './engine.ts'
+import { createBucketTypes, riakImage, startRealRiak } from './real-riak.ts'
 
 const riakName = riakImage ?? 'an embedded node'
 
@@ -25,20 +22,23 @@ async function waitUntilHomeIsCached(url: string, text: string): Promise<void> {
   })
 }
 
-describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () => {
-  let engine: Engine
-  const started: StartedTestContainer[] = []
-  beforeAll(async () => {
-    engine = await startEngine()
-  })
-  afterAll(async () => {
-    for (const container of started.reverse()) await container.stop({ timeout: 1_000 })
-    await engine.stop()
-  })
-
+describe(`container failover on ${riakName}`, () => {
   const cli = ['/usr/bin/node', `${checkoutMount.target}/bin/ringpost.js`]
 
-  test('serves cached pages and rejects writes with 503 while Riak is down, and loses no acknowledged post', async () => {
+  test('serves cached pages and rejects writes with 503 while Riak is down, and loses no acknowledged post', async ({
+    skip,
+  }) => {
+    const engine = await startEngine()
+    if (typeof engine === 'string') {
+      if (riakImage !== undefined) throw new Error(`cannot test RIAK_IMAGE: ${engine}`)
+      console.log(`skipped: ${engine}`)
+      return skip()
+    }
+    const started: StartedTestContainer[] = []
+    onTestFinished(async () => {
+      for (const container of started.reverse()) await container.stop({ timeout: 1_000 })
+      await engine.stop()
+    })
     const { GenericContainer, Wait } = await import('testcontainers')
     // This container owns the network namespace, so the others share a loopback interface but can be killed separately.
     const net = await new GenericContainer(engine.image)
@@ -49,8 +49,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
       .start()
     started.push(net)
     const volume = engine.volume('data')
-    const settings = freshFolder('riak-settings')
-    onTestFinished(settings.remove)
+    const settings = engine.volume('settings')
     const startRiak = async (): Promise<StartedTestContainer> => {
       const container = new GenericContainer(riakImage ?? engine.image).withNetworkMode(
         `container:${net.getId()}`,
@@ -62,7 +61,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
               .withBindMounts([checkoutMount, { source: volume, target: '/data', mode: 'rw' }])
               .withWaitStrategy(Wait.forLogMessage(/8087/))
               .start()
-          : await startRealRiak(container, { data: volume, settings: settings.path })
+          : await startRealRiak(container, { data: volume, settings })
       started.push(riak)
       return riak
     }
@@ -126,7 +125,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
     expect((await fetch(`${url}/healthz`)).status).toBe(200)
     expect((await fetch(`${url}/readyz`)).status).toBe(503)
 
-    const restarted = await startRiak()
+    await startRiak()
     const after = await until('a write is accepted again', 60_000, async () => {
       const response = await write('After the return')
       return response.status === 201 && response
@@ -136,6 +135,5 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
       const page = await (await fetch(`${url}/`)).text()
       return page.includes('Before the crash') && page.includes('After the return')
     })
-    if (riakImage !== undefined) await removeSettings(restarted)
   })
 })

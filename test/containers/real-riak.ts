@@ -7,16 +7,18 @@ import type { GenericContainer, StartedTestContainer } from 'testcontainers'
 
 export const riakImage: string | undefined = process.env['RIAK_IMAGE']
 
+/** The image exits if it cannot raise its limit to this. */
+const openFilesMax = 100_000
+
 const scripts = fileURLToPath(new URL('../../cluster', import.meta.url))
 
 /**
  * @param container - a `riakImage` container with its network configured.
- * @param mounts - a data volume and an empty host folder for the configuration. A volume would be prefilled with the
- *   package's configuration, which Riak would then keep.
+ * @param volumes - named volumes. The image takes ownership of its mounts, so only root could remove a host folder.
  */
 export async function startRealRiak(
   container: GenericContainer,
-  mounts: { readonly data: string; readonly settings: string },
+  volumes: { readonly data: string; readonly settings: string },
 ): Promise<StartedTestContainer> {
   const { Wait } = await import('testcontainers')
   return container
@@ -29,18 +31,15 @@ export async function startRealRiak(
       USE_NODETOOL: 'true',
     })
     .withBindMounts([
-      { source: mounts.data, target: '/var/lib/riak', mode: 'rw' },
-      { source: mounts.settings, target: '/etc/riak', mode: 'rw' },
+      { source: volumes.data, target: '/var/lib/riak', mode: 'rw' },
+      // The image ignores the variables if the volume is prefilled. testcontainers passes any mode to the engine.
+      { source: volumes.settings, target: '/etc/riak', mode: 'nocopy' as 'rw' },
     ])
+    .withUlimits({ nofile: { soft: openFilesMax, hard: openFilesMax } })
     .withCopyDirectoriesToContainer([{ source: scripts, target: '/ringpost' }])
     .withWaitStrategy(Wait.forLogMessage('OpenRiak is ready'))
     .withStartupTimeout(300_000)
     .start()
-}
-
-/** The configuration files belong to the container's user, so they must be deleted from inside it. */
-export async function removeSettings(riak: StartedTestContainer): Promise<void> {
-  await riak.exec(['sh', '-c', 'rm -rf /etc/riak/* /etc/riak/.[!.]*'])
 }
 
 /** Creates the bucket types as an operator would. @param types - the output of `ringpost riak bucket-types`. */
