@@ -18,10 +18,15 @@ import { Server, type Post } from './mixed-servers.ts'
 import { eventually, scenarios } from './upgrade-scenarios.ts'
 
 const chosenRelease = process.env['RINGPOST_LIVE_OLD']
-const oldReleases = chosenRelease === undefined ? ['18d9da53', 'd67d9d79'] : [chosenRelease]
+const oldReleases =
+  chosenRelease === undefined ? ['18d9da53', 'd67d9d79', 'adce8297', '9b394100'] : [chosenRelease]
 
-const isInHistory = (release: string): boolean =>
-  spawnSync('git', ['cat-file', '-e', release]).status === 0
+function assertInHistory(release: string): void {
+  const { status, stderr } = spawnSync('git', ['cat-file', '-e', release], { encoding: 'utf8' })
+  if (status === 0) return
+  const advice = 'Use a full clone, or set RINGPOST_LIVE_OLD to a built checkout.'
+  throw new Error(`Git cannot read the release ${release}. ${advice}\n${stderr}`)
+}
 
 /** Edits and comments on a post through `other` during the restart. @returns the acknowledged words. */
 async function upgradeUnderLoad(server: Server, other: Server, { id }: Post): Promise<string[]> {
@@ -40,9 +45,8 @@ async function upgradeUnderLoad(server: Server, other: Server, { id }: Post): Pr
 
 export function describeRollingUpgrade(live: LiveCluster): void {
   const title = 'a rolling upgrade from %s destroys nothing, and the indexes converge'
-  test.for(oldReleases)(title, async (release, { skip }) => {
-    if (chosenRelease === undefined && !isInHistory(release))
-      skip(`${release} is not in the git history; set RINGPOST_LIVE_OLD`)
+  test.for(oldReleases)(title, async (release) => {
+    if (chosenRelease === undefined) assertInHistory(release)
     const old = buildOther(release, console.log)
     const folder = freshFolder('upgrade')
     const [site, smtpPort, webhookPort] = [
