@@ -7,6 +7,7 @@ RUN npm ci && npm prune --omit=dev
 FROM node:26-slim
 WORKDIR /srv/ringpost
 COPY --from=build /srv/ringpost/package.json ./
+COPY --from=build /srv/ringpost/LICENSE ./
 COPY --from=build /srv/ringpost/bin ./bin
 COPY --from=build /srv/ringpost/cluster ./cluster
 COPY --from=build /srv/ringpost/mapreduce/ringpost_mapreduce.erl ./mapreduce/

@@ -1,23 +1,34 @@
 name: ci
 on: [push, pull_request]
+permissions:
+  contents: read
 jobs:
-  gate:
+  test:
     runs-on: ubuntu-latest
-    container: node:${{ matrix.node }}-bookworm
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --init # reaps the orphans of processes that the tests kill
+    timeout-minutes: 120
     strategy:
+      fail-fast: false
       matrix:
         node: [24, 26, 22, 20]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare-container
       - run: bash .ci/run
+  # Runs directly on the runner, because a job container cannot start containers or mount file systems.
   real-riak:
     runs-on: ubuntu-latest
-    env:
-      RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26 # the same image as in docker-compose.yml
+    timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       - run: npm ci
       - run: npm run test:containers
+        env:
+          RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26 # the same image as in docker-compose.yml
+      - name: Run the tests that a job container skips
+        run: sudo env "PATH=$PATH" npx vitest run test/containers power-cut read-only-disk adapters/disks

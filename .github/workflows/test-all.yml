@@ -3,15 +3,20 @@ on:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+permissions:
+  contents: read
 jobs:
   test-all:
     runs-on: ubuntu-latest
-    container: node:24-bookworm
+    container:
+      image: node:24-bookworm
+      options: --init # reaps the orphans of processes that the tests kill
     timeout-minutes: 300
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the rolling upgrade test builds an earlier commit
+          fetch-depth: 0 # the rolling upgrade test builds earlier releases
+      - uses: ./.github/actions/prepare-container
       - run: bash .ci/install
       - run: npm ci
       - run: npm run test:all
