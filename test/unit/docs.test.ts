@@ -102,6 +102,17 @@ test('the README has the example of docs/library.md, which runs against the pack
   expect(findAll(read('README.md'), /```js\n([^]*?)```/g)).toEqual([example])
 })
 
+test('the manifests, the changelog and the documented tarballs have the same version', () => {
+  const versions = [
+    ...['package.json', 'package-lock.json', 'src/embedded/package.json'].map(
+      (path) => (JSON.parse(read(path)) as { readonly version: string }).version,
+    ),
+    findAll(read('CHANGELOG.md'), /^## ([\d.]+)$/gm)[0],
+    ...pages.flatMap((page) => findAll(read(page), /ringpost-(?:riak-)?([\d.]+)\.tgz/g)),
+  ]
+  expect([...new Set(versions)]).toEqual([versions[0]])
+})
+
 test('the runbook sets USE_NODETOOL before running riak admin cluster plan', () => {
   const [before] = read('cluster/README.md').split(/^ *riak admin cluster plan$/m)
   expect(before).toMatch(/^ *export USE_NODETOOL=true$/m)
