@@ -38,8 +38,6 @@ import {
   type ListType,
 } from './lists.ts'
 
-export { indentItem, outdentItem } from './lists.ts'
-
 /** Runs an edit with both ends of the selection in the textblocks that look selected. */
 function toBlockCommand(edit: Edit): Command {
   return toCommand((tr) => {
