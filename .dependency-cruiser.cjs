@@ -15,7 +15,7 @@ const mayImport = {
   // The working copy protocol and its client, which run in both the browser and the server.
   'src/common/collaboration': [],
 
-  buckets: ['src/common'],
+  buckets: ['src/common', 'src/content/syntax'],
   mapreduce: ['src/common', 'buckets'],
   'src/content/syntax': ['src/common'],
   'src/content/markdown': ['src/common', 'src/content/syntax', 'buckets'],
