@@ -11,6 +11,7 @@
  */
 
 import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/text.ts'
+import { codeRanges, isInside, type Range } from '../../../src/content/syntax/markdown-code.ts'
 import { isSlug, slugKey, tagKey } from '../../names.ts'
 
 /** The maximum number of links in one post that produce backlinks. */
@@ -119,11 +120,13 @@ export interface PostLink {
 const linkPattern =
   /(?:https?:\/\/([^\s/<>()[\]"'`]+)|(?<=[(<"']|\]:[ \t]{0,3}))\/(?:posts|pages)\/([^\s/?#<>()[\]"'`]+)/gi
 
-/** Finds the distinct post links in Markdown, ignoring code. */
-export function findPostLinks(body: string): readonly PostLink[] {
+/** Finds the distinct post links in Markdown, ignoring code. @param ignored - the ranges to ignore instead. */
+export function findPostLinks(body: string, ignored?: readonly Range[]): readonly PostLink[] {
   if (!/\/(?:posts|pages)\//i.test(body)) return []
   const found = new Map<string, PostLink>()
-  for (const [, host, rawSlug = ''] of withoutCode(body).matchAll(linkPattern)) {
+  let code = ignored
+  for (const { 1: host, 2: rawSlug = '', index } of body.matchAll(linkPattern)) {
+    if (isInside((code ??= codeRanges(body)), index)) continue
     // Trailing punctuation belongs to the sentence, not the URL.
     const slug = decodeUri(rawSlug.replace(/[.,:;!*]+$/, ''))
       .normalize('NFC')
@@ -134,20 +137,6 @@ export function findPostLinks(body: string): readonly PostLink[] {
     if (found.size === linkedPostsMax) break
   }
   return [...found.values()]
-}
-
-function withoutCode(body: string): string {
-  let fence = ''
-  const lines = body.split('\n').filter((line) => {
-    const delimiter = /^ {0,3}(`{3,}|~{3,})/.exec(line)?.[1] ?? ''
-    if (fence === '') {
-      fence = delimiter
-      return delimiter === ''
-    }
-    if (delimiter.startsWith(fence)) fence = ''
-    return false
-  })
-  return lines.join('\n').replace(/`[^`\n]*`/g, '')
 }
 
 /**

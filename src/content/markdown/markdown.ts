@@ -155,7 +155,7 @@ function renderComment(source: string): string {
   if (isHeavy(source)) return plainComment(source)
   try {
     const marked = new Marked(...commentRules(), ...eastAsian(source))
-    return sanitize(marked.parse(escapeFormulas(source), { async: false }), 'comment')
+    return sanitize(marked.parse(escapeFormulas(source, 'comment'), { async: false }), 'comment')
   } catch {
     return plainComment(source)
   }

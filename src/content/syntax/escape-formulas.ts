@@ -2,16 +2,16 @@
  * Escapes TeX formulas such as `$x_i^*$`, so that Markdown does not interpret their `_`, `*` and backslashes. Readers
  * and maths renderers then see them as typed.
  *
- * Runs in linear time. Currency amounts and code are left unchanged.
+ * Runs in linear time. Currency amounts, code and HTML blocks are left unchanged.
  */
 
 import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
-import { applyEdits, matchesOutsideCode, replaceOutside, toEdit, type Edit } from './fences.ts'
-import { codeRanges } from './markdown-code.ts'
+import { applyEdits, replaceOutside, toEdit, type Edit } from './fences.ts'
+import type { MarkdownDialect } from './markdown-blocks.ts'
+import { blockRanges, codeRanges, isInside, spanRanges, type Range } from './markdown-code.ts'
 
-/** The first alternative skips indented code. */
 const formula =
-  /^(?: {4}|\t)[ \t]*(?!\$\$|[-*+\s]|\d+[.)]).*$|\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/gm
+  /\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/g
 
 /** Matches `\sum`, `x_1` and `x^{2}`, but not the prose between `$?` and `$*`. */
 const texSyntax = /\\\S|[_^][\w{*\\]/
@@ -25,16 +25,26 @@ function escapeMatch([fullMatch, block, inLine]: RegExpExecArray): string {
 }
 
 /** The changes that `escapeFormulas` makes. */
-export function findFormulaEscapes(text: string): readonly Edit[] {
+export function findFormulaEscapes(text: string, dialect: MarkdownDialect = 'post'): readonly Edit[] {
   if (!text.includes('$')) return []
-  return matchesOutsideCode(text, formula).flatMap((match) => {
-    const escaped = escapeMatch(match)
-    return escaped === match[0] ? [] : [toEdit(match, escaped)]
-  })
+  const edits: Edit[] = []
+  let literals: (readonly Range[])[] | undefined
+  const candidates = new RegExp(formula)
+  for (let match = candidates.exec(text); match !== null; match = candidates.exec(text)) {
+    const { index } = match
+    literals ??= [codeRanges(text, dialect), blockRanges(text, 'html', dialect)]
+    // The closing delimiter of a rejected candidate may open a formula.
+    if (literals.some((ranges) => isInside(ranges, index))) candidates.lastIndex = index + 2
+    else {
+      const escaped = escapeMatch(match)
+      if (escaped !== match[0]) edits.push(toEdit(match, escaped))
+    }
+  }
+  return edits
 }
 
-export function escapeFormulas(text: string): string {
-  return applyEdits(text, findFormulaEscapes(text))
+export function escapeFormulas(text: string, dialect?: MarkdownDialect): string {
+  return applyEdits(text, findFormulaEscapes(text, dialect))
 }
 
 /**
@@ -44,7 +54,7 @@ export function escapeFormulas(text: string): string {
  */
 export function escapeDollarsAroundMarkup(line: string): string {
   if (!line.includes('$')) return line
-  return replaceOutside(line, codeRanges(line), formula, ([fullMatch, , inLine]) => {
+  return replaceOutside(line, spanRanges(line), formula, ([fullMatch, , inLine]) => {
     const hasMarkup = /[*~[]|<[a-z/]|&#\d/.test(fullMatch.replace(/\\./g, ''))
     return hasMarkup && isTex(inLine) ? fullMatch.replaceAll('$', '\\$&') : undefined
   })

@@ -1,5 +1,6 @@
 /** Single-pass replacements in Markdown, outside code or between delimiters such as `<!--` and `-->`. */
 
+import type { MarkdownDialect } from './markdown-blocks.ts'
 import { codeRanges, isInside, type Range } from './markdown-code.ts'
 
 /** A range and its replacement. An undefined replacement leaves the range unchanged. */
@@ -45,9 +46,13 @@ export function replaceMatches(
 }
 
 /** Returns the matches of a global pattern that are outside code. */
-export function matchesOutsideCode(text: string, pattern: RegExp): readonly RegExpExecArray[] {
+export function matchesOutsideCode(
+  text: string,
+  pattern: RegExp,
+  dialect: MarkdownDialect,
+): readonly RegExpExecArray[] {
   const matches = [...text.matchAll(pattern)]
-  const code = matches.length === 0 ? [] : codeRanges(text)
+  const code = matches.length === 0 ? [] : codeRanges(text, dialect)
   return matches.filter(({ index }) => !isInside(code, index))
 }
 

@@ -1,9 +1,12 @@
-/** Finds fenced code and code spans in Markdown. */
+/** Finds code in Markdown, in linear time: for formulas, search, backlinks, the editor and the importers. */
 
 import { groupBy } from '../../common/group-by.ts'
-
-const plainFence = /^ {0,3}(`{3,}(?=[^`\n]*$)|~{3,})(.*)$/gm
-const indentedFence = /^[ \t]*(`{3,}(?=[^`\n]*$)|~{3,})(.*)$/gm
+import {
+  htmlTagSource,
+  splitMarkdownBlocks,
+  type Block,
+  type MarkdownDialect,
+} from './markdown-blocks.ts'
 
 export type Range = readonly [start: number, end: number]
 
@@ -19,74 +22,70 @@ export function isInside(ranges: readonly Range[], at: number): boolean {
   return (ranges[low]?.[0] ?? Number.POSITIVE_INFINITY) <= at
 }
 
-/**
- * The ranges of fenced code, `[start, end)`, in order; a fence without an end reaches to the end of the text.
- *
- * @param where - `indented`: with any indentation, for MDX, where indented text is not code.
- */
-export function fencedRanges(
-  text: string,
-  where: 'plain' | 'indented' = 'plain',
-): readonly Range[] {
-  const ranges: Range[] = []
-  let open: { readonly mark: string; readonly start: number } | undefined
-  for (const line of text.matchAll(where === 'plain' ? plainFence : indentedFence)) {
-    const [fullMatch, mark = '', info = ''] = line
-    if (open === undefined) {
-      open = { mark, start: line.index }
-    } else if (mark.startsWith(open.mark) && info.trim() === '') {
-      ranges.push([open.start, line.index + fullMatch.length])
-      open = undefined
-    }
-  }
-  if (open !== undefined) ranges.push([open.start, text.length])
-  return ranges
+export interface Code extends Readonly<Omit<Block, 'kind'>> {
+  readonly kind: 'fenced' | 'indented' | 'span'
 }
 
-/** Fenced blocks and code spans, in order. A span never crosses a blank line. */
-export function codeRanges(
-  text: string,
-  fences: readonly Range[] = fencedRanges(text),
-): readonly Range[] {
-  const ranges: Range[] = [...fences]
-  let at = 0
-  for (const [start, end] of [...fences, [text.length, text.length] as const]) {
-    const between = text.slice(at, start)
-    for (let from = between.indexOf('`'); from >= 0;) {
-      const blankLine = between.indexOf('\n\n', from)
-      const to = blankLine < 0 ? between.length : blankLine
-      for (const span of codeSpans(text, at + from, at + to)) ranges.push(span)
-      from = between.indexOf('`', to)
-    }
-    at = end
-  }
-  return ranges.sort((a, b) => a[0] - b[0])
+export const toRange = ({ start, end }: Pick<Block, 'start' | 'end'>): Range => [start, end]
+
+/** False if the text has no code in any dialect. */
+export const mayContainCode = (text: string): boolean => /[`\t]|~~~| {4}/.test(text)
+
+/** Code blocks and code spans with their delimiters, in order. */
+export function findCode(text: string, dialect: MarkdownDialect = 'post'): readonly Code[] {
+  if (!mayContainCode(text)) return []
+  return splitMarkdownBlocks(text, dialect).flatMap((block) => findCodeInBlock(text, block))
 }
 
-/** Within one paragraph, a run of backticks opens a span, and the next run of the same length closes it. */
-export function codeSpans(text: string, offset: number, end: number): readonly Range[] {
-  const paragraph = text.slice(offset, end)
-  const runs: { readonly index: number; readonly length: number }[] = []
-  for (let index = paragraph.indexOf('`'); index >= 0;) {
-    let length = 1
-    while (paragraph[index + length] === '`') length++
-    runs.push({ index, length })
-    index = paragraph.indexOf('`', index + length)
-  }
-  if (runs.length < 2) return []
+export const codeRanges = (text: string, dialect?: MarkdownDialect): readonly Range[] =>
+  findCode(text, dialect).map(toRange)
+
+/** The code spans in the content of one paragraph, heading or cell. */
+export const spanRanges = (inline: string): readonly Range[] =>
+  findCodeSpans(inline, 0).map(toRange)
+
+export function blockRanges(
+  text: string,
+  kind: Block['kind'],
+  dialect: MarkdownDialect = 'post',
+): readonly Range[] {
+  return splitMarkdownBlocks(text, dialect)
+    .filter((block) => block.kind === kind)
+    .map(toRange)
+}
+
+/** Whether text that is inserted at this offset of a post becomes part of fenced code. */
+export function isInFencedCode(text: string, at: number): boolean {
+  const last = splitMarkdownBlocks(text.slice(0, at), 'post').at(-1)
+  return last?.kind === 'fenced' && last.end === at && last.isClosed !== true
+}
+
+function findCodeInBlock(text: string, block: Block): readonly Code[] {
+  const { kind, start, end } = block
+  if (kind === 'fenced' || kind === 'indented') return [{ ...block, kind }]
+  const source = text.slice(start, end)
+  if (kind === 'html' || !source.includes('`')) return []
+  if (kind === 'text') return findCodeSpans(source, start)
+  return [...source.matchAll(/(?:\\.|[^|\n])+/g)].flatMap((cell) =>
+    findCodeSpans(cell[0], start + cell.index),
+  )
+}
+
+/** A run of backticks, or what hides backticks: an escape, a tag, a comment or an autolink. */
+const inlineToken = new RegExp(`\`+|\\\\.|${htmlTagSource}|<!--[^<>]*-->|<https?:[^\\s<>]*>`, 'gi')
+
+/** A run of backticks opens a span, and the next run of the same length closes it. */
+function findCodeSpans(paragraph: string, offset: number): readonly Code[] {
   /** The remaining runs of each length, in reverse order. */
-  const later = groupBy(runs.toReversed(), ({ length }) => length)
-  const spans: Range[] = []
-  let reached = 0
-  for (const { length, index } of runs) {
-    const same = later.get(length) ?? []
-    same.pop()
-    const closing = same.at(-1)
-    if (index < reached || closing === undefined) continue
-    const isEscaped = text[offset + index - 1] === '\\' && text[offset + index - 2] !== '\\'
-    if (isEscaped && length === 1) continue
-    reached = closing.index + length
-    spans.push([offset + index, offset + reached])
+  const runs = groupBy([...paragraph.matchAll(/`+/g)].reverse(), ([run]) => run)
+  const spans: Code[] = []
+  for (let token = inlineToken.exec(paragraph); token; token = inlineToken.exec(paragraph)) {
+    const later = runs.get(token[0])
+    let closing = later?.pop()
+    while (closing !== undefined && closing.index <= token.index) closing = later?.pop()
+    if (closing === undefined) continue
+    inlineToken.lastIndex = closing.index + token[0].length
+    spans.push({ kind: 'span', start: offset + token.index, end: offset + inlineToken.lastIndex })
   }
   return spans
 }

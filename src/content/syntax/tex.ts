@@ -1,6 +1,6 @@
 /** Finds TeX formulas in Markdown, in linear time. Code, URLs, prices, variables and regexes are not formulas. */
 
-import { codeRanges, fencedRanges, isInside, type Range } from './markdown-code.ts'
+import { codeRanges, isInside, type Range } from './markdown-code.ts'
 
 export interface Formula {
   /** The position in the Markdown, including the delimiters. */
@@ -208,32 +208,6 @@ function toFormula(match: RegExpExecArray, hasMath: boolean): Formula | undefine
   return endsBlock.test(tex) || isText() ? undefined : formula
 }
 
-/** Indented lines are code unless they continue a paragraph, list, footnote, definition or HTML element. */
-function indentedCodeRanges(text: string): readonly Range[] {
-  const ranges: Range[] = []
-  let isInContainer = false
-  let isInParagraph = false
-  for (const { 0: line, index } of text.matchAll(/^.*$/gm)) {
-    if (line.trim() === '') isInParagraph = false
-    else if (/^(?: {4}|\t)/.test(line) && !isInContainer && !isInParagraph)
-      ranges.push([index, index + line.length])
-    else {
-      if (/^ *(?:[-*+:]\s|\d+[.)]\s|\[\^|<)/.test(line)) isInContainer = true
-      else if (!isInParagraph && /^\S/.test(line)) isInContainer = false
-      isInParagraph = true
-    }
-  }
-  return ranges
-}
-
-function findCode(text: string): readonly (readonly Range[])[] {
-  // Blank out list and quote markers, so that the fences after them are found.
-  const unnested = text.replace(/^[ \t>]*(?:[-*+] |\d+[.)] )?/gm, ({ length }) =>
-    ' '.repeat(length),
-  )
-  return [codeRanges(text, fencedRanges(unnested, 'indented')), indentedCodeRanges(text)]
-}
-
 /**
  * @param hasMath - the post's `math` setting. Without it, only `$$…$$` is a formula.
  * @param knownCode - the ranges of code, if the text is in another dialect.
@@ -244,15 +218,15 @@ export function findFormulas(
   knownCode?: readonly Range[],
 ): readonly Formula[] {
   if (!(hasMath ? /\$|\\[([ber]/ : /\$\$/).test(text)) return []
-  const code = knownCode === undefined ? findCode(text) : [knownCode]
+  let code = knownCode
   const candidates = new RegExp(candidatePattern, 'g')
   const formulas: Formula[] = []
   for (let match = candidates.exec(text); match !== null; match = candidates.exec(text)) {
     const { index, groups = {} } = match
     if (groups['skipped'] !== undefined) continue
     const isEnabled = hasMath || groups['dollars'] !== undefined
-    const isCode = code.some((ranges) => isInside(ranges, index))
-    const formula = isEnabled && !isCode ? toFormula(match, hasMath) : undefined
+    const isCandidate = isEnabled && !isInside((code ??= codeRanges(text)), index)
+    const formula = isCandidate ? toFormula(match, hasMath) : undefined
     // The closing delimiter of a rejected candidate may open a formula.
     if (formula === undefined) candidates.lastIndex = index + 2
     else formulas.push(formula)

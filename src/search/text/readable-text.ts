@@ -1,6 +1,7 @@
 /** Strips markup, formulas and link URLs from Markdown, in linear time. */
 
-import { codeRanges, fencedRanges, isInside } from '../../content/syntax/markdown-code.ts'
+import { applyEdits, replaceBlocks } from '../../content/syntax/fences.ts'
+import { blockRanges, codeRanges, isInside } from '../../content/syntax/markdown-code.ts'
 import { findFormulas } from '../../content/syntax/tex.ts'
 
 const elements =
@@ -44,7 +45,11 @@ const entities: Readonly<Record<string, string>> = {
 /** Marks that do not split a word, such as a soft hyphen. */
 export const softBreaks: RegExp = /[\u00ad\u200b\u2060]|&shy;|&#173;|&#xad;|<wbr ?\/?>|<\/?sub>/gi
 
-const mathFence = /^[ \t>]{0,20}(```|~~~)[`~]{0,20} {0,4}math[ \t]*\n(?:(?!\1)[^]){0,10000}\1/gm
+const mathFence = /(?:```|~~~) {0,4}math\s/
+const scriptTags = ['script', 'style'].map((name) => ({
+  opens: new RegExp(`(?<!\\\\)<${name}(?:\\s[^<>]*)?>`, 'gi'),
+  closes: new RegExp(`</${name}\\s*>`, 'gi'),
+}))
 /** A formula such as `n + 1` is readable as it is. */
 const plainFormula = /^[\p{L}\p{N} =<>+*/(),.'-]{1,40}$/u
 const formulaText = /\\text(?:rm|it|bf)?\{([^\\{}$]{1,200})\}/g
@@ -63,13 +68,13 @@ function describeFormula(tex: string): string {
  * @param hasMath - the post's `math` setting.
  */
 export function prepareMarkdown(markdown: string, hasMath = false): string {
-  return escapeCode(replaceFormulas(markdown, hasMath))
+  const text = replaceFormulas(replaceMathFences(markdown), hasMath)
+  return text.search(element) === -1 ? text : removeScripts(escapeCode(text))
 }
 
 /** HTML in code is text. */
 function escapeCode(markdown: string): string {
-  if (markdown.search(element) === -1) return markdown
-  const code = codeRanges(markdown, fencedRanges(markdown, 'indented'))
+  const code = codeRanges(markdown)
   return markdown.replace(element, (tag, at: number) =>
     isInside(code, at) ? `&lt;${tag.slice(1)}` : tag,
   )
@@ -83,8 +88,23 @@ function replaceFormulas(markdown: string, hasMath: boolean): string {
     text += markdown.slice(at, start) + describeFormula(tex)
     at = end
   }
-  text += markdown.slice(at)
-  return text.includes('math') ? text.replace(mathFence, describeFormula) : text
+  return text + markdown.slice(at)
+}
+
+function replaceMathFences(markdown: string): string {
+  if (!markdown.includes('math') || !mathFence.test(markdown)) return markdown
+  return applyEdits(
+    markdown,
+    blockRanges(markdown, 'fenced').map(([start, end]) => {
+      const code = markdown.slice(start, end)
+      return [start, end, /^[`~]+ *math\s/.test(code) ? describeFormula(code) : undefined]
+    }),
+  )
+}
+
+/** The page shows neither scripts nor style sheets. */
+function removeScripts(markdown: string): string {
+  return scriptTags.reduce((text, tags) => replaceBlocks(text, tags, [], () => ' '), markdown)
 }
 
 /** @returns one line. */

@@ -20,11 +20,13 @@ import type { ListingMembership } from '../../../buckets/posts/schema.ts'
 import {
   partOf,
   collectRelations,
+  findPostLinks,
   translationOf,
   type Relation,
 } from '../../../buckets/posts/fields/relations.ts'
 import { deriveMemberships } from '../../../mapreduce/rows.ts'
 import { groupBy } from '../../common/group-by.ts'
+import { mayContainCode } from '../../content/syntax/markdown-code.ts'
 
 /** Maximum number of parts listed on a series page. */
 const seriesPartsMax = 100
@@ -170,6 +172,9 @@ export function slugOfListing(name: string): string | undefined {
   return name.startsWith(`${prefix}post:`) ? name.slice(`${prefix}post:`.length) : undefined
 }
 
+const isListed = ({ status, unlisted, publishedAt }: PostFields): boolean =>
+  status === 'published' && unlisted !== true && publishedAt !== null
+
 /** A post's relations, grouped by listing. */
 export type RelationsByListing = ReadonlyMap<string, readonly Relation[]>
 
@@ -183,12 +188,18 @@ export function relationsByListing(
   recorded: readonly ListingMembership[],
   ownHost?: string,
 ): RelationsByListing {
-  const isListed = fields.status === 'published' && fields.unlisted !== true
-  if (!isListed || fields.publishedAt === null) return new Map()
+  if (!isListed(fields)) return new Map()
   const known = new Set(recorded.map(({ index }) => index))
   const isInternal = (host: string, slug: string): boolean =>
     host === ownHost || known.has(listingOfTarget(`post:${slug}`))
   return groupBy(collectRelations(fields, isInternal), ({ to }) => listingOfTarget(to))
+}
+
+/** The backlink listings that hold the post unless its link is in code. Releases differ in what they read as code. */
+export function findCodeDependentListings(fields: PostFields): ReadonlySet<string> {
+  const { body } = fields
+  const links = isListed(fields) && mayContainCode(body) ? findPostLinks(body, []) : []
+  return new Set(links.map(({ slug }) => listingOfTarget(`post:${slug}`)))
 }
 
 /** All listings that a post is in now. */

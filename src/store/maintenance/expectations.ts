@@ -5,7 +5,7 @@
 
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import type { IndexProgress } from '../../../buckets/indexes/jobs.ts'
-import { entryKey } from '../../../buckets/listings/listing.ts'
+import { entryKey, sortKey } from '../../../buckets/listings/listing.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import type { Claim } from '../../../buckets/slugs/bucket.ts'
 import { commentRows, postRows, type CommentRow, type PostRow } from '../../../mapreduce/rows.ts'
@@ -16,9 +16,15 @@ import { limits } from '../../common/limits.ts'
 import { formatLocation } from '../../common/location.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
-import { currentMemberships, isTargetListing, relationsByListing } from '../listings/relations.ts'
+import {
+  currentMemberships,
+  findCodeDependentListings,
+  isTargetListing,
+  relationsByListing,
+} from '../listings/relations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
+import type { MergedPost } from '../posts/merged-post.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { claimOfRow, claimRows, type KeyedClaim } from '../posts/slugs.ts'
 import type { SourceType } from './rederiver.ts'
@@ -30,6 +36,8 @@ export interface ExpectedEntry {
   readonly clock: number
   readonly version: string
   readonly present: boolean
+  /** Set for a backlink that another release may have derived differently. A stored entry of this version is correct. */
+  readonly isCodeDependent?: boolean
 }
 
 export interface Expectations {
@@ -153,7 +161,22 @@ async function expectPost(reader: SourceReader, expected: Expectations, id: stri
   for (const row of postRows({ ...value, fields: view.fields, clock: view.clock }, memberships)) {
     expectRow(expected, 'listings', row)
   }
+  acceptOtherBacklinks(expected, read.merged)
   for (const row of claimRows(read.merged)) expectClaim(expected, row)
+}
+
+/** The release that saved a post decided which of its links are in code. That stands until the post is derived again. */
+function acceptOtherBacklinks({ listings }: Expectations, { value, view }: MergedPost): void {
+  const { id, places } = value
+  const atMs = Date.parse(view.fields.publishedAt ?? '')
+  const key = entryKey({ id, sort: sortKey(atMs, id) })
+  for (const name of findCodeDependentListings(view.fields)) {
+    const entry = listings.get(name)?.get(key)
+    if (entry === undefined) continue
+    const present =
+      entry.present && places.some((each) => each.index === name && each.atMs === atMs)
+    listings.get(name)?.set(key, { ...entry, present, isCodeDependent: true })
+  }
 }
 
 async function expectComment(

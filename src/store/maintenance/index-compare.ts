@@ -235,7 +235,8 @@ function compareListing(
   const differences: IndexDifference[] = []
   for (const [key, expectedEntries] of expected) {
     const entry = stored.get(key)
-    const { id } = expectedEntries
+    const { id, version, present, isCodeDependent = false } = expectedEntries
+    if (isCodeDependent && entry?.version === version && entry.present !== present) continue
     if (entry?.present !== true) {
       if (expectedEntries.present) {
         differences.push({

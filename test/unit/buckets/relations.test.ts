@@ -113,6 +113,8 @@ describe('findPostLinks', () => {
     ['https://blog.example/posts/hello.', ['blog.example/hello']],
     ['[umlaut](/posts/gr%C3%BC%C3%9Fe) [again](/posts/GRÜSSE)', ['grüße', 'grüsse']],
     ['`[a](/posts/code)`\n\n```\n[b](/posts/code)\n```\n[c](/posts/text)', ['text']],
+    ['- ```\n  [a](/posts/code)\n  ```\n\n[b](/posts/text)', ['text']],
+    ['    [a](/posts/code)\n\n``[b](/posts/code)``\n\n> ~~~\n> [c](/posts/code)', []],
     ['the folder /posts/ and /my/posts/x, [media](/media/posts.jpg)', []],
   ])('in %j finds %j', (body, slugs) => {
     const found = findPostLinks(body).map(({ host, slug }) =>

@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
 import { derivedId } from '../../../src/common/ids.ts'
+import * as markdownCode from '../../../src/content/syntax/markdown-code.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -129,6 +130,31 @@ describe.each([
     expect((await other.relations.to(['post:target'], 5)).total).toBe(1)
   })
 })
+
+test.each([
+  ['missed a link', '', '`a` [t](/posts/target)', [[0, 99]], 0],
+  ['removed a backlink', '[t](/posts/target)', '`a` [t](/posts/target)', [[0, 99]], 0],
+  ['counted a link in code', '', '`[t](/posts/target)`', [], 1],
+] as const)(
+  'verify accepts a release that %s, and the next save corrects it',
+  async (_name, first, body, code, count) => {
+    const blog = await blogOn(memoryRiak())
+    const target = await write(blog, 'Target')
+    const post = await write(blog, 'Old', {
+      body: first,
+      relations: [{ type: 'cites', to: 'post:other' }],
+    })
+    await blog.settle()
+    const otherRelease = vi.spyOn(markdownCode, 'codeRanges').mockReturnValue(code)
+    await change(blog, post, { body })
+    await blog.settle()
+    otherRelease.mockRestore()
+    expect(await incomingRelations(blog, target)).toHaveLength(count)
+    expect(await blog.jobs.verify()).toEqual([])
+    await change(blog, post, { title: 'New' })
+    expect(await incomingRelations(blog, target)).toHaveLength(1 - count)
+  },
+)
 
 test('relation and author listings are backfilled for legacy posts at startup', async () => {
   const clock = createVirtualClock()

@@ -7,7 +7,7 @@
 
 import type { OriginalPost } from '../source/import-source.ts'
 import { applyEdits, replaceEnclosed } from '../../../content/syntax/fences.ts'
-import { codeRanges, fencedRanges } from '../../../content/syntax/markdown-code.ts'
+import { codeRanges } from '../../../content/syntax/markdown-code.ts'
 import { readContent, type Content } from './html-content.ts'
 
 export const templateTag: RegExp = /\{[{%](?:(?!\{[{%])[^]){0,2000}?[}%]\}/g
@@ -71,7 +71,7 @@ function argumentsHtml(tag: string): string {
 function escapeCode(markdown: string): string {
   return applyEdits(
     markdown,
-    codeRanges(markdown, fencedRanges(markdown, 'indented')).map(([start, end]) => {
+    codeRanges(markdown, 'template').map(([start, end]) => {
       const code = markdown
         .slice(start, end)
         .replace(/^\s*(?:```|~~~)[^`\n]*\n|\{%-? *(?:end)?raw *-?%\}/g, '')

@@ -10,13 +10,13 @@
  */
 
 import type { Flags, PostStatus } from '../../../../buckets/posts/fields/post-fields.ts'
-import { matchesOutsideCode } from '../../../content/syntax/fences.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { oneLine } from '../../../common/text.ts'
 import { truncate } from '../text/plain-text.ts'
 import type { MetadataTable } from './parse-metadata.ts'
 import { readNames, getTable, getStrings } from './accessors.ts'
+import { findProtectedSection } from './protected-sections.ts'
 
 const yes = /^(?:true|yes|y|on|1)$/i
 const no = /^(?:false|no|n|off|0|never|none)$/i
@@ -36,14 +36,14 @@ const listingName = 'generated listing'
 export const markListing = (metadata: MetadataTable): MetadataTable =>
   new Map([...metadata, [listingName, 'true']])
 
-/** The closing tag of a shortcode or Liquid block that hides or encrypts its content, such as `{{% /encrypt %}}`. */
-const protectedSection =
-  /(?:\{\{[<%]\s*\/\s*|\{%-?\s*end)([\w-]{0,20}?(?:private|secret|encrypt|protect|password|members?[-_]?only|paywall)[\w-]{0,20})/gi
-
 /** The conversion keeps the content of unknown tags, so a post with a protected section must not be published. */
-export function markProtected(metadata: MetadataTable, body: string): MetadataTable {
-  const [found] = matchesOutsideCode(body, protectedSection)
-  return markUnpublished(metadata, found && `its ${found[1] ?? ''} section was not public`)
+export function markProtected(
+  metadata: MetadataTable,
+  body: string,
+  runsTagsInCode: boolean,
+): MetadataTable {
+  const name = findProtectedSection(body, runsTagsInCode)
+  return markUnpublished(metadata, name && `its ${name} section was not public`)
 }
 
 /** Any value that is not false makes the post a draft. */

@@ -16,7 +16,7 @@
 
 import { escapeText } from '../html/escape-html.ts'
 import { type Literals } from '../text/literals.ts'
-import { expandTabs } from '../text/markdown-blocks.ts'
+import { expandTabs } from '../../../content/syntax/markdown-containers.ts'
 
 const alerts: readonly (readonly [names: RegExp, alert: string])[] = [
   [/^(?:tip|hint|success|check|done|idea)$/, 'TIP'],

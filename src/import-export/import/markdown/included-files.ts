@@ -15,7 +15,7 @@ import type { SourceFolder } from '../source/source-folder.ts'
 import { resolveInFolder } from './images.ts'
 import { codeBlock, escapeMarkdown } from '../../../content/syntax/escape-markdown.ts'
 import { toEdit, applyEdits, type Edit } from '../../../content/syntax/fences.ts'
-import { fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
+import { blockRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { notebookToMarkdown } from './notebook.ts'
 import { readFirstFile } from '../sites/site.ts'
 
@@ -91,7 +91,7 @@ const sourceFolders = ['', 'docs/', 'src/']
 
 async function withIncludedCode(folder: SourceFolder, text: string): Promise<string> {
   if (!/include_code|%\s*notebook |^<<< /m.test(text)) return text
-  const code = fencedRanges(text)
+  const code = blockRanges(text, 'fenced', 'imported')
   return replaceEach(text, includedCode, ({ 1: tag, 2: notebook, 3: path = '', index }) => {
     if (isInside(code, index)) return undefined
     if (tag !== undefined) return taggedFile(folder, tag)

@@ -154,7 +154,12 @@ function buildPost(
   const plain = convertBody({ path: source.path, metadata, body: text }, notes, site)
   const titled = extractTitle(metadata, plain) ?? deriveTitle(path, plain, notes)
   const title = titleLine(titled.title, notes)
-  const status = resolveStatus(markProtected(metadata, text), source.path, source.nowMs, notes)
+  const marked = markProtected(
+    metadata,
+    text,
+    site?.isLiquid === true || site?.hasShortcodes === true,
+  )
+  const status = resolveStatus(marked, source.path, source.nowMs, notes)
   const urls = derivePostPaths(metadata, path)
   const id = idFromPath(source.path)
   const { publishedAt, dateSource, localTime } = resolvePostDate(

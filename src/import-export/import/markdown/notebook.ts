@@ -12,7 +12,8 @@
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
-import { fencedRanges } from '../../../content/syntax/markdown-code.ts'
+import { blockRanges } from '../../../content/syntax/markdown-code.ts'
+import { readPrefix, reindent } from '../text/literals.ts'
 import type { Note } from '../text/notes.ts'
 import { tryParseJson, type JsonObject } from '../../../common/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
@@ -20,7 +21,7 @@ import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
 import { pluralise } from '../../../common/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
-const cell = /^([ \t]*)[`~]{3,}[ \t]*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
+const cell = /^[`~]{3,}[ \t]*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
 const diagram = /^(?:mermaid|dot)$/
 
 /**
@@ -55,17 +56,18 @@ export function convertCodeCells(text: string, metadata: MetadataTable, notes: N
     /opts_chunk\$set\([^)]*\becho\s*=\s*F/.test(text)
   const edits: Edit[] = []
   let computed = 0
-  for (const [start, end] of fencedRanges(text, 'indented')) {
-    const [found, indent = '', raw, plain, language = '', info = ''] =
-      cell.exec(text.slice(start, end)) ?? []
+  for (const [start, end] of blockRanges(text, 'fenced', 'template')) {
+    const prefix = readPrefix(text.slice(text.lastIndexOf('\n', start) + 1, start))
+    const fenced = reindent(text.slice(start, end), prefix, '')
+    const [found, raw, plain, language = '', info = ''] = cell.exec(fenced) ?? []
     if (found === undefined) continue
-    const source = text.slice(start + found.length, text.lastIndexOf('\n', end - 1))
+    const source = fenced.slice(found.length, fenced.lastIndexOf('\n'))
     const isRun = raw === '' && plain === '' && !diagram.test(language)
     const { code, hasOutput } = parseCell(source, info, !isRun || !areHidden)
     if (isRun && hasOutput) computed += 1
     const block = code && codeBlock(code, language.toLowerCase())
     const rendered = raw === '' ? block : language === 'html' ? source : ''
-    edits.push([start, end, rendered.replace(/^(?=.)/gm, indent)])
+    edits.push([start, end, reindent(rendered, '', prefix)])
   }
   if (computed > 0) {
     const text = `the output of ${pluralise(computed, 'code cell')} is not in this file`

@@ -156,6 +156,7 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     ...site,
     ...createFeedIds(getString(getConfig(), 'baseurl')),
     readsPermalinks: true,
+    hasShortcodes: true,
     staticFolders: listStaticFolders(getConfig(), roots),
     listTranslationPaths: (path) => listBundleTranslations(path, roots),
     classify: (file) => {

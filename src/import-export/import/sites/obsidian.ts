@@ -79,7 +79,7 @@ async function findNoteWithWikiLinks({
   const names = new Set(files.map(({ path }) => stripExtension(path.replace(/^.*\//, ''))))
   for (const { path } of files.slice(0, sampledNotesMax)) {
     const text = (await readData(path)) ?? ''
-    const links = matchesOutsideCode(text, /(!?)\[\[([^[\]|#\n]+)(?=[\]|#])/g)
+    const links = matchesOutsideCode(text, /(!?)\[\[([^[\]|#\n]+)(?=[\]|#])/g, 'template')
     if (links.some(([, char, name = '']) => char === '!' || names.has(name.trim())))
       return { path, text: '' }
   }

@@ -294,7 +294,12 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
         isSection ? '' : slug || slugFromFile(`${name}.md`),
       ].join('/'),
   })
-  return { ...site, hasTags: true, ...createFeedIds(getString(config.table, 'base_url')) }
+  return {
+    ...site,
+    hasTags: true,
+    hasShortcodes: true,
+    ...createFeedIds(getString(config.table, 'base_url')),
+  }
 }
 
 /** Extracts the name from RSS's author format: `ann@example.org (Ann Bee)`. */

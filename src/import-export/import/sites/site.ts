@@ -62,6 +62,8 @@ export interface Site {
   readonly detection: SiteDetection
   /** Liquid tags are processed before Markdown, also within code. */
   readonly isLiquid?: boolean
+  /** The shortcodes of Hugo and Zola are processed before Markdown, also within code. */
+  readonly hasShortcodes?: boolean
   /** Jekyll's Liquid has integer arithmetic, and its YAML reads `yes` and `no` as booleans. */
   readonly isRubyLiquid?: boolean
   /** The configuration values available to templates, as in `{{ site.email }}`. */

@@ -6,9 +6,8 @@
  * A placeholder is one word, even for a block. If a rewrite quotes or dedents its line, the whole literal follows.
  */
 
-import { codeSpans, isInside, type Range } from '../../../content/syntax/markdown-code.ts'
+import { findCode, isInside, toRange, type Range } from '../../../content/syntax/markdown-code.ts'
 import { containsTex, findFormulas } from '../../../content/syntax/tex.ts'
-import { splitMarkdownBlocks } from './markdown-blocks.ts'
 
 /** `raw` is the content of an element such as `<pre>`, or of a template tag such as `highlight`. */
 type LiteralKind = 'fenced' | 'indented' | 'code' | 'math' | 'display' | 'raw'
@@ -25,8 +24,6 @@ type Syntax = 'markdown' | 'mdx' | 'template'
 export const codeKinds: readonly LiteralKind[] = ['fenced', 'indented', 'code']
 export const mathKinds: readonly LiteralKind[] = ['math', 'display']
 
-const toRange = ({ start, end }: Literal): Range => [start, end]
-
 /** Sorts literals, and joins those that overlap. */
 function mergeLiterals(literals: readonly Literal[]): readonly Literal[] {
   const merged: Literal[] = []
@@ -38,19 +35,12 @@ function mergeLiterals(literals: readonly Literal[]): readonly Literal[] {
   return merged
 }
 
-function findCode(text: string, syntax: Syntax): readonly Literal[] {
-  if (!/[`\t]|~~~| {4}/.test(text)) return []
+function findCodeLiterals(text: string, syntax: Syntax): readonly Literal[] {
   const isJavaScript = (at: number): boolean =>
     syntax === 'mdx' && /(?:\{|require\(|import\()$/.test(text.slice(Math.max(0, at - 8), at))
-  const code: Literal[] = []
-  for (const { kind, start, end } of splitMarkdownBlocks(text, syntax === 'markdown')) {
-    if (kind !== 'text') code.push({ kind, start, end })
-    else {
-      for (const [from, to] of codeSpans(text, start, end))
-        if (!isJavaScript(from)) code.push({ kind: 'code', start: from, end: to })
-    }
-  }
-  return code
+  return findCode(text, syntax === 'markdown' ? 'imported' : 'template')
+    .filter(({ kind, start }) => kind !== 'span' || !isJavaScript(start))
+    .map(({ kind, start, end }) => ({ kind: kind === 'span' ? 'code' : kind, start, end }))
 }
 
 function findMath(text: string, code: readonly Range[]): readonly Literal[] {
@@ -91,7 +81,7 @@ let lastSearch: { text: string; syntax: Syntax; literals: readonly Literal[] } |
 /** The result is not sorted, and may overlap. */
 function findLiterals(text: string, syntax: Syntax): readonly Literal[] {
   if (lastSearch?.text === text && lastSearch.syntax === syntax) return lastSearch.literals
-  const code = findCode(text, syntax)
+  const code = findCodeLiterals(text, syntax)
   const ranges = code.map(toRange)
   const tags = [rawTemplateTag, texEnvironment, ...(syntax === 'mdx' ? [] : [rawElement])]
   const raw = tags.flatMap((pattern) => findRawContent(text, pattern, ranges))
@@ -117,11 +107,11 @@ const anyPlaceholder = /§\0[a-z]+(\d+)§/g
 const containerMarkers = /^(?:[ \t>]|(?:[-*+]|\d{1,9}[.)])(?=[ \t])){0,200}/
 
 /** The indentation and quote markers that continue a line. */
-const readPrefix = (line: string): string =>
+export const readPrefix = (line: string): string =>
   (containerMarkers.exec(line)?.[0] ?? '').replace(/[^\t>]/g, ' ')
 
 /** Changes the prefix of every line but the first. */
-function reindent(source: string, from: string, to: string): string {
+export function reindent(source: string, from: string, to: string): string {
   if (from === to) return source
   return source.replace(/\n([^\n]*)/g, (_, line: string, at: number) => {
     let shared = 0

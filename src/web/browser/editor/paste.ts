@@ -7,7 +7,7 @@ import { Fragment, Slice, type Node } from 'prosemirror-model'
 import { handlePaste as pasteCells } from 'prosemirror-tables'
 
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
-import { fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
+import { isInFencedCode } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
 import { completeUrl, isUrl } from '../shared/urls.ts'
 import { clearSelection, isOwnHtml, isUnformatted } from '../rich-text/content/clipboard.ts'
@@ -140,7 +140,7 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const $from = view?.state.selection.$from
   const isInCodeBlock = $from
     ? $from.parent.type.spec.code
-    : isInside(fencedRanges(`${body.text.toJSON()}\n`, 'indented'), body.selectedRange.from)
+    : isInFencedCode(body.text.toJSON(), body.selectedRange.from)
   if (isInCodeBlock || text + html === '') return false
   if (isUrl(text.trim()) && linkSelection(text.trim())) return true
   if (isOwnHtml(html)) return false

@@ -1,7 +1,7 @@
 /** Finds images in Markdown source. */
 
 import { findEmbedCard } from '../../../content/markdown/embeds.ts'
-import { codeRanges, fencedRanges, isInside } from '../../../content/syntax/markdown-code.ts'
+import { codeRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { parseDestination } from '../shared/urls.ts'
 import type { TextChange } from '../shared/text-change.ts'
 import type { TextRange } from './body-view.ts'
@@ -16,7 +16,7 @@ const imagePattern =
 
 /** Skips code and embeds. The blog uses the first image as the post's cover, wherever it is. */
 export function findImages(markdown: string): SourceImage[] {
-  const code = codeRanges(markdown, fencedRanges(markdown, 'indented'))
+  const code = codeRanges(markdown)
   const images = Array.from(markdown.matchAll(imagePattern), (match) => {
     const [source, opening = '', destination = ''] = match
     const start = match.index + opening.length

@@ -2,6 +2,8 @@
 
 import type { StateCommand } from '@codemirror/state'
 
+import { isInFencedCode } from '../../../content/syntax/markdown-code.ts'
+
 /** @returns the start of the next line: an empty string if this item is empty, and undefined for ordinary text. */
 export function nextMarker(line: string): string | undefined {
   if (/^\s*\|.*\|\s*$/.test(line)) {
@@ -20,8 +22,7 @@ export const continueList: StateCommand = ({ state, dispatch }) => {
   const line = state.doc.lineAt(head)
   const marker = nextMarker(line.text)
   if (!empty || marker === undefined || (marker !== '' && head < line.to)) return false
-  const fences = state.sliceDoc(0, head).match(/^ *(?:```|~~~)/gm) ?? []
-  if (fences.length % 2 === 1) return false
+  if (isInFencedCode(state.sliceDoc(), head)) return false
   // An empty item becomes the blank line that ends the list.
   const from = marker === '' ? line.from : head
   const anchor = from + 1 + (marker.startsWith('|') ? '| ' : marker).length

@@ -189,11 +189,46 @@ test.each([
 test.each([
   [page('A', 'visibility: friends'), 'draft'],
   [page('{{% hugo-encryptor "pw" %}}Code 1234{{% /hugo-encryptor %}}'), 'draft'],
+  [page('{% encrypt(key="pw") %}Code 1234{% end %}'), 'draft'],
   [page('{% private %}Code 1234{% endprivate %}'), 'draft'],
   [page('Write `{% private %}…{% endprivate %}`.', 'visibility: public'), 'published'],
 ])('the post %j is imported with the status %s', async (text, status) => {
   await importFiles({ 'oars.md': text })
   expect((await anyPostAt(blog, 'oars')).status).toBe(status)
+})
+
+const locked = '{{% encrypt "pw" %}}\nCode 1234\n{{% /encrypt %}}'
+
+test.each([
+  `- ~~~sh\n  ls\n  ~~~\n\n${locked}`,
+  `~~~\nnever closed\n\n${locked}`,
+  `- ~~~\n  never closed\n\n${locked}\n\n~~~\nls\n~~~`,
+  `<!--\n~~~\n-->\n\n${locked}\n\n~~~\nls\n~~~`,
+  `It\`s here:\n${locked}\nThat\`s all.`,
+  `A\n\n${locked.replace(/^/gm, '    ')}`,
+  `${locked.replace('Code', '~~~\nCode')}\n~~~`,
+])('a protected section that only resembles code makes a draft: %j', async (body) => {
+  await importFiles({ 'oars.md': page(body) })
+  expect((await anyPostAt(blog, 'oars')).status).toBe('draft')
+})
+
+test.each([
+  ['oars.md', locked, 'published', {}],
+  ['content/oars.md', locked, 'draft', hugo],
+  ['content/oars.md', '{{%/* encrypt */%}}a{{%/* /encrypt */%}}', 'published', hugo],
+  ['oars.md', '{% secret %}a{% endsecret %}', 'draft', jekyll],
+  ['oars.md', '{% raw %}{% secret %}a{% endsecret %}{% endraw %}', 'published', jekyll],
+])('%s with the fenced code %j is imported as %s', async (path, code, status, site) => {
+  await importFiles({ ...site, [path]: page(`- ~~~\n${code.replace(/^/gm, '  ')}\n  ~~~`) })
+  expect((await anyPostAt(blog, 'oars')).status).toBe(status)
+})
+
+test('a hidden code cell on the first line of a list item stays hidden', async () => {
+  const cells = '- ```{r, echo=FALSE}\n  key <- 1\n  ```\n- ```{r}\n  plot(a)\n  ```'
+  await importFiles({ 'oars.qmd': page(cells) })
+  const { body } = await anyPostAt(blog, 'oars')
+  expect(body).not.toContain('key')
+  expect(body).toContain('- ```r\n  plot(a)\n  ```')
 })
 
 const entry = (status: string, rest = ''): string =>

@@ -2,7 +2,7 @@
 
 import type { Node } from 'prosemirror-model'
 
-import { codeRanges, fencedRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
+import { codeRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { nodes, schema } from '../schema.ts'
@@ -26,9 +26,9 @@ const statement =
 /** A longer line was probably wrapped by a text editor, and is not a line of verse. */
 const verseCharsMax = 60
 
-/** Tests whether an offset is in code or a formula. */
+/** Tests whether an offset is in code or a formula. Indented text does not count, because it may be verse. */
 function findVerbatim(text: string): (offset: number) => boolean {
-  const code = codeRanges(text, fencedRanges(text, 'indented'))
+  const code = codeRanges(text, 'template')
   const formulas = findFormulas(text, true).map(({ start, end }) => [start, end] as const)
   return (offset) => isInside(code, offset) || isInside(formulas, offset)
 }
