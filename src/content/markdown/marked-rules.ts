@@ -2,7 +2,7 @@
 
 import type { MarkedExtension, Token, Tokens } from 'marked'
 
-import { upperFirst, escapeHtml } from '../../common/text.ts'
+import { upperFirst, escapeHtml, unescapeHtml } from '../../common/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
 import { blockAttributes } from './attribute-lists.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
@@ -168,7 +168,7 @@ function toLinkedImage(token: Token): LinkedImage | undefined {
 }
 
 function renderFigure({ image: { href, text, title }, link }: LinkedImage): string {
-  const img = `<img src="${escapeHtml(href)}" alt="${escapeHtml(text)}">`
+  const img = `<img src="${escapeHtml(href)}" alt="${escapeHtml(unescapeHtml(text))}">`
   const linked = link === undefined ? img : `<a href="${escapeHtml(link.href)}">${img}</a>`
   const label = title == null || title === '' ? '' : `<figcaption>${escapeHtml(title)}</figcaption>`
   return `<figure>${linked}${label}</figure>`

@@ -5,13 +5,20 @@
  * Runs in linear time. Currency amounts, code and HTML blocks are left unchanged.
  */
 
-import { escapeLineStarts, escapeMarkdown } from './escape-markdown.ts'
+import { escapeLineStarts, escapeMarkdown, texLikeBracket } from './escape-markdown.ts'
 import { applyEdits, replaceOutside, toEdit, type Edit } from './fences.ts'
 import type { MarkdownDialect } from './markdown-blocks.ts'
-import { blockRanges, codeRanges, isInside, spanRanges, type Range } from './markdown-code.ts'
+import {
+  blockRanges,
+  codeRanges,
+  isInside,
+  spanRanges,
+  toRange,
+  type Range,
+} from './markdown-code.ts'
+import { findFormulas } from './tex.ts'
 
-const formula =
-  /\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/g
+const formula = /\$\$([^$`]+)\$\$|(?<![\w\\$])\$(?!\s)([^$`\n]*[^$`\s\\])\$(?![\w${])/g
 
 /** Matches `\sum`, `x_1` and `x^{2}`, but not the prose between `$?` and `$*`. */
 const texSyntax = /\\\S|[_^][\w{*\\]/
@@ -25,7 +32,10 @@ function escapeMatch([fullMatch, block, inLine]: RegExpExecArray): string {
 }
 
 /** The changes that `escapeFormulas` makes. */
-export function findFormulaEscapes(text: string, dialect: MarkdownDialect = 'post'): readonly Edit[] {
+export function findFormulaEscapes(
+  text: string,
+  dialect: MarkdownDialect = 'post',
+): readonly Edit[] {
   if (!text.includes('$')) return []
   const edits: Edit[] = []
   let literals: (readonly Range[])[] | undefined
@@ -48,11 +58,25 @@ export function escapeFormulas(text: string, dialect?: MarkdownDialect): string 
 }
 
 /**
- * Escapes two dollar signs with markup between them, which `escapeFormulas` would turn into text.
+ * Keeps a converter's own escapes and markup from being read as TeX. Formulas that the text had are left unchanged.
  *
- * @param line - generated Markdown, in which all text is already escaped.
+ * @param line - the generated Markdown of a paragraph, heading or cell, in which all text is already escaped.
  */
-export function escapeDollarsAroundMarkup(line: string): string {
+export function preventFalseFormulas(line: string, dialect: MarkdownDialect = 'post'): string {
+  const text = escapeDollarsAroundMarkup(line)
+  if (!text.includes('\\[')) return text
+  const code = spanRanges(text)
+  // Another escape of the same length stands in for the brackets, so that only real formulas are found.
+  const masked = replaceOutside(text, code, texLikeBracket, ([, bracket]) => bracket && '\\*')
+  if (masked === text) return text
+  const formulas = dialect === 'comment' ? [] : findFormulas(masked, true, code).map(toRange)
+  return replaceOutside(text, code, texLikeBracket, ({ 1: bracket, index }) =>
+    bracket === undefined || isInside(formulas, index) ? undefined : '&#91;',
+  )
+}
+
+/** Escapes two dollar signs with markup between them, which `escapeFormulas` would turn into text. */
+function escapeDollarsAroundMarkup(line: string): string {
   if (!line.includes('$')) return line
   return replaceOutside(line, spanRanges(line), formula, ([fullMatch, , inLine]) => {
     const hasMarkup = /[*~[]|<[a-z/]|&#\d/.test(fullMatch.replace(/\\./g, ''))
@@ -72,6 +96,7 @@ function escapeBlock(formula: string): string {
 
 /** Formulas from older imports and pasted pages may already be escaped. */
 function escapeOnce(formula: string, escape: (text: string) => string): string {
-  const bare = formula.replace(/\\([\\`*[\]~_<#>+=|:.)-])/g, '$1').replaceAll('&amp;', '&')
-  return escape(bare) === formula ? formula : escape(formula)
+  const escaped = formula.replaceAll('&#91;', '\\[')
+  const bare = escaped.replace(/\\([\\`*[\]~_<#>+=|:.)-])/g, '$1').replaceAll('&amp;', '&')
+  return escape(bare) === escaped ? formula : escape(formula)
 }

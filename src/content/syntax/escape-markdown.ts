@@ -81,6 +81,21 @@ export function escapeLinkText(text: string): string {
   )
 }
 
+/**
+ * In escaped text, a `\[` that could open a formula: no `\]` follows, or an operator, a command or leading whitespace
+ * precedes it. The first alternative skips backslashes that the text itself had, and with them real TeX delimiters.
+ */
+export const texLikeBracket: RegExp =
+  /\\\\(?:\\\[)?|(\\\[)(?!(?: |(?!\s)(?:\\[^\\[\]_<]|[^\\^_=<>+(]|(?<![\w'])\()*)\\\])/g
+
+/** Rewrites the escaped brackets that could be read as TeX, as in `\[n=24\]`. @param escaped - has no code spans. */
+export const protectBrackets = (escaped: string, replacement = '&#91;'): string =>
+  escaped.replace(texLikeBracket, (found, bracket?: string) => (bracket ? replacement : found))
+
+/** Escapes only what would end the label of a link or image. */
+export const escapeLabel = (text: string): string =>
+  protectBrackets(text.replace(/[[\]\\]/g, '\\$&'))
+
 function mapUrlsAndText(
   text: string,
   mapUrl: (found: string) => string,
@@ -131,7 +146,8 @@ export function formatDestination(url: string): string {
 export function titlePart(title: string): string {
   const line = title.replace(/\s+/g, ' ').trim()
   if (line === '') return ''
-  return ` "${escapeMarkdown(line).replace(/"/g, '\\"')}"`
+  // A title needs no escape for a bracket.
+  return ` "${protectBrackets(escapeMarkdown(line), '[').replace(/"/g, '\\"')}"`
 }
 
 /** A code span, with more backticks around it than any run within. */

@@ -28,10 +28,10 @@ const candidatePattern = [
   '\\$`(?<quoted>[^`\\n]+)`\\$',
   String.raw`(?<!\$)\$(?<dollar>(?:${textWithMath}|[^$\x60\\]|\\[^]){1,1000})\$(?!\$)`,
   String.raw`(?<p>\\{1,2})\((?<parens>${contentWithout('\\\\\\(')})\k<p>\)`,
-  String.raw`(?<b>\\{1,3})\[(?![-\d.]+[a-z]{2}\])(?<brackets>${contentWithout('\\k<b>\\[(?![-\\d.]+[a-z]{2}\\])')})\k<b>\]`,
+  String.raw`(?<b>\\{1,3})\[(?!\k<b>\]|[-\d.]+[a-z]{2}\])(?<brackets>${contentWithout('\\k<b>\\[(?![-\\d.]+[a-z]{2}\\])')})\k<b>\]`,
   String.raw`(?<environment>\\{1,2}begin\{(?<name>${environments}(?:\\?\*)?)\}${contentWithout('begin\\{\\k<name>\\}')}\\end\{\k<name>\})`,
   String.raw`(?<reference>\\{1,2}(?:eq)?ref\{[\w:. -]{1,100}\})`,
-  String.raw`(?<skipped>\\[\\$]|https?://[!-;=?-~]+|\]\([^\s()]*\)|<\w+ +[\w-]+=["'][^<>]*>|\^(?<![^\s/"'“‘(]\^)[^\s$]{0,200}\$(?![\w\\$]))`,
+  String.raw`(?<skipped>\\{3}\[|\\[\\$]|https?://[!-;=?-~]+|\]\([^\s()]*\)|<\w+ +[\w-]+=["'][^<>]*>|\^(?<![^\s/"'“‘(]\^)[^\s$]{0,200}\$(?![\w\\$]))`,
 ].join('|')
 
 const texSyntax =
@@ -136,6 +136,8 @@ function isLiteralDollar(before: string, content: string, after: string): boolea
 function unescapeTex(source: string, hasEscapedDelimiters: boolean): string {
   const tex = source
     .replace(/<br ?\/?>|&nbsp;/g, ' ')
+    .replaceAll('&#91;', '\\[')
+    .replaceAll('&#93;', '\\]')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
     .replaceAll('&amp;', '&')

@@ -39,6 +39,8 @@ const entities: Readonly<Record<string, string>> = {
   '&gt;': '>',
   '&quot;': '"',
   '&#39;': "'",
+  '&#91;': '[',
+  '&#93;': ']',
   '&nbsp;': ' ',
 }
 
@@ -129,7 +131,7 @@ export function readableText(markdown: string): string {
     .replace(escape, '$1')
     .replace(/`+/g, '')
     .replace(/~~|\*\*|\|/g, ' ')
-    .replace(/&(?:amp|lt|gt|quot|#39|nbsp);/g, (name) => entities[name] ?? name)
+    .replace(/&(?:amp|lt|gt|quot|#39|#9[13]|nbsp);/g, (name) => entities[name] ?? name)
     .replace(whitespace, ' ')
     .trim()
 }

@@ -1,6 +1,8 @@
 /** CPU time budgets for pathological posts, comments and passwords. */
 
 import { expect, test } from 'vitest'
+import { preventFalseFormulas } from '../../../src/content/syntax/escape-formulas.ts'
+import { findCode } from '../../../src/content/syntax/markdown-code.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
 import {
   renderCommentMarkdown,
@@ -31,6 +33,18 @@ test.each(['*a_', '[', '![', '<b>', '`a', '> ', '- '])(
     // This takes under 300 ms. Rendering the worst case as Markdown would take 10 s.
     expect(cpuMs() - start).toBeLessThan(3_000)
     expect(html).toContain('<')
+  },
+)
+
+test.each(['`', '`` ` ', '- ', '> - a\n', '\t', ' ', '-|', '<a b="', '<pre>\n\n', '\\[a'])(
+  'finds the code and brackets in 200 kB that repeat %j',
+  (piece) => {
+    const source = `\`a\`\n${piece.repeat(200_000 / piece.length)}x`
+    const start = cpuMs()
+    findCode(source)
+    findCode(source, 'imported')
+    preventFalseFormulas(source)
+    expect(cpuMs() - start).toBeLessThan(2_000)
   },
 )
 

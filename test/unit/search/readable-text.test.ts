@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { readableText } from '../../../src/search/text/readable-text.ts'
+import { prepareMarkdown, readableText } from '../../../src/search/text/readable-text.ts'
 
 describe('readableText', () => {
   test.each([
@@ -25,4 +25,14 @@ describe('readableText', () => {
   ])('converts %j to plain text', (markdown, text) => {
     expect(readableText(markdown)).toBe(text)
   })
+})
+
+test.each([
+  ['a <script async>if (b < c) d()</script> e\n\n<STYLE>\np {}\n\n</STYLE>', 'a e'],
+  ['`<script>` a `</script>`\n\n    <style>b</style>', '<script> a </script> <style>b</style>'],
+  ['- ~~~math\n  \\pi\n  ~~~\n\n<b>a</b>', '… a'],
+  ['````\n```math\nalpha\n```\n````', 'alpha'],
+  ['Press &#91;Alt+F4\\]', 'Press [Alt+F4]'],
+])('the searchable text of %j is %j', (markdown, text) => {
+  expect(readableText(prepareMarkdown(markdown))).toBe(text)
 })

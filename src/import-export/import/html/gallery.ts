@@ -12,6 +12,7 @@
 import {
   formatDestination,
   escapeMarkdown,
+  protectBrackets,
   titlePart,
 } from '../../../content/syntax/escape-markdown.ts'
 import {
@@ -98,7 +99,7 @@ function hasLink(node: HtmlNode): boolean {
 /** @param caption - becomes the image's title. */
 export function imageMarkdown(image: HtmlElement, caption: readonly HtmlNode[]): string {
   const alt = escapeMarkdown(attribute(image, 'alt').replace(/\s+/g, ' ').trim())
-  return `![${alt}](${formatDestination(attribute(image, 'src'))}${titlePart(rawText(caption))})`
+  return `![${protectBrackets(alt)}](${formatDestination(attribute(image, 'src'))}${titlePart(rawText(caption))})`
 }
 
 function itemToMarkdown({ image, link, caption }: GalleryItem): string {

@@ -27,7 +27,7 @@ import {
   resolvePlaceholders,
   titlePart,
 } from '../../../content/syntax/escape-markdown.ts'
-import { escapeDollarsAroundMarkup } from '../../../content/syntax/escape-formulas.ts'
+import { preventFalseFormulas } from '../../../content/syntax/escape-formulas.ts'
 import { marksByElement, wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
 import { parseGallery, imageMarkdown, tableRows, turnIntoFigure } from './gallery.ts'
 import {
@@ -195,7 +195,10 @@ function renderParagraph(nodes: readonly HtmlNode[], context: Context): string {
 function renderLine(nodes: readonly HtmlNode[], context: Context): string {
   const text = renderInline(nodes, { ...context, whitespace: { endsInSpace: true } })
   const hasTags = context.flavour === 'post'
-  return escapeDollarsAroundMarkup(resolveMarks(resolvePlaceholders(text, hasTags), hasTags))
+  return preventFalseFormulas(
+    resolveMarks(resolvePlaceholders(text, hasTags), hasTags),
+    context.flavour,
+  )
 }
 
 /** Renders inline content with placeholders for marks. Newlines represent line breaks. */

@@ -7,7 +7,6 @@
  *     <p style="mso-list:l0 level2 …">  ──▶  <li> in a list in a list
  */
 
-import { findFormulas } from '../../../content/syntax/tex.ts'
 import { turnIntoFigure } from './gallery.ts'
 import { nodesToMarkdown } from './html-to-markdown.ts'
 import {
@@ -52,13 +51,7 @@ export function pastedToMarkdown(html: string): string | undefined {
   const tidy = normalizeNodes(markIndentation(nodes), { isBold: false, heading: '' })
   // The clipboard's plain text can include comments and tracked deletions too.
   if (!hasReviewMarkup && !hasFormatting(tidy)) return undefined
-  return protectBrackets(restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy))))
-}
-
-/** The escaped form of `[n=24]` would be a display formula. */
-function protectBrackets(markdown: string): string {
-  const starts = new Set(findFormulas(markdown, true).map(({ start }) => start))
-  return markdown.replace(/\\\[/g, (bracket, at: number) => (starts.has(at) ? '&#91;' : bracket))
+  return restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy)))
 }
 
 /** Whether the element is a tracked deletion, a comment or a comment's marker in a Word document. */

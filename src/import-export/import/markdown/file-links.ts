@@ -7,6 +7,7 @@
  * that is unique. Zola writes `@/` for its root.
  */
 
+import { escapeLabel } from '../../../content/syntax/escape-markdown.ts'
 import { decodeUri, parseUrl } from '../../../common/text.ts'
 import type { Note } from '../text/notes.ts'
 import { replaceDestinations, playerTag, findLinkTargets, isImagePath } from '../text/links.ts'
@@ -124,8 +125,8 @@ export function rewriteFileLinks(
   if (replacements.size === 0) return body
   const linked = replaceDestinations(body, (target) => replacements.get(target))
   return linked.replace(/(?<!!)\[\]\(([^()\s]{1,2000})\)/g, (link, url: string) => {
-    const title = urls.titles.get(url)?.replace(/[[\]\\]/g, '\\$&')
-    return title === undefined ? link : `[${title}](${url})`
+    const title = urls.titles.get(url)
+    return title === undefined ? link : `[${escapeLabel(title)}](${url})`
   })
 }
 

@@ -13,7 +13,11 @@ import { limits } from '../../../common/limits.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { resolveInFolder } from './images.ts'
-import { codeBlock, escapeMarkdown } from '../../../content/syntax/escape-markdown.ts'
+import {
+  codeBlock,
+  escapeMarkdown,
+  protectBrackets,
+} from '../../../content/syntax/escape-markdown.ts'
 import { toEdit, applyEdits, type Edit } from '../../../content/syntax/fences.ts'
 import { blockRanges, isInside } from '../../../content/syntax/markdown-code.ts'
 import { notebookToMarkdown } from './notebook.ts'
@@ -133,7 +137,7 @@ async function taggedFile(folder: SourceFolder, tag: string): Promise<string | u
       .slice(first - 1, last)
       .join('\n')
     const rendered = fenced(lines, options.get('lang') ?? detectLanguage(path))
-    return plain === '' ? rendered : `\n\n*${escapeMarkdown(plain)}*${rendered}`
+    return plain === '' ? rendered : `\n\n*${protectBrackets(escapeMarkdown(plain))}*${rendered}`
   }
   return undefined
 }

@@ -3,6 +3,7 @@
  * formulas, in linear time. Long `data:` URIs have already been extracted (`InlineFiles`).
  */
 
+import { escapeLabel } from '../../../content/syntax/escape-markdown.ts'
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { replaceMatches, applyEdits } from '../../../content/syntax/fences.ts'
 import { isInside } from '../../../content/syntax/markdown-code.ts'
@@ -75,7 +76,7 @@ export const findLinkTargets = (text: string): ReadonlySet<string> =>
 /** Builds an escaped Markdown link. Prefix it with `!` for an image. @param title - an image's caption. */
 export function markdownLink(label: string, target: string, title = ''): string {
   const titled = title === '' ? '' : ` "${title.replace(/\s+/g, ' ').replace(/["\\]/g, '\\$&')}"`
-  return `[${label.replace(/[[\]\\]/g, '\\$&')}](<${target.replace(/[<>\n]/g, '')}>${titled})`
+  return `[${escapeLabel(label)}](<${target.replace(/[<>\n]/g, '')}>${titled})`
 }
 
 /** The URL prefix to which each service appends a video id. */

@@ -1,5 +1,6 @@
 /** Assigns slugs to imported posts, and rewrites links between them to their new URLs. */
 
+import { protectBrackets } from '../../../content/syntax/escape-markdown.ts'
 import { decodeUri } from '../../../common/text.ts'
 import { slugify, slugFromImportedName } from '../../../../buckets/names.ts'
 import { limits } from '../../../common/limits.ts'
@@ -112,7 +113,9 @@ export function rewritePostLinks(
   return replaceOutside(text, literalRanges(text), autolink, ([, marked, alone]) => {
     const target = marked ?? alone ?? ''
     const path = newPath(target, urls) === selfPath ? undefined : rewrite(target)
-    return path === undefined ? undefined : `[${target.replace(/[\\`*_~[\]]/g, '\\$&')}](${path})`
+    return path === undefined
+      ? undefined
+      : `[${protectBrackets(target.replace(/[\\`*_~[\]]/g, '\\$&'))}](${path})`
   })
 }
 

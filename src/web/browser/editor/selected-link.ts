@@ -1,6 +1,7 @@
 /** The link at the selection, in either mode. */
 
-import { escapeLabel, formatDestination, parseDestination } from '../shared/urls.ts'
+import { escapeLabel } from '../../../content/syntax/escape-markdown.ts'
+import { formatDestination, parseDestination } from '../shared/urls.ts'
 import { readLink, removeLink, setLink } from '../rich-text/content/links.ts'
 import { body } from './body.ts'
 

@@ -1,9 +1,9 @@
 /** Uploads files one at a time and inserts them into the body. An upload never takes the focus. */
 
+import { escapeLabel } from '../../../content/syntax/escape-markdown.ts'
 import { formatMessage } from '../admin/format.ts'
 import { postForm, RequestError } from '../admin/post-form.ts'
 import { describeUploadError, isRetryable, isUploaded, upload } from '../admin/upload.ts'
-import { escapeLabel } from '../shared/urls.ts'
 import { nodes } from '../rich-text/schema.ts'
 import { createButton, createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'

@@ -2,6 +2,7 @@
 
 import { Parser } from 'htmlparser2'
 
+import { protectBrackets } from '../../../content/syntax/escape-markdown.ts'
 import { decodeUri, oneLine, parseUrl } from '../../../common/text.ts'
 
 const mentionTitleCharsMax = 200
@@ -101,6 +102,7 @@ function decodePage({ bytes, type }: MentioningPage): string {
 
 /** Builds a Markdown link with escaped link text. */
 export function mentionLink(title: string, href: string): string {
-  const text = title.replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
+  // A comment shows `\(`, `\{` and `\,` as typed, because they are TeX.
+  const text = protectBrackets(title.replace(/(?![(){},;^])[!-/:-@[-`{-~]/g, String.raw`\$&`))
   return `[${text}](${href.replaceAll('(', '%28').replaceAll(')', '%29')})`
 }

@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { escapeLabel } from '../../../../content/syntax/escape-markdown.ts'
 import { mediaPath } from '../../../../../buckets/media/urls.ts'
 import { InvalidInputError, StoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
@@ -250,7 +251,7 @@ function toMarkdown(file: MediaFile, description: string): string {
   const [kind] = file.contentType.split('/')
   if (kind === 'image') return `![${description}](${url})`
   if (kind === 'video' || kind === 'audio') return `<${kind} src="${url}" controls></${kind}>`
-  return `[${file.name.replace(/[[\]\\]/g, '\\$&')}](${url})`
+  return `[${escapeLabel(file.name)}](${url})`
 }
 
 function mediaTypeLabel(contentType: string, kinds: AdminMessages['media']['kinds']): string {

@@ -8,6 +8,7 @@
  * The angle brackets, and `controls` before `src`, distinguish these lines from links and media within the content.
  */
 
+import { protectBrackets } from '../../../../content/syntax/escape-markdown.ts'
 import { isJsonObject } from '../../../../common/json.ts'
 import { limits } from '../../../../common/limits.ts'
 import {
@@ -33,7 +34,8 @@ const linkLine = /^(\S+) \[((?:\\.|[^\\\]\n])*)\]\(<([^\s<>]+)>\)$/
 const photoLine = /^!\[((?:\\.|[^\\\]\n])*)\]\(<([^\s<>]+)>\)$/
 const playerLine = /^<(video|audio) controls src="([^\s"]+)"><\/\1>$/
 
-const escapeMarkdown = (label: string): string => oneLine(label).replace(/[\\[\]<>*_`&~$]/g, '\\$&')
+const escapeMarkdown = (label: string): string =>
+  protectBrackets(oneLine(label).replace(/[\\[\]<>*_`&~$]/g, '\\$&'))
 const unescapeMarkdown = (label: string): string => label.replace(/\\(.)/g, '$1')
 
 /** Returns a string value itself, or the named property of a nested object. */
