@@ -5,6 +5,8 @@ import type { Clock, Timer } from '../../src/common/ports.ts'
 export interface FakeClock extends Clock {
   /** Advances both times and runs due timers in order, each at its scheduled time. */
   advance(ms: number): void
+  /** Advances to the earliest pending timer, if there is one. */
+  advanceToNextTimer(): void
   /** Moves only the wall clock, forwards or backwards. */
   jump(ms: number): void
   /** The number of pending timers. */
@@ -17,6 +19,15 @@ export function fakeClock(startMs: number = Date.parse('2026-11-23T12:00:00Z')):
   const waiting = new Set<{ readonly at: number; readonly task: () => void }>()
   const due = (until: number) =>
     [...waiting].filter(({ at }) => at <= until).toSorted((a, b) => a.at - b.at)[0]
+  function advance(ms: number): void {
+    const until = elapsed + ms
+    for (let entry = due(until); entry !== undefined; entry = due(until)) {
+      waiting.delete(entry)
+      elapsed = Math.max(elapsed, entry.at)
+      entry.task()
+    }
+    elapsed = until
+  }
   return {
     nowMs: () => Math.floor(offset + elapsed),
     monotonicMs: () => elapsed,
@@ -28,15 +39,8 @@ export function fakeClock(startMs: number = Date.parse('2026-11-23T12:00:00Z')):
     afterTurn: (task) => {
       setImmediate(task)
     },
-    advance(ms) {
-      const until = elapsed + ms
-      for (let entry = due(until); entry !== undefined; entry = due(until)) {
-        waiting.delete(entry)
-        elapsed = Math.max(elapsed, entry.at)
-        entry.task()
-      }
-      elapsed = until
-    },
+    advance,
+    advanceToNextTimer: () => advance((due(Infinity)?.at ?? elapsed) - elapsed),
     jump(ms) {
       offset += ms
     },

@@ -7,10 +7,10 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'
 import { patientClock } from './patient-clock.ts'
-import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
+import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export interface NewsletterLab {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   readonly other: Blog
@@ -29,7 +29,7 @@ export async function openNewsletterLab(
   openMailer: () => BulkMailer,
   rate?: MailRate,
 ): Promise<NewsletterLab> {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const storeClock = { ...patientClock(), nowMs: clock.nowMs, monotonicMs: clock.monotonicMs }
   const riak = memoryRiak(storeClock)
   const blog = await blogOn(riak, { clock: storeClock })

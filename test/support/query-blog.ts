@@ -10,13 +10,13 @@ import { interceptRiak, type Hooks } from './intercept-riak.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
-import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
+import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export interface QueryBlog {
   readonly app: AppWithParts
   readonly blog: Blog
   readonly riak: MemoryRiakKv
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly hooks: Hooks
   readonly auth: Record<string, string>
   readonly publish: (slug: string, fields?: PostInput) => Promise<PostView>
@@ -33,7 +33,7 @@ export interface QueryBlog {
 
 /** @param other - another server whose store and clock to share. */
 export async function openQueryBlog(other?: QueryBlog): Promise<QueryBlog> {
-  const clock = other?.clock ?? createVirtualClock()
+  const clock = other?.clock ?? fakeClock()
   const riak = other?.riak ?? memoryRiak(clock)
   const hooks: Hooks = {}
   // The listing writer pauses between puts, and a save would wait forever for that timer.

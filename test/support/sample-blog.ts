@@ -1,7 +1,7 @@
 /** A sample blog with every kind of content that pages must render. */
 
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
-import { createVirtualClock } from './virtual-clock.ts'
+import { fakeClock } from './fake-clock.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
 
 const showcase = `Everything a programmer's text may hold, in one place. It names \`$BIGCMS\`, links to
@@ -101,7 +101,7 @@ type Ids = ReadonlyMap<string, string>
 let sample: Promise<{ readonly blog: WatchedBlog; readonly ids: Ids }> | undefined
 
 async function writeSample(): Promise<{ readonly blog: WatchedBlog; readonly ids: Ids }> {
-  const blog = openWatchedBlog(createVirtualClock())
+  const blog = openWatchedBlog(fakeClock())
   const ids = await write(blog, () => undefined)
   await blog.settle()
   return { blog, ids }

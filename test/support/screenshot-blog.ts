@@ -5,7 +5,7 @@ import sharp from 'sharp'
 import { mediaPath } from '../../buckets/media/urls.ts'
 import type { CommentStatus } from '../../src/store/blog/blog.ts'
 import type { WatchedBlog } from './watched-blog.ts'
-import type { VirtualClock } from './virtual-clock.ts'
+import type { FakeClock } from './fake-clock.ts'
 
 const hourMs = 3_600_000
 
@@ -134,7 +134,7 @@ function drawSiblings(): Promise<Buffer> {
 }
 
 /** Advances the clock between comments to give them realistic times. */
-export async function fillScreenshotBlog(blog: WatchedBlog, clock: VirtualClock): Promise<void> {
+export async function fillScreenshotBlog(blog: WatchedBlog, clock: FakeClock): Promise<void> {
   blog.site_settings = {
     ...blog.site_settings,
     title: 'Ring of Keys',

@@ -8,7 +8,7 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import { interceptRiak, type Hooks } from './intercept-riak.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'
-import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
+import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export interface Server {
   readonly blog: Blog
@@ -23,7 +23,7 @@ const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shar
 const roundMs = 15_000
 
 export class ServerGroup {
-  readonly clock: VirtualClock = createVirtualClock()
+  readonly clock: FakeClock = fakeClock()
   /** Assign another store to simulate a restore from backup. */
   riak: MemoryRiakKv = memoryRiak(this.clock)
   /** Which requests fail. */
@@ -52,7 +52,7 @@ export class ServerGroup {
     const blog = deps.blog ?? (await this.openBlog())
     const state = { idleWorkers: 0 }
     this.#servers.add(state)
-    const after: VirtualClock['after'] = (delayMs, task) => {
+    const after: FakeClock['after'] = (delayMs, task) => {
       const workers = Number(delayMs === roundMs)
       state.idleWorkers += workers
       return this.clock.after(delayMs, () => {

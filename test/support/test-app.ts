@@ -5,13 +5,13 @@ import type { SetupOffer } from '../../src/web/http/context/app-context.ts'
 import { createApp, type AppDeps } from '../../src/web/http/app.tsx'
 import type { Search } from '../../src/search/search.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
-import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
+import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export const testSecret = 'a secret of tests'
 
 export interface TestApp {
   readonly blog: WatchedBlog
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   /** Events of level warn and above. */
   readonly logged: string[]
   /** Loads the persisted pages and starts persisting new ones. */
@@ -61,7 +61,7 @@ export function openTestApp(
     search?: (deps: Pick<AppDeps, 'clock' | 'log'> & { readonly blog: WatchedBlog }) => Search
   } = {},
 ): TestApp {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const blog = openWatchedBlog(clock)
   blog.addToken('R', 'read')
   blog.addToken('W', 'write')

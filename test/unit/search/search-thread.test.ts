@@ -8,11 +8,11 @@ import {
   searchHangTimeoutMs,
 } from '../../../src/search/search-thread.ts'
 import { createFakeThreads, type FakeThread } from '../../support/fake-threads.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 import type { ThreadRequest } from '../../../src/search/engine.ts'
 
 function setUp() {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const threads = createFakeThreads()
   const program = new URL('about:blank')
   const thread = startSearchThread({ clock, threads, program }, { site: 'blog' })

@@ -12,24 +12,24 @@ import {
   type CheapPasswords,
 } from '../../../src/testing/simulator/world/cheap-passwords.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 const password = 'a few good words'
 const other = 'other good words'
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 let passwords: CheapPasswords
 let blog: Blog
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(clock)
   passwords = cheapPasswords()
   blog = await server()
 })
 
-function server(on: VirtualClock = clock, log = recordingLog()): Promise<Blog> {
+function server(on: FakeClock = clock, log = recordingLog()): Promise<Blog> {
   return blogOn(riak, { clock: on, log, passwords })
 }
 
@@ -145,7 +145,7 @@ describe('accounts', () => {
 
   test('an account disabled by a merge loses its sessions', async () => {
     // The server whose clock is a minute behind creates the account that counts as first.
-    const behind = createVirtualClock(clock.nowMs() - 60_000)
+    const behind = fakeClock(clock.nowMs() - 60_000)
     const here = await add(blog, 'ana', { role: 'admin' })
     const session = await blog.sessions.start(here, { agent: '' })
     expect(await blog.sessions.authenticate(session.token)).toBeDefined()
@@ -323,7 +323,7 @@ describe('a session', () => {
   ])('is revoked by %s on a server whose clock is an hour behind', async (_what, act) => {
     const token = await start()
     await isValid(blog, token)
-    const behind = await server(createVirtualClock(clock.nowMs() - 3_600_000))
+    const behind = await server(fakeClock(clock.nowMs() - 3_600_000))
     await act(behind)
     clock.advance(tokenCacheMs)
     expect(await isValid(blog, token)).toBe(false)

@@ -5,11 +5,11 @@ import { latestJobKey } from '../../../buckets/indexes/jobs.ts'
 import { jobTimeoutMs } from '../../../src/store/maintenance/background-jobs.ts'
 import { barrier, interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 /** Two servers on one store. The hooks apply to the first. */
 async function setUp() {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const hooks: Hooks = {}
   const first = await blogOn(interceptRiak(riak, hooks), { clock })

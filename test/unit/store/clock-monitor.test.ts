@@ -4,12 +4,12 @@ import { ClockMonitor } from '../../../src/store/ring/clock-monitor.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const dayMs = 86_400_000
 
 test.each([7, -3])('a jump of %i days is ignored until a node confirms it', async (days) => {
-  const time = createVirtualClock()
+  const time = fakeClock()
   let jumpMs = 0
   const clock = {
     ...patientClock(),

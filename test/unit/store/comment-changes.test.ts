@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest'
 import type { StoreChange } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 test('a comment emits a change event when it is approved or removed, but not when it is held', async () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const blog = await blogOn(memoryRiak(clock), { clock })
   const { post } = await blog.posts.create({ title: 'A', status: 'published' }, { by: 'ann' })
   const events: StoreChange[] = []

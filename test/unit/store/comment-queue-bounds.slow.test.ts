@@ -11,7 +11,7 @@ import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 const postId = '01HZ0000000000000000000000'
 const commentId = (n: number): string => `01HZ${String(n).padStart(22, '0')}`
@@ -33,7 +33,7 @@ async function fill(riak: MemoryRiakKv, count: number): Promise<void> {
 }
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   /** Time that each read of an object takes. */
@@ -41,7 +41,7 @@ interface Fixture {
 }
 
 async function setUp(count: number): Promise<Fixture> {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   await fill(riak, count)
   const cost = { ms: 0 }

@@ -4,17 +4,17 @@ import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   readonly post: PostView
 }
 
 async function setUp(): Promise<Fixture> {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const blog = await blogOn(riak, { clock })
   const { post } = await blog.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
@@ -66,7 +66,7 @@ describe('adding comments', () => {
 
   test('stores a comment once when two servers receive it concurrently', async () => {
     const { riak, blog, post } = await setUp()
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const other = await blogOn(riak, { clock })
     const both = await Promise.all([
       blog.comments.add(post.id, guestComment('hello'), approved),

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { createApp } from '../../../src/web/http/app.tsx'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const invalidCursors = [
   'zzz',
@@ -25,7 +25,7 @@ let token: string
 let get: (path: string) => Promise<Response>
 
 beforeAll(async () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   blog = await blogOn(memoryRiak(clock), { clock })
   token = (await blog.tokens.create({ name: 'me', scope: 'write' })).token
   for (let n = 0; n < 5; n++) {

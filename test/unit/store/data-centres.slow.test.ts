@@ -9,7 +9,7 @@ import {
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -96,7 +96,7 @@ test('a process without a data centre name reports a stalled data centre and ign
 })
 
 test('a remote post written during a 30-hour partition is listed within minutes of replicating', async () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const advance = async (ms: number, stepMs = minuteMs / 2): Promise<void> => {
     for (let at = 0; at < ms; at += stepMs) {
       clock.advance(stepMs)

@@ -9,7 +9,7 @@ import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { timeOutOneRead } from '../../support/time-out-read.ts'
 import { rounds } from '../../support/rounds.ts'
 
@@ -26,7 +26,7 @@ async function turns(count: number): Promise<void> {
 }
 
 /** Advances the clock in 30-second steps, running the work that each triggers. */
-async function advance(clock: VirtualClock, ms: number): Promise<void> {
+async function advance(clock: FakeClock, ms: number): Promise<void> {
   for (let at = 0; at < ms; at += 30_000) {
     clock.advance(Math.min(30_000, ms - at))
     await turns(3)
@@ -35,7 +35,7 @@ async function advance(clock: VirtualClock, ms: number): Promise<void> {
 }
 
 /** Advances in short steps until the running job finishes. */
-async function finish(clock: VirtualClock, isDone: () => boolean): Promise<void> {
+async function finish(clock: FakeClock, isDone: () => boolean): Promise<void> {
   for (let step = 0; step < 2_000 && !isDone(); step++) {
     clock.advance(1_000)
     await turns(5)
@@ -51,7 +51,7 @@ interface Server {
 }
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   readonly open: (options?: {
     readonly riak?: RiakKv
@@ -61,7 +61,7 @@ interface Fixture {
 
 /** A blog with three posts at noon. By default, its listings were verified an hour earlier. */
 async function setUp(isVerified = true): Promise<Fixture> {
-  const clock = createVirtualClock(Date.parse('2026-11-23T11:00:00Z'))
+  const clock = fakeClock(Date.parse('2026-11-23T11:00:00Z'))
   const riak = memoryRiak(clock)
   const open: Fixture['open'] = async (options = {}) => {
     const log = recordingLog()

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { toShortHash } from '../../../buckets/media/urls.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 import { readMediaBytes } from '../../support/read-media-bytes.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 
@@ -60,7 +60,7 @@ describe('media files', () => {
   })
 
   test('a repeated upload is deduplicated and only adds its name', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
     const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
@@ -208,7 +208,7 @@ describe('the media library', () => {
     (await blog.media.page({ limit: 10, ...request })).files.map(({ name }) => name)
 
   test('paginates files newest first without duplicates', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     for (let n = 0; n < 5; n++) {
       await blog.media.put({ ...metadata, bytes: imageBytes(9, n + 2), name: `${n}.png` })
@@ -234,7 +234,7 @@ describe('the media library', () => {
   })
 
   test('lists a file once after uploads on both sides of a partition', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
     const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })

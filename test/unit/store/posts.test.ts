@@ -7,7 +7,7 @@ import type {
   StoreChange,
 } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const by = { by: 'ann' }
 
@@ -48,7 +48,7 @@ describe('creating a post', () => {
   })
 
   test('deduplicates a server-dated post by Idempotency-Key and rejects a different request', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     const keyed = { by: 'ann', idempotencyKey: 'k1' }
     const input = { title: 'Once', status: 'published' } as const
@@ -241,7 +241,7 @@ describe('saving and reading posts', () => {
 
 describe('post visibility', () => {
   test('a deleted post is gone, a scheduled post is hidden until its date, and a page is never listed', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const blog = await blogOn(memoryRiak(clock), { clock })
     const gone = await createPost(blog, { title: 'Gone', status: 'published' })
     await blog.posts.save(

@@ -5,7 +5,7 @@ import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { Objects } from '../../../src/store/objects/objects.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 interface Call {
   readonly name: string
@@ -21,10 +21,10 @@ function setUp(fail: (call: Call, n: number) => Error | undefined = () => undefi
   readonly cluster: ClusterState
   readonly calls: Call[]
   readonly riak: ReturnType<typeof memoryRiak>
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly log: ReturnType<typeof recordingLog>
 } {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const calls: Call[] = []
   const watched: RiakKv = new Proxy(riak, {
@@ -401,7 +401,7 @@ test('a rebuild collapses the identical siblings that retried puts leave in a po
 })
 
 test('a post can be saved while every Riak request takes three seconds', async () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const blog = await blogOn(riak, { clock, isSingleNode: false })
   const { post } = await blog.posts.create({ title: 'Slow', body: 'One.' }, { by: 'ana' })
@@ -422,7 +422,7 @@ test('a post can be saved while every Riak request takes three seconds', async (
 
 describe('ClusterState', () => {
   const open = (isSingleNode: boolean, up = 3, of = 3) => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     riak.setHealth(up, of)
     return { clock, riak, cluster: new ClusterState({ riak, clock, isSingleNode }) }

@@ -5,7 +5,7 @@ import * as markdownCode from '../../../src/content/syntax/markdown-code.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const write = async (blog: Blog, title: string, input: PostInput = {}): Promise<PostView> =>
   (await blog.posts.create({ title, status: 'published', ...input }, { by: 'ann' })).post
@@ -157,7 +157,7 @@ test.each([
 )
 
 test('relation and author listings are backfilled for legacy posts at startup', async () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const before = await blogOn(riak, { clock })
   const { id } = await write(before, 'Old', { body: '[t](/posts/target)', author: 'Ana' })

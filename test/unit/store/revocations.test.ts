@@ -8,19 +8,19 @@ import { tokenCacheMs } from '../../../src/store/accounts/credentials.ts'
 import type { AuthorView, Blog } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 const password = 'a few good words'
 const failure = { kind: 'fail', error: new OperationError('BLOG_UNAVAILABLE', 'down') } as const
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 /** `first` revokes credentials, and `second` checks them. */
 let first: Blog, second: Blog
 let ana: AuthorView
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(clock)
   first = await blogOn(riak, { clock })
   second = await blogOn(riak, { clock })

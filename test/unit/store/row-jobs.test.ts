@@ -8,7 +8,7 @@ import { limits } from '../../../src/common/limits.ts'
 import type { MapReduceJob, RiakKv } from '../../../src/riak/riak-kv.ts'
 import { RowJobs, postJob, jobKeysMin } from '../../../src/store/maintenance/row-jobs.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const sort = '00000000000000001:id'
 const listingRow = (key: string): JsonValue => ['all', sort, key, 1, 'v', 1]
@@ -23,10 +23,10 @@ function setUp(respond: (submitted: SubmittedJob) => readonly JsonValue[] | Stor
   readonly jobs: RowJobs
   readonly submitted: SubmittedJob[]
   readonly log: ReturnType<typeof recordingLog>
-  readonly clock: ReturnType<typeof createVirtualClock>
+  readonly clock: ReturnType<typeof fakeClock>
 } {
   const submitted: SubmittedJob[] = []
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const log = recordingLog()
   const mapReduce = async ({ inputs, query }: MapReduceJob): Promise<readonly JsonValue[]> => {
     const [phase] = query

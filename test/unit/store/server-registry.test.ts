@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 const patience = { timeout: 30_000 }
 
@@ -9,12 +9,12 @@ const patience = { timeout: 30_000 }
 async function setUp() {
   const riak = memoryRiak()
   const start = async (name: string, version: string, startMs?: number) => {
-    const clock = createVirtualClock(startMs)
+    const clock = fakeClock(startMs)
     const stop = (await blogOn(riak, { clock })).monitoring.servers.register({ name, version })
     clock.advance(1)
     return stop
   }
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const { servers } = (await blogOn(riak, { clock })).monitoring
   const list = async () =>
     (await servers.list()).map(

@@ -10,13 +10,13 @@ import { buildOriginsField } from '../../../buckets/sites/comment-origins.ts'
 import type { Blog, SettingsChange } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 type Write = (blog: Blog) => Promise<unknown>
 
 /** Runs `retract` and, a minute later, `concurrent` on separate replicas of an object. @returns a blog that sees both. */
 async function diverge(key: string, setUp: Write, retract: Write, concurrent: Write) {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const [a, b] = [memoryRiak(), memoryRiak()]
   await setUp(await blogOn(a, { clock }))
   b.copyFrom(a)

@@ -4,7 +4,7 @@ import { InvalidInputError } from '../../../src/common/errors.ts'
 import type { SiteSettings, StoreChange } from '../../../src/store/blog/blog.ts'
 import { parseSetting, settingNames, formatSetting } from '../../../src/store/blog/settings-text.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 async function invalidFields(work: Promise<unknown>): Promise<readonly string[]> {
   const error = await work.then(
@@ -80,11 +80,11 @@ describe('site settings', () => {
 
   test('a change takes effect even if the server clock is ten minutes behind', async () => {
     const riak = memoryRiak()
-    const ahead = createVirtualClock()
+    const ahead = fakeClock()
     ahead.advance(600_000)
     const [early, late] = [
       await blogOn(riak, { clock: ahead }),
-      await blogOn(riak, { clock: createVirtualClock() }),
+      await blogOn(riak, { clock: fakeClock() }),
     ]
     await early.changeSettings({ title: 'Ahead' }, 'ann')
     await late.changeSettings({ title: 'Behind' }, 'bob')

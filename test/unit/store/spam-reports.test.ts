@@ -8,18 +8,18 @@ import {
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   readonly blog: Blog
   readonly postId: string
 }
 
 async function setUp(): Promise<Fixture> {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const blog = await blogOn(riak, { clock })
   const { post } = await blog.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
@@ -218,7 +218,7 @@ describe('the spam counter', () => {
   })
 
   test('times out quickly so that pages do not wait for it', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
     riak.faults.inject({ call: 'fetchCounter' }, { kind: 'delay', delayMs: 3_000 })
@@ -232,7 +232,7 @@ describe('the spam counter', () => {
   })
 
   test('reads as undefined if it is not found while nodes are down', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock, isSingleNode: false })
     riak.setHealth(2, 3)

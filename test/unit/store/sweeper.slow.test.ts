@@ -9,7 +9,7 @@ import { removeIndex } from '../../support/remove-index.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 const stops: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -21,7 +21,7 @@ async function turns(count = 200): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise((next) => setImmediate(next))
 }
 
-async function advance(clock: VirtualClock, ms: number): Promise<void> {
+async function advance(clock: FakeClock, ms: number): Promise<void> {
   for (let at = 0; at < ms; at += 1_000) {
     clock.advance(1_000)
     await turns(4)
@@ -30,7 +30,7 @@ async function advance(clock: VirtualClock, ms: number): Promise<void> {
 }
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly riak: MemoryRiakKv
   /** A server that crashes before writing any derived object. */
   readonly dying: Blog
@@ -38,7 +38,7 @@ interface Fixture {
 }
 
 function setUp(): Promise<Fixture> {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const crashing = interceptRiak(riak, {
     beforePut: ({ type }) => {
@@ -329,7 +329,7 @@ describe('the sweeper', () => {
   })
 
   test('notifies search of an older edit that another server merged after recovery', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const here = await blogOn(riak, { clock, isSingleNode: false })
     const input = { title: 'Old', status: 'published', tags: ['sea'] } as const

@@ -5,11 +5,11 @@ import { KeyedQueue, waitAtMost } from '../../../src/common/async.ts'
 import { derivedId, freshId, isId } from '../../../src/common/ids.ts'
 import { removeIndex } from '../../support/remove-index.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { createVirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 
 describe('tokens', () => {
   test('a token is stored only as a hash and grants its scope until it is revoked', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
     const { token, id } = await blog.tokens.create({ name: 'laptop', scope: 'write' })
@@ -25,7 +25,7 @@ describe('tokens', () => {
   })
 
   test('list returns valid tokens with their last use, including legacy ones but not sessions', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const [one, two] = [await blogOn(riak, { clock }), await blogOn(riak, { clock })]
     const old = await one.tokens.create({ name: 'old', scope: 'read' })
@@ -72,7 +72,7 @@ describe('tokens', () => {
   })
 
   test('a revocation elsewhere is noticed within five seconds', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = memoryRiak(clock)
     const [one, two] = [await blogOn(riak, { clock }), await blogOn(riak, { clock })]
     const { token, id } = await one.tokens.create({ name: 'x', scope: 'admin' })
@@ -99,7 +99,7 @@ describe('tokens', () => {
 
 describe('ids', () => {
   test('fresh ids are time-ordered ULIDs, and derived ids are deterministic and unambiguous', () => {
-    const clock = createVirtualClock(Date.parse('2026-11-23T12:00:00Z'))
+    const clock = fakeClock(Date.parse('2026-11-23T12:00:00Z'))
     const random = seededRandom(1)
     const [one, two] = [freshId(clock, random), freshId(clock, random)]
     expect(isId(one)).toBe(true)
@@ -160,7 +160,7 @@ describe('concurrency helpers', () => {
   })
 
   test('waitAtMost returns the result in time, stops waiting at the deadline and reports errors', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const errors: unknown[] = []
     const onError = (error: unknown): void => {
       errors.push(error)

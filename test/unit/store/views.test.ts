@@ -11,7 +11,7 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { freshFolder } from '../../support/program.ts'
-import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 describe('daily view tallies', () => {
   const ranking = fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.nat(3)), { maxLength: 2 })
@@ -29,14 +29,14 @@ describe('daily view tallies', () => {
 
 const eventually = <T>(getValue: () => T) => expect.poll(getValue, { timeout: 30_000 })
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: RiakKv
 /** `rejected`: nothing is stored. `unacknowledged`: the put is stored but times out. */
 let putOutcome: 'acknowledged' | 'rejected' | 'unacknowledged'
 let puts: number
 let largestPut: number
 beforeEach(() => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   putOutcome = 'acknowledged'
   puts = 0
   largestPut = 0
@@ -112,8 +112,8 @@ describe('the view journal', () => {
     return remove
   })
   /** Each server has a separate clock. Not advancing it simulates a crash. */
-  async function openWithJournal(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
-    const own = createVirtualClock()
+  async function openWithJournal(path: string): Promise<{ blog: Blog; own: FakeClock }> {
+    const own = fakeClock()
     const blog = await blogOn(riak, { clock: own })
     blog.views.useJournals(fileJournals(path, log))
     return { blog, own }

@@ -6,7 +6,7 @@ import { type BlogApp, createApp } from '../../../../src/web/http/app.tsx'
 import { openWatchedBlog } from '../../../support/watched-blog.ts'
 import { until } from '../../../support/program.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 interface RawResponse {
   readonly status: number | undefined
@@ -18,9 +18,9 @@ interface RawResponse {
 describe('page responses over HTTP', () => {
   let server: PageServer
   let app: BlogApp
-  let clock: VirtualClock
+  let clock: FakeClock
   beforeEach(async () => {
-    clock = createVirtualClock()
+    clock = fakeClock()
     const blog = openWatchedBlog(clock)
     await fillSampleBlog(blog)
     const log = { write: () => undefined }

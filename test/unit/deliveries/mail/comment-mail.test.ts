@@ -18,7 +18,7 @@ import { corruptObject } from '../../../support/corrupt-object.ts'
 import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { uncheckedRecord } from '../../../support/spam-checks.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 interface Sent extends EmailMessage {
   readonly to: string
@@ -27,7 +27,7 @@ interface Sent extends EmailMessage {
 const hourMs = 3_600_000
 const password = 'a good long password'
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 let blog: Blog
 let mail: JobGroup
@@ -78,7 +78,7 @@ async function pollAfter(ms: number, by: JobGroup = mail): Promise<void> {
 }
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(clock)
   blog = await blogOn(riak, { clock })
   sent = []

@@ -22,7 +22,7 @@ import { corruptObject } from '../../../support/corrupt-object.ts'
 import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { uncheckedRecord } from '../../../support/spam-checks.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const secret = 'a secret of tests'
 const ana = 'ana@example.org'
@@ -32,7 +32,7 @@ interface Sent extends EmailMessage {
   readonly to: string
 }
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 let blog: Blog
 let mail: JobGroup
@@ -130,7 +130,7 @@ const notification = `${ana}: ben replied to your comment on “Bread”`
 const confirmation = `${ana}: Confirm email notifications for replies to your comments`
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(clock)
   blog = await blogOn(riak, { clock })
   isDown = false

@@ -18,13 +18,13 @@ import type { Blog, ExportRecord, Frequency, PostInput } from '../../../../src/s
 import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { patientClock } from '../../../support/patient-clock.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const [ana, ben] = ['ana@example.org', 'ben@example.org']
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
 
 /** Starts on a Monday at noon. */
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 let blog: Blog
 let accepted: (EmailMessage & { readonly to: string })[]
@@ -81,7 +81,7 @@ const failFor = (address: string, error: Error) => (to: string) => {
 }
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(storeClock())
   blog = await blogOn(riak, { clock: storeClock() })
   receive = () => undefined

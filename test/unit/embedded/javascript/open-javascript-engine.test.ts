@@ -20,10 +20,10 @@ import {
   type FakeThread,
   type FakeThreads,
 } from '../../../support/fake-threads.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly threads: FakeThreads
   readonly engine: JavascriptEngine
   readonly logged: string[]
@@ -36,7 +36,7 @@ interface Submitted {
 }
 
 function createFixture(workers = 2): Fixture {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const threads = createFakeThreads()
   const logged: string[] = []
   const log = { write: (_level: string, event: string) => void logged.push(event) }

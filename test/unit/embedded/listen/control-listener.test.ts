@@ -4,23 +4,17 @@ import {
   controlLineBytesMax,
   controlConnectionsMax,
 } from '../../../../src/embedded/console/control-listener.ts'
-import type { Clock } from '../../../../src/common/ports.ts'
 import { consoleNode } from '../../../support/console-node.ts'
 import { fakeNetwork, type FakeNetwork, type Peer } from '../../../support/fake-network.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 const secret = 'a secret of the test'
-const noClock: Clock = {
-  nowMs: () => 0,
-  monotonicMs: () => 0,
-  afterTurn: (task) => void setImmediate(task),
-  after: () => ({ cancel: () => undefined }),
-}
 
 async function listening(stats = () => ({})): Promise<FakeNetwork> {
   const network = fakeNetwork()
   const node = { ...consoleNode('n@h'), stats }
   const log = { write: () => undefined }
-  await startControlListener({ node, network, clock: noClock, log, secret })
+  await startControlListener({ node, network, clock: fakeClock(), log, secret })
   return network
 }
 

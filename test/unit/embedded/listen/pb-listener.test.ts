@@ -11,7 +11,6 @@ import {
   type PbListener,
 } from '../../../../src/embedded/listen/pb/pb-listener.ts'
 import { limits } from '../../../../src/common/limits.ts'
-import type { Clock } from '../../../../src/common/ports.ts'
 import {
   type MessageName,
   type Messages,
@@ -21,37 +20,20 @@ import {
 import { fakeNetwork, type FakeNetwork, type Peer } from '../../../support/fake-network.ts'
 import { fakeRiakNode } from '../../../support/fake-riak-node.ts'
 import { noSuchType } from '../../../../src/embedded/ring/buckets.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1')
-
-/** Returns a clock whose timers fire only on `runAll`. */
-function manualClock(): Clock & { readonly runAll: () => void } {
-  const tasks = new Set<() => void>()
-  return {
-    nowMs: () => 0,
-    monotonicMs: () => 0,
-    afterTurn: (task) => void setImmediate(task),
-    after: (_delayMs, task) => {
-      tasks.add(task)
-      return { cancel: () => tasks.delete(task) }
-    },
-    runAll: () => {
-      for (const task of tasks) task()
-      tasks.clear()
-    },
-  }
-}
 
 interface Fixture {
   readonly network: FakeNetwork
   readonly listener: PbListener
   readonly logged: string[]
-  readonly runTimers: () => void
+  readonly clock: FakeClock
 }
 
 async function setUp(node: Partial<RiakNode> = {}): Promise<Fixture> {
   const network = fakeNetwork()
-  const clock = manualClock()
+  const clock = fakeClock()
   const logged: string[] = []
   const listener = await startPbListener({
     node: fakeRiakNode(node),
@@ -61,7 +43,7 @@ async function setUp(node: Partial<RiakNode> = {}): Promise<Fixture> {
     host: '127.0.0.1',
     port: 8087,
   })
-  return { network, listener, logged, runTimers: clock.runAll }
+  return { network, listener, logged, clock }
 }
 
 /** Flushes pending microtasks. */
@@ -607,11 +589,11 @@ describe('streams', () => {
   })
 
   test('a client that stops reading is disconnected after a timeout', async () => {
-    const { network, listener, runTimers } = await setUp({ listKeys: keys(1_000) })
+    const { network, listener, clock } = await setUp({ listKeys: keys(1_000) })
     const peer = network.connect(1_000)
     peer.send(encodeFrame('RpbListKeysReq', { bucket: bytes('raw') }))
     await settle()
-    runTimers()
+    clock.advanceToNextTimer()
     await settle()
     expect([peer.isDestroyed, listener.connections]).toEqual([true, 0])
   })

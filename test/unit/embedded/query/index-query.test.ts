@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { ContinuationError } from '../../../../src/embedded/query/index-query.ts'
 import { InvalidQueryError, termFilter } from '../../../../src/embedded/query/term-filter.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 import type { EmbeddedRiakNode } from '../../../../src/embedded/node/node.ts'
 import type { NodeIndexQuery } from '../../../../src/embedded/objects/requests.ts'
 import { bucketId, bytes, openEmbedded, text, withType } from '../../../support/open-embedded.ts'
@@ -163,7 +163,7 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   })
 
   test('term_regex fails when its cumulative matching time exceeds the limit', () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const accepts = termFilter('^a', {
       ...clock,
       monotonicMs: () => {

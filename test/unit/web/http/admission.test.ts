@@ -7,12 +7,12 @@ import { ReadAdmission, tokenLimits } from '../../../../src/web/http/request/rea
 import { limits } from '../../../../src/common/limits.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { openQueryBlog } from '../../../support/query-blog.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve))
 
 function openQueue() {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const queue = new AdmissionQueue(clock, mainLimits)
   const started: string[] = []
   const finishes: (() => void)[] = []
@@ -75,7 +75,7 @@ describe('reads with a token', () => {
   const valid = { key: 'valid', verify: async () => true }
 
   test('wait up to their own bound and deadline, and leave the main slots to readers', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const admission = new ReadAdmission(clock)
     const first = Array.from({ length: mainLimits.slots }, () =>
       admission.run('a', nextTurn, valid),
@@ -96,7 +96,7 @@ describe('reads with a token', () => {
   })
 
   test('verify few unknown tokens at a time, without delaying another client', async () => {
-    const admission = new ReadAdmission(createVirtualClock())
+    const admission = new ReadAdmission(fakeClock())
     const verify = vi.fn<typeof hang>(hang)
     for (let n = 0; n < 100; n++) void admission.run('a', hang, { key: String(n), verify })
     expect(verify).toHaveBeenCalledTimes(4)

@@ -6,7 +6,7 @@ import { plainText } from '../../../../src/content/markdown/html-fragments.ts'
 import { toFormValues, toPostInput } from '../../../../src/store/blog/form-values.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 test.each([
   ['Ida Moe and Sandy Brand', ['ida-moe', 'sandy-brand']],
@@ -60,7 +60,7 @@ test.each([
 })
 
 test('the first start restores a combined author page that an older server removed', async () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const riak = memoryRiak(clock)
   const before = await blogOn(riak, { clock })
   await before.posts.create(post, { by: 'ed' })

@@ -10,7 +10,7 @@ import { sameCommentMs } from '../../../../src/store/comments/duplicates.ts'
 import { interceptRiak, lost } from '../../../support/intercept-riak.ts'
 import { overrideLimits } from '../../../support/limits.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 interface Server {
   readonly blog: Blog
@@ -18,7 +18,7 @@ interface Server {
   get(path: string, cookie?: string): Promise<Response>
 }
 
-async function serverOn(riak: RiakKv, clock: VirtualClock): Promise<Server> {
+async function serverOn(riak: RiakKv, clock: FakeClock): Promise<Server> {
   const log = recordingLog()
   const blog = await blogOn(riak, { clock, log })
   const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by both' }
@@ -36,7 +36,7 @@ async function serverOn(riak: RiakKv, clock: VirtualClock): Promise<Server> {
 }
 
 interface Fixture {
-  readonly clock: VirtualClock
+  readonly clock: FakeClock
   readonly servers: readonly [Server, Server]
   readonly postId: string
   readonly fields: Record<string, string>
@@ -51,7 +51,7 @@ interface Fixture {
 const path = '/posts/talk/comments'
 
 async function setUp(): Promise<Fixture> {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   let left = 0
   let hasIndexes = true
   let hasPosts = true

@@ -12,7 +12,7 @@ import { memoryRiak } from '../../../support/open-blog.ts'
 import { runTestRestore, runTestExport, exportsFolder } from '../../../support/round-trip.ts'
 import { sendAs, severalSites, signIn, addFromLibrary } from '../../../support/several-sites.ts'
 import type { SeveralSites, TestSite } from '../../../support/several-sites.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 let server: SeveralSites
 let home: TestSite
@@ -240,7 +240,7 @@ describe('a crosspost', () => {
     const costs: number[][] = []
     for (const count of [2, 12]) {
       // The clock is frozen, so change feed polls are not counted.
-      const clock = createVirtualClock()
+      const clock = fakeClock()
       const riak = memoryRiak(clock)
       const names = Array.from({ length: count }, (_, at) => `s${at}`)
       server = await severalSites(riak, names, { clock })

@@ -13,10 +13,10 @@ import { openMemoryNode } from '../../../support/memory-riak/memory-node.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { patientClock } from '../../../support/patient-clock.ts'
 import { testSecret } from '../../../support/test-app.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 async function openServer(riak: RiakKv = memoryRiak(), isSingleNode = true) {
-  const [clock, log] = [createVirtualClock(), recordingLog()]
+  const [clock, log] = [fakeClock(), recordingLog()]
   const storeClock = { ...patientClock(), nowMs: clock.nowMs, monotonicMs: clock.monotonicMs }
   const blog = await blogOn(riak, { clock: storeClock, isSingleNode })
   const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: testSecret }

@@ -14,7 +14,7 @@ import {
 } from '../../../../src/web/http/cache/page-cache.ts'
 import type { PageCache } from '../../../../src/web/http/cache/page-cache.ts'
 import type { PageHit } from '../../../../src/web/http/cache/renderings.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const page = (body: string, more: Partial<Page> = {}): Page => ({
   status: 200,
@@ -35,10 +35,10 @@ function open(
   share = 1,
 ): {
   cache: PageCache
-  clock: VirtualClock
+  clock: FakeClock
   settled: () => Promise<void>
 } {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const cache = createPageCache(
     {
       clock,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 
 import { createRateLimit } from '../../../../src/web/http/request/sender.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 describe('the rate limit', () => {
   test('allows a burst, then one request per refill, for each address', () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const limit = createRateLimit({ clock, burst: 2, refillMs: 10_000, addressesMax: 10 })
     expect([limit.take('a'), limit.take('a'), limit.take('a')]).toEqual([0, 0, 10])
     expect(limit.take('b')).toBe(0)
@@ -16,7 +16,7 @@ describe('the rate limit', () => {
   })
 
   test('refunds tokens without exceeding the burst size', () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const limit = createRateLimit({ clock, burst: 2, refillMs: 10_000, addressesMax: 10 })
     for (let n = 0; n < 5; n++) {
       expect(limit.take('a')).toBe(0)
@@ -28,7 +28,7 @@ describe('the rate limit', () => {
   })
 
   test('evicts the least recently seen address', () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const limit = createRateLimit({ clock, burst: 1, refillMs: 10_000, addressesMax: 2 })
     for (const address of ['a', 'b', 'c']) limit.take(address)
     expect(limit.take('c')).toBeGreaterThan(0)

@@ -9,11 +9,11 @@ import { interceptRiak } from '../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { runTestRestore, runTestExport, exportsFolder } from '../../../support/round-trip.ts'
 import { severalSites, addFromLibrary } from '../../../support/several-sites.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by both' }
 
-let clock: VirtualClock
+let clock: FakeClock
 let areQueriesFailing: boolean
 let queries: number
 let typesRead: string[]
@@ -23,7 +23,7 @@ let here: { readonly blog: Blog; readonly app: BlogApp }
 let there: Blog
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   areQueriesFailing = false
   queries = 0
   typesRead = []

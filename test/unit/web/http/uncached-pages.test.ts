@@ -8,11 +8,11 @@ import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { requests } from '../../../support/filled-blog.ts'
 import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 let here: Blog
 let elsewhere: Blog
@@ -21,7 +21,7 @@ let postId: string
 let sendRequest: (path: string) => Promise<string>
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(clock)
   const log = recordingLog()
   here = await blogOn(riak, { clock, log })

@@ -23,7 +23,7 @@ import {
 } from '../../../support/mock-akismet.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
 import { until } from '../../../support/program.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 
 const submission: Submission = {
   author: 'Ana Lógica',
@@ -39,7 +39,7 @@ const submission: Submission = {
 }
 
 let akismet: MockAkismet
-let clock: VirtualClock
+let clock: FakeClock
 let log: ReturnType<typeof recordingLog>
 let check: SpamCheck
 
@@ -50,7 +50,7 @@ function open(key = rightKey): SpamCheck {
 
 beforeEach(async () => {
   akismet = await startAkismet()
-  clock = createVirtualClock()
+  clock = fakeClock()
   log = recordingLog()
   check = open()
 })

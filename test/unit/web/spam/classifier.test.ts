@@ -9,7 +9,7 @@ import {
 } from '../../../../src/web/spam/classifier.ts'
 import { unsetCheck, type Verdict } from '../../../../src/web/spam/spam-check.ts'
 import { scriptedCheck } from '../../../support/spam-checks.ts'
-import { createVirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../support/fake-clock.ts'
 
 const sender: CommentSender = {
   postId: 'p',
@@ -27,7 +27,7 @@ function setUp(mode: 'act' | 'log' = 'act') {
   const classifier = createSpamClassifier({
     check,
     mode,
-    clock: createVirtualClock(),
+    clock: fakeClock(),
     blog: { comments: { discard: () => (discarded += 1) } },
     onChecked: (outcome) => heard.push(outcome),
   })
@@ -110,7 +110,7 @@ describe('the spam classifier', () => {
     const classifier = createSpamClassifier({
       check: unsetCheck,
       mode: 'act',
-      clock: createVirtualClock(),
+      clock: fakeClock(),
       blog: { comments: { discard: () => undefined } },
       onChecked: (outcome) => heard.push(outcome),
     })
@@ -126,7 +126,7 @@ describe('the spam classifier', () => {
     const { refusal, ...check } = scriptedCheck()
     expect(refusal).toBeDefined()
     const blog = { comments: { discard: () => undefined } }
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const classifier = createSpamClassifier({
       check,
       mode: 'act',

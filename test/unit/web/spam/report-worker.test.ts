@@ -8,11 +8,11 @@ import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { until } from '../../../support/program.ts'
 import { scriptedCheck, uncheckedRecord, type ScriptedCheck } from '../../../support/spam-checks.ts'
-import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 import type { JobGroup } from '../../../../src/common/job-runner.ts'
 import { jobTable } from '../../../../src/common/job-table.ts'
 
-let clock: VirtualClock
+let clock: FakeClock
 let riak: MemoryRiakKv
 let blog: Blog
 let check: ScriptedCheck
@@ -33,7 +33,7 @@ function startWorker(on: Blog = blog, by: ScriptedCheck = check): JobGroup {
 }
 
 beforeEach(async () => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   riak = memoryRiak(clock)
   blog = await blogOn(riak, { clock })
   check = scriptedCheck()

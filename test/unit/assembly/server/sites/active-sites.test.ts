@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/assembly/server/sites/active-sites.ts'
 import type { OtherSite } from '../../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 const createSite = (number: number): OtherSite => {
   const name = `site${String(number).padStart(4, '0')}`
@@ -16,7 +16,7 @@ const createSite = (number: number): OtherSite => {
 }
 
 function setUp(respond: (name: string) => Promise<Response> = async (name) => new Response(name)) {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const opened: string[] = []
   const open = new Set<string>()
   const busy = new Set<string>()

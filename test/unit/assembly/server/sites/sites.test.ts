@@ -6,12 +6,12 @@ import { jobTable } from '../../../../../src/common/job-table.ts'
 import { localJobRunner } from '../../../../support/job-runner.ts'
 import type { OtherSite } from '../../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 const garden = { name: 'garden', url: 'https://garden.example' }
 
 function setUp() {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const file: { bytes?: Uint8Array } = {}
   const store: { others: readonly OtherSite[] | 'away' } = { others: [] }
   const visits: string[] = []

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
 import { checkHandoff } from '../../../../../src/cli/commands/checks/handoff.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
-const context = { isEmbedded: false, clock: createVirtualClock(), admin: 'riak admin' }
+const context = { isEmbedded: false, clock: fakeClock(), admin: 'riak admin' }
 const idle = 'echo No transfers active'
 const waiting = 'echo a waiting to handoff 12 partitions; echo b waiting to handoff 3 partitions'
 

@@ -7,7 +7,7 @@ import {
   checkTimeoutMs,
 } from '../../../../../src/cli/commands/checks/examine-store.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 import {
   toSingleLine,
   formatNames,
@@ -22,7 +22,7 @@ const passing = check('versions', () => Promise.resolve([ok('fine')]))
 const hanging = check('jobs', () => new Promise(() => undefined))
 
 describe('doctor check runner', () => {
-  const clock = createVirtualClock()
+  const clock = fakeClock()
   const subject = { clock, isFullScan: false } as unknown as CheckContext
 
   test('reports a failed or hanging check and still runs the others', async () => {

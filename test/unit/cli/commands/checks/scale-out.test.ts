@@ -9,7 +9,7 @@ import {
   showsHandoffToReachableNode,
 } from '../../../../../src/assembly/store/transfers-command.ts'
 import { freshFolder, until } from '../../../../support/program.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 test('parseStats includes members that own no partition or are disconnected', () => {
   const stats = {
@@ -39,7 +39,7 @@ test('RIAK_HTTP_PORTS accepts one port, or one for each node', () => {
 })
 
 test('the transfers command reports limited output, and standard error only on failure', async () => {
-  const run = (command: string) => runTransfersCommand(command, createVirtualClock())
+  const run = (command: string) => runTransfersCommand(command, fakeClock())
   expect(await run('echo out; echo err >&2')).toEqual({ text: 'out', hasFailed: false })
   expect(await run('echo out; echo err >&2; exit 1')).toEqual({ text: 'out\nerr', hasFailed: true })
   expect((await run('yes')).text).toHaveLength(65_535)
@@ -48,7 +48,7 @@ test('the transfers command reports limited output, and standard error only on f
 test('a timeout kills the child processes of the transfers command', async () => {
   const folder = freshFolder('transfers')
   onTestFinished(folder.remove)
-  const [file, clock] = [join(folder.path, 'pid'), createVirtualClock()]
+  const [file, clock] = [join(folder.path, 'pid'), fakeClock()]
   const result = runTransfersCommand(`sleep 120 & echo $! > '${file}'; wait`, clock)
   const pid = await until(
     'the child has started',

@@ -13,7 +13,7 @@ import type { RiakKv } from '../../../../../src/riak/riak-kv.ts'
 import { interceptRiak } from '../../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { fillRichBlog } from '../../../../support/rich-blog.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 const content = { value: Buffer.from('{}'), contentType: 'application/json' }
 const formatKey = (at: number): string => `k${String(at).padStart(5, '0')}`
@@ -29,7 +29,7 @@ async function seedStore(count: number, type = 'posts'): Promise<MemoryRiakKv> {
 async function scanType(
   riak: RiakKv,
   isFullScan = false,
-  clock = createVirtualClock(),
+  clock = fakeClock(),
   bucketType = 'posts',
 ): Promise<TypeFacts | undefined> {
   const facts = await scanStore({
@@ -57,7 +57,7 @@ describe('scanStore', () => {
     const riak = await seedStore(900, 'revisions')
     await riak.put({ type: 'posts', bucket: 'blog', key: 'a post' }, content)
     const large = interceptRiak(riak, { beforeGet: ({ key }) => void read.push(key) })
-    const result = await scanType(large, false, createVirtualClock(), 'revisions')
+    const result = await scanType(large, false, fakeClock(), 'revisions')
     expect(result).toMatchObject({ keys: 900, checked: checkObjectsMax, isComplete: true })
     const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => formatKey(899 - at))
     expect(read).toEqual(expect.arrayContaining(newest))
@@ -70,7 +70,7 @@ describe('scanStore', () => {
     const blog = await blogOn(riak)
     await fillRichBlog(blog)
     await blog.stop()
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const facts = await scanStore({
       riak,
       site: 'blog',
@@ -88,7 +88,7 @@ describe('scanStore', () => {
     const key = `subscribers/${'a'.repeat(64)}`
     const value = Buffer.from('{"schema":1,"email":42}')
     await riak.put({ type: 'sites', bucket: 'blog', key }, { ...content, value })
-    const result = await scanType(riak, true, createVirtualClock(), 'sites')
+    const result = await scanType(riak, true, fakeClock(), 'sites')
     expect(result?.unreadable).toEqual([
       { key, reason: expect.stringContaining('email') as string },
     ])
@@ -119,7 +119,7 @@ describe('scanStore', () => {
   })
 
   test('stops at the time limit and reports how many objects it checked', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     let gets = 0
     const slow = interceptRiak(await seedStore(100), {
       beforeGet: () => {
@@ -133,7 +133,7 @@ describe('scanStore', () => {
   })
 
   test('still checks some objects when listing keys is slow', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const riak = await seedStore(6_000)
     const slow = new Proxy<RiakKv>(riak, {
       get(target, name) {

@@ -9,15 +9,15 @@ import {
   type LoginAttempt,
   type LoginLimit,
 } from '../../../../../src/web/http/admin/common/login-limit.ts'
-import { createVirtualClock, type VirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
 
 const ana: LoginAttempt = { addressGroup: '10.0.0.1', name: 'ana', device: undefined }
 
 describe('the login rate limit', () => {
-  let clock: VirtualClock
+  let clock: FakeClock
   let limit: LoginLimit
   beforeEach(() => {
-    clock = createVirtualClock()
+    clock = fakeClock()
     limit = createLoginLimit({ clock })
   })
   const guess = (times: number, attempt: LoginAttempt = ana): number[] =>

@@ -5,17 +5,17 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
-import { createVirtualClock, type VirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin', origin: 'null' }
 const password = 'a few good words'
 
 let app: TestApp
-let clock: VirtualClock
+let clock: FakeClock
 let token: string
 let done: number
 beforeEach(() => {
-  clock = createVirtualClock()
+  clock = fakeClock()
   done = 0
   const opened = openSetup({
     clock,

@@ -14,10 +14,10 @@ import { openWatchedBlog, type WatchedBlog } from '../../../../support/watched-b
 import { openTestApp } from '../../../../support/test-app.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { realClock } from '../../../../support/real-clock.ts'
-import { createVirtualClock, type VirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
 
 describe('related posts', () => {
-  let clock: VirtualClock
+  let clock: FakeClock
   let blog: WatchedBlog
   let related: Related
   const posts = new Map<string, PostView>()
@@ -36,7 +36,7 @@ describe('related posts', () => {
   }
 
   beforeEach(async () => {
-    clock = createVirtualClock()
+    clock = fakeClock()
     blog = openWatchedBlog(clock)
     related = createRelated({ blog, clock, log: { write: () => undefined } })
     for (let n = 1; n <= 12; n++) await write(`Note ${n}`, ['notes'], `03-${10 + n}`)
@@ -130,7 +130,7 @@ test('a post that another server erased is removed from cached related posts', a
       .post
   const [first, second] = [await create('First'), await create('Second')]
   await eraser.settle()
-  const related = createRelated({ blog, clock: createVirtualClock(), log: recordingLog() })
+  const related = createRelated({ blog, clock: fakeClock(), log: recordingLog() })
   const frame = { tags: await blog.listings.tags(), nextPublicationMs: undefined }
   expect(await related.find(first, frame, [])).toHaveLength(1)
   await eraser.erasures.erase({ kind: 'post', id: second.id }, 'x')

@@ -7,7 +7,7 @@ import {
   imageLookupsMax,
 } from '../../../../../src/web/http/rendering/image-sizes.ts'
 import { createRenderedPosts } from '../../../../../src/web/http/rendering/rendered-posts.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 import { gif, png, svg, rotatedJpeg, webp } from '../../../../support/image-headers.ts'
 
 const hash = 'ab'.repeat(32)
@@ -72,7 +72,7 @@ describe('image dimensions', () => {
   test('are retried on the next render after a read error', async () => {
     let bytes: Uint8Array | Error = new Error('away')
     const rendered = createRenderedPosts({
-      clock: createVirtualClock(),
+      clock: fakeClock(),
       log: { write: () => undefined },
       blog: {
         media: {

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { createRenderWorker } from '../../../../../src/web/http/rendering/render-worker-pool.ts'
 import { compileSources, type CompiledSources } from '../../../../support/compiled-sources.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 const log = { write: () => undefined }
 
@@ -40,7 +40,7 @@ afterAll(() => {
 
 describe('createRenderWorker', () => {
   test('returns the right result to each concurrent caller', async () => {
-    const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file })
+    const worker = createRenderWorker({ clock: fakeClock(), log }, { file })
     const sources = ['# One', '*two*', '`three`']
     expect(
       await Promise.all(sources.map(async (source) => (await worker.render(source)).html)),
@@ -52,7 +52,7 @@ describe('createRenderWorker', () => {
   })
 
   test('returns the warnings of a rendering', async () => {
-    const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file })
+    const worker = createRenderWorker({ clock: fakeClock(), log }, { file })
     expect((await worker.render('<canvas></canvas>')).warnings).toEqual([
       { kind: 'element', source: '<canvas>' },
     ])
@@ -60,7 +60,7 @@ describe('createRenderWorker', () => {
   })
 
   test('terminates the worker on a timeout and starts a new one', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const worker = createRenderWorker({ clock, log }, { file, msMax: 1_000 })
     await worker.render('warm')
     const slow = worker.render('*a_'.repeat(50_000))
@@ -72,7 +72,7 @@ describe('createRenderWorker', () => {
   })
 
   test('excludes worker startup from the timeout', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const worker = createRenderWorker({ clock, log }, { file, msMax: 1_000 })
     const first = worker.render('*first*')
     await setImmediate()
@@ -83,7 +83,7 @@ describe('createRenderWorker', () => {
 
   test('renders on the main thread if no worker can start', async () => {
     const missing = pathToFileURL('no/such/worker.js')
-    const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file: missing })
+    const worker = createRenderWorker({ clock: fakeClock(), log }, { file: missing })
     expect((await worker.render('*a*')).html).toBe('<p><em>a</em></p>\n')
     expect((await worker.render('*b*')).html).toBe('<p><em>b</em></p>\n')
   })
@@ -109,7 +109,7 @@ describe('createRenderWorker', () => {
   })
 
   test('rejects pending and new tasks after close, which is idempotent', async () => {
-    const clock = createVirtualClock()
+    const clock = fakeClock()
     const worker = createRenderWorker({ clock, log }, { file })
     await worker.render('warm')
     const slow = [worker.render('*a_'.repeat(50_000)), worker.render('*next*')]

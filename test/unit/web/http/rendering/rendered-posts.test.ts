@@ -3,12 +3,12 @@ import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 
 import { createRenderedPosts } from '../../../../../src/web/http/rendering/rendered-posts.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 test('concurrent posts are rendered one per event loop turn', async () => {
   const turns: (() => void)[] = []
   const posts = createRenderedPosts({
-    clock: { ...createVirtualClock(), afterTurn: (task) => void turns.push(task) },
+    clock: { ...fakeClock(), afterTurn: (task) => void turns.push(task) },
     log: { write: () => undefined },
     blog: { media: { beginning: () => Promise.resolve(undefined) } },
   })
@@ -26,7 +26,7 @@ test('concurrent posts are rendered one per event loop turn', async () => {
 
 test('a merge that changes without a new revision or length is rendered again', async () => {
   const posts = createRenderedPosts({
-    clock: { ...createVirtualClock(), afterTurn: queueMicrotask },
+    clock: { ...fakeClock(), afterTurn: queueMicrotask },
     log: { write: () => undefined },
     blog: { media: { beginning: () => Promise.resolve(undefined) } },
   })

@@ -11,7 +11,7 @@ import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-
 import { buildRawRequest, openRaw, sendRaw } from '../../../../support/raw-http.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
-import { createVirtualClock } from '../../../../support/virtual-clock.ts'
+import { fakeClock } from '../../../../support/fake-clock.ts'
 
 interface Endpoint {
   readonly method: string
@@ -32,7 +32,7 @@ let app: TestApp
 let endpoints: readonly Endpoint[]
 beforeEach(async () => {
   const { offer } = openSetup({
-    clock: createVirtualClock(),
+    clock: fakeClock(),
     random: seededRandom(1),
     onDone: () => Promise.resolve(),
   })
