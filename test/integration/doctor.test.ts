@@ -22,6 +22,7 @@ import { fakeClock } from '../support/fake-clock.ts'
 import { connect, stub, timed } from '../support/riak-client.ts'
 import { bitcask, openRiak, openRiakLike, securityOn } from '../support/stub-riak-versions.ts'
 import type { CheckName, NamedFinding } from '../../src/cli/commands/checks/finding.ts'
+import { interceptRiak } from '../support/intercept-riak.ts'
 
 interface Opened extends StoreToExamine {
   readonly riak: RiakKv
@@ -422,13 +423,7 @@ describe('startup checks', () => {
       healthPolls++
       return { up, of: 1, changedAtMs: 0 }
     }
-    const riak = new Proxy(store.riak, {
-      get: (target, name) => {
-        if (name === 'health') return health
-        const member: unknown = Reflect.get(target, name, target)
-        return typeof member === 'function' ? (member.bind(target) as unknown) : member
-      },
-    })
+    const riak = interceptRiak(store.riak, { health })
     const reported: string[] = []
     const log = recordingLog()
     const report = (text: string) => reported.push(text)

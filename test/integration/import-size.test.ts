@@ -64,7 +64,14 @@ describe(`an import of ${posts} posts with three comments each`, () => {
       requests += 1
     }
     const blog = await blogOn(
-      interceptRiak(riak, { beforeGet: count, beforePut: count, timeoutMs: 60_000 }),
+      interceptRiak(riak, {
+        beforeGet: count,
+        beforePut: count,
+        // Long timeouts avoid retries on a busy machine.
+        get: (_next, at, options) => riak.get(at, { ...options, timeoutMs: 60_000 }),
+        put: (_next, at, content, options) =>
+          riak.put(at, content, { ...options, timeoutMs: 60_000 }),
+      }),
     )
     let importedCount = 0
     const noop = (): undefined => undefined

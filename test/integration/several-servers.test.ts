@@ -11,6 +11,7 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../support/open-blog.ts'
 import { openPbCluster, type PbCluster } from '../support/pb-cluster.ts'
 import { variants } from '../support/rounds.ts'
+import { interceptRiak } from '../support/intercept-riak.ts'
 
 type Open = (count: number) => Promise<PbCluster>
 
@@ -170,18 +171,7 @@ describe.each(variants(1, backends))('three servers on one store (%s)', (_, open
 
 /** Makes the first read of this post return not found. */
 function missFirstRead(riak: RiakKv, key: string): RiakKv {
-  let isSeen = false
-  return new Proxy(riak, {
-    get(target, name) {
-      const member: unknown = Reflect.get(target, name, target)
-      if (typeof member !== 'function') return member
-      if (name !== 'get') return member.bind(target) as unknown
-      const get: RiakKv['get'] = (at, options) => {
-        if (isSeen || at.type !== 'posts' || at.key !== key) return target.get(at, options)
-        isSeen = true
-        return Promise.resolve(undefined)
-      }
-      return get
-    },
-  })
+  const intercepted = interceptRiak(riak)
+  intercepted.faults.inject({ call: 'get', type: 'posts', key }, { kind: 'not-found' })
+  return intercepted
 }

@@ -4,7 +4,6 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, PostView, SaveResult } from '../../src/store/blog/blog.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { interceptRiak, lost } from '../support/intercept-riak.ts'
@@ -319,15 +318,8 @@ function defineHistoryTests(getFixture: () => TwoServers): void {
     await edit(two, post.id, post.revision, { body: text('a', 'b2') })
     const outage = { isActive: true }
     // Primaries that restarted empty return "not found" for existing objects.
-    const forgetful = new Proxy(riak, {
-      get: (target, name) => {
-        const member: unknown = Reflect.get(target, name, target)
-        if (name !== 'get')
-          return typeof member === 'function' ? (member.bind(target) as unknown) : member
-        const get: RiakKv['get'] = async (at, options) =>
-          outage.isActive && at.type === 'posts' ? undefined : target.get(at, options)
-        return get
-      },
+    const forgetful = interceptRiak(riak, {
+      get: (next, { type }) => (outage.isActive && type === 'posts' ? undefined : next()),
     })
     const one = await blogOn(forgetful, { site, isSingleNode })
     const saved = await edit(one, post.id, post.revision, { body: text('a1', 'b') })
@@ -347,20 +339,7 @@ function definePartitionTests(getFixture: () => TwoServers): void {
     await edit(two, post.id, post.revision, { body: text('a', 'b', 'c2') })
     const outage = { isActive: true }
     // This side of the partition has no replica of the post or its revisions.
-    const written = new Set<string>()
-    const other = new Proxy(riak, {
-      get: (target, name) => {
-        const member: unknown = Reflect.get(target, name, target)
-        if (name === 'get') {
-          const get: RiakKv['get'] = async (at, options) => {
-            const isHere = !outage.isActive || written.has(at.key)
-            return isHere ? target.get(at, options) : undefined
-          }
-          return get
-        }
-        return typeof member === 'function' ? (member.bind(target) as unknown) : member
-      },
-    })
+    const other = interceptRiak(riak, { get: (next) => (outage.isActive ? undefined : next()) })
     const one = await blogOn(other, { site, isSingleNode: false })
     const fields = {
       title: 'Elsewhere',

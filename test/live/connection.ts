@@ -4,6 +4,7 @@ import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { cryptoRandom } from '../../src/common/adapters/crypto-random.ts'
 import { systemClock } from '../../src/common/adapters/system-clock.ts'
+import { interceptRiak } from '../support/intercept-riak.ts'
 
 /** @throws OperationError if no node responds. */
 export function connectTo(nodes: readonly string[]): Promise<RiakKv> {
@@ -28,14 +29,8 @@ function withWrites(
   riak: RiakKv,
   tune: (options: Parameters<RiakKv['put']>[2]) => Parameters<RiakKv['put']>[2],
 ): RiakKv {
-  const put: RiakKv['put'] = (at, content, options) => riak.put(at, content, tune(options))
-  const remove: RiakKv['delete'] = (at, options) => riak.delete(at, { rw: 'all', ...options })
-  return new Proxy(riak, {
-    get(target, name) {
-      if (name === 'put') return put
-      if (name === 'delete') return remove
-      const member: unknown = Reflect.get(target, name, target)
-      return typeof member === 'function' ? (member.bind(target) as unknown) : member
-    },
+  return interceptRiak(riak, {
+    put: (_next, at, content, options) => riak.put(at, content, tune(options)),
+    delete: (_next, at, options) => riak.delete(at, { rw: 'all', ...options }),
   })
 }

@@ -7,6 +7,7 @@
 
 import { OperationError, QuorumUnmetError } from '../../src/common/errors.ts'
 import type { PreflistEntry, RiakKv } from '../../src/riak/riak-kv.ts'
+import { interceptRiak, type Hooks } from './intercept-riak.ts'
 
 export interface FakeRing {
   readonly down: Set<string>
@@ -40,14 +41,14 @@ export function fakeRing(size: number, nodes: readonly string[]): FakeRing {
 
 /** Wraps a store so that it uses this ring. Keys of preflist requests are appended to `requestedKeys`. */
 export function onRing(riak: RiakKv, ring: FakeRing, requestedKeys: string[] = []): RiakKv {
-  const preflist: RiakKv['preflist'] = async (at) => {
+  const preflist: Hooks['preflist'] = async (next, at) => {
     // Propagate any fault injected into the store.
-    await riak.preflist(at)
+    await next()
     requestedKeys.push(at.key)
     return ring.preflist(at.key)
   }
-  const get: RiakKv['get'] = async (at, options) => {
-    const found = await riak.get(at, options)
+  const get: Hooks['get'] = async (next, at, options) => {
+    const found = await next()
     const pr = options?.firstOwnerOnly === true ? 1 : options?.pr
     if (pr === undefined) return found
     const required = typeof pr === 'number' ? pr : pr === 'all' ? 3 : 2
@@ -61,14 +62,7 @@ export function onRing(riak: RiakKv, ring: FakeRing, requestedKeys: string[] = [
     }
     return found
   }
-  return new Proxy(riak, {
-    get(target, name) {
-      if (name === 'preflist') return preflist
-      if (name === 'get') return get
-      const member: unknown = Reflect.get(target, name, target)
-      return typeof member === 'function' ? (member.bind(target) as unknown) : member
-    },
-  })
+  return interceptRiak(riak, { preflist, get })
 }
 
 function hash(text: string): number {

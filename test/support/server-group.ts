@@ -41,9 +41,7 @@ export class ServerGroup {
       beforeGet: () => failIf(this.outage === 'all'),
       beforeQuery: () => failIf(this.outage !== 'none'),
     }
-    const riak = new Proxy(this.riak, {
-      get: (_target, name): unknown => Reflect.get(interceptRiak(this.riak, hooks), name),
-    })
+    const riak = interceptRiak(() => this.riak, hooks)
     const clock = { ...this.clock, nowMs: () => this.clock.nowMs() + skewMs }
     return blogOn(riak, { clock, isSingleNode: false })
   }

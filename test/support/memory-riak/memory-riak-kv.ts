@@ -4,11 +4,10 @@ import { OperationError, type StoreError } from '../../../src/common/errors.ts'
 import type { Location } from '../../../src/common/location.ts'
 import type { Clock, Random, Disk } from '../../../src/common/ports.ts'
 import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
-import { checkTimeout } from '../../../src/riak/client/connect-riak.ts'
-import { type CallKind, noCalls, callKinds } from '../../../src/riak/riak-kv.ts'
-import { MemoryFaults, type CallTarget } from './memory-faults.ts'
+import { type CallKind, noCalls } from '../../../src/riak/riak-kv.ts'
 import { cloneDisk, openMemoryNode, type MemoryNode } from './memory-node.ts'
 import type * as kv from '../../../src/riak/riak-kv.ts'
+import { RiakInterceptor } from '../intercept-riak.ts'
 
 export interface MemoryRiakOptions {
   /** Provides timestamps and schedules injected delays. */
@@ -20,10 +19,7 @@ export interface MemoryRiakOptions {
   readonly modules?: RegisteredModules
 }
 
-type Bucket = Pick<Location, 'type' | 'bucket'>
-
-export class MemoryRiakKv implements kv.RiakKv {
-  readonly faults: MemoryFaults = new MemoryFaults()
+export class MemoryRiakKv extends RiakInterceptor {
   readonly #options: MemoryRiakOptions
   readonly #counts = { ...noCalls }
   #node: Promise<MemoryNode> | undefined
@@ -31,6 +27,7 @@ export class MemoryRiakKv implements kv.RiakKv {
   #isStopped = false
 
   constructor(options: MemoryRiakOptions) {
+    super(options.clock)
     this.#options = options
     this.#health = { up: 1, of: 1, changedAtMs: options.clock.monotonicMs() }
   }
@@ -48,89 +45,16 @@ export class MemoryRiakKv implements kv.RiakKv {
     this.#node = this.#open(other.#opened().then(({ disk }) => cloneDisk(disk)))
   }
 
-  ping(options?: kv.CallOptions) {
-    return this.#call({ call: 'ping' }, options, (riak) => riak.ping(options))
-  }
-
-  serverInfo(options?: kv.CallOptions) {
-    return this.#call({ call: 'serverInfo' }, options, (riak) => riak.serverInfo(options))
-  }
-
-  get(at: Location, options?: kv.GetOptions) {
-    return this.#call({ call: 'get', ...at }, options, async (riak, isHidden) =>
-      isHidden ? undefined : riak.get(at, options),
-    )
-  }
-
-  put(at: Location, content: kv.Content, options?: kv.PutOptions) {
-    return this.#call({ call: 'put', ...at }, options, (riak) => riak.put(at, content, options))
-  }
-
-  delete(at: Location, options?: kv.DeleteOptions) {
-    return this.#call({ call: 'delete', ...at }, options, async (riak) => {
-      await riak.delete(at, options)
-      if (this.#options.reaps !== true) return
-      // A read that finds the tombstone on all replicas reaps it after responding, in the same event loop turn.
-      await riak.get(at, { r: 'all' })
-      await new Promise(setImmediate)
-    })
-  }
-
-  listKeys(of: Bucket, options?: kv.CallOptions) {
-    return this.#call({ call: 'listKeys', ...of }, options, (riak) => riak.listKeys(of, options))
-  }
-
-  listBuckets(type: string, options?: kv.CallOptions) {
-    return this.#call({ call: 'listBuckets', type }, options, (riak) => riak.listBuckets(type))
-  }
-
-  queryIndex(query: kv.IndexQuery) {
-    const { type, bucket } = query
-    return this.#call({ call: 'queryIndex', type, bucket }, query, (riak) => riak.queryIndex(query))
-  }
-
-  bucketProps(of: Bucket) {
-    return this.#call({ call: 'bucketProps', ...of }, {}, (riak) => riak.bucketProps(of))
-  }
-
-  setBucketProps(of: Bucket, props: kv.BucketProps) {
-    const target = { call: 'setBucketProps', ...of } as const
-    return this.#call(target, {}, (riak) => riak.setBucketProps(of, props))
-  }
-
-  resetBucketProps(of: Bucket) {
-    return this.#call({ call: 'resetBucketProps', ...of }, {}, (riak) => riak.resetBucketProps(of))
-  }
-
-  typeProps(type: string) {
-    return this.#call({ call: 'typeProps', type }, {}, (riak) => riak.typeProps(type))
-  }
-
-  setTypeProps(type: string, props: kv.BucketProps) {
-    return this.#call({ call: 'setTypeProps', type }, {}, (riak) => riak.setTypeProps(type, props))
-  }
-
-  preflist(at: Location) {
-    return this.#call({ call: 'preflist', ...at }, {}, (riak) => riak.preflist(at))
-  }
-
-  mapReduce(job: kv.MapReduceJob) {
-    const of = 'bucket' in job.inputs ? job.inputs : job.inputs[0]
-    const target = of === undefined ? {} : { type: of.type, bucket: of.bucket }
-    return this.#call({ call: 'mapReduce', ...target }, job, (riak) => riak.mapReduce(job))
-  }
-
-  updateCounter(at: Location, amount: number, options?: kv.CallOptions) {
-    const target = { call: 'updateCounter', ...at } as const
-    return this.#call(target, options, (riak) => riak.updateCounter(at, amount))
-  }
-
-  fetchCounter(at: Location, options?: kv.CallOptions) {
-    return this.#call({ call: 'fetchCounter', ...at }, options, (riak) => riak.fetchCounter(at))
+  override async delete(at: Location, options?: kv.DeleteOptions): Promise<void> {
+    await super.delete(at, options)
+    if (this.#options.reaps !== true) return
+    // A read that finds the tombstone on all replicas reaps it after responding, in the same event loop turn.
+    await (await this.#opened()).client.get(at, { r: 'all' })
+    await new Promise(setImmediate)
   }
 
   health(): kv.RiakHealth {
-    return this.#health
+    return this.hooks.health?.() ?? this.#health
   }
 
   counts(): Readonly<Record<string, number>> {
@@ -169,38 +93,14 @@ export class MemoryRiakKv implements kv.RiakKv {
     }
   }
 
-  /** Runs one call and applies any matching fault. */
-  async #call<T>(
-    target: CallTarget,
-    options: kv.CallOptions | undefined,
-    send: (riak: kv.RiakKv, isHidden: boolean) => Promise<T>,
-  ): Promise<T> {
-    this.#counts[target.call]++
+  protected accept(call: CallKind): Promise<kv.RiakKv> {
+    this.#counts[call]++
     if (this.#isStopped) throw unavailable('the client was stopped')
     if (this.#health.up === 0) throw unavailable('no Riak node can be reached')
-    const fault = this.faults.take(target)
-    if (fault?.kind === 'fail') throw fault.error
-    const execute = async (): Promise<T> =>
-      send((await this.#opened()).client, fault?.kind === 'not-found')
-    if (fault?.kind === 'lose-answer') {
-      await Promise.allSettled([execute()])
-      throw timedOut(target.call)
-    }
-    if (fault?.kind !== 'delay') return execute()
-    const { clock } = this.#options
-    const timeoutMs = checkTimeout(options?.timeoutMs)
-    return new Promise((resolve, reject) => {
-      if (fault.delayMs > timeoutMs) clock.after(timeoutMs, () => reject(timedOut(target.call)))
-      clock.after(fault.delayMs, () => void execute().then(resolve, reject))
-    })
+    return this.#opened().then(({ client }) => client)
   }
 }
 
 function unavailable(message: string): StoreError {
   return new OperationError('BLOG_UNAVAILABLE', message)
-}
-
-function timedOut(call: CallKind): StoreError {
-  const outcome = callKinds[call] === 'write' ? 'indefinite' : 'definite'
-  return new OperationError('BLOG_TIMEOUT', `${call}: no answer in time`, outcome)
 }

@@ -18,10 +18,10 @@ test('a resolved conflict is not counted even if the index still lists it', asyn
   await save('Ebb', post.revision)
   const both = (await save('Flood', post.revision))!.post
   expect(await adminPosts.count('conflict')).toEqual({ count: 1, isMore: false })
-  riak.lateQuery = ({ from }) =>
+  riak.queryIndex = (next, { from }) =>
     from === 'conflict/'
       ? { entries: [{ key: post.id, term: `conflict/${post.id}` }], continuation: undefined }
-      : undefined
+      : next()
   await save(
     'Flood',
     both.revision,

@@ -251,8 +251,8 @@ describe('the change feed', () => {
     await group.save(writer, id, { body: 'Edited.' })
     // The other server's queries miss the edit, so only the delayed put can announce it.
     const hideEdit: Hooks = {
-      lateQuery: ({ field }) =>
-        field === 'changed_int' ? { entries: [], continuation: undefined } : undefined,
+      queryIndex: (next, { field }) =>
+        field === 'changed_int' ? { entries: [], continuation: undefined } : next(),
     }
     const other = await blogOn(interceptRiak(group.riak, hideEdit), { clock: group.clock })
     await client.sync(other)

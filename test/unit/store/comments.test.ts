@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Fetched, IndexPage, IndexQuery } from '../../../src/riak/riak-kv.ts'
-import { interceptRiak, lost } from '../../support/intercept-riak.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -162,9 +161,9 @@ describe('with a stale index replica', () => {
     const { riak, blog, post } = await setUp()
     const { comment } = (await blog.comments.add(post.id, guestComment('hello'), held))!
     let misses = 2
-    const lateQuery = ({ field }: IndexQuery): IndexPage | undefined =>
-      field === 'id_bin' && misses-- > 0 ? { entries: [], continuation: undefined } : undefined
-    const other = await blogOn(interceptRiak(riak, { lateQuery }), { isSingleNode: false })
+    const queryIndex: Hooks['queryIndex'] = (next, { field }) =>
+      field === 'id_bin' && misses-- > 0 ? { entries: [], continuation: undefined } : next()
+    const other = await blogOn(interceptRiak(riak, { queryIndex }), { isSingleNode: false })
     riak.setHealth(2, 3)
     expect((await change(other, comment.id))?.id).toBe(comment.id)
   })
@@ -191,9 +190,8 @@ test.each([
     const at = { type: 'comments', bucket: blog.site, key: `${post.id}/${comment.id}` }
     const old = await riak.get(at)
     await blog.comments.moderate(comment.id, unseen, 'ann')
-    const lateGet = ({ type }: { readonly type: string }): Fetched | undefined =>
-      type === 'comments' ? old : undefined
-    const other = await blogOn(interceptRiak(riak, { lateGet }), { isSingleNode: false })
+    const get: Hooks['get'] = (next, { type }) => (type === 'comments' ? old : next())
+    const other = await blogOn(interceptRiak(riak, { get }), { isSingleNode: false })
     riak.setHealth(2, 3)
     await other.comments.moderate(comment.id, status, 'eve', pick)
     expect((await blog.comments.read(comment.id))?.status).toBe(expected)

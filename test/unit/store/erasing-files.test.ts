@@ -90,8 +90,8 @@ test('an erasure stays pending if a brief outage made it skip its files', async 
     if (key.startsWith('erasures/')) duringScan(() => riak.setHealth(2, 3))
   }
   // The person's tokens are erased after the files.
-  hooks.lateQuery = ({ type }) => {
-    if (type !== 'tokens') return undefined
+  hooks.queryIndex = (next, { type }) => {
+    if (type !== 'tokens') return next()
     hooks.afterPut = hooks.beforeGet = undefined
     riak.setHealth(3, 3)
     return undefined

@@ -29,17 +29,18 @@ function riakWithOldDisk() {
   return { riak, resurrect }
 }
 
-const setUp = (): Promise<FilledBlog> => fillErasable(createRiak())
+async function setUp() {
+  const riak = createRiak()
+  return { ...(await fillErasable(riak)), riak }
+}
 
 describe('a long-running erasure', () => {
   test('returns early, reports progress and is listed when it finishes', async () => {
     const { riak, blog, id } = await setUp()
-    const put = riak.put.bind(riak)
     const writes: (() => void)[] = []
-    vi.spyOn(riak, 'put').mockImplementation(async (...sent) => {
-      if (sent[0].type === 'comments') await new Promise<void>((go) => writes.push(go))
-      return put(...sent)
-    })
+    riak.hooks.beforePut = async ({ type }) => {
+      if (type === 'comments') await new Promise<void>((go) => writes.push(go))
+    }
     const begun = await blog.erasures.begin({ kind: 'post', id }, by)
     expect(begun).toMatchObject({ isDone: false, record: { by, counts: { comments: 2 } } })
     const at = { id: begun?.record.id, hasFailed: false }
@@ -55,28 +56,23 @@ describe('a long-running erasure', () => {
 
   test('retries after a transient overload', async () => {
     const { riak, blog, id } = await setUp()
-    const put = riak.put.bind(riak)
     const failedKeys: string[] = []
-    vi.spyOn(riak, 'put').mockImplementation((...sent) => {
-      const { type, key } = sent[0]
+    riak.hooks.beforePut = ({ type, key }) => {
       const isFirst = type === 'comments' && key === (failedKeys[0] ?? key) && failedKeys.length < 3
-      if (!isFirst) return put(...sent)
+      if (!isFirst) return
       failedKeys.push(key)
-      return Promise.reject(new OperationError('BLOG_OVERLOADED', 'busy'))
-    })
+      throw new OperationError('BLOG_OVERLOADED', 'busy')
+    }
     await blog.erasures.erase({ kind: 'post', id }, by)
     expect(await findObjectsContaining(riak, word)).toEqual([])
   })
 
   test('stays marked as failed while in-flight comment writes finish', async () => {
     const { riak, blog, id } = await setUp()
-    const put = riak.put.bind(riak)
     const writes: { go: () => void; fail: (error: Error) => void }[] = []
-    vi.spyOn(riak, 'put').mockImplementation(async (...sent) => {
-      if (sent[0].type === 'comments')
-        await new Promise<void>((go, fail) => writes.push({ go, fail }))
-      return put(...sent)
-    })
+    riak.hooks.beforePut = async ({ type }) => {
+      if (type === 'comments') await new Promise<void>((go, fail) => writes.push({ go, fail }))
+    }
     const ended = blog.erasures.erase({ kind: 'post', id }, by)
     await vi.waitFor(() => expect(writes).toHaveLength(2), 30_000)
     writes[0]?.fail(new OperationError('BLOG_REFUSED_BY_RIAK', 'no'))

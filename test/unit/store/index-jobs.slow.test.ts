@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonValue } from '../../../src/common/json.ts'
 import { limits } from '../../../src/common/limits.ts'
-import type { IndexPage, IndexQuery } from '../../../src/riak/riak-kv.ts'
+import type { IndexPage } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { recheckDelayMs } from '../../../src/store/maintenance/index-verify.ts'
 import { useIndexRanges } from '../../support/index-ranges.ts'
-import { interceptRiak, lost } from '../../support/intercept-riak.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -69,9 +69,9 @@ describe.each([
       const [, ...entries] = (await riak.queryIndex(all)).entries
       known.set(type, { entries, continuation: undefined })
     }
-    const lateQuery = ({ type, field }: IndexQuery): IndexPage | undefined =>
-      field === '$bucket' ? known.get(type) : undefined
-    const blog = await blogOn(interceptRiak(riak, { lateQuery }))
+    const queryIndex: Hooks['queryIndex'] = (next, { type, field }) =>
+      field === '$bucket' ? (known.get(type) ?? next()) : next()
+    const blog = await blogOn(interceptRiak(riak, { queryIndex }))
     expect(await blog.jobs.verify()).toEqual([])
   })
 
@@ -177,9 +177,9 @@ describe.each([
         { kind: 'not-found' },
       )
     }
-    const lateQuery = ({ type, field }: IndexQuery): IndexPage | undefined =>
-      field === '$bucket' ? known.get(type) : undefined
-    const late = interceptRiak(riak, { lateQuery })
+    const queryIndex: Hooks['queryIndex'] = (next, { type, field }) =>
+      field === '$bucket' ? (known.get(type) ?? next()) : next()
+    const late = interceptRiak(riak, { queryIndex })
     const healthy = await blogOn(late)
     expect((await healthy.jobs.verify()).map(({ kind }) => kind)).toContain('extra')
     riak.setHealth(2, 3)
@@ -325,23 +325,16 @@ describe('MapReduce on a stale replica', () => {
   test('outdated rows cause no differences and no writes', async () => {
     const { riak, ids } = await setUp('registered')
     let staleRows = 0
-    const stale = new Proxy(riak, {
-      get(target, name) {
-        if (name !== 'mapReduce') {
-          const member: unknown = Reflect.get(target, name, target)
-          return typeof member === 'function' ? (member.bind(target) as unknown) : member
-        }
-        const mapReduce: MemoryRiakKv['mapReduce'] = async (job) => {
-          const rows = (await target.mapReduce(job)) as readonly JsonValue[][]
-          return rows.flatMap((row) => {
-            if (row[2] !== ids[5]) return [row]
-            staleRows++
-            // This replica missed a save that changed the tag and body.
-            if (row[0] === 'tag/odd') return []
-            return [row.length === 6 ? [...row.slice(0, 3), 1, 'f'.repeat(64), row[5]!] : row]
-          })
-        }
-        return mapReduce
+    const stale = interceptRiak(riak, {
+      async mapReduce(next) {
+        const rows = (await next()) as readonly JsonValue[][]
+        return rows.flatMap((row) => {
+          if (row[2] !== ids[5]) return [row]
+          staleRows++
+          // This replica missed a save that changed the tag and body.
+          if (row[0] === 'tag/odd') return []
+          return [row.length === 6 ? [...row.slice(0, 3), 1, 'f'.repeat(64), row[5]!] : row]
+        })
       },
     })
     const blog = await blogOn(stale)

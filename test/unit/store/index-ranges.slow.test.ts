@@ -124,7 +124,7 @@ test('unindexedKeys finds the unindexed keys of a large bucket in which some key
     ...keys.slice(5_000, 5_100),
   ]
   const riak = interceptRiak(memoryRiak(), {
-    lateQuery({ field, continuation }) {
+    queryIndex(_next, { field, continuation }) {
       const all = field === '$bucket' ? keys : indexed
       const end = Number(continuation?.toString() ?? 0) + 1_000
       const entries = all.slice(end - 1_000, end).map((key) => ({ key }))

@@ -101,15 +101,8 @@ async function tagged(blog: Blog): Promise<number> {
 
 /** A server that never finds the lease. */
 function withoutLease(riak: MemoryRiakKv): RiakKv {
-  return new Proxy(riak, {
-    get(target, name) {
-      const member: unknown = Reflect.get(target, name, target)
-      if (typeof member !== 'function') return member
-      if (name !== 'get') return member.bind(target) as unknown
-      const get: MemoryRiakKv['get'] = (at, options) =>
-        at.key === 'keeper/lease-2' ? Promise.resolve(undefined) : target.get(at, options)
-      return get
-    },
+  return interceptRiak(riak, {
+    get: (next, { key }) => (key === 'keeper/lease-2' ? undefined : next()),
   })
 }
 

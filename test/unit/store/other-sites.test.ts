@@ -42,7 +42,7 @@ describe('the site registry', () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     expect(await blog.otherSites.list()).toEqual([])
-    riak.health = () => ({ up: 1, of: 2, changedAtMs: 0 })
+    riak.hooks.health = () => ({ up: 1, of: 2, changedAtMs: 0 })
     await expect(blog.otherSites.list()).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
   })
 

@@ -14,15 +14,12 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 function openPartitioned(riak: RiakKv, unreachable: RegExp): Promise<Blog> {
   const fallback = memoryRiak()
   const route = ({ key }: Location) => (unreachable.test(key) ? fallback : riak)
-  const routed: Partial<RiakKv> = {
-    put: (at, ...rest) => route(at).put(at, ...rest),
-    get: (at, options) =>
+  const partitioned = interceptRiak(riak, {
+    put: (_next, at, ...rest) => route(at).put(at, ...rest),
+    get: (_next, at, options) =>
       route(at) === fallback && options?.pr !== undefined
         ? Promise.reject(new OperationError('BLOG_QUORUM_UNMET', 'pr_val_unsatisfied'))
         : route(at).get(at, options),
-  }
-  const partitioned = new Proxy(interceptRiak(riak, {}), {
-    get: (target, name: keyof RiakKv) => routed[name] ?? target[name],
   })
   return blogOn(partitioned, { isSingleNode: false })
 }

@@ -147,10 +147,8 @@ describe('saving and reading posts', () => {
     await riak.delete({ type: 'revisions', bucket: 'blog', key: `${post.id}/${post.revision}` })
     const other = await blogOn(riak)
     const order: string[] = []
-    const watch = riak.put.bind(riak)
-    riak.put = (at, content, options) => {
+    riak.hooks.beforePut = (at) => {
       order.push(`${at.type}/${at.key.split('/').at(-1) ?? ''}`)
-      return watch(at, content, options)
     }
     const save = { ifMatch: [post.revision], by: 'bob', mode: 'change' } as const
     await other.posts.save(post.id, { body: 'two' }, save)

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { tokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { OperationError, QuorumUnmetError } from '../../../src/common/errors.ts'
-import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { Objects } from '../../../src/store/objects/objects.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
+import { interceptRiak } from '../../support/intercept-riak.ts'
 
 interface Call {
   readonly name: string
@@ -27,28 +27,28 @@ function setUp(fail: (call: Call, n: number) => Error | undefined = () => undefi
   const clock = fakeClock()
   const riak = memoryRiak(clock)
   const calls: Call[] = []
-  const watched: RiakKv = new Proxy(riak, {
-    get: (target, name) => {
-      const member: unknown = Reflect.get(target, name, target)
-      if (typeof member !== 'function') return member
-      if (name !== 'get' && name !== 'put') return member.bind(target) as unknown
-      return async (...args: unknown[]): Promise<unknown> => {
-        const all = (args.at(name === 'get' ? 1 : 2) ?? {}) as Call['options']
-        const { maxTimeoutMs, skipsMembershipCheck, ...options } = all
-        const bytes = name === 'put' ? (args[1] as { value: Uint8Array }).value : undefined
-        const call: Call = {
-          name,
-          options,
-          maxTimeoutMs,
-          skipsMembershipCheck,
-          ...(bytes === undefined ? {} : { bytes }),
-        }
-        calls.push(call)
-        const error = fail(call, calls.length)
-        if (error !== undefined) throw error
-        return (member as (...all: unknown[]) => Promise<unknown>).apply(target, args)
-      }
-    },
+  const record = <T>(
+    next: () => T,
+    name: Call['name'],
+    all: object = {},
+    bytes?: Uint8Array,
+  ): T => {
+    const { maxTimeoutMs, skipsMembershipCheck, ...options } = all as Call['options']
+    const call: Call = {
+      name,
+      options,
+      maxTimeoutMs,
+      skipsMembershipCheck,
+      ...(bytes && { bytes }),
+    }
+    calls.push(call)
+    const error = fail(call, calls.length)
+    if (error !== undefined) throw error
+    return next()
+  }
+  const watched = interceptRiak(riak, {
+    get: (next, _at, options) => record(next, 'get', options),
+    put: (next, _at, { value }, options) => record(next, 'put', options, value),
   })
   const cluster = new ClusterState({ riak: watched, clock, isSingleNode: false })
   const log = recordingLog()
@@ -486,10 +486,9 @@ describe('ClusterState', () => {
 test('a new site can read its settings although the embedded node pauses for two seconds', async () => {
   const riak = memoryRiak()
   const blog = await blogOn(riak, { isSingleNode: true })
-  const get = riak.get.bind(riak)
-  riak.get = async (at, options) => {
+  riak.hooks.get = (next, _at, options) => {
     if ((options?.timeoutMs ?? Infinity) < 2_000) throw new OperationError('BLOG_TIMEOUT', 'paused')
-    return get(at, options)
+    return next()
   }
   await expect(blog.settings()).resolves.toMatchObject({ comments: 'open' })
 })

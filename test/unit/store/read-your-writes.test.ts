@@ -17,7 +17,7 @@ async function setUp(): Promise<StaleFixture> {
   const riak = memoryRiak()
   let old: Fetched | undefined
   const stale = interceptRiak(riak, {
-    lateGet: ({ type }) => (type === 'posts' ? old : undefined),
+    get: (next, { type }) => (type === 'posts' && old ? old : next()),
   })
   return {
     writer: await blogOn(riak),

@@ -39,7 +39,7 @@ async function prepareStaleReplica(): Promise<() => void> {
   await second.settle()
   const stale = memoryRiak(clock)
   stale.copyFrom(riak)
-  return () => void Object.assign(riak, { get: stale.get.bind(stale) })
+  return () => void (riak.hooks.get = (_next, ...args) => stale.get(...args))
 }
 
 const issue = {
@@ -127,7 +127,8 @@ test('the password from a backup works again after a restore and a cache reset',
   await second.localState.sync()
   await revoke['a password change']()
   await poll(second)
-  Object.assign(riak, { get: backup.get.bind(backup), put: backup.put.bind(backup) })
+  riak.hooks.get = (_next, ...args) => backup.get(...args)
+  riak.hooks.put = (_next, ...args) => backup.put(...args)
   await expect(second.authors.verify('ana', password)).rejects.toThrow('ringpost cache reset')
   await first.localState.reset()
   await second.localState.sync()

@@ -30,7 +30,7 @@ beforeEach(async () => {
       beforeGet: ({ type, key }) => {
         if (type === 'revisions' && isUnreachable(key.split('/')[1] ?? '')) throw lost()
       },
-      lateGet: ({ type }) => (type === 'posts' ? stale : undefined),
+      get: (next, { type }) => (type === 'posts' && stale ? stale : next()),
     }),
     { isSingleNode: false },
   )

@@ -5,13 +5,13 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { mergeDays, type DayValue } from '../../../buckets/views/bucket.ts'
 import { OperationError } from '../../../src/common/errors.ts'
-import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { fileJournals } from '../../../src/common/adapters/journals.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { freshFolder } from '../../support/program.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 
 describe('daily view tallies', () => {
   const ranking = fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.nat(3)), { maxLength: 2 })
@@ -30,7 +30,7 @@ describe('daily view tallies', () => {
 const eventually = <T>(getValue: () => T) => expect.poll(getValue, { timeout: 30_000 })
 
 let clock: FakeClock
-let riak: RiakKv
+let riak: MemoryRiakKv
 /** `rejected`: nothing is stored. `unacknowledged`: the put is stored but times out. */
 let putOutcome: 'acknowledged' | 'rejected' | 'unacknowledged'
 let puts: number
@@ -41,11 +41,10 @@ beforeEach(() => {
   puts = 0
   largestPut = 0
   riak = memoryRiak()
-  const put = riak.put.bind(riak)
-  riak.put = async (at, content, options) => {
+  riak.hooks.put = async (next, _at, content) => {
     puts += 1
     largestPut = Math.max(largestPut, content.value.length)
-    const stored = putOutcome === 'rejected' ? undefined : await put(at, content, options)
+    const stored = putOutcome === 'rejected' ? undefined : await next()
     if (putOutcome === 'acknowledged') return stored
     throw new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
   }

@@ -90,16 +90,12 @@ describe('announcing posts', () => {
     await lab.publish('Bread')
     lab.clock.advance(3 * hourMs)
     await lab.publish('Soup')
-    const put = lab.riak.put.bind(lab.riak)
-    const failing = vi
-      .spyOn(lab.riak, 'put')
-      .mockImplementation((at, ...rest) =>
-        at.key === newsletterKey
-          ? Promise.reject(new OperationError('BLOG_REFUSED_BY_RIAK', 'rejected'))
-          : put(at, ...rest),
-      )
+    lab.riak.faults.inject(
+      { call: 'put', key: newsletterKey, times: Infinity },
+      { kind: 'fail', error: new OperationError('BLOG_REFUSED_BY_RIAK', 'rejected') },
+    )
     await lab.run()
-    failing.mockRestore()
+    lab.riak.faults.clear()
     await lab.run()
     expect(listInboxes()[0]).toEqual(['Bread', 'Soup'])
   })
@@ -114,16 +110,12 @@ describe('announcing posts', () => {
     lab.clock.advance(1_001)
     await posts.save(post.id, { body: 'Edited' }, { ifMatch: '*', mode: 'change', by: 'ada' })
     await lab.publish('Bread')
-    const get = lab.riak.get.bind(lab.riak)
-    const failing = vi
-      .spyOn(lab.riak, 'get')
-      .mockImplementation((at, ...rest) =>
-        at.key.endsWith(post.revision)
-          ? Promise.reject(new OperationError('BLOG_REFUSED_BY_RIAK', 'rejected'))
-          : get(at, ...rest),
-      )
+    lab.riak.faults.inject(
+      { call: 'get', key: (key) => key.endsWith(post.revision), times: Infinity },
+      { kind: 'fail', error: new OperationError('BLOG_REFUSED_BY_RIAK', 'rejected') },
+    )
     await lab.run()
-    failing.mockRestore()
+    lab.riak.faults.clear()
     await lab.run(2)
     expect(listInboxes()[0]).toEqual(['Bread'])
   })

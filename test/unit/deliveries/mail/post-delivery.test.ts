@@ -369,14 +369,14 @@ describe('restore and resend', () => {
       await lab.run()
       recover()
       const post = await announcement()
-      const put = lab.riak.put.bind(lab.riak)
-      const retractBeforeNextPut = () =>
-        vi.spyOn(lab.riak, 'put').mockImplementationOnce(async (...write) => {
+      const retractBeforeNextPut = () => {
+        lab.riak.hooks.beforePut = async () => {
+          lab.riak.hooks.beforePut = undefined
           // The retraction has the earlier timestamp.
           lab.clock.advance(-minute)
           await retract()
-          return put(...write)
-        })
+        }
+      }
       lab.clock.advance(hour)
       if (when === 'earlier') await retract()
       if (when === 'during restore') retractBeforeNextPut()

@@ -256,11 +256,10 @@ describe('newsletter delivery on several servers', () => {
     await publish('Bread')
     const health = riak.health()
     receive = () => {
-      vi.spyOn(riak, 'get').mockResolvedValue(undefined)
-      vi.spyOn(riak, 'health').mockReturnValue({ ...health, up: 0 })
+      riak.hooks = { get: () => undefined, health: () => ({ ...health, up: 0 }) }
     }
     expect(await pollAfter(minute)).toEqual(['ana: Bread'])
-    vi.restoreAllMocks()
+    riak.hooks = {}
     receive = () => undefined
     expect(await pollAfter(hour)).toEqual([])
   })

@@ -77,9 +77,9 @@ test('new events are delivered if a node fails again just before the cluster set
 
 test('new events are delivered while the scan after a recovery keeps failing', async () => {
   group.clock.advance(limits.unsettledMs)
-  hooks.lateQuery = (query) => {
+  hooks.queryIndex = (next, query) => {
     if (JSON.stringify(query).includes('/unconfirmed/')) throw lost()
-    return undefined
+    return next()
   }
   const id = await publish()
   expect(await deliver()).toEqual([id])

@@ -108,8 +108,8 @@ describe('migrating to an unused target', () => {
   test('deletes nothing because of an incomplete listing', async () => {
     await blog.changeSettings({ title: 'Fish' }, by)
     await pass()
-    const lateQuery = () => ({ entries: [], continuation: undefined })
-    expect((await pass({ source: interceptRiak(source, { lateQuery }) })).changes).toEqual(
+    const queryIndex = () => ({ entries: [], continuation: undefined })
+    expect((await pass({ source: interceptRiak(source, { queryIndex }) })).changes).toEqual(
       noChanges,
     )
   })

@@ -88,8 +88,8 @@ describe('the page of a post', () => {
 
   test('shows a change whose event was lost within two minutes', async () => {
     const { read, advance, other, ids, hooks } = await openArchive()
-    hooks.lateQuery = ({ field }) =>
-      field === 'changed_int' ? { entries: [], continuation: undefined } : undefined
+    hooks.queryIndex = (next, { field }) =>
+      field === 'changed_int' ? { entries: [], continuation: undefined } : next()
     await other.edit(ids[1] ?? '', { body: 'Corrected' })
     await other.edit(ids[2] ?? '', { status: 'draft' })
     await advance(60_000)

@@ -16,7 +16,7 @@ const ring = fakeRing(64, ['a', 'b', 'c', 'd'])
 /** As in Riak, the first owner maps a stored object, and the last one a missing object. */
 function connectTo(coordinator: string, lacking: string): RiakKv {
   const riak = memoryRiak()
-  riak.mapReduce = async ({ inputs }) => {
+  riak.hooks.mapReduce = async (_next, { inputs }) => {
     if (coordinator === lacking) throw new JobRefusedError('unknown-function', 'nofile')
     const rows = (inputs as readonly Location[]).map(async (at) => {
       const values = (await riak.get(at))?.siblings

@@ -135,13 +135,7 @@ describe('scanStore', () => {
   test('still checks some objects when listing keys is slow', async () => {
     const clock = fakeClock()
     const riak = await seedStore(6_000)
-    const slow = new Proxy<RiakKv>(riak, {
-      get(target, name) {
-        if (name === 'queryIndex') clock.advance(limits.checkScanMs / 16)
-        const member: unknown = Reflect.get(target, name, target)
-        return typeof member === 'function' ? (member.bind(target) as unknown) : member
-      },
-    })
+    const slow = interceptRiak(riak, { beforeQuery: () => clock.advance(limits.checkScanMs / 16) })
     const result = await scanType(slow, false, clock)
     expect(result?.isComplete).toBe(false)
     expect(result?.checked).toBeGreaterThan(0)

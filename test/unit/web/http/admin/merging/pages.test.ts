@@ -314,7 +314,7 @@ test.each(['history', 'conflicts'])(
 test('a user sees their own save on a server that reads a stale replica', async () => {
   const riak = memoryRiak()
   const old = new Map<string, Fetched>()
-  const late = interceptRiak(riak, { lateGet: ({ type }) => old.get(type) })
+  const late = interceptRiak(riak, { get: (next, { type }) => old.get(type) ?? next() })
   const [here, there] = [await blogOn(riak), await blogOn(late)]
   const dora = await writerAt(createBlogServer(here), here, 'dora')
   const { post } = await here.posts.create({ title: 'Spoilt' }, { by: 'dora' })

@@ -1,11 +1,11 @@
 /**
- * Fault injection for the in-memory Riak. A real cluster shows each of these faults while nodes are down.
+ * The faults that a `RiakInterceptor` injects. A real cluster shows each of these faults while nodes are down.
  *
  * @example kv.faults.inject({ call: 'put', type: 'slugs' }, { kind: 'lose-answer' })
  */
 
-import type { StoreError } from '../../../src/common/errors.ts'
-import type { CallKind } from '../../../src/riak/riak-kv.ts'
+import type { StoreError } from '../../src/common/errors.ts'
+import type { CallKind } from '../../src/riak/riak-kv.ts'
 
 export type Fault =
   /** The call fails with this error and has no effect. */
@@ -43,7 +43,7 @@ interface Plan {
   left: number
 }
 
-export class MemoryFaults {
+export class RiakFaults {
   readonly #plans: Plan[] = []
 
   /** @returns an idempotent function that removes the fault. */
