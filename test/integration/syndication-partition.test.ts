@@ -6,29 +6,22 @@
 import { expect, onTestFinished, test } from 'vitest'
 import type { PostInput } from '../../src/store/blog/blog.ts'
 import { severalSites, addFromLibrary, type SeveralSites } from '../support/several-sites.ts'
-import { openTwoCentres } from '../support/two-data-centres.ts'
+import { namedRiak } from '../support/open-blog.ts'
+import { converge } from '../support/partitioned-blogs.ts'
 
 const names = ['blog', 'garden', 'kitchen'] as const
 const pages = ['/', '/tags/green', '/archive', '/feed.atom', '/feed.rss', '/feed.json'] as const
 
 async function openBoth() {
-  const { norths, souths, replicate } = await openTwoCentres()
-  const open = async (riak: typeof norths, seed: number): Promise<SeveralSites> => {
+  const [northRiak, southRiak] = [namedRiak('north@127.0.0.1'), namedRiak('south@127.0.0.1')]
+  const open = async (riak: typeof northRiak, seed: number): Promise<SeveralSites> => {
     const sites = await severalSites(riak, ['garden', 'kitchen'], { seed })
     onTestFinished(() => sites.close())
     return sites
   }
-  const sides = [await open(norths, 1), await open(souths, 2)] as const
+  const sides = [await open(northRiak, 1), await open(southRiak, 2)] as const
   const blogs = sides.flatMap((side) => names.map((name) => side.site(name).blog))
-  const settle = () => Promise.all(blogs.map((blog) => blog.settle()))
-  /** Alternates replication and the periodic sweep until nothing is left to replicate. */
-  const heal = async (): Promise<void> => {
-    await settle()
-    while ((await replicate()) > 0) {
-      for (const blog of blogs) await blog.sweeper.sweepOnce(0)
-      await settle()
-    }
-  }
+  const heal = () => converge(northRiak, southRiak, blogs)
   return { north: sides[0], south: sides[1], heal }
 }
 

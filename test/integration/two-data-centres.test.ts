@@ -2,16 +2,16 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import type { Blog, PostInput } from '../../src/store/blog/blog.ts'
-import { blogOn } from '../support/open-blog.ts'
-import { openTwoCentres } from '../support/two-data-centres.ts'
+import { namedRiak, blogOn } from '../support/open-blog.ts'
+import { converge } from '../support/partitioned-blogs.ts'
 
 const by = { by: 'ann' }
 const approved = { verdict: 'approved' } as const
 
 async function openBoth() {
-  const { norths, souths, replicate } = await openTwoCentres()
-  const north = await blogOn(norths, { centre: 'north', isSingleNode: false })
-  const south = await blogOn(souths, { centre: 'south', isSingleNode: false })
+  const [northRiak, southRiak] = [namedRiak('north@127.0.0.1'), namedRiak('south@127.0.0.1')]
+  const north = await blogOn(northRiak, { centre: 'north', isSingleNode: false })
+  const south = await blogOn(southRiak, { centre: 'south', isSingleNode: false })
   for (const blog of [north, south]) {
     await blog.ring.start()
     onTestFinished(() => blog.stop())
@@ -20,14 +20,8 @@ async function openBoth() {
     await north.settle()
     await south.settle()
   }
-  /** Alternates replication and the periodic sweep until nothing is left to replicate. */
-  const heal = async (): Promise<void> => {
-    await settle()
-    while ((await replicate()) > 0) {
-      for (const blog of [north, south]) await blog.sweeper.sweepOnce(0)
-      await settle()
-    }
-  }
+  const heal = () => converge(northRiak, southRiak, [north, south])
+  const replicate = northRiak.exchangeWith.bind(northRiak, southRiak)
   return { north, south, replicate, settle, heal }
 }
 
@@ -108,7 +102,8 @@ test('a rebuild keeps listing entries that replicate before their posts and comm
   const { post } = await write(north, 'First', ['a'])
   await north.comments.add(post.id, { author: 'nina', body: 'hello' }, approved)
   await settle()
-  const isDerived = (type: string): boolean => type !== 'posts' && type !== 'comments'
+  const isDerived = ({ type }: { readonly type: string }): boolean =>
+    type !== 'posts' && type !== 'comments'
   await replicate(isDerived)
   await south.jobs.rebuild()
   // South has an older revision of this post than its listings refer to.

@@ -1,19 +1,17 @@
 /** Servers with a store each, as on the sides of a partition, and editor tabs for one post. */
 
-import { copyKey, isSnapshotKey } from '../../buckets/collaboration/copies.ts'
 import type { Clock } from '../../src/common/ports.ts'
-import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
 import { emptyFormValues, toPostInput } from '../../src/store/blog/form-values.ts'
-import { keysUnder } from '../../src/store/objects/remove.ts'
 import { SyncClient } from '../../src/common/collaboration/client.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
+import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 
 export const postId = '01HZZZZZZZ0000000000000000'
 
 export class EditorServers {
-  readonly #servers: { readonly riak: RiakKv; readonly blog: Blog }[] = []
+  readonly #servers: { readonly riak: MemoryRiakKv; readonly blog: Blog }[] = []
   #elapsedMs = 0
   #tabs = 0
   /** Advances only with each request, so that runs are repeatable. */
@@ -94,21 +92,9 @@ export class EditorServers {
     )
   }
 
-  /** Delivers the post, its revisions and its working copy as siblings. */
+  /** Delivers the post, its revisions and its working copy. */
   async replicate(from: number, to: number): Promise<void> {
     const [source, target] = [this.#servers[from]!.riak, this.#servers[to]!.riak]
-    const revisions = await keysUnder({ riak: source, site: 'blog' }, 'revisions', postId)
-    const shared = await keysUnder({ riak: source, site: 'blog' }, 'sites', 'together')
-    const sites = [...shared.filter(isSnapshotKey), copyKey(postId)]
-    const objects = { revisions, posts: [postId], sites }
-    for (const [type, keys] of Object.entries(objects)) {
-      for (const at of keys.map((key) => ({ type, bucket: 'blog', key }))) {
-        const known = (await target.get(at, {}))?.siblings ?? []
-        for (const { value, contentType } of (await source.get(at, {}))?.siblings ?? []) {
-          if (!known.some((sibling) => Buffer.compare(sibling.value, value) === 0))
-            await target.put(at, { value, contentType }, {})
-        }
-      }
-    }
+    await source.replicateTo(target, ({ type }) => ['revisions', 'posts', 'sites'].includes(type))
   }
 }

@@ -1,14 +1,13 @@
-/**
- * Three replicas of one bucket type, whose messages a test delivers in any order. As in Riak, a get returns the merge
- * of the first two responses, and a put is stored by a coordinator, whose object is then sent to the other replicas. The
- * third replica may lag indefinitely.
- */
+/** Stores one bucket type of a blog in a `SmallCluster`, whose messages a test delivers in any order. */
 
+import { utf8 } from '../../src/common/bytes.ts'
 import type { Clock } from '../../src/common/ports.ts'
-import type { CausalContext, Fetched, RiakKv, Sibling } from '../../src/riak/riak-kv.ts'
-
-/** The indexes of the puts that a replica has received. */
-type Version = readonly number[]
+import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
+import { decodeVclock, encodeVclock } from '../../src/embedded/objects/vclock.ts'
+import type { CausalContext, Fetched, RiakKv } from '../../src/riak/riak-kv.ts'
+import { fakeClock } from './fake-clock.ts'
+import { interceptRiak } from './intercept-riak.ts'
+import { SmallCluster } from './small-cluster.ts'
 
 /** Picks one of `count` alternatives. 0 is the oldest message. */
 export type Choose = (count: number) => number
@@ -23,106 +22,56 @@ export interface InterleavedReplicas {
 }
 
 /** @param others - serves all other bucket types without delay. */
-export function interleaveReplicas(others: RiakKv, type: string): InterleavedReplicas {
-  const puts: { readonly sibling: Sibling; readonly replaces: Version }[] = []
-  const stored = new Map<string, Version>()
+export async function interleaveReplicas(
+  others: RiakKv,
+  type: string,
+): Promise<InterleavedReplicas> {
+  // With four nodes, every key has its replicas on three different ones.
+  const cluster = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd'] })
+  const clock = fakeClock()
+  const startMs = clock.nowMs()
   const messages: (() => void)[] = []
-  const timers = new Set<{ readonly atMs: number; readonly task: () => void }>()
-  const otherCalls = new Set<Promise<unknown>>()
-  let elapsedMs = 0
-
-  const send = (replica: number, key: string, version: Version = []): Promise<Version> =>
-    new Promise((resolve) => {
-      messages.push(() => {
-        const at = `${replica % 3}/${key}`
-        const merged = [...new Set([...(stored.get(at) ?? []), ...version])]
-        stored.set(at, merged)
-        resolve(merged)
-      })
-    })
-
-  function toFetched(responses: readonly Version[]): Fetched | undefined {
-    const version = [...new Set(responses.flat())].sort((a, b) => a - b)
-    const replaced = new Set(version.flatMap((put) => puts[put]!.replaces))
-    const siblings = version.flatMap((put) => (replaced.has(put) ? [] : puts[put]!.sibling))
-    const context = new TextEncoder().encode(JSON.stringify(version)) as unknown as CausalContext
-    return siblings.length === 0 ? undefined : { context, siblings }
-  }
-
-  const createClient = (coordinator: number): Pick<RiakKv, 'get' | 'put'> => ({
-    async get({ key }) {
-      const [a, b, c] = [send(0, key), send(1, key), send(2, key)]
-      return toFetched(
-        await Promise.race(
-          [
-            [a, b],
-            [a, c],
-            [b, c],
-          ].map((pair) => Promise.all(pair)),
-        ),
-      )
-    },
-    async put({ key }, content, { context } = {}) {
-      const replaces = context ? (JSON.parse(new TextDecoder().decode(context)) as Version) : []
-      const index = puts.length
-      const metadata = { indexes: [], userMeta: {}, isTombstone: false, lastModifiedMs: 0 }
-      puts.push({ sibling: { ...metadata, ...content, vtag: String(index) }, replaces })
-      const local = await send(coordinator, key, [...replaces, index])
-      return toFetched([await Promise.race([1, 2].map((n) => send(coordinator + n, key, local)))])
-    },
-  })
-
-  async function waitUntilBlocked(): Promise<void> {
-    do {
-      await Promise.allSettled(otherCalls)
-      await new Promise(setImmediate)
-    } while (otherCalls.size > 0)
-  }
-
-  function fireNextTimer(): void {
-    const [timer] = [...timers].sort((a, b) => a.atMs - b.atMs)
-    if (timer === undefined) return
-    timers.delete(timer)
-    elapsedMs = timer.atMs
-    timer.task()
-  }
-
+  cluster.carry = ({ kind }, deliver) =>
+    kind === 'answer' ? deliver() : void messages.push(deliver)
   return {
     connect: (coordinator) =>
-      new Proxy(others, {
-        get(target, name) {
-          const member: unknown = Reflect.get(target, name, target)
-          if (typeof member !== 'function') return member
-          return (...args: readonly ({ readonly type?: string } | undefined)[]): unknown => {
-            if ((name === 'get' || name === 'put') && args[0]?.type === type)
-              return Reflect.apply(createClient(coordinator)[name], undefined, args)
-            const result: unknown = member.apply(target, args)
-            const call = Promise.allSettled([result])
-            otherCalls.add(call)
-            void call.then(() => otherCalls.delete(call))
-            return result
-          }
+      interceptRiak(others, {
+        async get(next, at) {
+          if (at.type !== type) return next()
+          const result = await cluster.get(at.key, { by: 'client' })
+          return result.kind === 'found' ? toFetched(result.object) : undefined
+        },
+        async put(next, at, { value }, { context } = {}) {
+          if (at.type !== type) return next()
+          await new Promise<void>((arrive) => messages.push(arrive))
+          const base = context && { vclock: decodeVclock(context), values: [] }
+          const by = cluster.preflist(at.key)[coordinator]!.node
+          return toFetched(await cluster.put(at.key, utf8(value), base, { by }))
         },
       }),
-    clock: {
-      nowMs: () => Date.parse('2026-02-03T04:05:06Z'),
-      monotonicMs: () => elapsedMs,
-      afterTurn: (task) => queueMicrotask(task),
-      after(delayMs, task) {
-        const timer = { atMs: elapsedMs + delayMs, task }
-        timers.add(timer)
-        return { cancel: () => void timers.delete(timer) }
-      },
-    },
+    clock: { ...clock, nowMs: () => startMs, afterTurn: (task) => queueMicrotask(task) },
     async run(work, choose = () => 0) {
       const state = { isDone: false }
       void Promise.allSettled([work]).then(() => (state.isDone = true))
       for (;;) {
-        await waitUntilBlocked()
+        await new Promise(setImmediate)
         if (state.isDone) return work
-        if (messages.length === 0) fireNextTimer()
+        if (messages.length === 0) clock.advanceToNextTimer()
         else messages.splice(choose(messages.length), 1)[0]!()
       }
     },
+  }
+}
+
+function toFetched({ vclock, values }: RiakObject): Fetched {
+  const metadata = { contentType: 'application/json', indexes: [], userMeta: {}, lastModifiedMs: 0 }
+  return {
+    context: encodeVclock(vclock) as CausalContext,
+    siblings: values.map(({ value, vtag, isTombstone }) => ({
+      ...metadata,
+      value,
+      vtag,
+      isTombstone,
+    })),
   }
 }

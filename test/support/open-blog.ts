@@ -28,6 +28,8 @@ export function recordingLog(): Log & { readonly lines: readonly LogLine[] } {
   }
 }
 
+export const blogModules = new Map([[ringpostModuleName, ringpostModule]])
+
 /** @param modules - `none` simulates a cluster that cannot run our jobs, so the store reads every source object. */
 export function memoryRiak(
   clock: Clock = realClock(),
@@ -37,8 +39,13 @@ export function memoryRiak(
   return new MemoryRiakKv({
     clock,
     random: seededRandom(seed),
-    modules: new Map(modules === 'none' ? [] : [[ringpostModuleName, ringpostModule]]),
+    modules: modules === 'none' ? new Map() : blogModules,
   })
+}
+
+/** A separate cluster, such as that of a data centre. */
+export function namedRiak(name: string): MemoryRiakKv {
+  return new MemoryRiakKv({ clock: realClock(), name, modules: blogModules })
 }
 
 /** Counts blogs per test file, so that each gets a distinct seed that does not depend on earlier files. */

@@ -1,7 +1,8 @@
-/** Two servers with separate stores and clocks. `heal` exchanges all objects as siblings, as the end of a partition does. */
+/**
+ * Blogs on the two sides of a partition. Each side has its own embedded node, and sees the other's writes only after
+ * `heal`. They stay separate afterwards, so a test can write and heal again.
+ */
 
-import { pageKeys } from '../../src/riak/index-pages.ts'
-import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import {
   cheapPasswords,
@@ -19,22 +20,19 @@ interface Side extends Blog {
 export interface PartitionedBlogs {
   readonly a: Side
   readonly b: Side
-  /** Also runs one sweep on each side. */
+  /** Replicates in both directions, then runs one sweep on each side. */
   readonly heal: () => Promise<void>
 }
 
-const types = ['posts', 'revisions', 'slugs', 'indexes', 'comments', 'threads', 'authors', 'tokens']
-
 /** Wall clocks stand still, that of `a` at 12:05. @param skewMs - how far the clock of `b` is ahead. */
-export async function partitionedBlogs(skewMs: number): Promise<PartitionedBlogs> {
+export async function partitionedBlogs(skewMs = 0): Promise<PartitionedBlogs> {
   const [a, b] = [await openSide(0), await openSide(skewMs)]
   return {
     a,
     b,
     async heal() {
       await Promise.all([a.settle(), b.settle()])
-      await replicate(a.store, b.store)
-      await replicate(b.store, a.store)
+      await a.store.exchangeWith(b.store)
       for (const side of [a, b]) await side.sweeper.sweepOnce(0)
     },
   }
@@ -46,21 +44,35 @@ async function openSide(skewMs: number): Promise<Side> {
   return { ...(await blogOn(store, { clock, passwords })), store, passwords }
 }
 
-export async function replicate(
-  from: RiakKv,
-  to: RiakKv,
-  bucketTypes: readonly string[] = types,
+export interface OtherSide {
+  readonly other: Blog
+  readonly store: MemoryRiakKv
+  /** Replicates from the other side to the original store, without a sweep. */
+  readonly heal: () => Promise<void>
+}
+
+/** Partitions an existing blog: starts a server on a replica of `riak`, with a clock that is ahead. */
+export async function splitOff(riak: MemoryRiakKv, aheadMs = 3_600_000): Promise<OtherSide> {
+  const base = patientClock()
+  const store = memoryRiak()
+  await riak.replicateTo(store)
+  const other = await blogOn(store, { clock: { ...base, nowMs: () => base.nowMs() + aheadMs } })
+  const heal = async (): Promise<void> => {
+    await other.settle()
+    await store.replicateTo(riak)
+  }
+  return { other, store, heal }
+}
+
+/** Alternates replication and the periodic sweep until nothing is left to replicate. */
+export async function converge(
+  one: MemoryRiakKv,
+  other: MemoryRiakKv,
+  blogs: readonly Blog[],
 ): Promise<void> {
-  for (const type of bucketTypes) {
-    for await (const keys of pageKeys(from, { type, bucket: 'blog' })) {
-      for (const key of keys) {
-        const at = { type, bucket: 'blog', key }
-        const known = (await to.get(at))?.siblings ?? []
-        for (const { value, contentType, indexes } of (await from.get(at))?.siblings ?? []) {
-          if (known.some((sibling) => Buffer.compare(sibling.value, value) === 0)) continue
-          await to.put(at, { value, contentType, indexes })
-        }
-      }
-    }
+  for (;;) {
+    for (const blog of blogs) await blog.settle()
+    if ((await one.exchangeWith(other)) === 0) return
+    for (const blog of blogs) await blog.sweeper.sweepOnce(0)
   }
 }

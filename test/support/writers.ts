@@ -105,11 +105,3 @@ export function plainText(html: string): string {
   const text = html.replace(/<(head|style|script)[ >].*?<\/\1>/gs, ' ').replace(/<[^>]+>/g, ' ')
   return unescapeHtml(text).replace(/\s+/g, ' ')
 }
-
-/** Merges all data from one store into another, as siblings are merged. */
-export async function replicateAll(from: Blog, to: Blog): Promise<void> {
-  for await (const step of from.backups.walk({ addresses: true })) {
-    if (step.kind === 'copy') await to.backups.restore(step.copy)
-  }
-  await to.settle()
-}

@@ -8,7 +8,12 @@ import { EventEmitter } from 'node:events'
 import { blogTenant } from '../../../src/assembly/store/tenant.ts'
 import { PbConnection } from '../../../src/embedded/listen/pb/pb-connection.ts'
 import type { RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
-import { openRiakNode, type RiakNode } from '../../../src/embedded/node/node.ts'
+import {
+  openRiakNode,
+  type EmbeddedRiakNode,
+  type RiakNode,
+} from '../../../src/embedded/node/node.ts'
+import { metaKeys } from '../../../src/embedded/objects/meta-keys.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
 import type { Clock, Disk } from '../../../src/common/ports.ts'
 import {
@@ -25,6 +30,7 @@ export interface MemoryNodeOptions {
   /** Provides timestamps for stored objects. */
   readonly nowMs: () => number
   readonly seed: number
+  readonly name?: string | undefined
   readonly modules: RegisteredModules
   readonly deleteMode: 'keep' | 'immediate'
   /** The initial disk. By default it contains only the blog's bucket types. */
@@ -33,12 +39,15 @@ export interface MemoryNodeOptions {
 
 export interface MemoryNode {
   readonly client: RiakKv
+  readonly node: EmbeddedRiakNode
   readonly disk: Disk
 }
 
 const ignore = (): void => undefined
 const log = { write: ignore }
-const nodeDefaults = { name: 'memory@127.0.0.1', ringSize: 8 }
+const ringSize = 8
+/** Seeds the vnode IDs. Nodes that shared them would mistake each other's writes for their own. */
+let openedNodes = 0
 
 function createTimerlessClock(nowMs: () => number): Clock {
   const after = () => ({ cancel: ignore })
@@ -46,33 +55,38 @@ function createTimerlessClock(nowMs: () => number): Clock {
 }
 
 export async function openMemoryNode(options: MemoryNodeOptions): Promise<MemoryNode> {
-  const { modules, deleteMode } = options
+  const { modules, deleteMode, name = 'memory@127.0.0.1' } = options
   const ports = {
     clock: createTimerlessClock(options.nowMs),
     random: seededRandom(options.seed),
     log,
   }
-  const disk = await (options.disk ?? cloneDisk(await (diskWithTypes ??= createTypes())))
-  const node = await openRiakNode({ ...nodeDefaults, ...ports, disk, modules, deleteMode })
+  if (!templates.has(name)) templates.set(name, createTypes(name))
+  const disk = await (options.disk ?? cloneDisk(await templates.get(name)!))
+  const random = seededRandom(++openedNodes)
+  const node = await openRiakNode({ ...ports, name, ringSize, random, disk, modules, deleteMode })
   const makeConnection = (): Connection => new DirectConnection(node, ports.clock)
-  return { client: await connectRiak({ nodes: ['memory'], ...ports, makeConnection }), disk }
+  return { client: await connectRiak({ nodes: ['memory'], ...ports, makeConnection }), node, disk }
 }
 
-/** An immutable template built once per process, because creating the types takes longer than most tests. */
-let diskWithTypes: Promise<Disk> | undefined
+/** An immutable disk for each node name, because creating the types takes longer than most tests. */
+const templates = new Map<string, Promise<Disk>>()
 
-async function createTypes(): Promise<Disk> {
+async function createTypes(name: string): Promise<Disk> {
   const disk = new MemoryDisk()
   const ports = { clock: createTimerlessClock(() => 0), random: seededRandom(1), log }
-  const node = await openRiakNode({ ...nodeDefaults, ...ports, disk })
+  const node = await openRiakNode({ ...ports, name, ringSize, disk })
   await ensureBucketTypes(node.bucketTypes, blogTenant.bucketTypes)
   return disk
 }
 
+/** Copies everything except the vnode IDs. */
 export async function cloneDisk(disk: Disk): Promise<Disk> {
   const copy = new MemoryDisk()
   const all = { gte: new Uint8Array(0), lt: Uint8Array.of(255, 255) }
   for await (const [key, value] of disk.scan(all)) await copy.write([{ kind: 'put', key, value }])
+  for await (const [key] of copy.scan(metaKeys.allVnodes()))
+    await copy.write([{ kind: 'del', key }])
   return copy
 }
 

@@ -8,11 +8,14 @@ import { type CallKind, noCalls } from '../../../src/riak/riak-kv.ts'
 import { cloneDisk, openMemoryNode, type MemoryNode } from './memory-node.ts'
 import type * as kv from '../../../src/riak/riak-kv.ts'
 import { RiakInterceptor } from '../intercept-riak.ts'
+import { replicate, type ObjectFilter } from './replicate.ts'
 
 export interface MemoryRiakOptions {
   /** Provides timestamps and schedules injected delays. */
   readonly clock: Clock
   readonly random?: Random
+  /** Stores with different node names are different clusters. */
+  readonly name?: string
   /** Reaps tombstones immediately, as Riak does after 3 s. By default they remain. */
   readonly reaps?: boolean
   /** MapReduce modules in addition to the built-in ones. */
@@ -43,6 +46,19 @@ export class MemoryRiakKv extends RiakInterceptor {
   /** Replaces all data with a copy of another store's. */
   copyFrom(other: MemoryRiakKv): void {
     this.#node = this.#open(other.#opened().then(({ disk }) => cloneDisk(disk)))
+  }
+
+  /**
+   * Merges this store's objects into another by vector clock: newer values replace older ones, and concurrent values
+   * become siblings. Hooks and faults do not apply. @returns the number of objects that changed.
+   */
+  async replicateTo(other: MemoryRiakKv, filter?: ObjectFilter): Promise<number> {
+    return replicate(await this.#opened(), await other.#opened(), filter)
+  }
+
+  /** Replicates in both directions. */
+  async exchangeWith(other: MemoryRiakKv, filter?: ObjectFilter): Promise<number> {
+    return (await this.replicateTo(other, filter)) + (await other.replicateTo(this, filter))
   }
 
   override async delete(at: Location, options?: kv.DeleteOptions): Promise<void> {
@@ -81,6 +97,7 @@ export class MemoryRiakKv extends RiakInterceptor {
       seed: random?.uint32() ?? 1,
       modules: new Map(withFaults),
       deleteMode: reaps ? 'immediate' : 'keep',
+      name: this.#options.name,
       disk,
     })
   }

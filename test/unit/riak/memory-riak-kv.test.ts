@@ -5,6 +5,7 @@ import { seededRandom } from '../../../src/testing/simulator/world/seeded-random
 import { MemoryRiakKv, type MemoryRiakOptions } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Content, Fetched } from '../../../src/riak/riak-kv.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
+import { memoryRiak } from '../../support/open-blog.ts'
 
 const at = { type: 'posts', bucket: 'blog', key: 'k' }
 
@@ -146,4 +147,29 @@ describe('MemoryRiakKv values', () => {
     first!.siblings[0]!.value.fill(0)
     expect(values(await kv.get(at))).toEqual(['abc'])
   })
+})
+
+test('replication replaces older values and keeps concurrent ones, also between copies of a store', async () => {
+  const [a, b] = [memoryRiak(), memoryRiak()]
+  const key = { type: 'posts', bucket: 'blog', key: 'k' }
+  const overwrite = async (riak: MemoryRiakKv, value: string) => {
+    const context = (await riak.get(key))?.context
+    await riak.put(
+      key,
+      { value: Buffer.from(value), contentType: 'text/plain' },
+      context && { context },
+    )
+  }
+  const read = async (riak: MemoryRiakKv) =>
+    (await riak.get(key))?.siblings.map(({ value }) => Buffer.from(value).toString())
+  await overwrite(a, 'base')
+  b.copyFrom(a)
+  await overwrite(b, 'b')
+  await overwrite(a, 'a1')
+  await overwrite(a, 'a2')
+  await a.exchangeWith(b)
+  for (const riak of [a, b]) expect(await read(riak)).toEqual(['a2', 'b'])
+  await overwrite(b, 'merged')
+  expect(await a.exchangeWith(b)).toBe(1)
+  for (const riak of [a, b]) expect(await read(riak)).toEqual(['merged'])
 })

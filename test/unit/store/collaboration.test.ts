@@ -1,12 +1,9 @@
-/**
- * Shared documents in the store. A partition is modelled as two stores, and healing copies objects across as siblings.
- */
+/** Shared documents in the store, on both sides of a partition. */
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { emptyUpdate } from '../../../buckets/legacy/shared-document.ts'
 import type { Clock } from '../../../src/common/ports.ts'
-import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
 import { sharedDocumentBytesMax } from '../../../src/store/legacy/shared-document.ts'
@@ -15,12 +12,13 @@ import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { SharedWindow } from '../../../src/testing/simulator/clients/shared-window.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
 interface Side {
-  readonly riak: RiakKv
+  readonly riak: MemoryRiakKv
   readonly hooks: Hooks
   readonly blog: Blog
 }
@@ -68,21 +66,8 @@ const listKeys = ({ riak }: Side, type: string): Promise<readonly string[]> =>
     ? Promise.resolve([id])
     : keysUnder({ riak, site: 'blog' }, type, type === 'sites' ? `together/${id}` : id)
 
-async function heal(...types: readonly string[]): Promise<void> {
-  for (const [from, to] of [
-    [left, right],
-    [right, left],
-  ] as const) {
-    for (const type of types) {
-      for (const key of await listKeys(from, type)) {
-        const at = { type, bucket: 'blog', key }
-        for (const { value, contentType } of (await from.riak.get(at, {}))?.siblings ?? []) {
-          await to.riak.put(at, { value, contentType }, {})
-        }
-      }
-    }
-  }
-}
+const heal = (...types: readonly string[]) =>
+  left.riak.exchangeWith(right.riak, ({ type }) => types.includes(type))
 
 async function storedUpdate({ riak }: Side, part = ''): Promise<unknown> {
   const at = { type: 'sites', bucket: 'blog', key: `together/${id}/${post.revision}${part}` }
@@ -195,16 +180,11 @@ describe('a shared document', () => {
     await sync([ann, left])
     expect(await storedUpdate(left)).toMatch(/^.{1,99}$/)
 
-    const at = { type: 'sites', bucket: 'blog', key: `together/${id}/${post.revision}` }
-    const [latest] = (await left.riak.get(at, {}))?.siblings ?? []
-    if (latest)
-      await right.riak.put(at, { value: latest.value, contentType: latest.contentType }, {})
+    const latest = `together/${id}/${post.revision}`
+    await left.riak.replicateTo(right.riak, ({ key }) => key === latest)
     ben.typeBehind('white', '?')
     await sync([ben, right])
-    const older = { ...at, key: `${at.key}-older` }
-    for (const { value, contentType } of (await left.riak.get(older, {}))?.siblings ?? []) {
-      await right.riak.put(older, { value, contentType }, {})
-    }
+    await left.riak.replicateTo(right.riak, ({ key }) => key === `${latest}-older`)
     const cho = new SharedWindow('cho', post)
     await cho.exchange(await blogOn(right.riak, { clock }))
     expect(cho.text.toJSON()).toBe(ann.text.toJSON().replace('white', 'white?'))

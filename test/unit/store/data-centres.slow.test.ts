@@ -6,7 +6,6 @@ import {
   replicationCatchUpMs,
   decommissionedAfterMs,
 } from '../../../src/store/ring/data-centres.ts'
-import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
@@ -132,12 +131,7 @@ test('a remote post written during a 30-hour partition is listed within minutes 
   )
   await advance(30 * hourMs, 10 * minuteMs)
   const { post } = await writing
-  for (const type of ['revisions', 'posts']) {
-    for (const key of await remote.listKeys({ type, bucket: 'blog' })) {
-      const at = { type, bucket: 'blog', key }
-      await riak.put(at, (await remote.get(at))!.siblings[0]!)
-    }
-  }
+  await remote.replicateTo(riak, ({ type }) => type === 'revisions' || type === 'posts')
   void north.ring.start()
   // Longer steps would outlast the sweeper's lease.
   await advance(5 * minuteMs, 5_000)

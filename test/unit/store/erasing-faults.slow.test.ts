@@ -13,7 +13,7 @@ import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { SharedWindow } from '../../../src/testing/simulator/clients/shared-window.ts'
-import { splitOff } from '../../support/split-blog.ts'
+import { splitOff } from '../../support/partitioned-blogs.ts'
 import { findObjectsContaining } from '../../support/stored-bytes.ts'
 
 const name = 'quokka'

@@ -94,7 +94,7 @@ test('an erasure stays pending if a brief outage made it skip its files', async 
     if (type !== 'tokens') return next()
     hooks.afterPut = hooks.beforeGet = undefined
     riak.setHealth(3, 3)
-    return undefined
+    return next()
   }
   const record = await blog.erasures.erase({ kind: 'person', id: name, withPosts: true }, by)
   expect([record?.isPending, await hasFile()]).toEqual([true, true])

@@ -4,7 +4,7 @@ import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, PostView, SaveResult } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost as failure } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { splitOff } from '../../support/split-blog.ts'
+import { splitOff } from '../../support/partitioned-blogs.ts'
 
 const by = 'ann'
 const lines = (...texts: string[]): string => texts.join('\n\n')

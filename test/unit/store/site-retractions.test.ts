@@ -23,8 +23,7 @@ async function diverge(key: string, setUp: Write, retract: Write, concurrent: Wr
   await retract(await blogOn(a, { clock }))
   clock.advance(60_000)
   await concurrent(await blogOn(b, { clock }))
-  const at = { type: 'sites', bucket: 'blog', key }
-  await a.put(at, (await b.get(at))!.siblings[0]!, {})
+  await b.replicateTo(a, (at) => at.key === key)
   return blogOn(a, { clock })
 }
 

@@ -48,7 +48,7 @@ test.each(Object.entries(races))(
   'one post gets the plain slug among %s',
   async (_name, race) => {
     for (let seed = 0; seed < rounds(6, 150); seed++) {
-      const replicas = interleaveReplicas(memoryRiak(), 'slugs')
+      const replicas = await interleaveReplicas(memoryRiak(), 'slugs')
       const open = (n: number) => blogOn(replicas.connect(n), { clock: replicas.clock })
       const servers = await replicas.run(Promise.all([open(0), open(1), open(2)]))
       const posts = await replicas.run(race(servers, 'Tide'), chooseOrder(seed))
@@ -70,7 +70,7 @@ test.each(Object.entries(races))(
 test.each([1, 2, 3, 4])(
   'a sweep assigns the plain slug if colliding servers crash after %i slug puts',
   async (putsMax) => {
-    const replicas = interleaveReplicas(memoryRiak(), 'slugs')
+    const replicas = await interleaveReplicas(memoryRiak(), 'slugs')
     const open = (n: number, putsLeft: number): Promise<Blog> => {
       const beforePut = ({ type }: { readonly type: string }): void => {
         if (type === 'slugs' && putsLeft-- <= 0) throw lost()

@@ -298,10 +298,9 @@ describe('the sweeper', () => {
     )
     // The other side of a partition: it wrote without having seen this side's last save.
     const at = { type: 'posts', bucket: 'blog', key: post.id }
-    const old = (await riak.get(at))!
     const otherSide = memoryRiak(realClock(), 2)
     const other = await blogOn(otherSide)
-    await otherSide.put(at, { ...old.siblings[0]!, contentType: 'application/json' })
+    await riak.replicateTo(otherSide, ({ type }) => type === 'posts')
     await other.posts.save(
       post.id,
       { body: 'a\n\nb2\n', tags: ['base', 'other'] },
@@ -312,12 +311,7 @@ describe('the sweeper', () => {
       { body: 'a1\n\nb\n' },
       { ifMatch: [post.revision], by: 'ann', mode: 'change' },
     )
-    const theirs = (await otherSide.get(at))!.siblings[0]!
-    await riak.put(at, { ...theirs })
-    for (const key of await otherSide.listKeys({ type: 'revisions', bucket: 'blog' })) {
-      const copy = (await otherSide.get({ type: 'revisions', bucket: 'blog', key }))!.siblings[0]!
-      await riak.put({ type: 'revisions', bucket: 'blog', key }, { ...copy })
-    }
+    await otherSide.replicateTo(riak, ({ type }) => type === 'revisions' || type === 'posts')
     expect((await riak.get(at))?.siblings).toHaveLength(2)
     expect((await blog.sweeper.sweepOnce(0)).healed).toBe(1)
     expect((await riak.get(at))?.siblings).toHaveLength(1)

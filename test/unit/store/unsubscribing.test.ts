@@ -4,9 +4,13 @@ import { timeDigits } from '../../../buckets/bucket.ts'
 import { timeMsMax } from '../../../buckets/lattice.ts'
 import { listUnreadWrites } from '../../../buckets/displayed-version.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
+import {
+  subscribers as subscriberBucket,
+  subscriberObjectKey,
+} from '../../../buckets/subscribers/subscriber.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
-import { splitOff } from '../../support/split-blog.ts'
+import { splitOff } from '../../support/partitioned-blogs.ts'
 
 const email = 'ana@example.org'
 const reader = hashEmail(email)
@@ -22,13 +26,15 @@ test.each<[string, (blog: Blog) => Promise<unknown>]>([
     const riak = memoryRiak()
     const { subscribers } = await blogOn(riak)
     await subscribers.importOne({ email, state: 'each', createdMs: 1 })
-    const { other, heal } = await splitOff(riak)
+    const { other, store, heal } = await splitOff(riak)
     await subscribers.choose(reader, 'left', 'author')
     await write(other)
     await heal()
     expect((await subscribers.read(reader))?.state).toBe('left')
     await subscribers.choose(reader, 'each', 'author')
-    await heal()
+    // A retried put delivers the concurrent value again.
+    const at = { type: subscriberBucket.type, bucket: 'blog', key: subscriberObjectKey(reader) }
+    await riak.put(at, (await store.get(at))!.siblings[0]!)
     expect((await subscribers.read(reader))?.state).toBe('each')
   },
 )

@@ -1,4 +1,4 @@
-/** A partition is modelled as two stores, and healing copies objects across as siblings. */
+/** Working copies in the store, on both sides of a partition. */
 
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
@@ -12,7 +12,6 @@ import {
 } from '../../../buckets/collaboration/copies.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
 import type { Clock } from '../../../src/common/ports.ts'
-import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
 import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
@@ -26,12 +25,13 @@ import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
 const body = 'The sky is blue.\n\nGrass is green.\n'
 
 interface Side {
-  readonly riak: RiakKv
+  readonly riak: MemoryRiakKv
   readonly blog: Blog
 }
 
@@ -70,34 +70,19 @@ async function openTab({ blog }: Side, account: string): Promise<SyncClient> {
   })
 }
 
-const listKeys = async ({ riak }: Side, type: string): Promise<readonly string[]> =>
-  type === 'posts'
-    ? [id]
-    : keysUnder({ riak, site: 'blog' }, type, type === 'sites' ? `together/${id}` : id)
+const listKeys = ({ riak }: Side) => keysUnder({ riak, site: 'blog' }, 'sites', `together/${id}`)
 
 /** Riak also lists the keys of deleted objects. */
 async function listStoredKeys(side: Side): Promise<readonly string[]> {
-  const keys = await listKeys(side, 'sites')
+  const keys = await listKeys(side)
   const found = await Promise.all(
     keys.map((key) => side.riak.get({ type: 'sites', bucket: 'blog', key }, {})),
   )
   return keys.filter((_, at) => found[at]?.siblings.some(({ isTombstone }) => !isTombstone))
 }
 
-async function replicate(...types: readonly string[]): Promise<void> {
-  for (const [from, to] of [
-    [left, right],
-    [right, left],
-  ] as const) {
-    for (const type of types) {
-      for (const key of await listKeys(from, type)) {
-        const at = { type, bucket: 'blog', key }
-        for (const { value, contentType } of (await from.riak.get(at, {}))?.siblings ?? [])
-          await to.riak.put(at, { value, contentType }, {})
-      }
-    }
-  }
-}
+const replicate = (...types: readonly string[]) =>
+  left.riak.exchangeWith(right.riak, ({ type }) => types.includes(type))
 
 const sync = () => ann.sync().then(() => ben.sync())
 

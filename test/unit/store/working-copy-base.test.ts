@@ -3,30 +3,28 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { limits } from '../../../src/common/limits.ts'
-import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
 const postKey = { type: 'posts', bucket: 'blog', key: id }
 const body = 'Take 1.5 mg daily.\n\nDrink water.\n'
 
-let riak: RiakKv
+let riak: MemoryRiakKv
 let blog: Blog
 let first: PostView
 const blogs: Blog[] = []
 
-async function openBlog(store: RiakKv): Promise<Blog> {
+async function openBlog(store: MemoryRiakKv): Promise<Blog> {
   const opened = await blogOn(store)
   blogs.push(opened)
   return opened
 }
 
-async function copyPost(from: RiakKv, to: RiakKv): Promise<void> {
-  for (const { value, contentType } of (await from.get(postKey, {}))!.siblings)
-    await to.put(postKey, { value, contentType }, {})
-}
+const copyPost = (from: MemoryRiakKv, to: MemoryRiakKv) =>
+  from.replicateTo(to, ({ type }) => type === 'posts')
 
 async function save({ posts }: Blog, text: string): Promise<PostView> {
   const options = { ifMatch: '*', mode: 'change', by: 'api' } as const

@@ -5,7 +5,7 @@ import { createWebhookDispatcher } from '../../../../src/deliveries/webhooks/dis
 import { createFakeReceiver, type FakeReceiver } from '../../../support/fake-receiver.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { ServerGroup } from '../../../support/server-group.ts'
-import { splitOff } from '../../../support/split-blog.ts'
+import { splitOff } from '../../../support/partitioned-blogs.ts'
 
 const url = 'https://receiver.example/hook?token=hidden'
 const hourMs = 3_600_000

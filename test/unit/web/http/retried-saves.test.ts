@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { apiToken, metaWeblogClient, micropubClient } from '../../../support/app-client.ts'
-import { partitionedBlogs, replicate } from '../../../support/partitioned-blogs.ts'
+import { partitionedBlogs } from '../../../support/partitioned-blogs.ts'
 import { createPost, savePost } from '../../../support/save-post.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import {
@@ -88,7 +88,7 @@ test.each([
     () => savePost(b, draft, change),
   )
   expect(post).toMatchObject({ body, conflicts: [] })
-  await replicate(b.store, a.store, ['sites'])
+  await b.store.replicateTo(a.store, ({ type }) => type === 'sites')
   expect((await a.workingCopies.open(draft.id, post, 'UTC')).copy.values.body).toBe(body)
 })
 

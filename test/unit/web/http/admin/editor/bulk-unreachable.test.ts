@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import type { Role } from '../../../../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../../../../support/open-blog.ts'
 import { sentForm } from '../../../../../support/sent-form.ts'
-import { splitOff } from '../../../../../support/split-blog.ts'
+import { splitOff } from '../../../../../support/partitioned-blogs.ts'
 import {
   createBlogServer,
   submitAndConfirm,

@@ -20,7 +20,7 @@ import {
   runTestRestore,
 } from '../../../../../support/round-trip.ts'
 import { confirmIfAsked } from '../../../../../support/sent-form.ts'
-import { splitOff } from '../../../../../support/split-blog.ts'
+import { splitOff } from '../../../../../support/partitioned-blogs.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 
 type Session = Record<string, string>

@@ -256,7 +256,7 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
           turns.forEach(([selection, change, at], index) => {
             const word = String.fromCodePoint(0x4e00 + words.length)
             words.push(word)
-            for (const step of [selection, change, { at, length: 0 }, { type: word }])
+            for (const step of [selection, change, { at, length: 0 } as const, { type: word }])
               [first, second][index]!.perform(step)
           })
           first.receive(second)

@@ -5,7 +5,7 @@ import { appToken, metaWeblogClient, micropubClient } from '../../../../../suppo
 import type { MemoryRiakKv } from '../../../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../../../../support/open-blog.ts'
 import { sentForm } from '../../../../../support/sent-form.ts'
-import { splitOff } from '../../../../../support/split-blog.ts'
+import { splitOff } from '../../../../../support/partitioned-blogs.ts'
 import {
   createBlogServer,
   openEditorSession,
