@@ -1,7 +1,7 @@
 /** A server process survives outages of all nodes. `simulator/full-outage.test.ts` checks its responses. */
 import { readdirSync, readlinkSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { openTrioBlog, publish } from '../support/trio-blog.ts'
+import { openClusterBlog, publish } from '../support/cluster-blog.ts'
 import { residentMb, stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 
@@ -19,7 +19,7 @@ describe('outage of all nodes', () => {
   const sandbox = stage('all-gone')
 
   test('the server process stays alive and accepts writes again', async () => {
-    const blog = await openTrioBlog(sandbox, { falseShare: 0 })
+    const blog = await openClusterBlog(sandbox)
     const { url, child } = blog.server
     await publish(url, blog.token, 'Before')
     await blog.killAllNodes()
@@ -33,14 +33,13 @@ describe('outage of all nodes', () => {
     await until('a write succeeds', 30_000, async () => (await blog.write('During', 'key')).ok)
     expect(child.exitCode).toBe(null)
     await blog.server.kill('SIGTERM')
-    await blog.trio.close()
   })
 
   // `integration/riak/repeated-outages.test.ts` checks the client alone for the same leaks.
   test.runIf(isFullRun)(
     `leaks no sockets or memory over ${rounds} outages, measured after the first ${warmUp}`,
     async () => {
-      const blog = await openTrioBlog(sandbox, { falseShare: 0, startMs: 0 })
+      const blog = await openClusterBlog(sandbox)
       const { url, child } = blog.server
       const pid = child.pid ?? 0
       const slug = await publish(url, blog.token, 'Seen in every round')
@@ -88,7 +87,6 @@ describe('outage of all nodes', () => {
       })
       expect(new Set(listed).size).toBe(listed.length)
       await blog.server.kill('SIGTERM')
-      await blog.trio.close()
     },
   )
 })

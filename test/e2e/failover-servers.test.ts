@@ -5,7 +5,7 @@ import { pageStaleMs } from '../../src/web/http/cache/page-cache.ts'
 import { limits } from '../../src/common/limits.ts'
 import { serve, serveUnready, stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
-import { openTrioBlog, publish, trioServerEnv, writePost } from '../support/trio-blog.ts'
+import { openClusterBlog, publish, clusterServerEnv, writePost } from '../support/cluster-blog.ts'
 
 const sandbox = stage('servers')
 
@@ -14,7 +14,7 @@ describe('a server that starts during an outage', () => {
   test.runIf(isFullRun)(
     'returns 503 pages while all nodes are down and then recovers',
     async () => {
-      const blog = await openTrioBlog(sandbox, { falseShare: 0 })
+      const blog = await openClusterBlog(sandbox)
       const slug = await publish(blog.server.url, blog.token, 'From before')
       await blog.server.kill('SIGTERM')
       sandbox.forget(blog.server)
@@ -37,16 +37,15 @@ describe('a server that starts during an outage', () => {
       expect(posted.status).toBe(201)
       expect(server.child.exitCode).toBe(null)
       await server.kill('SIGTERM')
-      await blog.trio.close()
     },
   )
 
   test('serves reads and writes while one node hangs', async () => {
-    const blog = await openTrioBlog(sandbox, { falseShare: 0 })
+    const blog = await openClusterBlog(sandbox)
     const slug = await publish(blog.server.url, blog.token, 'From before')
     await blog.server.kill('SIGTERM')
     sandbox.forget(blog.server)
-    blog.trio.nodes[0].freeze()
+    blog.cluster.freeze(0)
     const server = await serveUnready(sandbox, blog.env)
     const startedAt = performance.now()
     await until('the post is served', 30_000, async () => {
@@ -60,27 +59,25 @@ describe('a server that starts during an outage', () => {
       `with a hung node: first read and write ${Math.round(performance.now() - startedAt)} ms after startup`,
     )
     await server.kill('SIGTERM')
-    await blog.trio.close()
   })
 
   test('never returns 404 for an existing post after a node restarts without its data', async () => {
-    const blog = await openTrioBlog(sandbox, { falseShare: 0.5, returnMs: 20_000, seed: 9 })
+    const blog = await openClusterBlog(sandbox, { falseShare: 0.5, recoveryMs: 20_000 })
     const slugs: string[] = []
     for (let n = 0; n < 12; n++) {
       slugs.push(await publish(blog.server.url, blog.token, `Post number ${n}`))
     }
-    const [, , third] = blog.trio.nodes
-    await third.kill()
+    await blog.cluster.kill(2)
     await until('the first server detects the failure', 10_000, async () => {
       const ready = (await (await fetch(`${blog.server.url}/readyz`)).json()) as {
         isSettled: boolean
       }
       return !ready.isSettled
     })
-    await third.recover()
-    const second = await serveUnready(sandbox, trioServerEnv(blog.trio, sandbox, 'second'))
+    await blog.cluster.start(2, { isEmpty: true })
+    const second = await serveUnready(sandbox, clusterServerEnv(blog.cluster, sandbox, 'second'))
     const statuses = new Map<number, number>()
-    for (let round = 0; round < 20 && blog.trio.isTroubled; round++) {
+    for (let round = 0; round < 20 && blog.cluster.isDegraded; round++) {
       for (const slug of slugs) {
         const response = await fetch(`${second.url}/posts/${slug}`, {
           headers: { cookie: 'ringpost_x=1' },
@@ -92,7 +89,7 @@ describe('a server that starts during an outage', () => {
     }
     console.log(`pages of a server that started after the return: ${JSON.stringify([...statuses])}`)
     expect([...statuses.keys()].filter((status) => status !== 200 && status !== 503)).toEqual([])
-    expect(blog.trio.faultCounts.notFound).toBeGreaterThan(0)
+    expect(blog.cluster.falseNotFounds).toBeGreaterThan(0)
     expect(statuses.size).toBeGreaterThan(0)
     for (const slug of slugs) {
       await until(`${slug} is readable again`, 60_000, async () => {
@@ -103,15 +100,14 @@ describe('a server that starts during an outage', () => {
     }
     await second.kill('SIGTERM')
     await blog.server.kill('SIGTERM')
-    await blog.trio.close()
   })
 })
 
 describe('two servers on the same nodes', () => {
   test("accept each other's tokens, form tickets and cookies, and show each other's writes within seconds", async () => {
-    const blog = await openTrioBlog(sandbox, { falseShare: 0 })
-    const { server: first, trio } = blog
-    const second = sandbox.remember(await serve(trioServerEnv(trio, sandbox, 'second')))
+    const blog = await openClusterBlog(sandbox)
+    const { server: first, cluster } = blog
+    const second = sandbox.remember(await serve(clusterServerEnv(cluster, sandbox, 'second')))
     const slug = await publish(first.url, blog.token, 'By the first')
 
     // Use one token on both servers and measure the propagation delay.
@@ -158,6 +154,5 @@ describe('two servers on the same nodes', () => {
     expect(html).toContain('Across.')
     await first.kill('SIGTERM')
     await second.kill('SIGTERM')
-    await trio.close()
   })
 })

@@ -2,13 +2,13 @@
  * One of three nodes fails and recovers in several ways while `ringpost serve` is under load. No write may be rejected
  * while a node can store it, no acknowledged write may be lost, and a false "not found" must never become a 404.
  *
- * The nodes are mocks (`support/riak-trio.ts`). `npm run test:live` covers real clusters.
+ * The nodes are embedded. `npm run test:live` covers real clusters.
  */
 import { describe, expect, test } from 'vitest'
 import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
-import { openTrioBlog, publish } from '../support/trio-blog.ts'
+import { openClusterBlog, publish } from '../support/cluster-blog.ts'
 
 const sleep = (ms: number): Promise<void> => new Promise((isDone) => setTimeout(isDone, ms))
 
@@ -19,11 +19,13 @@ describe('failure of one of three nodes', () => {
   test.runIf(isFullRun)(
     'a stopped, killed, hung or slow node causes no 404s and no rejected or lost writes',
     async () => {
-      const { trio, server, token } = await openTrioBlog(sandbox, { seed: 4, returnMs: 3_000 })
+      const { cluster, server, token } = await openClusterBlog(sandbox, {
+        falseShare: 0.1,
+        recoveryMs: 3_000,
+      })
       const traffic = new Traffic({ url: server.url, token, readers: 4, writePauseMs: 60 })
       await traffic.prepare()
       traffic.start()
-      const [one, two, three] = trio.nodes
       const phases: string[] = []
       const runPhase = async (phase: string, ms: number): Promise<void> => {
         phases.push(phase)
@@ -35,25 +37,25 @@ describe('failure of one of three nodes', () => {
         )
       }
       await runPhase('healthy', 3_000)
-      await three.stop()
+      await cluster.stop(2)
       await runPhase('one stopped', 3_000)
-      await three.recover()
+      await cluster.start(2)
       await runPhase('back from a stop', 4_000)
-      await two.kill()
+      await cluster.kill(1)
       await runPhase('one killed', 3_000)
-      await two.recover()
+      await cluster.start(1)
       await runPhase('back from a kill', 3_500)
-      one.freeze()
+      cluster.freeze(0)
       await runPhase('one hung', 5_000)
-      await one.recover()
+      await cluster.thaw(0)
       await runPhase('back from a hang', 2_000)
-      two.slow(150)
+      cluster.delay(1, 150)
       await runPhase('one slow (150 ms each way)', 3_000)
-      two.slow(0)
+      cluster.delay(1, 0)
       await runPhase('healthy again', 1_500)
       await traffic.stop()
       console.log(traffic.report())
-      console.log(`misbehaved: ${JSON.stringify(trio.faultCounts)}`)
+      console.log(`false not-found responses: ${cluster.falseNotFounds}`)
 
       expect(traffic.broken).toEqual([])
       expect(server.child.exitCode).toBe(null)
@@ -61,7 +63,7 @@ describe('failure of one of three nodes', () => {
         expect(traffic.writesOf(phase).taken, phase).toBeGreaterThan(0)
         expect(traffic.writesOf(phase).refused, `${phase}: rejected writes`).toBe(0)
       }
-      expect(trio.faultCounts.notFound).toBeGreaterThan(0)
+      expect(cluster.falseNotFounds).toBeGreaterThan(0)
       const startedAt = performance.now()
       await until('every acknowledged write is readable and listed once', 120_000, async () => {
         const missing = await findMissingWrites(server.url, traffic.acknowledged)
@@ -74,13 +76,11 @@ describe('failure of one of three nodes', () => {
           `${Math.round(performance.now() - startedAt)} ms after the end`,
       )
       await server.kill('SIGTERM')
-      await trio.close()
     },
   )
 
   test('false not-found responses cause no empty pages or 404s when a node outside RIAK_NODES stops', async () => {
-    const { trio, server, token } = await openTrioBlog(sandbox, {
-      seed: 2,
+    const { cluster, server, token } = await openClusterBlog(sandbox, {
       falseShare: 1,
       known: 2,
     })
@@ -92,7 +92,6 @@ describe('failure of one of three nodes', () => {
       '/feed.atom',
       `/posts/${await publish(server.url, token, title)}`,
     ]
-    const [, , three] = trio.nodes
     const badResponses: string[] = []
     let responsesInOutage = 0
     let isDone = false
@@ -100,7 +99,7 @@ describe('failure of one of three nodes', () => {
       while (!isDone) {
         const response = await fetch(server.url + path, { headers: { cookie: 'ringpost_x=1' } })
         const text = await response.text()
-        if (trio.faultCounts.notFound > 0) responsesInOutage++
+        if (cluster.falseNotFounds > 0) responsesInOutage++
         if (response.status === 503) continue
         if (response.status !== 200 || !text.includes(path === '/archive' ? '1 post' : title))
           badResponses.push(`${path}: ${response.status}`)
@@ -109,7 +108,7 @@ describe('failure of one of three nodes', () => {
     const readers = paths.map(read)
     // Refresh the server's view of the ring just before it becomes outdated.
     expect((await fetch(`${server.url}/posts/nothing`)).status).toBe(404)
-    await three.stop()
+    await cluster.stop(2)
     await until('pages are read after false not-found responses', 20_000, () =>
       Promise.resolve(responsesInOutage > 100),
     )
@@ -117,6 +116,5 @@ describe('failure of one of three nodes', () => {
     await Promise.all(readers)
     expect(badResponses).toEqual([])
     await server.kill('SIGTERM')
-    await trio.close()
   })
 })

@@ -17,7 +17,6 @@ export interface FaultyNetwork extends Network {
   delay(ms: number): void
   /** Sends RST on all connections, like a killed process. */
   resetAll(): void
-  readonly connections: number
 }
 
 /** One direction of a connection. It delivers chunks in order, subject to the current faults. */
@@ -162,9 +161,6 @@ export function faultyNetwork(): FaultyNetwork {
     },
     resetAll: () => {
       for (const { socket } of lines) socket.resetAndDestroy()
-    },
-    get connections() {
-      return lines.size
     },
   }
 }

@@ -57,6 +57,7 @@ export interface LabOptions {
   /** The exact initial ring. Overrides `owners`. */
   readonly ring?: Ring
   readonly timers?: Partial<ClusterTimers>
+  readonly modules?: NodeOptions['modules']
   readonly deleteMode?: NodeOptions['deleteMode']
   /** The read cache size. With 0, every read reaches the disk and its injected faults. */
   readonly objectCacheBytes?: number
@@ -151,12 +152,14 @@ export class LabCluster {
     const directory = async (name: string) => this.members[this.names.indexOf(name)]?.peers.address
     const ring = this.#ring && { ring: this.#ringFor(self) }
     const onRemoved = () => void this.removed.push(self)
-    const { deleteMode, objectCacheBytes } = this.options
+    const { deleteMode, objectCacheBytes, modules } = this.options
     const node = await openRiakNode({
       ...shared,
       name: self,
       disk,
       cluster: { peers, timers, directory, onRemoved, ...ring },
+      ...(this.#ring && { ringSize: this.#ring.size }),
+      ...(modules && { modules }),
       ...(deleteMode === undefined ? {} : { deleteMode }),
       ...(objectCacheBytes === undefined ? {} : { objectCacheBytes }),
     })

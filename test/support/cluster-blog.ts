@@ -1,11 +1,12 @@
-/** A blog server on the mock three-node cluster, for store outage tests. */
+/** A blog server on three embedded nodes, for store outage tests. */
 
 import { join } from 'node:path'
-import { openRiakTrio, type RiakTrio, type TrioOptions } from './riak-trio.ts'
+import { onTestFinished } from 'vitest'
+import { ListeningCluster, type ListeningClusterOptions } from './listening-cluster.ts'
 import { createToken, serve, until, type RunningServer, type ProcessFixture } from './program.ts'
 
-export interface TrioBlog {
-  readonly trio: RiakTrio
+export interface ClusterBlog {
+  readonly cluster: ListeningCluster
   readonly server: RunningServer
   readonly env: Readonly<Record<string, string>>
   readonly token: string
@@ -18,39 +19,40 @@ export interface TrioBlog {
 const secret = 'a secret of thirty-two characters!!'
 
 /** The environment for running `ringpost serve` on these nodes with its own data folder. */
-export function trioServerEnv(
-  trio: RiakTrio,
+export function clusterServerEnv(
+  cluster: ListeningCluster,
   fixture: ProcessFixture,
   name: string,
 ): Record<string, string> {
   return {
-    RIAK_NODES: trio.addresses,
+    RIAK_NODES: cluster.addresses.join(','),
     RINGPOST_DATA: join(fixture.path(), name),
     SESSION_SECRET: secret,
   }
 }
 
 /** @param options.known - how many of the three nodes RIAK_NODES lists. Defaults to all. */
-export async function openTrioBlog(
+export async function openClusterBlog(
   fixture: ProcessFixture,
-  options: TrioOptions & { readonly known?: number } = {},
-): Promise<TrioBlog> {
-  const trio = await openRiakTrio(options)
-  const known = trio.nodes.slice(0, options.known).map(({ address }) => address)
-  const env = { ...trioServerEnv(trio, fixture, 'first'), RIAK_NODES: known.join(',') }
+  options: ListeningClusterOptions & { readonly known?: number } = {},
+): Promise<ClusterBlog> {
+  const cluster = await ListeningCluster.open(options)
+  onTestFinished(() => cluster.close())
+  const known = cluster.addresses.slice(0, options.known)
+  const env = { ...clusterServerEnv(cluster, fixture, 'first'), RIAK_NODES: known.join(',') }
   const server = fixture.remember(await serve(env))
   const token = await createToken(env)
   return {
-    trio,
+    cluster,
     server,
     env,
     token,
     write: (title, key) => writePost(server.url, token, title, key),
     killAllNodes: async () => {
-      await Promise.all(trio.nodes.map((node) => node.kill()))
+      await Promise.all(cluster.addresses.map((_, n) => cluster.kill(n)))
     },
     recoverAllNodes: async () => {
-      await Promise.all(trio.nodes.map((node) => node.recover()))
+      for (const n of cluster.addresses.keys()) await cluster.start(n)
     },
   }
 }
