@@ -113,6 +113,10 @@ test('the manifests, the changelog and the documented tarballs have the same ver
   expect([...new Set(versions)]).toEqual([versions[0]])
 })
 
+test('the partition example in CONTRIBUTING.md is a test that runs', () => {
+  expect(read('CONTRIBUTING.md')).toContain(read('test/unit/store/partition-example.test.ts'))
+})
+
 test('the runbook sets USE_NODETOOL before running riak admin cluster plan', () => {
   const [before] = read('cluster/README.md').split(/^ *riak admin cluster plan$/m)
   expect(before).toMatch(/^ *export USE_NODETOOL=true$/m)
