@@ -8,7 +8,7 @@ import {
 } from '../../../src/store/ring/data-centres.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { fakeClock } from '../../support/fake-clock.ts'
+import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs

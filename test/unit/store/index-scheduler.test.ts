@@ -61,7 +61,12 @@ interface Fixture {
 
 /** A blog with three posts at noon. By default, its listings were verified an hour earlier. */
 async function setUp(isVerified = true): Promise<Fixture> {
-  const clock = fakeClock(Date.parse('2026-11-23T11:00:00Z'))
+  const time = fakeClock(Date.parse('2026-11-23T11:00:00Z'))
+  // Timers run at the end of a step, because the scheduler skips a night that begins during its check.
+  const clock: FakeClock = {
+    ...time,
+    after: (ms, task) => time.after(ms, () => queueMicrotask(task)),
+  }
   const riak = memoryRiak(clock)
   const open: Fixture['open'] = async (options = {}) => {
     const log = recordingLog()
