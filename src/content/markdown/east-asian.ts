@@ -1,7 +1,6 @@
 /**
  * CJK, Thai and related scripts often have no spaces between words. CommonMark's flanking rules would show the
- * asterisks in `**注意：**对于`, so here `*` and `~~` next to such a character may open or close a span. CJK punctuation
- * also ends an autolink.
+ * asterisks in `**注意：**对于`, so here `*` and `~~` next to such a character may open or close a span.
  */
 
 import { Tokenizer, type MarkedExtension } from 'marked'
@@ -11,9 +10,10 @@ import { ifUsed } from './extensions.ts'
 const letter =
   /[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af\uf900-\ufaff]/
 const letters = new RegExp(letter, 'g')
-const punctuation = /[\u3000-\u3002\u3008-\u3011\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f]/
+export const easternPunctuation: RegExp =
+  /[\u3000-\u3002\u3008-\u3011\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f]/
 
-const eastern = `(?:${letter.source}|${punctuation.source})`
+const eastern = `(?:${letter.source}|${easternPunctuation.source})`
 const easternAtMark = new RegExp(`${eastern}[*~]|[*~]${eastern}`)
 const delimiters = '(?:\\*{1,9}|~~)'
 const other = '[^\\s*~]'
@@ -29,7 +29,7 @@ const neighbour = new RegExp(
 )
 
 /** `API**「甲」**` */
-const beforePunctuation = new RegExp(`^\\*{1,9}${punctuation.source}`)
+const beforePunctuation = new RegExp(`^\\*{1,9}${easternPunctuation.source}`)
 
 /** Masks a letter while delimiters are matched. */
 const hyphen = '\u2010'
@@ -48,22 +48,6 @@ const emphasis: MarkedExtension = {
   },
 }
 
-/** `(見る:https://a.example/b)を`: the parenthesis was opened before the URL. */
-const inBrackets = new RegExp(`^[^()]*(?:\\([^()]*\\)[^()]*)*(?=\\)${letter.source})`)
-
-const autolinks: MarkedExtension = {
-  tokenizer: {
-    url(source) {
-      const found = Tokenizer.prototype.url.call(this, source)
-      if (found === undefined) return undefined
-      const [href = ''] = found.raw.split(punctuation, 1)
-      const [inner = href] = inBrackets.exec(href) ?? []
-      if (inner === found.raw) return found
-      return Tokenizer.prototype.url.call(this, source.slice(0, inner.length))
-    },
-  },
-}
-
 export function eastAsian(text: string): readonly MarkedExtension[] {
-  return [...ifUsed(text, easternAtMark, emphasis), ...ifUsed(text, punctuation, autolinks)]
+  return ifUsed(text, easternAtMark, emphasis)
 }

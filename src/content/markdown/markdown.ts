@@ -15,6 +15,7 @@ import { defaultMemory } from '../../common/memory-budget.ts'
 import type { Rendering, RenderWarning } from '../syntax/render-result.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../common/text.ts'
 import { applyAttributeIds, getExplicitId } from './attribute-lists.ts'
+import { autolinks } from './autolinks.ts'
 import { renderPostCode } from './code-blocks.ts'
 import { eastAsian } from './east-asian.ts'
 import { createFootnotes } from './markdown-extra.ts'
@@ -154,7 +155,7 @@ export function resizeCommentCache(bytesMax: number): void {
 function renderComment(source: string): string {
   if (isHeavy(source)) return plainComment(source)
   try {
-    const marked = new Marked(...commentRules(), ...eastAsian(source))
+    const marked = new Marked(...commentRules(), ...eastAsian(source), ...autolinks(source))
     return sanitize(marked.parse(escapeFormulas(source, 'comment'), { async: false }), 'comment')
   } catch {
     return plainComment(source)

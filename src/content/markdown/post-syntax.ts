@@ -3,6 +3,7 @@
 import { Tokenizer, type MarkedExtension } from 'marked'
 
 import { attributeLists } from './attribute-lists.ts'
+import { autolinks } from './autolinks.ts'
 import { eastAsian } from './east-asian.ts'
 import { embedLines } from './embeds.ts'
 import { ifUsed, lineStart } from './extensions.ts'
@@ -109,6 +110,7 @@ export function postSyntax(markdown: string, footnotes: Footnotes): readonly Mar
     ...ifUsed(markdown, /<\/?[A-Z]|import\s/, componentTags),
     ...ifUsed(markdown, /<\?/, phpCode),
     ...eastAsian(markdown),
+    ...autolinks(markdown),
     embedLines,
     ...ifUsed(markdown, /\{/, attributeLists),
     ...ifUsed(markdown, /[\s>]:[ \t]/, definitionLists),

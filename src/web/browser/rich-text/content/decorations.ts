@@ -4,10 +4,9 @@ import type { Node } from 'prosemirror-model'
 import { Plugin } from 'prosemirror-state'
 import { Decoration, DecorationSet } from 'prosemirror-view'
 
+import { findAutolinks } from '../../../../content/markdown/autolinks.ts'
 import { marks, nodes } from '../schema.ts'
 import { isDisplayFormula, isMediaParagraph, readEmbed } from './media.ts'
-
-const bareUrl = /\b(?:https?:\/\/|www\.)[^\s<>“”—]*[\p{L}\p{N}/=#]/gu
 
 function decorateBlock(block: Node, position: number): Decoration[] {
   const end = position + block.nodeSize
@@ -24,10 +23,9 @@ function decorateBlock(block: Node, position: number): Decoration[] {
   const urls: Decoration[] = []
   block.forEach((child, offset) => {
     if (marks.code.isInSet(child.marks) || marks.link.isInSet(child.marks)) return
-    for (const { 0: url, index } of child.text?.matchAll(bareUrl) ?? []) {
-      const from = position + 1 + offset + index
-      urls.push(Decoration.inline(from, from + url.length, { class: 'bare-url' }))
-    }
+    const start = position + 1 + offset
+    for (const [from, to] of findAutolinks(child.text ?? ''))
+      urls.push(Decoration.inline(start + from, start + to, { class: 'bare-url' }))
   })
   return urls
 }

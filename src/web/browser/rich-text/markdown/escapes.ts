@@ -1,5 +1,7 @@
 /** Decides which characters of a text block to escape. The result is parsed back, so these rules need not be complete. */
 
+import { findUrlEnd } from '../../../../content/markdown/autolinks.ts'
+
 /** How cautiously Markdown is written. Each style also does what the earlier ones do. */
 export const styles = {
   /** Keeps the author's spelling, and escapes only likely syntax. */
@@ -49,8 +51,13 @@ export type TextBlockName = keyof typeof patterns
 
 /** @param text - has U+FFFC for each inline leaf. @returns the indexes that need a backslash. */
 export function findEscapes(text: string, block: TextBlockName, style: Style): ReadonlySet<number> {
-  const matches = [...text.matchAll(patterns[block][style === styles.plain ? 0 : 1])]
-  return new Set(matches.filter(({ groups }) => !groups?.['url']).map(({ index }) => index))
+  const pattern = patterns[block][style === styles.plain ? 0 : 1]
+  const indexes = new Set<number>()
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    if (match.groups?.['url']) pattern.lastIndex = match.index + findUrlEnd(match[0])
+    else indexes.add(match.index)
+  }
+  return indexes
 }
 
 export const toReference = (character: string): string => `&#${character.charCodeAt(0)};`
