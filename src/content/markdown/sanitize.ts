@@ -12,6 +12,7 @@ import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { describeElement } from '../syntax/render-result.ts'
 import { parseUrl } from '../../common/text.ts'
+import { resolveFallbacks } from './embed-fallbacks.ts'
 import { findEmbedCard } from './embeds.ts'
 import { blocks, embeds, inline, knownTags, replacementTags } from './html-elements.ts'
 
@@ -144,10 +145,11 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
     const player = flavour === 'post' ? playerAttributes(tagName, attribs) : undefined
     if (player !== undefined) return { tagName, attribs: { ...player, ...playerOptions(attribs) } }
     if (href === '') return { tagName: 'span', attribs: {} }
-    const text = findEmbedCard(href)?.name ?? href
+    const card = findEmbedCard(href)
+    const title = (attribs['title'] ?? attribs['aria-label'] ?? '').trim()
+    const text = card?.name ?? (title || href)
     // Providers' embed snippets use either the video's title or a generic player name.
-    const { title = 'player' } = attribs
-    const titled = /player$/i.test(title) ? {} : { title }
+    const titled = card === undefined || /^$|player$/i.test(title) ? {} : { title }
     return {
       tagName: 'a',
       attribs: { href, class: 'embed', ...titled, ...embedAttributes(href) },
@@ -225,25 +227,6 @@ function escapeProseTags(html: string): string {
   })
 }
 
-const embedElement =
-  /<(iframe|video|audio)(\s[^<>]*)?(?<!\/)>((?:(?!<\/?\1\b)[^]){1,4000})<\/\1\s*>/gi
-const sourceAttribute = /<source\b[^<>]*?(\ssrc=(?:"[^"<>]*"|'[^'<>]*'))/i
-
-/** Removes the fallback content of iframes and media elements, and hoists `src` from a nested `<source>`. */
-function withoutFallbacks(html: string): string {
-  return html.replace(
-    embedElement,
-    (match, name: string, attributes: string | undefined, content: string) => {
-      const source = /\ssrc=/i.test(attributes ?? '') ? '' : sourceAttribute.exec(content)?.[1]
-      // Tracks are removed later, with a warning.
-      const tracks = content.match(/<track\s[^<>=]*=[^<>]*>/gi)?.join('') ?? ''
-      return source === undefined
-        ? match
-        : `<${name}${attributes ?? ''}${source}>${tracks}</${name}>`
-    },
-  )
-}
-
 /** Elements that only format, wrap or describe other content, so readers lose nothing when their tags are removed. */
 const wrapperTag =
   /^(?:html|head|body|title|meta|link|base|font|nobr|acronym|blink|marquee|hgroup|label|data|picture|source|param|rb|menu|noscript|\w+:\w+)$/
@@ -294,7 +277,7 @@ function watchRemovals(onRemove: RemovalListener): sanitizeHtml.IOptions {
  */
 export function sanitize(html: string, flavour: Flavour, onRemove?: RemovalListener): string {
   const isPost = flavour === 'post'
-  return sanitizeHtml(escapeProseTags(withoutFallbacks(html)), {
+  return sanitizeHtml(escapeProseTags(resolveFallbacks(html)), {
     ...(onRemove && watchRemovals(onRemove)),
     allowedTags: isPost
       ? [...inline, ...blocks, 'audio', 'video']

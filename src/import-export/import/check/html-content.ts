@@ -3,6 +3,7 @@
 import { describeElement } from '../../../content/syntax/render-result.ts'
 import {
   blockNames,
+  flattenElements,
   isElement,
   isText,
   invisibleElements,
@@ -79,7 +80,11 @@ function readAttributes({ name, attribs, children }: HtmlElement, content: Conte
   const source = attribs['src'] ?? attribs['data'] ?? alternative?.attribs['src']
   const isDecoration = /^[01]$/.test(width) || decoratingScript.test(source ?? '')
   if (isDecoration) return
-  if (source !== undefined) content.media.push(source)
+  // The page may show a frame's fallback link instead of its URL.
+  const hasFallbackLink =
+    /^(?:iframe|object)$/.test(name) &&
+    flattenElements(children).some((child) => child.name === 'a')
+  if (source !== undefined && !hasFallbackLink) content.media.push(source)
   // An external poster is reported as a removed element.
   if (/^\/(?!\/)/.test(poster)) content.media.push(poster)
   const link = href ?? url

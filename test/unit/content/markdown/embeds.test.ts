@@ -137,7 +137,29 @@ describe('embeds in a post', () => {
   })
 })
 
-test('an iframe’s fallback content is removed', () => {
+describe('an embed without a card', () => {
+  const url = 'https://radio.example/player/9'
+  const link = '<a href="https://radio.example/hum">Hum</a>'
+  const page = 'Hum → https://radio.example/hum'
+
+  test.each([
+    [`<iframe src="${url}" title="Radio">${link}</iframe>`, [page]],
+    [`<object data="${url}"><p>Hear ${link}.</p></object>`, [page]],
+    [`<iframe src="${url}" title="Radio">Hum</iframe>`, [`Hum → ${url}`]],
+    [`<iframe src="${url}" title="&lt;b&gt; player"></iframe>`, [`&lt;b&gt; player → ${url}`]],
+    [`<iframe src="${url}" title="Hum">Your browser is too old.</iframe>`, [`Hum → ${url}`]],
+    [`<iframe src="${url}"><a href="javascript:play()">Hum</a></iframe>`, [`Hum → ${url}`]],
+    [
+      `<iframe src="${url}" title="Hum">By <a href="https://radio.example/">Radio</a></iframe>`,
+      [`Hum → ${url}`, 'Radio → https://radio.example/'],
+    ],
+  ])('%s links to its content by name', (source, expected) => {
+    const links = renderPostMarkdown(source).matchAll(/href="([^"]*)"[^>]*>(.*?)<\/a>/g)
+    expect(Array.from(links, ([, href, text]) => `${text} → ${href}`)).toEqual(expected)
+  })
+})
+
+test('a card replaces an iframe’s fallback content', () => {
   const pen = 'See <a href="https://codepen.io/a/pen/abcDEF">Boats</a> on <b>CodePen</b>.'
   const frame = '<iframe src="https://codepen.io/a/embed/abcDEF">'
   expect(renderPostMarkdown(`${frame}${pen}</iframe>\n\nAfter`)).toBe(
