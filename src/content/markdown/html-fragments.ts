@@ -5,6 +5,7 @@
 
 import { parseUrl, unescapeHtml } from '../../common/text.ts'
 import { withPlainTextMath } from './math/readable-math.ts'
+import { selectLeadText } from '../syntax/lead-text.ts'
 import { withPlainTextScripts } from '../syntax/superscripts.ts'
 
 const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
@@ -129,12 +130,14 @@ export function omitFromPreview(html: string): string {
   return kept + html.slice(from)
 }
 
-/** The text of the first paragraphs, without headings and code; where there is no paragraph, all text. */
+export const descriptionCharsMax = 200
+
+/** The start of a post's prose, long enough for its description. */
 export function leadText(html: string): string {
-  const start = omitFromPreview(html).slice(0, 40_000)
-  const paragraphs = start.replace(footnotePattern, '').match(/<p>(?!\s*<\/p>)[\s\S]*?<\/p>/g) ?? []
-  const text = plainText(paragraphs.slice(0, 4).join(' '))
-  return text === '' ? plainText(start) : text
+  const start = omitFromPreview(html)
+    .slice(0, 40_000)
+    .replace(/<[^<>]*$/, '')
+  return selectLeadText(start.replace(footnotePattern, ''), descriptionCharsMax, plainText)
 }
 
 /** The first words, at most `charsMax` characters. */
@@ -142,5 +145,5 @@ export function excerpt(text: string, charsMax: number): string {
   if (text.length <= charsMax) return text
   const truncated = text.slice(0, charsMax)
   const space = truncated.lastIndexOf(' ')
-  return `${(space > charsMax / 2 ? truncated.slice(0, space) : truncated).replace(/[\s.,;:!?-]+$/, '')}…`
+  return `${(space > charsMax / 2 ? truncated.slice(0, space) : truncated).replace(/[\s.,;:!?·-]+$/, '')}…`
 }

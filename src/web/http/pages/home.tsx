@@ -19,6 +19,7 @@ import {
   rebase,
   splitBlocks,
 } from '../../../content/markdown/html-fragments.ts'
+import { blockSeparator } from '../../../content/syntax/lead-text.ts'
 import type { RenderedPost } from '../rendering/rendered-posts.ts'
 import { useLocale, useMessages } from '../i18n/locale.ts'
 import { fill, fillWith } from '../i18n/messages.ts'
@@ -94,7 +95,10 @@ function truncateToBudget(
 function isExcerptComplete({ html, description }: RenderedPost): boolean {
   if (html.length > firstBlockCharsMax) return false
   const rest = html.replace(imageElementPattern, '')
-  return !/<(?:a|img|pre|audio|video)\b/.test(rest) && plainText(rest) === description
+  const [text, shown] = [plainText(rest), description].map((each) =>
+    each.replaceAll(blockSeparator, ' '),
+  )
+  return !/<(?:a|img|pre|audio|video)\b/.test(rest) && text === shown
 }
 
 type Teaser = Pick<EntryProps, 'lead' | 'html' | 'isCut'> & Pick<ReadPost, 'post'>

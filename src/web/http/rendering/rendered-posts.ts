@@ -17,6 +17,7 @@ import type { Media, PostView } from '../../../store/blog/blog.ts'
 import { escapeHtml } from '../../../common/text.ts'
 import {
   resolveRelativeUrls,
+  descriptionCharsMax,
   excerpt,
   leadText,
   plainText,
@@ -114,7 +115,7 @@ export function createRenderedPosts(
     const summary = post.summary.trim() !== '' ? post.summary : leadText(html)
     const rendered = {
       html,
-      description: excerpt(summary.replace(/\s+/g, ' ').trim(), 200),
+      description: excerpt(summary.replace(/\s+/g, ' ').trim(), descriptionCharsMax),
       ...buildOverview(html, post.summary),
       ...(output !== undefined && output.warnings.length > 0 && { warnings: output.warnings }),
       ...((output === undefined || !isComplete) && { isProvisional: true as const }),
@@ -197,7 +198,10 @@ function buildOverview(html: string, summary: string): PostOverview {
   const words = text.split(' ').length + unspacedLetters / charsPerWord
   const line = summary.replace(/\s+/g, ' ').trim()
   // Other platforms fill the summary with the start of the body.
-  const isRepeated = lettersOnly(text.slice(0, 1_000)).includes(lettersOnly(line).slice(0, 30))
+  const start = lettersOnly(line).slice(0, 30)
+  const isRepeated =
+    lettersOnly(text.slice(0, 1_000)).includes(start) ||
+    lettersOnly(leadText(html)).startsWith(start)
   return {
     standfirst: isRepeated || line.length > standfirstCharsMax ? '' : line,
     minutes: Math.round(words / wordsPerMinute),

@@ -74,6 +74,21 @@ describe('headings and excerpts', () => {
 
 test.each([
   ['Meet on ~~Monday~~ Friday.', 'Meet on Friday.'],
+  ['## Kit\n\n### Hives\n\n- Smoker\n- Veil\n  - Spare', 'Smoker · Veil · Spare'],
+  ['Bring:\n\n- a smoker\n- a veil\n\nThen wait.', 'Bring: a smoker · a veil · Then wait.'],
+  ['Bees.\n\n- Smoker\n\n- Veil\n\nHoney.', 'Bees. Honey.'],
+  ['- Smoker\n\nShop: https://bees.example/shop', 'Smoker'],
+  [`${'- [A section](#a)\n'.repeat(40)}\nBees.`, 'Bees.'],
+  ['**Spring**\n\nBees fly.\n\n**Really.**', 'Bees fly. Really.'],
+  ['Dear all\n\nBees fly.', 'Dear all · Bees fly.'],
+  ['![](/a.png)\n\n*Taken by [Mo](/mo)*\n\nBees.\n\n*So many.*', 'Bees. So many.'],
+  ['![](/a.png)\n*The hive*\n\nBees.', 'Bees.'],
+  ['![](/a.png)\n\nPhoto by Mo on Flickr\n\nBees.', 'Bees.'],
+  ['![](/a.png)\n\n*Apis* is a *genus*.', 'Apis is a genus.'],
+  ['<figure><img src="/a.png"><figcaption><p>Mo</p></figcaption></figure>\n\nBees.', 'Bees.'],
+  ['https://vimeo.com/1\n\n> [!NOTE]\n> Bees sting.', 'Bees sting.'],
+  ['![](/a.png "The hive")', 'The hive'],
+  ['## One\n\n## Two', 'One · Two'],
   ['<strike>A <s>b</s> c</strike> D', 'D'],
   [`${'~~Wrong.~~\n\n'.repeat(4)}## Update\n\nRight.`, 'Right.'],
   [
