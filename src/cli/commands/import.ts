@@ -33,12 +33,8 @@ import { openCommandStore, type StoreRequest } from '../../assembly/store/open-s
 import { formatImportCounts, showProgress, type Progress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { ImportUpdate } from '../../assembly/server/imports.ts'
-import {
-  CountedNotes,
-  formatNote,
-  listNotes,
-  summariseNotes,
-} from '../../import-export/import/import-report.ts'
+import { CountedNotes, formatNote, formatNotes } from '../../import-export/import/import-report.ts'
+import { differenceKinds } from '../../import-export/import/run/difference-notes.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 import { limits } from '../../common/limits.ts'
 
@@ -71,7 +67,7 @@ export async function runImport(
   }
   const { format, dryRun: isDryRun = false } = flags
   const request = { ...command, sync: flags.storageSync === 'on' }
-  const run = { name: basename(resolve(path)), isDryRun }
+  const run = { name: basename(resolve(path)), isDryRun, isVerbose: flags.verbose === true }
   if (format === 'json' || (await isRingpostExport(path)))
     return importRingpostExport(request, path, run)
   const downloads = isDryRun ? 'list-only' : request.machine.downloads
@@ -90,10 +86,11 @@ async function importSource(
   opened: OpenedImport,
   request: StoreRequest,
   run: ImportRun,
-  { skipCheck = false, verbose: isVerbose = false, onCollision }: ImportFlags,
+  { skipCheck = false, onCollision }: ImportFlags,
 ): Promise<void> {
   const { terminal, machine } = request
   const { clock } = machine
+  const { isVerbose } = run
   const store = await openCommandStore(request)
   const { listener, end } = showImportProgress(opened, terminal, clock, isVerbose)
   // The admin page cannot pass `--verbose`, so it always gets every note.
@@ -123,7 +120,6 @@ async function importSource(
       isUpload,
       onCollision,
       ...run,
-      isVerbose,
       ...(!skipCheck && { check }),
     })
   } catch (error) {
@@ -160,6 +156,7 @@ function toImportUpdate(
     closed: count([closedPosts]),
     incomplete: report.incomplete,
     missingFiles: count(Object.values(missingFiles)),
+    ...(count(differenceKinds) > 0 && { hasDifferences: true }),
   }
   return {
     results: [{ created, updated, unchanged, failed, ...notes, brings: itemType, isStopped }],
@@ -228,15 +225,7 @@ function printReport(
 ): void {
   const { datesFromPath, datesFromFile, files } = report
   const { commentsCreated, commentsUnchanged, commentsRefused } = report
-  const { lines, isComplete } = summariseNotes(report)
-  for (const line of lines) terminal.printStderr(line)
-  if (!isComplete && !isVerbose) {
-    const details =
-      allNotes === undefined
-        ? ['to list every note, repeat the command with --dry-run --verbose']
-        : ['', 'details:', ...listNotes({ noted: allNotes.kinds() }), '']
-    for (const line of details) terminal.printStderr(line)
-  }
+  for (const line of formatNotes(report, isVerbose, allNotes?.kinds())) terminal.printStderr(line)
   if (datesFromPath + datesFromFile > 0) {
     terminal.printStderr(
       `dates guessed: ${datesFromPath} from the path, ${datesFromFile} from the file’s modification time or first commit`,

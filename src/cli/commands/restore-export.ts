@@ -9,8 +9,10 @@ import {
   restoreExport,
   RestoreStoppedError,
   type RestoreCounts,
+  type RestoreListener,
   type RestoreReport,
 } from '../../import-export/import/restore/restore-run.ts'
+import { formatNote, formatNotes } from '../../import-export/import/import-report.ts'
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { exportOmissions } from './export-omissions.ts'
@@ -24,6 +26,7 @@ export interface ImportRun {
   /** The name shown in the list of imports. */
   readonly name: string
   readonly isDryRun: boolean
+  readonly isVerbose: boolean
 }
 
 export function createStoreFailure(cause: Error, left: string = ''): CommandError {
@@ -51,13 +54,23 @@ export async function importRingpostExport(
 
     const { report, stopped, where } = await restoreArchive(archive, request, run)
     terminal.printStderr(exportOmissions)
+    const { noted } = report
+    for (const line of formatNotes({ noted, incomplete: 0 }, run.isVerbose, terminal.send && noted))
+      terminal.printStderr(line)
     printReport(report, terminal)
     const isDamaged = reportDamage(path, report, terminal)
     if (run.isDryRun) terminal.printStderr('nothing was written: this was a dry run')
     else if (terminal.send === undefined) terminal.printStderr(`in ${where}:`)
     terminal.print(formatImportCounts(report.of.posts))
     terminal.send?.({
-      results: [{ ...report.of.posts, brings: 'blog', isStopped: stopped !== undefined }],
+      results: [
+        {
+          ...report.of.posts,
+          ...(noted.length > 0 && { hasDifferences: true }),
+          brings: 'blog',
+          isStopped: stopped !== undefined,
+        },
+      ],
     } satisfies ImportUpdate)
     if (stopped !== undefined) throw createStoreFailure(stopped)
     if (isDamaged) throw new CommandError('', 1)
@@ -92,7 +105,14 @@ async function restoreArchive(archive: ExportArchive, request: StoreRequest, run
     if (failureCount === limits.corruptItemsListedMax)
       progress.printLine('failed: further failures are counted but not listed')
   }
-  const listener = { found: progress.begin, done: progress.reached, failed }
+  const listener: RestoreListener = {
+    found: progress.begin,
+    done: progress.reached,
+    failed,
+    noted(origin, note) {
+      if (run.isVerbose) progress.printLine(formatNote(origin, note))
+    },
+  }
   try {
     return { where, report: await restoreExport(archive, { blog, clock, listener, ...run }) }
   } catch (error) {

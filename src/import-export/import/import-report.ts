@@ -1,6 +1,7 @@
 /** Formats the notes of an import: losses first, identical findings once, and no longer than a screen. */
 
 import type { ImportReport } from './run/import-run.ts'
+import { differenceKinds } from './run/difference-notes.ts'
 import { skipReasons } from './sites/site.ts'
 import { lostUrls, missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
@@ -13,8 +14,8 @@ const summaryLinesMax = 23
 const kindsMax = 30
 const examplesMax = 3
 
-const losses: readonly string[] = [findings, missingFiles, lostUrls].flatMap((kinds) =>
-  Object.values(kinds),
+const losses: readonly string[] = [findings, missingFiles, lostUrls, differenceKinds].flatMap(
+  (kinds) => Object.values<string>(kinds),
 )
 /** Themes and repository files, which a site has by the dozen. */
 const countedOnly = new Set(
@@ -90,6 +91,19 @@ export function listNotes({ noted }: Pick<ImportReport, 'noted'>): readonly stri
       ? [`… and ${more} more: to list them, run ringpost import --dry-run --verbose`]
       : []),
   ]
+}
+
+/** The summary, followed by the remaining notes or the way to list them. @param all - for a report in the admin. */
+export function formatNotes(
+  report: Pick<ImportReport, 'noted' | 'incomplete'>,
+  isVerbose: boolean,
+  all: readonly CountedKind[] | undefined,
+): readonly string[] {
+  const { lines, isComplete } = summariseNotes(report)
+  if (isComplete || isVerbose) return lines
+  return all === undefined
+    ? [...lines, 'to list every note, repeat the command with --dry-run --verbose']
+    : [...lines, '', 'details:', ...listNotes({ noted: all }), '']
 }
 
 export const formatNote = (origin: string, { kind, text }: Note): string =>

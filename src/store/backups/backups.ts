@@ -51,6 +51,7 @@ import type {
   ExportRecord,
   RecordImportSteps,
 } from '../blog/backup-operations.ts'
+import type { Difference } from '../blog/differences.ts'
 import type { PostView } from '../blog/post-view.ts'
 import { commentSteps, withImported } from '../comments/import-comments.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
@@ -70,6 +71,14 @@ import { mergeSettings, type StoredSite } from '../site/sites.ts'
 import { parseCounterRecord, parseQuarantineRecord, withKnownAddresses } from './export-records.ts'
 import { ExportScan } from './export-scan.ts'
 import { isByErasedPerson, isErasedAccount, mergeImportedSubscriber } from './erased-people.ts'
+import {
+  diffComment,
+  diffFile,
+  diffPost,
+  diffSettings,
+  diffSubscriber,
+  diffWorkingCopy,
+} from './find-differences.ts'
 import { undoImportSteps } from './undo-steps.ts'
 
 export interface BackupOptions extends StoreCore {
@@ -110,6 +119,10 @@ export function openBackups(options: BackupOptions): Backups {
       (await selectRestorer(record)).restore(options, record, recordSteps),
 
     compare: async (record) => (await selectRestorer(record)).compare(options, record),
+
+    diffRecord: async (record) => (await selectRestorer(record)).diff?.(options, record) ?? [],
+
+    diffFile: (hash) => diffFile(options, undefined, hash),
 
     undoRestore: (steps, isDryRun) => undoImportSteps(options, steps, isDryRun),
 
@@ -154,24 +167,46 @@ interface Restorer {
     recordSteps?: RecordImportSteps,
   ) => Promise<RestoreOutcome>
   readonly compare: (options: BackupOptions, record: ExportRecord) => Promise<RestoreOutcome>
+  readonly diff?: (options: BackupOptions, record: ExportRecord) => Promise<readonly Difference[]>
+}
+
+function diffParsed<T>(
+  bucket: Bucket<T>,
+  diff: (options: BackupOptions, value: T, key: string) => Promise<readonly Difference[]>,
+): NonNullable<Restorer['diff']> {
+  return (options, record) => diff(options, parse(bucket, record), record.key)
 }
 
 const restorers: Readonly<Record<CustomExportName, Restorer>> = {
   post: {
     restore: restorePost,
+    diff: diffParsed(postBucket, diffPost),
     compare: compareByMerge(postBucket, undefined, (stored, value) => {
       const earlier = headsBeforeUndone(stored, value)
       return earlier && toOutcome(earlier.length === 0, true)
     }),
   },
   revision: { restore: restoreRevision, compare: compareByMerge(revisionBucket) },
-  comment: { restore: restoreComment, compare: compareByMerge(commentBucket, mergeComment) },
+  comment: {
+    restore: restoreComment,
+    diff: diffParsed(commentBucket, diffComment),
+    compare: compareByMerge(commentBucket, mergeComment),
+  },
   autosave: { restore: restoreDraft, compare: compareByMerge(draftBucket) },
-  settings: { restore: restoreSettings, compare: compareByMerge(siteBucket, mergeSettings) },
-  'working-copy': { restore: restoreWorkingCopy, compare: compareByMerge(copies) },
+  settings: {
+    restore: restoreSettings,
+    diff: diffParsed(siteBucket, diffSettings),
+    compare: compareByMerge(siteBucket, mergeSettings),
+  },
+  'working-copy': {
+    restore: restoreWorkingCopy,
+    diff: diffParsed(copies, diffWorkingCopy),
+    compare: compareByMerge(copies),
+  },
   snapshot: { restore: restoreSnapshot, compare: compareByMerge(snapshots) },
   subscriber: {
     restore: restoreSubscriber,
+    diff: diffParsed(subscribers, diffSubscriber),
     compare: compareByMerge(subscribers, mergeImportedSubscriber),
   },
   'spam-counter': {
@@ -185,6 +220,7 @@ const restorers: Readonly<Record<CustomExportName, Restorer>> = {
       Promise.reject(
         invalidRecord(record, 'a media record must be restored with its file content'),
       ),
+    diff: diffParsed(mediaBucket, diffFile),
     compare: compareByMerge(mediaBucket),
   },
 }
@@ -198,6 +234,11 @@ async function selectRestorer(record: ExportRecord): Promise<Restorer> {
   return {
     restore: (options) => restoreByMerge(options, bucket, record, parse(bucket, record)),
     compare: compareByMerge(bucket),
+    diff: diffParsed(bucket, async ({ objects }, value, key) => {
+      const stored = (await objects.read(bucket, key, 'edit'))?.value ?? value
+      const isKept = !isSame(bucket, value, bucket.merge(stored, value))
+      return isKept ? [{ kind: 'changed setting', name: kind?.name ?? key }] : []
+    }),
   }
 }
 

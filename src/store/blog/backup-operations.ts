@@ -4,6 +4,7 @@ import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ImportStep, PostStep } from '../../../buckets/imports/bucket.ts'
 import type { ExportedType } from '../../../buckets/registry/record-kind.ts'
+import type { Difference } from './differences.ts'
 import type { PostView } from './post-view.ts'
 
 export type { ImportStep, PostStep }
@@ -84,6 +85,10 @@ export interface Backups {
   restore(record: ExportRecord, recordSteps?: RecordImportSteps): Promise<RestoreOutcome>
   /** A dry run of `restore` or `restoreMedia`. */
   compare(record: ExportRecord): Promise<RestoreOutcome>
+  /** @internal How the blog differs from a record once it is restored. Writes nothing. */
+  diffRecord(record: ExportRecord): Promise<readonly Difference[]>
+  /** @internal As `diffRecord`, for a file from another platform. */
+  diffFile(hash: string): Promise<readonly Difference[]>
   /** Undoes all import steps except those for posts, skipping objects that have changed since. */
   undoRestore(steps: readonly ImportStep[], isDryRun: boolean): Promise<ImportUndoCounts>
   /** Returns a post's fields at the given heads, or undefined if a head is missing. */

@@ -9,6 +9,7 @@ import type {
 import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { ModeratorNotificationState } from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
+import type { Difference } from './differences.ts'
 import type { PostView } from './post-view.ts'
 import type { ReadTuning, DisplayedVersion, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
@@ -128,6 +129,8 @@ export interface Comments {
     comments: readonly CommentToImport[],
     recordSteps?: RecordImportSteps,
   ): Promise<CommentImportResult>
+  /** @internal How the stored comments differ from those passed to `importMany`. Writes nothing. */
+  diffImported(postId: string, comments: readonly CommentToImport[]): Promise<readonly Difference[]>
   /** Counts a comment that the spam check discarded, without storing it. */
   discard(): void
   /**

@@ -45,7 +45,7 @@ import type { StoreCore } from '../objects/core.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { PostAbsence } from '../posts/post-absence.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { importPostComments } from './import-comments.ts'
+import { diffImportedComments, importPostComments } from './import-comments.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
 import { toQueuedComment, type CommentQueue } from './comment-queue.ts'
 import { toCommentView, type CommentSource, type WrittenComment } from './comment-source.ts'
@@ -174,6 +174,7 @@ export function openComments(options: CommentsOptions): Comments {
       return stored?.comment
     },
 
+    diffImported: (...comments) => diffImportedComments(options, ...comments),
     importMany: (...comments) => importPostComments(options, ...comments),
 
     discard: () => options.counter.add(1),

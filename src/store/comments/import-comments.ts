@@ -34,6 +34,7 @@ import type { Clock } from '../../common/ports.ts'
 import { isId } from '../../common/ids.ts'
 import type { CommentImportResult, CommentToImport, RecordImportSteps } from '../blog/blog.ts'
 import { checkCommentInput } from '../blog/comment-input.ts'
+import { compareComments, type Difference } from '../blog/differences.ts'
 import type { EventStream } from '../objects/event-stream.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
@@ -54,16 +55,7 @@ export async function importPostComments(
   comments: readonly CommentToImport[],
   recordSteps?: RecordImportSteps,
 ): Promise<CommentImportResult> {
-  const refused: { id: string; reason: string }[] = []
-  const values = comments.flatMap((comment) => {
-    try {
-      return [toImportedComment(postId, comment)]
-    } catch (error) {
-      if (!(error instanceof InvalidInputError)) throw error
-      refused.push({ id: comment.id, reason: error.message })
-      return []
-    }
-  })
+  const { values, refused } = validateComments(postId, comments)
   if (values.length === 0) return { created: 0, unchanged: 0, refused }
   const { newThreads } = options
   const isNewPost = await newThreads.takeNew(postId)
@@ -76,6 +68,35 @@ export async function importPostComments(
   } finally {
     if (isNewPost && !isThreadWritten) newThreads.openLater(postId)
   }
+}
+
+export async function diffImportedComments(
+  { source }: CommentImportOptions,
+  postId: string,
+  comments: readonly CommentToImport[],
+): Promise<readonly Difference[]> {
+  const { values } = validateComments(postId, comments)
+  const found = await mapConcurrent(values, limits.storeConcurrency, async (value) => {
+    const known = await source.read(`${postId}/${value.id}`, 'expectAbsent')
+    return known === undefined || isImportUndone(known) ? [] : compareComments(value, known)
+  })
+  return found.flat()
+}
+
+const isImportUndone = ({ moderation }: CommentValue): boolean => moderation.returnsTo === 0
+
+function validateComments(postId: string, comments: readonly CommentToImport[]) {
+  const refused: { id: string; reason: string }[] = []
+  const values = comments.flatMap((comment) => {
+    try {
+      return [toImportedComment(postId, comment)]
+    } catch (error) {
+      if (!(error instanceof InvalidInputError)) throw error
+      refused.push({ id: comment.id, reason: error.message })
+      return []
+    }
+  })
+  return { values, refused }
 }
 
 /** @returns how many were new. */
@@ -91,8 +112,11 @@ async function store(
     const read = (): Promise<CommentValue | undefined> => source.read(key, 'expectAbsent')
     const known = isNewPost ? undefined : await retryWhileBusy(clock, read)
     if (known === undefined) return { key, known, next: value }
-    const isUndone = known.moderation.returnsTo === 0
-    return { key, known, next: isUndone ? withImported(known, value, clock.nowMs()) : known }
+    return {
+      key,
+      known,
+      next: isImportUndone(known) ? withImported(known, value, clock.nowMs()) : known,
+    }
   })
   // Undoing a new post removes its comments too, so they need no steps.
   if (!isNewPost)

@@ -1,6 +1,6 @@
 /** Reads and updates the site settings, applying defaults for unset fields. */
 
-import { canonicalJson } from '../../../buckets/canonical-json.ts'
+import { canonicalJson, isSameJson } from '../../../buckets/canonical-json.ts'
 import {
   effectiveClock,
   rebaseImportedWrite,
@@ -265,6 +265,23 @@ export function mergeSettings(known: SiteValue, imported: SiteValue, nowMs: numb
     rebaseImportedWrite(stored, write, nowMs),
   )
   return mergeSites(known, mergeSites(imported, reapplied))
+}
+
+/** Names the settings, content types and comment origins that have another value in `current`. */
+export function listChangedSettings(
+  site: string,
+  earlier: SiteValue,
+  current: SiteValue,
+): readonly string[] {
+  const defaults = defaultSettings(site)
+  const changed = mapRegisters(current, earlier, (now, before, name) =>
+    isSameJson(now.value, before ? before.value : name && defaults[name]) ? undefined : now,
+  )
+  return [
+    ...storedSettings.filter((name) => name in changed),
+    ...(changed.kinds ?? []).map(({ name }) => `content type ${name}`),
+    ...(changed.commentOrigins?.entries ?? []).map(({ origin }) => `comment origin ${origin}`),
+  ]
 }
 
 type Setting = Register<unknown>

@@ -152,12 +152,20 @@ class DisqusRun {
       createDuplicateFinder(blog.comments, postId, comments),
     )
     const fresh: SourceComment[] = []
+    const existing: SourceComment[] = []
     for (const comment of comments) {
-      const duplicateId = findDuplicate(comment)
-      if (duplicateId === undefined) fresh.push(comment)
-      else if (duplicateId !== comment.id) this.#duplicateIds.set(comment.id, duplicateId)
+      const duplicate = findDuplicate(comment)
+      if (duplicate === undefined) fresh.push(comment)
+      else if (duplicate.id === comment.id) existing.push(comment)
+      else {
+        this.#duplicateIds.set(comment.id, duplicate.id)
+        // The two exports format the same comment differently, so only its status is compared.
+        const { id, author, url, body } = duplicate
+        existing.push({ ...comment, id, author, url, body })
+      }
     }
-    this.#tally.counts.unchanged += comments.length - fresh.length
+    await this.#noteDifferences(postId, isDryRun ? [...existing, ...fresh] : existing)
+    this.#tally.counts.unchanged += existing.length
     for (const part of toBatches(fresh, commentBatchSize)) {
       // The parent comment may already be stored under a different id.
       const batch = part.map((item) => ({
@@ -170,11 +178,21 @@ class DisqusRun {
     }
   }
 
+  async #noteDifferences(postId: string, comments: readonly SourceComment[]): Promise<void> {
+    const { blog } = this.#options
+    for (const difference of await this.#withRetry(() =>
+      blog.comments.diffImported(postId, comments),
+    ))
+      this.#tally.differs(`post ${postId}`, difference)
+  }
+
   async #store(postId: string, comments: readonly SourceComment[]): Promise<void> {
     const { blog } = this.#options
     const { created, unchanged, refused } = await this.#withRetry(() =>
       blog.comments.importMany(postId, comments, this.#entry.note),
     )
+    // Deleted comments are not in the thread, so they looked new.
+    if (unchanged > 0) await this.#noteDifferences(postId, comments)
     this.#tally.counts.created += created
     this.#tally.counts.unchanged += unchanged
     for (const { id, reason } of refused)
@@ -211,14 +229,14 @@ const distinctiveCharsMin = 20
  * comments.
  *
  * @param comments - at least one comment of a single post, oldest first.
- * @returns a function that finds a comment's stored id: its own, or that of a comment with the same timestamp (to the
+ * @returns a function that finds the stored comment with the same id, or else one with the same timestamp (to the
  *   second) and text. Each duplicate is matched only once.
  */
 async function createDuplicateFinder(
   { ofPost, cursorAt }: Pick<Blog['comments'], 'ofPost' | 'cursorAt'>,
   postId: string,
   comments: readonly SourceComment[],
-): Promise<(comment: SourceComment) => string | undefined> {
+): Promise<(comment: SourceComment) => CommentView | undefined> {
   const first = comments.at(0)
   const last = comments.at(-1)
   const stored: CommentView[] = []
@@ -234,14 +252,14 @@ async function createDuplicateFinder(
     const reached = page.comments.at(-1)?.createdAt ?? ''
     cursor = reached.slice(0, 19) > (last?.createdAt.slice(0, 19) ?? '') ? null : page.next
   }
-  const ids = new Set(stored.map(({ id }) => id))
+  const byId = new Map(stored.map((comment) => [comment.id, comment]))
   const byFingerprint = groupBy(stored, fingerprint)
   return (comment) => {
-    if (ids.has(comment.id)) return comment.id
+    if (byId.has(comment.id)) return byId.get(comment.id)
     const same = byFingerprint.get(fingerprint(comment)) ?? []
     const isLong = stripPunctuation(comment.body).length >= distinctiveCharsMin
     const at = same.findIndex(({ author }) => isLong || author === comment.author)
-    return at < 0 ? undefined : same.splice(at, 1)[0]?.id
+    return at < 0 ? undefined : same.splice(at, 1)[0]
   }
 }
 

@@ -28,6 +28,8 @@ import type {
 } from '../../../store/blog/blog.ts'
 import { toPostInput } from '../../../store/blog/form-values.ts'
 import { isItemError, createLogEntry, type LogEntry } from '../run/import-target.ts'
+import { describeDifference } from '../run/difference-notes.ts'
+import { CountedNotes, type CountedKind, type Note } from '../text/notes.ts'
 import type { ExportArchive } from './export-archive.ts'
 import type { ImportOptions } from '../run/import-run.ts'
 import { changedFields, parsePostFile, type ParsedPostFile } from '../../export/post-file.ts'
@@ -54,12 +56,15 @@ export interface RestoreReport {
   readonly broken: number
   /** Messages describing missing or modified files. */
   readonly damage: readonly string[]
+  /** Notes on the items that still differ from the export. */
+  readonly noted: readonly CountedKind[]
 }
 
 export interface RestoreListener {
   found(posts: number): void
   done(posts: number): void
   failed(description: string, reason: string): void
+  noted?(origin: string, note: Note): void
 }
 
 /** The run stopped early because the store kept failing after retries. */
@@ -103,6 +108,7 @@ class RestoreRun {
   }
   readonly #damage: string[]
   readonly #edited = emptyCounts()
+  readonly #notes = new CountedNotes(limits.importNotesMax)
   #broken = 0
   readonly #running = new Set<Promise<void>>()
   /** Media files may be large: one is in memory at a time. */
@@ -136,6 +142,7 @@ class RestoreRun {
       edited: this.#edited,
       broken: this.#broken,
       damage: this.#damage,
+      noted: this.#notes.kinds(),
     }
     if (this.#stoppedBy === undefined) return report
     if (!(this.#stoppedBy instanceof StoreError)) throw this.#stoppedBy
@@ -194,11 +201,21 @@ class RestoreRun {
     if (this.#stoppedBy !== undefined) return
     try {
       const outcome = await this.#merge(record)
+      if (outcome !== 'created') await this.#noteDifferences(record)
       this.#counts[classifyRecord(record)][outcome] += 1
     } catch (error) {
       this.#fail(`${record.type}/${record.key}`, error, this.#counts[classifyRecord(record)])
     }
     if (record.type === 'posts') this.#listener.done(total(this.#counts.posts))
+  }
+
+  async #noteDifferences(record: ExportRecord): Promise<void> {
+    const origin = `${record.type}/${record.key}`
+    const found = await retryWhileBusy(this.#clock, () => this.#blog.backups.diffRecord(record))
+    for (const note of found.map(describeDifference)) {
+      this.#notes.add(origin, note)
+      this.#listener.noted?.(origin, note)
+    }
   }
 
   #merge(record: ExportRecord): Promise<RestoreOutcome> {

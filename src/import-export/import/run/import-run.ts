@@ -25,6 +25,7 @@ import type { Clock } from '../../../common/ports.ts'
 import type { Rendering } from '../../../content/syntax/render-result.ts'
 import { zoneName } from '../../../common/time-zone.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
+import type { Difference } from '../../../store/blog/differences.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { checkContent } from '../check/content-check.ts'
 import { LinkCheck, type IsServed } from '../check/link-check.ts'
@@ -43,6 +44,7 @@ import {
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, findings, isFinding, type CountedKind } from '../text/notes.ts'
 import { pickLanguage } from '../text/translations.ts'
+import { describeDifference } from './difference-notes.ts'
 import { lastImported, isItemError, ImportTarget, reuseStoredMedia } from './import-target.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
 import { postPath } from '../text/slugs.ts'
@@ -177,6 +179,10 @@ export class ReportBuilder implements SourceListener {
     this.#notes.add(origin, note)
     if (isFinding(note.kind)) this.#incomplete.add(origin)
     this.#listener.noted(origin, note)
+  }
+
+  differs(origin: string, difference: Difference): void {
+    this.noted(origin, describeDifference(difference))
   }
 
   report(): ImportReport {
@@ -333,7 +339,9 @@ class Run {
     const existing = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
     const resolved = await item.resolveFiles(existing?.body)
     const fields = toStoredFields(post, resolved.body)
-    const stored = await this.#target.saveFiles(resolved.files)
+    const stored = await this.#target.saveFiles(resolved.files, (difference) =>
+      this.#tally.differs(post.origin, difference),
+    )
     this.#tally.counts.files += stored
     const {
       id,
@@ -341,7 +349,9 @@ class Run {
       collidingTitle,
       outcome,
       isConflict,
+      differences = [],
     } = await this.#target.savePost(post, fields)
+    for (const difference of differences) this.#tally.differs(post.origin, difference)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Count the post after saving its comments, so that it is not counted twice if they fail.
@@ -393,7 +403,11 @@ class Run {
   ): Promise<void> {
     let batch: SourceComment[] = []
     const flush = async (): Promise<void> => {
-      const { created, unchanged, refused } = await this.#target.saveComments(post.id, batch)
+      const { created, unchanged, refused } = await this.#target.saveComments(
+        post.id,
+        batch,
+        (difference) => this.#tally.differs(post.origin, difference),
+      )
       batch = []
       this.#tally.counts.commentsCreated += created
       this.#tally.counts.commentsUnchanged += unchanged

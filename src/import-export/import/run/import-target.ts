@@ -28,6 +28,7 @@ import type {
   RevisionSummary,
   PostView,
 } from '../../../store/blog/blog.ts'
+import { comparePosts, type Difference } from '../../../store/blog/differences.ts'
 import { SourceError, type ImportedFile, type SourcePost } from '../source/import-source.ts'
 import { extractPdfFragment, findDestinations, replaceDestinations } from '../text/links.ts'
 import {
@@ -46,6 +47,7 @@ export interface SaveOutcome {
   readonly outcome: 'created' | 'updated' | 'unchanged'
   /** The save left a conflict with an edit made in the blog. */
   readonly isConflict: boolean
+  readonly differences?: readonly Difference[]
 }
 
 export interface SavedPost extends SaveOutcome {
@@ -55,6 +57,8 @@ export interface SavedPost extends SaveOutcome {
   /** The title of the unrelated post that already had this new post's key. */
   readonly collidingTitle?: string | undefined
 }
+
+type DifferenceListener = (difference: Difference) => void
 
 interface TargetOptions extends SourceIdentity {
   readonly isDryRun: boolean
@@ -100,14 +104,17 @@ export class ImportTarget {
   }
 
   /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
-  saveFiles(files: readonly ImportedFile[]): Promise<number> {
+  saveFiles(files: readonly ImportedFile[], onDifference: DifferenceListener): Promise<number> {
     return this.#serially(async () => {
       const before = this.#stored.size
       for (const file of files) {
         const { hash, name, contentType, oldPaths = [] } = file
-        if (!this.#stored.has(hash) && !this.#isDryRun) {
-          const bytes = await file.bytes()
-          await this.write(({ media }) => media.put({ bytes, name, contentType, by }))
+        if (!this.#stored.has(hash)) {
+          const bytes = this.#isDryRun ? undefined : await file.bytes()
+          const saved =
+            bytes && (await this.write(({ media }) => media.put({ bytes, name, contentType, by })))
+          if (saved?.isNew !== true)
+            await this.#diff(({ backups }) => backups.diffFile(hash), onDifference)
         }
         this.#stored.add(hash)
         const fresh = oldPaths.filter((path) => !this.#redirected.has(`${hash} ${path}`))
@@ -214,14 +221,26 @@ export class ImportTarget {
     return this.#withRetry(() => lastImported(this.#blog.posts, id))
   }
 
-  /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
+  /** In a dry run, the comments of a new post count as new, and all others as unchanged. */
   async saveComments(
     postId: string,
     comments: readonly CommentToImport[],
+    onDifference: DifferenceListener,
   ): Promise<CommentImportResult> {
-    if (!this.#isDryRun) return this.#blog.comments.importMany(postId, comments, this.#entry.note)
     const unchanged = this.#known.has(postId) ? comments.length : 0
-    return { created: comments.length - unchanged, unchanged, refused: [] }
+    const result = this.#isDryRun
+      ? { created: comments.length - unchanged, unchanged, refused: [] }
+      : await this.#blog.comments.importMany(postId, comments, this.#entry.note)
+    if (result.unchanged > 0)
+      await this.#diff((blog) => blog.comments.diffImported(postId, comments), onDifference)
+    return result
+  }
+
+  async #diff(
+    find: (blog: Blog) => Promise<readonly Difference[]>,
+    onDifference: DifferenceListener,
+  ): Promise<void> {
+    for (const difference of await this.#withRetry(() => find(this.#blog))) onDifference(difference)
   }
 
   /** Records that the run has ended. If that fails, the sweeper or the next run completes the listings. */
@@ -280,12 +299,17 @@ export class ImportTarget {
     const message = 'a post with this id exists but was not created by an import'
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
     const input = keepGuesses(post, wanted, last.fields)
-    if (isSame(input, last.fields)) return unchanged
+    const isEdited = existing !== undefined && existing.revision !== last.revisionId
+    const differences = isEdited ? comparePosts(last.fields, existing) : []
+    if (isSame(input, last.fields)) return { ...unchanged, differences }
     const next = await this.#chooseNumber({ ...post, body: input.body }, wanted, last, number)
     if (next !== number) return { next }
+    // Merging a new version with the deletion would bring the post back as a draft.
+    if (differences.some(({ kind }) => kind === 'deleted post'))
+      return { ...unchanged, differences }
     // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
-    if (this.#isDryRun) return { outcome, isConflict: false }
+    if (this.#isDryRun) return { outcome, isConflict: false, differences }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
     // A new redirect must not make feed readers show the post as updated.
@@ -301,6 +325,7 @@ export class ImportTarget {
     return {
       outcome: saved?.changed === true ? outcome : 'unchanged',
       isConflict: saved?.merge === 'conflict',
+      differences: isEdited && saved ? comparePosts(input, saved.post) : [],
     }
   }
 }

@@ -134,6 +134,8 @@ export interface ImportResult extends ImportCounts {
   readonly missingFiles?: number
   /** Posts in which the content check found missing content or leftover template syntax. */
   readonly incomplete?: number
+  /** @internal Whether the report names items that still differ from the source. */
+  readonly hasDifferences?: boolean
   /** Whether a store error stopped the import early. */
   readonly isStopped: boolean
 }

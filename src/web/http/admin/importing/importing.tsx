@@ -122,6 +122,7 @@ function State({ last }: { last: ImportState }): Child {
           open={
             state === 'failed' ||
             (last.dryRun !== undefined && isMoreThanPosts(results) && last.isUndo !== true) ||
+            results.some(({ hasDifferences }) => hasDifferences) ||
             results.some(({ missingFiles = 0, incomplete = 0 }) => missingFiles + incomplete > 0)
           }
         >
@@ -207,8 +208,9 @@ function ImportOutcome({ last }: { last: ImportState }): Child {
 
 /** Counts all files together. */
 function Counts({ results }: { results: readonly ImportResult[] }): Child {
-  const sum = (name: Exclude<keyof ImportResult, 'brings' | 'isStopped'>): number =>
-    results.reduce((all, each) => all + (each[name] ?? 0), 0)
+  const sum = (
+    name: Exclude<keyof ImportResult, 'brings' | 'isStopped' | 'hasDifferences'>,
+  ): number => results.reduce((all, each) => all + (each[name] ?? 0), 0)
   const hasComments = results.some(({ brings }) => brings === 'comments')
   const locale = useLocale()
   const messages = useAdminMessages().importing
