@@ -6,7 +6,8 @@
  */
 
 import { tryParseJson } from '../../../common/json.ts'
-import { escapeText, leadImageHtml } from '../html/escape-html.ts'
+import { escapeText, imageHtml } from '../html/escape-html.ts'
+import { captionedImage } from '../html/html-tree.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import { asWordPressHtml } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
@@ -86,7 +87,11 @@ function buildBody(article: Article): string {
   const source = asString(images['image_fulltext']) || asString(images['image_intro'])
   const alt = asString(images['image_fulltext_alt']) || asString(images['image_intro_alt'])
   // Joomla 4 and later append the image's size and folder after a `#`.
-  const image = leadImageHtml(source.replace(/#.*$/, '').replace(/^\/?(?=.)/, '/'), alt)
+  const url = source.replace(/#.*$/, '').replace(/^\/?(?=.)/, '/')
+  const caption = asString(
+    images[images['image_fulltext'] ? 'image_fulltext_caption' : 'image_intro_caption'],
+  )
+  const image = url && `${captionedImage(imageHtml(url, alt), escapeText(caption))}\n\n`
   // The editor writes root-relative URLs without the leading slash.
   const parts = [article.introtext, article.fulltext].map((part) =>
     asWordPressHtml(part).replace(/(\s(?:src|href)=")(?=images\/)/g, '$1/'),

@@ -5,7 +5,7 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
+import { captionedImage, htmlToLine, extractJsonText } from '../html/html-tree.ts'
 import { escapeText, escapeAttribute, linkHtml, elementHtml } from '../html/escape-html.ts'
 import { asArray, asObject, asNumber, stringFields } from '../text/json-values.ts'
 import type { JsonObject } from '../../../common/json.ts'
@@ -32,7 +32,7 @@ const nonEmptyElement = (name: string, html: string): string =>
   htmlToLine(html) === '' ? '' : elementHtml(name, html)
 const caption = (html: string): string => paragraph(nonEmptyElement('em', html.trim()))
 const captioned = (mediaHtml: string, content: string): string =>
-  mediaHtml && paragraph(mediaHtml) + caption(content)
+  mediaHtml && captionedImage(mediaHtml, content)
 const player = (name: string, source: string, options = ''): string =>
   `<${name} src="${escapeAttribute(source)}" controls${options}></${name}>`
 
@@ -104,13 +104,13 @@ const cards = new Map(
       return `<blockquote><p>${lines.filter(Boolean).join('<br>')}</p>${paragraph(text('caption'))}</blockquote>`
     },
     embed(text, { metadata }) {
-      const isFrame = /^\s*<iframe\b[^>]*>\s*(?:<\/iframe>)?\s*$/i.test(text('html'))
-      const link = paragraph(linkHtml(text('url'), stringFields(metadata)('title')))
+      const [, frame] = /^\s*(<iframe\b[^>]*>)\s*(?:<\/iframe>)?\s*$/i.exec(text('html')) ?? []
+      const title = stringFields(metadata)('title')
+      const link = linkHtml(text('url'), title)
       // Embedded posts contain their text; the script would only style it.
-      return (
-        (isFrame || htmlToLine(text('html')) !== '' ? text('html') : link) +
-        caption(text('caption'))
-      )
+      const content = htmlToLine(text('html')) === '' ? paragraph(link) : text('html')
+      const embed = frame === undefined ? content : `${frame}${title && link}</iframe>`
+      return embed + caption(text('caption'))
     },
     callout(text) {
       const emoji = text('calloutEmoji') && `${escapeText(text('calloutEmoji'))} `

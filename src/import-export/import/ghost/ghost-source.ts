@@ -31,7 +31,7 @@ import { parseTimeZone, readDate } from '../text/dates.ts'
 import { TagRedirects } from '../text/plain-text.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { feedIdentity, type SourcePost } from '../source/import-source.ts'
-import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
+import { captionedImage, htmlToLine, extractJsonText } from '../html/html-tree.ts'
 import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
 import { readLexical } from './lexical.ts'
 import { readMobiledoc } from './mobiledoc.ts'
@@ -346,9 +346,7 @@ function renderFeatureImage(
   if (source === '' || pieces.some(({ text }) => text.includes(escapeAttribute(source)))) return []
   const alt = asString(meta['feature_image_alt'])
   const caption = asString(meta['feature_image_caption'])
-  const under = htmlToLine(caption) === '' ? '' : `<p><em>${caption}</em></p>`
-  const text = `<p>${imageHtml(source, alt)}</p>${under}`
-  return [{ kind: 'html', text }]
+  return [{ kind: 'html', text: captionedImage(imageHtml(source, alt), caption) }]
 }
 
 const siteUrlPlaceholder = /(?:__GHOST_URL__|\\_\\_GHOST\\_URL\\_\\_)(?=\/)/g

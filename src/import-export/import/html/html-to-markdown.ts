@@ -29,7 +29,7 @@ import {
 } from '../../../content/syntax/escape-markdown.ts'
 import { preventFalseFormulas } from '../../../content/syntax/escape-formulas.ts'
 import { marksByElement, wrapMark, resolveMarks, tidyMarks } from './emphasis.ts'
-import { parseGallery, imageMarkdown, tableRows, turnIntoFigure } from './gallery.ts'
+import { parseGallery, tableRows, turnIntoFigure } from './gallery.ts'
 import {
   blockNames,
   attribute,
@@ -42,12 +42,13 @@ import {
   parseHtml,
   writeHtml,
   hasContent,
-  hasOnlyImage,
   flattenElements,
   asElement,
-  soleNode,
+  createElement,
+  createText,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
+import { renderCaptionedImage } from './captions.ts'
 import { applyFallbacks } from './fallbacks.ts'
 import { convertGists } from '../text/links.ts'
 import { escapeMinimal } from './escape-html.ts'
@@ -147,7 +148,10 @@ function renderBlock(node: HtmlElement, context: Context): readonly string[] {
   if (invisibleElements.has(node.name)) return []
   if (context.flavour === 'post' && preservedBlock.test(node.name)) return [writeHtml([node])]
   const gallery = context.flavour === 'post' ? parseGallery(node) : undefined
-  if (gallery !== undefined) return [gallery.images, ...renderBlocks(gallery.caption, context)]
+  if (gallery !== undefined) return [gallery.images, ...renderCaption(gallery.caption, context)]
+  if (preservedBlock.test(node.name)) return renderEmbedLink(node, context)
+  const figure = context.flavour === 'post' && renderCaptionedImage(node)
+  if (figure) return [renderAnchor(node, context), figure]
   if (/^h[1-6]$/.test(node.name)) return [renderHeading(node, context)]
   switch (node.name) {
     case 'hr':
@@ -168,7 +172,7 @@ function renderBlock(node: HtmlElement, context: Context): readonly string[] {
     case 'blockquote':
       return [prefixLines(renderBlocks(children, context).join('\n\n'), '> ', '> ')]
     case 'table':
-      return turnIntoFigure(node) ? renderFigure(node, context) : renderTable(node, context)
+      return turnIntoFigure(node) ? renderBlock(node, context) : renderTable(node, context)
     case 'figure':
       return renderFigure(node, context)
     default: {
@@ -457,17 +461,27 @@ function flattenCells(node: HtmlElement): readonly HtmlNode[] {
   )
 }
 
-/**
- * Renders a single image with its caption as the title, and any other figure as its content followed by the caption.
- */
-function renderFigure(node: HtmlElement, context: Context): readonly string[] {
-  const caption = node.children.find((child) => asElement(child, 'figcaption'))
-  const bodyNodes = node.children.filter((child) => child !== caption && hasContent(child))
-  const captionNodes = caption === undefined ? [] : getChildren(caption)
-  const isComment = context.flavour === 'comment'
-  const only = asElement(soleNode(bodyNodes), 'img')
-  const isPlain = isComment || (captionNodes.length > 0 && captionNodes.every(isText))
-  if (only !== undefined && isPlain) return [imageMarkdown(only, captionNodes)]
-  if (!isComment && captionNodes.length > 0 && hasOnlyImage(bodyNodes)) return [writeHtml([node])]
-  return [...renderBlocks(bodyNodes, context), ...renderBlocks(captionNodes, context)]
+/** Renders any other figure as its content followed by the caption. */
+function renderFigure({ children }: HtmlElement, context: Context): readonly string[] {
+  const caption = children.find((child) => asElement(child, 'figcaption'))
+  const body = children.filter((child) => child !== caption && hasContent(child))
+  return [
+    ...renderBlocks(body, context),
+    ...renderCaption(caption ? getChildren(caption) : [], context),
+  ]
+}
+
+/** Italics set a caption apart from the prose, and keep it out of excerpts. */
+function renderCaption(nodes: readonly HtmlNode[], context: Context): readonly string[] {
+  const hasItalics = flattenElements(nodes).some((node) => asElement(node, 'em', 'i'))
+  return renderBlocks(hasItalics ? nodes : [createElement('em', [...nodes])], context)
+}
+
+/** Comments cannot embed anything, so they link to it. */
+function renderEmbedLink(node: HtmlElement, context: Context): readonly string[] {
+  const href = attribute(node, 'src') || attribute(node, 'data')
+  if (href === '' || flattenElements(node.children).some(({ name }) => name === 'a'))
+    return renderBlocks(node.children, context)
+  const link = createElement('a', createText(attribute(node, 'title') || href))
+  return [renderParagraph([Object.assign(link, { attribs: { href } })], context)]
 }

@@ -213,6 +213,12 @@ export function hasOnlyImage(nodes: readonly HtmlNode[]): boolean {
   return only !== undefined && (only.name === 'img' || hasOnlyImage(only.children))
 }
 
+/** An image with its caption, or in a paragraph if the caption has no text. Both are HTML. */
+export const captionedImage = (image: string, caption: string): string =>
+  htmlToLine(caption) === ''
+    ? `<p>${image}</p>`
+    : `<figure>${image}<figcaption>${caption.trim()}</figcaption></figure>`
+
 /** Only these elements are treated as HTML in a title, so that `Vec<T>` remains text. */
 const inlineTags =
   /<\/?(?:a|abbr|b|big|br|cite|code|del|em|font|i|ins|kbd|mark|q|s|small|span|strong|sub|sup|tt|u|wbr)(?:\s[^<>]{0,500})?\/?>/gi

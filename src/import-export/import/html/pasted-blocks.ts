@@ -120,5 +120,6 @@ export function simplifyEmbed(element: HtmlElement): HtmlNode[] {
   if (url === undefined) return element.children
   if (element.name === 'video' || element.name === 'audio')
     return [Object.assign(createElement(element.name), { attribs: { src: url } })]
-  return [createElement('p', createText(url))]
+  const hasLink = flattenElements(element.children).some(({ name }) => name === 'a')
+  return [createElement('p', createText(url)), ...(hasLink ? element.children : [])]
 }

@@ -15,7 +15,8 @@ import { missingFiles, type ImportedFile } from '../source/import-source.ts'
 import { importedFile, type FoundFile, type SourceFolder } from '../source/source-folder.ts'
 import { stripExtension } from '../source/file-names.ts'
 import type { Note } from '../text/notes.ts'
-import { findDestinations, markdownLink, isImagePath } from '../text/links.ts'
+import { findDestinations, isImagePath } from '../text/links.ts'
+import { figureMarkdown } from '../text/figures.ts'
 import { getList } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 
@@ -142,6 +143,8 @@ export function resolveInFolder(path: string, target: string): string | undefine
 export interface LeadImage {
   readonly target: string
   readonly alt: string
+  /** Markdown. */
+  readonly caption: string
 }
 
 const coverKeys = [
@@ -168,7 +171,16 @@ export function readLeadImage(metadata: MetadataTable, body: string): LeadImage 
     const file = target.slice(target.lastIndexOf('/') + 1)
     if (findDestinations(body).some((link) => link.target.includes(file))) return undefined
     const alt = table?.get('alt') ?? metadata.get(`${name}alt`) ?? metadata.get(`${name}_alt`)
-    return { target: target.trim(), alt: typeof alt === 'string' ? alt.trim() : '' }
+    const caption = ['caption', 'credit']
+      .map(
+        (key) =>
+          table?.get(key) ??
+          ['', '_', '-'].map((gap) => metadata.get(name + gap + key)).find(Boolean),
+      )
+      .filter((text) => typeof text === 'string')
+      .filter(Boolean)
+      .join(' – ')
+    return { target: target.trim(), alt: typeof alt === 'string' ? alt.trim() : '', caption }
   }
   return undefined
 }
@@ -182,12 +194,12 @@ function mayBeImage(target: string): boolean {
 /** Puts the image above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
 export async function withLeadImage(
   body: string,
-  { target, alt }: LeadImage,
+  { target, alt, caption }: LeadImage,
   find: (target: string) => Promise<ImportedFile | undefined>,
 ): Promise<string> {
   for (const item of [target, `/${target}`]) {
     const exists = /^https?:/i.test(item) || (await find(item)) !== undefined
-    if (exists) return `!${markdownLink(alt.replace(/\s+/g, ' '), item)}\n\n${body}`
+    if (exists) return `${figureMarkdown({ source: item, alt, caption })}\n\n${body}`
   }
   return body
 }

@@ -1,6 +1,7 @@
 /** Converts one template tag to the Markdown for what it displayed, judging by its name and arguments. */
 
 import { markdownLink, playerTag, videoUrlPrefixes, isImagePath } from '../text/links.ts'
+import { figureMarkdown } from '../text/figures.ts'
 import { convertHexoTag, convertInclude, argumentValues } from './theme-tags.ts'
 
 /** @returns undefined for an unknown tag. */
@@ -127,9 +128,10 @@ function convertImageArguments(named: ReadonlyMap<string, string>): string | und
 function figure(named: ReadonlyMap<string, string>): string | undefined {
   const source = named.get('src')
   if (source === undefined) return undefined
-  const lines = ['title', 'caption', 'description', 'credits', 'credit', 'attr'].map((name) =>
-    named.get(name)?.replace(/\s+/g, ' ').trim(),
-  )
+  const lines = ['title', 'caption', 'description', 'credits', 'credit', 'attr'].map((name) => {
+    const [text, url] = [named.get(name)?.replace(/\s+/g, ' ').trim(), named.get(`${name}link`)]
+    return text && url ? markdownLink(text, url) : text
+  })
   const caption = [...new Set(lines)].filter(Boolean).join(' – ')
   const alt =
     named.get('alt') ??
@@ -137,12 +139,7 @@ function figure(named: ReadonlyMap<string, string>): string | undefined {
       /\[([^[\]]*)\]\([^()\s]*\)|[*_`]/g,
       '$1',
     )
-  // A caption that contains Markdown goes below the image.
-  const isPlain = !/\]\(|[*_`<]/.test(caption)
-  const image = `!${markdownLink(alt.replace(/\s+/g, ' '), source, isPlain ? caption : '')}`
-  const link = named.get('link')
-  const rendered = link === undefined ? image : `[${image}](<${link.replace(/[<>\n]/g, '')}>)`
-  return isPlain ? rendered : `${rendered}\n\n*${caption}*`
+  return figureMarkdown({ source, alt, caption, link: named.get('link') })
 }
 
 /** Returns the values of those named arguments that are present. */

@@ -366,7 +366,7 @@ function extractSentences({ name, rest }: Tag): string {
     .join(' ')
 }
 
-const hasCaption = /^\[?!\[[^]*(?: "[^\n]*"\)|\n)/
+const hasCaption = /^<figure>|^\[?!\[[^]*(?: "[^\n]*"\)|\n)/
 
 /** A caption is rendered only if the image is in its own paragraph, which is not possible in a table. */
 function onOwnLines({ start, end }: Tag, replacement: string, text: string): string {
@@ -376,7 +376,9 @@ function onOwnLines({ start, end }: Tag, replacement: string, text: string): str
   const [indent = ''] = /[ \t]*$/.exec(above) ?? []
   const isBelowText = /[^\s>}]\n[ \t]*$/.test(above)
   const begin = /\S[ \t]*$/.test(above) ? '\n\n' : isBelowText ? `\n${indent}` : ''
-  const isAboveText = /^[ \t]*\n[ \t]*[^\s<{!]/.test(below)
+  // Images on consecutive lines form a gallery, but an HTML block would include the next line.
+  const nextLine = replacement.endsWith('>') ? /^[ \t]*\n[ \t]*\S/ : /^[ \t]*\n[ \t]*[^\s<{!]/
+  const isAboveText = nextLine.test(below)
   return begin + replacement + (/^[ \t]*\S/.test(below) ? '\n\n' : isAboveText ? '\n' : '')
 }
 

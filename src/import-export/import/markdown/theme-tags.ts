@@ -12,6 +12,8 @@
  */
 
 import { markdownLink, videoUrlPrefixes } from '../text/links.ts'
+import { figureMarkdown } from '../text/figures.ts'
+import { captionedImage } from '../html/html-tree.ts'
 import { isAlertName } from './callouts.ts'
 import { replaceMatches } from '../../../content/syntax/fences.ts'
 
@@ -201,7 +203,7 @@ export function convertInclude(
 /*
  * Converts WordPress shortcodes left over from an earlier migration:
  *
- *     [caption width="250"]![](oven.png) The oven[/caption]  ──▶  ![](oven.png) The oven
+ *     [caption width="250"]![](oven.png) The oven[/caption]  ──▶  ![](oven.png "The oven")
  *     [youtube 3IcwG0jUFxU]                                  ──▶  https://www.youtube.com/watch?v=3IcwG0jUFxU
  */
 
@@ -209,6 +211,26 @@ export function convertInclude(
 const youtubeShortcode =
   /^[ \t]*\[youtube[ =\]]"?(?:https?:\/\/[^\s[\]]{0,200}?(?:[?&;]v=|\/v\/|\.be\/|\/embed\/))?([\w-]{11})(?![\w-])[^[\]\n]{0,200}(?:\]|\[\/youtube\])[ \t]*$/gm
 const captionShortcode = /\[caption\s([^[\]]{1,4000})\]|\[\/caption\]/g
+/** A shortcode on its own line, with an optionally linked image in Markdown or HTML. */
+const captionLine =
+  /^\[caption\s([^[\]]{1,4000})\]\s?(?:\[?!\[([^[\]]*)\]\(([^\s()]+)\)(?:\]\(([^\s()]+)\))?|((?:<a\s[^<>]*>)?<img\s[^<>]*>(?:<\/a>)?))(.{0,1000}?)\[\/caption\][ \t]*$/gm
+
+const readCaptionAttribute = (attributes: string): string | undefined =>
+  /\bcaption="([^"]*)"/.exec(attributes)?.[1]
+
+function convertCaptionLine([
+  ,
+  attributes = '',
+  alt = '',
+  source = '',
+  link,
+  html,
+  text = '',
+]: readonly (string | undefined)[]): string | undefined {
+  if (text.includes('[/caption]')) return undefined
+  const caption = `${readCaptionAttribute(attributes) ?? ''} ${text}`
+  return `\n${html ? captionedImage(html, caption) : figureMarkdown({ source, alt, caption, link })}\n`
+}
 
 export function convertLeftoverShortcodes(text: string, isHtml: boolean): string {
   if (!/\[(?:youtube|\/caption)/.test(text)) return text
@@ -218,13 +240,14 @@ export function convertLeftoverShortcodes(text: string, isHtml: boolean): string
   })
   if (!withVideos.includes('[/caption]')) return withVideos
   let caption: string | undefined
-  return replaceMatches(withVideos, captionShortcode, ([, attributes]) => {
+  const withFigures = replaceMatches(withVideos, captionLine, convertCaptionLine)
+  return replaceMatches(withFigures, captionShortcode, ([, attributes]) => {
     if (attributes === undefined) {
       const rendered = caption
       caption = undefined
       return rendered
     }
-    const [, captionAttribute] = /\bcaption="([^"]*)"/.exec(attributes) ?? []
+    const captionAttribute = readCaptionAttribute(attributes)
     caption = captionAttribute === undefined ? '' : ` ${captionAttribute}`
     return ''
   })

@@ -2,7 +2,13 @@
 
 import { limits } from '../../../common/limits.ts'
 import type { Note } from '../text/notes.ts'
-import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
+import {
+  captionedImage,
+  parseHtml,
+  writeHtml,
+  htmlToLine,
+  extractJsonText,
+} from '../html/html-tree.ts'
 import { escapeCode, escapeMinimal } from '../html/escape-html.ts'
 import { convertMaskedDialect } from '../text/dialects.ts'
 import { rewriteProse } from '../text/literals.ts'
@@ -11,6 +17,7 @@ import { autop } from '../html/autop.ts'
 import { tryParseJson, type JsonObject } from '../../../common/json.ts'
 import { replaceEnclosed, replaceOutside } from '../../../content/syntax/fences.ts'
 import { isInside, type Range } from '../../../content/syntax/markdown-code.ts'
+import { selectLeadText } from '../../../content/syntax/lead-text.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
 import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { convertPostHtml } from '../html/post-html.ts'
@@ -48,7 +55,7 @@ export function convertWordPressBody(
   }
   const text = escapeCode(expandPatterns(sanitizeText(content, notes), options.shared, notes))
   const more = moreMark.exec(text)
-  const teaser = more === null ? '' : buildTeaser(text.slice(0, more.index))
+  const teaser = more === null ? '' : buildTeaser(text.slice(0, more.index), options)
   const html =
     withFeatured(toHtml(text, options, notes), options.featured) +
     footnotesHtml(options.footnotes, notes)
@@ -108,11 +115,14 @@ function withFeatured(html: string, featured: OldImage | undefined): string {
   // The body may contain the same image in another size.
   const name = /([^/]+?)(?:-\d+x\d+)?\.\w+$/.exec(featured.url)?.[1]
   if (name !== undefined && html.includes(name)) return html
-  return `<p>${imageTag(featured)}</p>\n${html}`
+  return `${captionedImage(imageTag(featured), escapeMinimal(featured.caption))}\n${html}`
 }
 
-const buildTeaser = (html: string): string =>
-  truncate(extractPlainText(html), limits.summaryCharsMax)
+function buildTeaser(text: string, { images }: BodyOptions): string {
+  const expanded = stripBlockComments(shortcodesToHtml(convertCodeShortcodes(text), images), [])
+  const html = writeHtml(parseHtml(autop(expanded.replace(/\[[^[\]]*\]/g, ' '))) ?? [])
+  return truncate(selectLeadText(html, limits.summaryCharsMax, htmlToLine), limits.summaryCharsMax)
+}
 
 /** Extracts the plain text, without shortcodes. */
 export const extractPlainText = (html: string): string =>

@@ -24,6 +24,7 @@ import { splitLanguage, type Languages } from './sections.ts'
 import { readConfig, inferContentType, skipReasons } from './site.ts'
 import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { formatDestination } from '../../../content/syntax/escape-markdown.ts'
+import { figureMarkdown } from '../text/figures.ts'
 import { tryParseJson } from '../../../common/json.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
@@ -171,11 +172,11 @@ function convertKirbyTags(text: string): string {
     }
     const target = first.trim()
     if (name === 'image') {
-      const image = `![${getAttribute('alt') || getAttribute('title')}](${formatDestination(target)})`
-      const rendered = /^\S+$/.test(getAttribute('link'))
-        ? `[${image}](${formatDestination(getAttribute('link'))})`
-        : image
-      return getAttribute('caption') === '' ? rendered : `${rendered}\n\n${getAttribute('caption')}`
+      const [alt, caption] = [getAttribute('alt') || getAttribute('title'), getAttribute('caption')]
+      const link = /^\S+$/.exec(getAttribute('link'))?.[0]
+      if (caption !== '') return `\n\n${figureMarkdown({ source: target, alt, caption, link })}\n\n`
+      const image = `![${alt}](${formatDestination(target)})`
+      return link === undefined ? image : `[${image}](${formatDestination(link)})`
     }
     if (getAttribute('text') === '' && (name !== 'link' || /^https?:/.test(target)))
       return name === 'email' || name === 'link' ? `<${target}>` : target

@@ -77,7 +77,7 @@ function convertEmbeds(html: string): string {
           (image) => `<img src="${escapeAttribute(asString(asObject(image)['src']))}" />`,
         )
         if (imageTags.length > 0)
-          return `<p>${imageTags.join(' ')}</p><p>${escapeText(asString(caption))}</p>`
+          return `<p>${imageTags.join(' ')}</p><p><em>${escapeText(asString(caption))}</em></p>`
         const url = asString(attributes['canonical_url'] ?? attributes['url'])
         const label = asString(attributes['title'] ?? attributes['full_text'])
         return url === '' ? '' : `<p>${linkHtml(url, label)}</p>`

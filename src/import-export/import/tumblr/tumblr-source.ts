@@ -22,6 +22,7 @@ import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog, type Uploads, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { escapeAttribute, escapeText } from '../html/escape-html.ts'
+import { captionedImage } from '../html/html-tree.ts'
 import { extractPath } from '../text/slugs.ts'
 
 const xml = { roots: ['tumblr', 'posts'], records: ['post'] }
@@ -152,7 +153,7 @@ function renderPhotos(post: XmlElement): string {
       const link = photo === post ? childText(photo, 'photo-link-url') : ''
       const caption = photo.attribs['caption'] ?? ''
       const rendered = link === '' ? image : `<a href="${escapeAttribute(link)}">${image}</a>`
-      return `<p>${rendered}</p>\n${caption === '' ? '' : `<p>${escapeText(caption)}</p>\n`}`
+      return `${captionedImage(rendered, escapeText(caption))}\n`
     })
     .join('')
 }

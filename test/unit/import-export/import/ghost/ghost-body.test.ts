@@ -111,7 +111,7 @@ describe('readLexical', () => {
         caption: '<span>By <a href="https://a.example">Ann</a></span>',
         href: 'https://b.example',
       },
-      /^\[!\[A map\]\(__GHOST_URL__\/content\/images\/a\.png\)\]\(https:\/\/b\.example\)\n\n\*By \[Ann\]\(https:\/\/a\.example\)\*$/,
+      /^<figure><a href="https:\/\/b\.example"><img src="__GHOST_URL__\/content\/images\/a\.png" alt="A map"><\/a><figcaption>By <a href="https:\/\/a\.example">Ann<\/a><\/figcaption><\/figure>$/,
     ],
     [
       'a gallery',

@@ -7,7 +7,10 @@ test.each([
     'A [caption id="b" width="250"]![](oven.png) The oven[/caption] b',
     'A ![](oven.png) The oven b',
   ],
-  ['[caption caption="The oven"]<img src="a.png">[/caption]', '<img src="a.png"> The oven'],
+  [
+    '[caption caption="The oven"]<img src="a.png">[/caption]',
+    '\n<figure><img src="a.png"><figcaption>The oven</figcaption></figure>\n',
+  ],
   ['A\n[youtube 3IcwG0jUFxU]\n', 'A\nhttps://www.youtube.com/watch?v=3IcwG0jUFxU\n'],
   [
     '[youtube=http://www.youtube.com/watch?v=3IcwG0jUFxU&w=640]',

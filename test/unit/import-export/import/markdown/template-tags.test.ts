@@ -67,12 +67,19 @@ describe('convertTemplateTags', () => {
       '{{figure(\n  src = "a.png",\n  caption = "A long\nword"\n)}}',
       '![A long word](<a.png> "A long word")',
     ],
-    ['{{ figure(src="a.png", caption="By [B](/b)") }}', '![By B](<a.png>)\n\n*By [B](/b)*'],
-    ['{{ figure(src="a.png", credits="By [B](/b)") }}', '![](<a.png>)\n\n*By [B](/b)*'],
+    [
+      '{{ figure(src="a.png", caption="By [B](/b)") }}',
+      '<figure><img src="a.png" alt="By B"><figcaption>By <a href="/b">B</a></figcaption></figure>',
+    ],
+    [
+      '{{ figure(src="a.png", credits="By [B](/b)") }}',
+      '<figure><img src="a.png" alt=""><figcaption>By <a href="/b">B</a></figcaption></figure>',
+    ],
     ['{{< figure src="a.png" alt="A" attr="By B" >}}', '![A](<a.png> "By B")'],
     ['{% include figure.html image_path="a.png" caption="A" %}', '![A](<a.png> "A")'],
   ])('keeps the caption of %j in paragraphs, lists and tables', (text, expected) => {
-    expect(convertTemplateTags(`${text}\n${text}\n`, [])).toBe(`${expected}\n${expected}\n`)
+    const gap = expected.startsWith('<') ? '\n\n' : '\n'
+    expect(convertTemplateTags(`${text}\n${text}\n`, [])).toBe(`${expected}${gap}${expected}\n`)
     expect(convertTemplateTags(`One ${text} two`, [])).toBe(`One \n\n${expected}\n\n two`)
     expect(convertTemplateTags(`- One\n  ${text}\n  two`, [])).toBe(
       `- One\n  \n  ${expected}\n\n  two`,

@@ -695,7 +695,7 @@ test('Substack: converts script-rendered embeds', async () => {
     '![](https://a.example/a.png)',
     '$$x_1 < \\\\pi$$',
     '![](https://a.example/1.png) ![](https://a.example/2.png)',
-    'Two',
+    '*Two*',
     '[Other post](https://a.example/p/other)',
   ])
 })

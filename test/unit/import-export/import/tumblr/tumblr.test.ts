@@ -110,7 +110,7 @@ test.each<[string, Readonly<Record<string, CraftedFile['bytes']>>]>([
     (await postAt(blog, slug)).body.replaceAll('\\', '').trim()
   expect(await readBody('porto')).toBe('By **train** [sic]')
   expect(await readBody('sea')).toMatch(
-    /^!\[\]\(\/media\/2-0-\w+\.png\)\n\nThe sea\n\n!\[\]\(\/media\/2-\w+-\w+\.png\)\n\nThe pier\n\nBlue$/,
+    /^!\[\]\(\/media\/2-0-\w+\.png "The sea"\)\n\n!\[\]\(\/media\/2-\w+-\w+\.png "The pier"\)\n\nBlue$/,
   )
   expect(await readBody('said')).toBe('> Slowly.\n\nBob')
   expect(await readBody('asked')).toBe('> Why?\n\nWhy not.')

@@ -269,7 +269,7 @@ describe('WordPress blocks', () => {
       'gallery',
       '<figure class="wp-block-gallery"><figure><img src="https://o.e/a.png" alt="A"/><figcaption>One</figcaption></figure>' +
         '<figure><img src="https://o.e/b.png" alt="B"/></figure><figcaption>Both</figcaption></figure>',
-      '![A](https://o.e/a.png "One")\n![B](https://o.e/b.png)\n\nBoth\n',
+      '![A](https://o.e/a.png "One")\n![B](https://o.e/b.png)\n\n*Both*\n',
     ],
     [
       'pre-2021 gallery with a link in its caption',
@@ -294,7 +294,7 @@ describe('WordPress blocks', () => {
     [
       'embed',
       '<figure><div class="wp-block-embed__wrapper">\nhttps://youtu.be/x\n</div><figcaption>C</figcaption></figure>',
-      'https://youtu.be/x\n\nC\n',
+      'https://youtu.be/x\n\n*C*\n',
     ],
     [
       'video',
