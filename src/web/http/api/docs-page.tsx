@@ -18,29 +18,79 @@ export function docsPage(
     headers: { 'cache-control': 'public, max-age=300' },
     children: (
       <div class="docs">
-        <Introduction document={document} />
-        {document.tags.map(({ name }) => (
-          <Group name={name} document={document} />
-        ))}
-        <h2 id="bodies">Schemas</h2>
-        {Object.entries(document.components.schemas).map(([name, schema]) => (
-          <section class="body" id={bodyId(name)}>
-            <h3>{name}</h3>
-            {schema['description'] === undefined ? null : (
-              <p>
-                <Text>{schema['description']}</Text>
-              </p>
-            )}
-            <ul class="fields">
-              {listFields(schema).map((field) => (
-                <Item {...field} />
-              ))}
-            </ul>
-          </section>
-        ))}
+        <Sidebar document={document} />
+        <div id="introduction">
+          <Introduction document={document} />
+          {document.tags.map(({ name }) => (
+            <Group name={name} document={document} />
+          ))}
+          <h2 id="bodies">Schemas</h2>
+          {Object.entries(document.components.schemas).map(([name, schema]) => (
+            <section class="body" id={bodyId(name)}>
+              <h3>{name}</h3>
+              {schema['description'] === undefined ? null : (
+                <p>
+                  <Text>{schema['description']}</Text>
+                </p>
+              )}
+              <ul class="fields">
+                {listFields(schema).map((field) => (
+                  <Item {...field} />
+                ))}
+              </ul>
+            </section>
+          ))}
+        </div>
+        <a class="button to-contents" href="#contents">
+          Contents
+        </a>
       </div>
     ),
   })
+}
+
+function Sidebar({ document }: { readonly document: ApiDocument }): Child {
+  return (
+    <nav id="contents" aria-label="On this page">
+      <a href="#introduction">Introduction</a>
+      {document.tags.map(({ name }) => (
+        <details>
+          <summary>{name}</summary>
+          <ul>
+            {listOperations(document, name).map(({ path, method, operation }) => (
+              <li>
+                <a href={`#${operation.operationId}`}>
+                  <Method name={method} />{' '}
+                  <span>
+                    {path
+                      .replace(/^\/api/, '')
+                      .split(/(?=\/)/)
+                      .map((segment) => [segment, <wbr />])}
+                  </span>
+                </a>
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+      <details>
+        <summary>Schemas</summary>
+        <ul>
+          {Object.keys(document.components.schemas)
+            .toSorted()
+            .map((name) => (
+              <li>
+                <a href={`#${bodyId(name)}`}>{name}</a>
+              </li>
+            ))}
+        </ul>
+      </details>
+    </nav>
+  )
+}
+
+function Method({ name }: { readonly name: string }): Child {
+  return <span class={`method ${name}`}>{name.toUpperCase()}</span>
 }
 
 function Introduction({ document }: { readonly document: ApiDocument }): Child {
@@ -88,32 +138,23 @@ curl -X PATCH ${url}/api/posts/ID \\
           stable <code>code</code> and advice on how to fix the request.
         </li>
       </ul>
-      <nav aria-label="On this page">
-        <ul>
-          {document.tags.map(({ name }) => (
-            <li>
-              <a href={`#${groupId(name)}`}>{name}</a>
-            </li>
-          ))}
-          <li>
-            <a href="#bodies">Schemas</a>
-          </li>
-        </ul>
-      </nav>
     </>
   )
 }
 
-function Group({ name, document }: { readonly name: string; readonly document: ApiDocument }) {
-  const operations = Object.entries(document.paths).flatMap(([path, methods]) =>
+function listOperations(document: ApiDocument, tag: string) {
+  return Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).flatMap(([method, operation]) =>
-      operation.tags.includes(name) ? [{ path, method, operation }] : [],
+      operation.tags.includes(tag) ? [{ path, method, operation }] : [],
     ),
   )
+}
+
+function Group({ name, document }: { readonly name: string; readonly document: ApiDocument }) {
   return (
     <>
       <h2 id={groupId(name)}>{name}</h2>
-      {operations.map((each) => (
+      {listOperations(document, name).map((each) => (
         <Operation {...each} />
       ))}
     </>
@@ -131,7 +172,7 @@ function Operation(props: { path: string; method: string; operation: OperationDo
   return (
     <section class="operation" id={operationId}>
       <h3>
-        <span class={`method ${method}`}>{method.toUpperCase()}</span> <code>{path}</code>
+        <Method name={method} /> <code>{path}</code>
       </h3>
       <p>
         <Text>{summary}</Text> <Text>{description}</Text>

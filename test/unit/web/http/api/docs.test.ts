@@ -30,6 +30,14 @@ test('the API reference lists every operation and schema, without broken anchors
   expect(html).not.toMatch(/undefined|\[object|anything/)
 })
 
+test('the sidebar of the API reference links to every operation and schema', () => {
+  const [sidebar = ''] = /<nav id="contents".*?<\/nav>/s.exec(html) ?? []
+  const links = [...sidebar.matchAll(/<li><a href="#([^"]+)"/g)].map(([, id]) => id)
+  const sections = [...html.matchAll(/<section [^>]*id="([^"]+)"/g)].map(([, id]) => id)
+  expect(links).not.toEqual([])
+  expect(new Set(links)).toEqual(new Set(sections))
+})
+
 test('the API reference has no empty paragraph', () => {
   expect(html.match(/<p>\s*<\/p>/g)).toBeNull()
 })
