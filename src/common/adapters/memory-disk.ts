@@ -7,6 +7,7 @@
  * faster than buffers.
  */
 
+import { firstNotBelow } from '../binary-search.ts'
 import { setImmediate } from 'node:timers/promises'
 import { OperationError } from '../errors.ts'
 import type { Disk, DiskChange, DiskRange } from '../ports.ts'
@@ -19,18 +20,6 @@ const entriesBetweenPauses = 2_000
 interface Block {
   readonly keys: readonly string[]
   readonly values: readonly Uint8Array[]
-}
-
-/** Binary search for the first index at which `isBelow` is false. */
-function firstNotBelow(length: number, isBelow: (position: number) => boolean): number {
-  let low = 0
-  let high = length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (isBelow(middle)) low = middle + 1
-    else high = middle
-  }
-  return low
 }
 
 /** Where `key` is, or would be. */

@@ -43,23 +43,37 @@ export function append(lists: ByteLists, list: number, value: number): void {
   appendByte(lists, list, rest)
 }
 
-/** @returns a function that returns the next number at each call. The caller must know how many there are. */
-export function listReader(lists: ByteLists, list: number): () => number {
-  let address = lists.head[list] ?? 0
-  let size = firstSlice
-  let end = address + size
-  let block = blockAt(lists, address)
-  const next = (): number => {
-    if (address === end - addressBytes) {
-      address = readAddress(block, address & offsetMask)
-      size = Math.min(size * 2, largestSlice)
-      end = address + size
-      block = blockAt(lists, address)
-    }
-    const byte = block[address++ & offsetMask] ?? 0
-    return byte < 128 ? byte : byte - 128 + next() * 128
+/** Reads the numbers of a list in order. The caller must know how many there are. */
+export class ListReader {
+  readonly #lists: ByteLists
+  #block: Uint8Array = noBytes
+  /** The offsets in the block of the next byte, and of the address at the end of the slice. */
+  #at = 0
+  #end = 0
+  #size = 0
+
+  constructor(lists: ByteLists, list: number) {
+    this.#lists = lists
+    this.#openSlice(lists.head[list] ?? 0, firstSlice)
   }
-  return next
+
+  next(): number {
+    let value = 0
+    for (let scale = 1; ; scale *= 128) {
+      if (this.#at === this.#end)
+        this.#openSlice(readAddress(this.#block, this.#end), Math.min(this.#size * 2, largestSlice))
+      const byte = this.#block[this.#at++] ?? 0
+      value += (byte & 127) * scale
+      if (byte < 128) return value
+    }
+  }
+
+  #openSlice(address: number, size: number): void {
+    this.#block = blockAt(this.#lists, address)
+    this.#at = address & offsetMask
+    this.#end = this.#at + size - addressBytes
+    this.#size = size
+  }
 }
 
 /** The size in memory. */
@@ -92,6 +106,7 @@ function appendByte(lists: ByteLists, list: number, value: number): void {
 }
 
 function readAddress(block: Uint8Array, at: number): number {
-  const [a = 0, b = 0, c = 0, d = 0] = block.subarray(at, at + addressBytes)
-  return ((a << 24) | (b << 16) | (c << 8) | d) >>> 0
+  let address = 0
+  for (let byte = 0; byte < addressBytes; byte++) address = address * 256 + (block[at + byte] ?? 0)
+  return address
 }

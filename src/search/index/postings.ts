@@ -12,7 +12,7 @@
  */
 
 import { assert } from '../../common/errors.ts'
-import { append, listReader, type ByteLists } from './byte-lists.ts'
+import { append, ListReader, type ByteLists } from './byte-lists.ts'
 
 export const inTitle = 1
 export const inTags = 2
@@ -68,24 +68,24 @@ export class Cursor {
   fields = 0
   times = 0
   #remaining: number
-  readonly #documents: () => number
-  readonly #positions: () => number
+  readonly #documents: ListReader
+  readonly #positions: ListReader
   /** How many documents' positions have not been decoded yet. */
   #unread = 0
 
   constructor({ count, documents, places }: Postings, term: number) {
     this.#remaining = count[term] ?? 0
-    this.#documents = listReader(documents, term)
-    this.#positions = listReader(places, term)
+    this.#documents = new ListReader(documents, term)
+    this.#positions = new ListReader(places, term)
   }
 
   /** @returns false at the end. */
   next(): boolean {
     if (this.#remaining === 0) return false
-    const head = this.#documents()
+    const head = this.#documents.next()
     this.fields = head & 7
     this.document += head >>> 3
-    this.times = (this.fields & inText) === 0 ? 0 : this.#documents()
+    this.times = (this.fields & inText) === 0 ? 0 : this.#documents.next()
     this.#remaining -= 1
     this.#unread += 1
     return true
@@ -99,12 +99,12 @@ export class Cursor {
 
   /** The positions in the current document. Call at most once per document. */
   places(): readonly number[] {
-    for (; this.#unread > 1; this.#unread -= 1) while ((this.#positions() & 1) === 1);
+    for (; this.#unread > 1; this.#unread -= 1) while ((this.#positions.next() & 1) === 1);
     this.#unread = 0
     const found: number[] = []
     let position = 0
     for (;;) {
-      const head = this.#positions()
+      const head = this.#positions.next()
       if (head > 1) found.push((position += head >>> 1))
       if ((head & 1) === 0) return found
     }
@@ -133,8 +133,7 @@ class SequenceCursor implements MatchCursor {
       let { fields } = this.#last
       let ends = this.#last.places()
       for (const [at, cursor] of this.#leading.entries()) {
-        const positions = new Set(cursor.places())
-        ends = ends.filter((end) => positions.has(end - this.#leading.length + at))
+        ends = keepFollowing(ends, cursor.places(), this.#leading.length - at)
         fields &= cursor.fields
       }
       if (ends.length === 0) continue
@@ -146,6 +145,19 @@ class SequenceCursor implements MatchCursor {
     }
     return false
   }
+}
+
+/** The positions that are `distance` after one of `earlier`. Both lists are in ascending order. */
+function keepFollowing(
+  positions: readonly number[],
+  earlier: readonly number[],
+  distance: number,
+): readonly number[] {
+  let at = 0
+  return positions.filter((position) => {
+    while ((earlier[at] ?? Infinity) < position - distance) at += 1
+    return earlier[at] === position - distance
+  })
 }
 
 /** @param leading - the terms that must directly precede `term`. */

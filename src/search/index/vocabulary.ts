@@ -1,5 +1,5 @@
 /**
- * The index's term dictionary, with exact, prefix and fuzzy lookup.
+ * The index's term dictionary, with exact, prefix, stem and fuzzy lookup.
  *
  *     by prefix      re: receive, recent …      ri: ring …
  *     by length      7: ceirv …  4: ginr …      which letters each word has, in 26 bits
@@ -8,6 +8,10 @@
  * masks therefore reduces 300,000 words to a few hundred candidates. Pure.
  */
 
+import { LRUCache } from 'lru-cache'
+import { firstNotBelow } from '../../common/binary-search.ts'
+import { compareText } from '../../common/text.ts'
+import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
 import { distanceWithin } from './edit-distance.ts'
 
@@ -22,10 +26,13 @@ export class Vocabulary {
   /** Indexed by term number. */
   readonly words: string[] = []
   readonly #terms = new Map<string, number>()
-  readonly #byPrefix = new Map<string, number[]>()
+  /** A group is sorted by word when it is searched, so that indexing only appends. */
+  readonly #byPrefix = new Map<string, { readonly terms: number[]; isSorted: boolean }>()
   readonly #byLength: { readonly terms: number[]; readonly letters: number[] }[] = []
   /** The words for `findByPattern`, one on each line, because one string is much faster to scan than many. */
   #scanned = { lines: '', terms: 0 }
+  /** Splitting query words yields the same short endings repeatedly, and each means stemming hundreds of words. */
+  #byStems: LRUCache<string, readonly number[]> | undefined
 
   /** How the terms that have accents are written, for stemming. */
   readonly spellings: Map<number, readonly string[]>
@@ -49,8 +56,10 @@ export class Vocabulary {
     const known = this.#terms.get(word)
     if (known !== undefined) return known
     const term = this.words.push(word) - 1
-    const samePrefix = this.#byPrefix.get(prefixKey(word)) ?? []
-    samePrefix.push(term)
+    this.#byStems = undefined
+    const samePrefix = this.#byPrefix.get(prefixKey(word)) ?? { terms: [], isSorted: false }
+    samePrefix.terms.push(term)
+    samePrefix.isSorted = false
     this.#byPrefix.set(prefixKey(word), samePrefix)
     this.#terms.set(word, term)
     if (!isOrdinaryWord(word)) return term
@@ -62,18 +71,54 @@ export class Vocabulary {
 
   addSpelling(term: number, spelling: string): void {
     const known = this.spellings.get(term) ?? []
-    if (!known.includes(spelling) && known.length < spellingsMax)
-      this.spellings.set(term, [...known, spelling])
+    if (known.includes(spelling) || known.length >= spellingsMax) return
+    this.spellings.set(term, [...known, spelling])
+    this.#byStems = undefined
   }
 
-  /** Finds longer words with this prefix. */
+  /** Finds longer words with this prefix, in alphabetical order. */
   findByPrefix(start: string): readonly number[] {
-    const terms = this.#byPrefix.get(prefixKey(start)) ?? []
-    return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
+    const group = this.#byPrefix.get(prefixKey(start))
+    if (group === undefined) return []
+    const { terms } = group
+    if (!group.isSorted) terms.sort((a, b) => compareText(this.word(a), this.word(b)))
+    group.isSorted = true
+    const firstAfter = (word: string): number =>
+      firstNotBelow(terms.length, (at) => this.word(terms[at] ?? 0) <= word)
+    return terms.slice(firstAfter(start), firstAfter(`${start}\uffff`))
+  }
+
+  /**
+   * Finds the terms that have one of these stems. It stems the words that resemble them, so that the index need not store
+   * stems, and changing the site's language needs no rebuild.
+   *
+   * @param mayChangeStart - whether to include forms with another beginning, which takes a scan of the vocabulary.
+   */
+  findByStems(
+    stems: readonly string[],
+    language: string,
+    mayChangeStart: boolean,
+  ): readonly number[] {
+    const pattern = mayChangeStart ? buildFormPattern(stems, language) : undefined
+    const key = [language, pattern !== undefined, ...stems].join(' ')
+    this.#byStems ??= new LRUCache({ max: cachedStemsMax })
+    const cached = this.#byStems.get(key)
+    if (cached !== undefined) return cached
+    let candidates = pattern === undefined ? [] : this.#findByPattern(pattern)
+    for (const prefix of new Set(stems.map(stemPrefix))) {
+      candidates = candidates.concat(this.find(prefix) ?? [], this.findByPrefix(prefix))
+    }
+    const hasStem = (term: number): boolean =>
+      listStems(this.word(term), this.spellings.get(term) ?? [], language).some((stem) =>
+        stems.includes(stem),
+      )
+    const terms = [...new Set(candidates.filter(hasStem))]
+    this.#byStems.set(key, terms)
+    return terms
   }
 
   /** Scans the words, except codes and parts of names. */
-  findByPattern({ source }: RegExp): readonly number[] {
+  #findByPattern({ source }: RegExp): readonly number[] {
     const added = this.words.slice(this.#scanned.terms).filter(isOrdinaryWord)
     const lines = this.#scanned.lines + added.map((word) => `${word}\n`).join('')
     this.#scanned = { lines, terms: this.words.length }
@@ -93,8 +138,12 @@ export class Vocabulary {
     const found: FuzzyMatch[] = []
     for (let length = word.length - distanceMax; length <= word.length + distanceMax; length++) {
       const { terms = [], letters = [] } = this.#byLength[length] ?? {}
+      // A longer word needs insertions, which lose no letter, and a shorter one deletions, which gain none.
+      const lostMax = distanceMax - Math.max(0, length - word.length)
+      const gainedMax = distanceMax - Math.max(0, word.length - length)
       for (let at = 0; at < letters.length; at++) {
-        if (!mayBeNear(wanted, letters[at] ?? 0, distanceMax)) continue
+        const mask = letters[at] ?? 0
+        if (hasMoreBits(wanted & ~mask, lostMax) || hasMoreBits(mask & ~wanted, gainedMax)) continue
         const term = terms[at] ?? 0
         const distance = distanceWithin(distanceMax, word, this.word(term))
         if (distance > 0 && distance <= distanceMax)
@@ -109,6 +158,8 @@ export class Vocabulary {
 const prefixKey = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 2 : 1)
 
 const spellingsMax = 8
+/** The number of cached stem lookups, which take under 1 MB. */
+const cachedStemsMax = 4_096
 
 /**
  * Words with three digits are over two edits from any fuzzy query. In release notes, most words are such commit ids.
@@ -127,13 +178,8 @@ function letterMask(word: string): number {
   return letters
 }
 
-/** Returns false only if the letter masks prove that the edit distance exceeds `max`. */
-function mayBeNear(a: number, b: number, max: number): boolean {
-  let lost = a & ~b
-  let gained = b & ~a
-  for (let edit = 0; edit < max; edit++) {
-    lost &= lost - 1
-    gained &= gained - 1
-  }
-  return (lost | gained) === 0
+function hasMoreBits(mask: number, count: number): boolean {
+  let rest = mask
+  for (let cleared = 0; cleared < count; cleared++) rest &= rest - 1
+  return rest !== 0
 }

@@ -13,7 +13,7 @@ import { compareText } from '../../common/text.ts'
 import { openCursor } from '../index/postings.ts'
 import type { SearchIndex } from '../index/search-index.ts'
 import type { FuzzyMatch } from '../index/vocabulary.ts'
-import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
+import { listStems } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
 import { parseQuery } from './parse-query.ts'
 import type { Correction, ParsedWord, Phrase } from './parse-query.ts'
@@ -143,13 +143,7 @@ function expandTerm(
   ]
 }
 
-/**
- * Stems the words that resemble the query's stem, so that the index need not store stems, and changing the site's
- * language needs no rebuild.
- *
- * @param mayChangeStart - whether to include forms with another beginning, which takes a scan of the vocabulary.
- * @returns the terms that have the query's stem, with the languages of the posts in which they do.
- */
+/** @returns the other terms that have the query's stem, with the languages of the posts in which they do. */
 function findForms(
   { vocabulary, languages }: SearchIndex,
   { term: word, spelling }: QueryTerm,
@@ -161,17 +155,8 @@ function findForms(
   for (const postLanguage of languages.keys()) {
     const language = postLanguage || siteLanguage
     const stems = listStems(word, [spelling], language)
-    const candidates = [...new Set(stems.map(stemPrefix))].flatMap((prefix) => [
-      vocabulary.find(prefix) ?? [],
-      vocabulary.findByPrefix(prefix),
-    ])
-    const pattern = mayChangeStart ? buildFormPattern(stems, language) : undefined
-    if (pattern !== undefined) candidates.push(vocabulary.findByPattern(pattern))
-    for (const term of new Set(candidates.flat())) {
-      const candidate = vocabulary.word(term)
-      if (candidate === word) continue
-      const own = listStems(candidate, vocabulary.spellings.get(term) ?? [], language)
-      if (own.some((stem) => stems.includes(stem)))
+    for (const term of vocabulary.findByStems(stems, language, mayChangeStart)) {
+      if (vocabulary.word(term) !== word)
         forms.set(term, [...(forms.get(term) ?? []), postLanguage])
     }
   }

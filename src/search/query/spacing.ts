@@ -62,24 +62,29 @@ function join(
   return [{ leading: [], last: toQueryTerm({ term, spelling }, isStemmed), queryWords }]
 }
 
-function listPartitions(term: string, count: number): readonly (readonly string[])[] {
-  if (count === 1) return [[term]]
-  return Array.from({ length: term.length - 1 }, (_, at) => at + 1).flatMap((at) => {
+function listPartitions(
+  term: string,
+  count: number,
+  isPart: (part: string) => boolean,
+): readonly (readonly string[])[] {
+  if (count === 1) return isPart(term) ? [[term]] : []
+  const partitions: string[][] = []
+  for (let at = 1; at < term.length; at++) {
     const [left, right] = [term.slice(0, at), term.slice(at)]
-    if (!isBoundary(left, right)) return []
-    return listPartitions(right, count - 1).map((rest) => [left, ...rest])
-  })
+    if (!isPart(left) || !isBoundary(left, right)) continue
+    for (const rest of listPartitions(right, count - 1, isPart)) partitions.push([left, ...rest])
+  }
+  return partitions
 }
 
 function split(word: Word, queryWord: number, count: number): readonly SpacingVariant[] {
-  return listPartitions(word.term, count)
-    .filter((parts) => count === 2 || parts.every((part) => isLongPart(part) || /^\d+$/.test(part)))
-    .map((parts) => {
-      const term = parts.at(-1) ?? ''
-      const spelling = word.spelling.slice(-term.length)
-      const last = toQueryTerm({ term, spelling }, isLongPart(term))
-      return { leading: parts.slice(0, -1), last, queryWords: [queryWord] }
-    })
+  const isPart = (part: string): boolean => count === 2 || isLongPart(part) || /^\d+$/.test(part)
+  return listPartitions(word.term, count, isPart).map((parts) => {
+    const term = parts.at(-1) ?? ''
+    const spelling = word.spelling.slice(-term.length)
+    const last = toQueryTerm({ term, spelling }, isLongPart(term))
+    return { leading: parts.slice(0, -1), last, queryWords: [queryWord] }
+  })
 }
 
 /** With a space inside a bigram, its first character ends a run, and its second begins the next bigram. */

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
 import { Vocabulary } from '../../../src/search/index/vocabulary.ts'
 
@@ -24,6 +24,57 @@ function distance(a: string, b: string): number {
 const words = fc.array(
   fc.string({ unit: fc.constantFrom(...Array.from('abcz7é索')), minLength: 1, maxLength: 9 }),
 )
+
+describe('vocabulary lookup by prefix', () => {
+  test('returns exactly the longer words, including those added since the last lookup', () => {
+    fc.assert(
+      fc.property(words, (endings) => {
+        const vocabulary = new Vocabulary()
+        for (const ending of endings) {
+          vocabulary.number(`re${ending}`)
+          const prefix = `re${ending.charAt(0)}`
+          expect(vocabulary.findByPrefix(prefix).map((term) => vocabulary.word(term))).toEqual(
+            vocabulary.words.filter((word) => word.startsWith(prefix) && word !== prefix).sort(),
+          )
+        }
+      }),
+    )
+  })
+
+  test('does not scan the words that share only the first two letters', () => {
+    const vocabulary = new Vocabulary(Array.from({ length: 1_000 }, (_, n) => `re${n}`))
+    vocabulary.findByPrefix('re1')
+    const reads = vi.spyOn(vocabulary, 'word')
+    expect(vocabulary.findByPrefix('re42')).toHaveLength(10)
+    expect(reads.mock.calls.length).toBeLessThan(30)
+  })
+})
+
+describe('vocabulary lookup by stem', () => {
+  test('stems words again only after a word is added', () => {
+    const vocabulary = new Vocabulary(['walked', 'wall'])
+    vocabulary.findByStems(['walk'], 'en', true)
+    const reads = vi.spyOn(vocabulary, 'word')
+    expect(vocabulary.findByStems(['walk'], 'en', true)).toEqual([0])
+    expect(reads).not.toHaveBeenCalled()
+    vocabulary.number('walking')
+    expect(vocabulary.findByStems(['walk'], 'en', true)).toEqual([0, 2])
+  })
+
+  test('uses a spelling that was added since the last lookup', () => {
+    const vocabulary = new Vocabulary(['chanterent'])
+    expect(vocabulary.findByStems(['chant'], 'fr', true)).toEqual([])
+    vocabulary.addSpelling(0, 'chantèrent')
+    expect(vocabulary.findByStems(['chant'], 'fr', true)).toEqual([0])
+  })
+
+  test('does not reuse the result for another language or without the scan', () => {
+    const vocabulary = new Vocabulary(['bacalah', 'dibaca'])
+    expect(vocabulary.findByStems(['baca'], 'en', false)).toEqual([])
+    expect(vocabulary.findByStems(['baca'], 'id', false)).toEqual([0])
+    expect(vocabulary.findByStems(['baca'], 'id', true)).toEqual([0, 1])
+  })
+})
 
 describe('fuzzy vocabulary lookup', () => {
   test('returns exactly the words within the edit distance', () => {
