@@ -28,12 +28,13 @@ interface Match {
 }
 
 function findMatches(text: string, query: PreparedQuery): readonly Match[] {
-  const matches = findWordMatches(text, query)
-  if (query.sequences.length === 0) return matches
-  return [...matches, ...findSequenceMatches(text, query)].sort((a, b) => a.at - b.at)
+  const matches = [...findWordMatches(text, query), ...findSequenceMatches(text, query)]
+  return matches.sort((a, b) => a.at - b.at)
 }
 
-function findSequenceMatches(text: string, { sequences }: PreparedQuery): readonly Match[] {
+function findSequenceMatches(text: string, query: PreparedQuery): readonly Match[] {
+  const sequences = query.likelySequences(text)
+  if (sequences.length === 0) return []
   const all = [...tokens(text)]
   const terms = all.map(listTerms)
   const matches: Match[] = []
@@ -141,8 +142,9 @@ function bestWindow(text: PreparedText, query: PreparedQuery): PassageWindow | u
 }
 
 function windowIn({ shown }: PreparedPassage, query: PreparedQuery): PassageWindow {
-  const matches = findMatches(shown.text, query)
-  return { ...shown, matches, ...chooseWindow(shown.text, matches) }
+  const { text, hasTextBefore, isCut } = shown
+  const matches = findMatches(text, query)
+  return { text, hasTextBefore, isCut, matches, ...chooseWindow(text, matches) }
 }
 
 /** Returns the start of the text, reading further if much of it is markup. */

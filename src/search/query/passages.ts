@@ -18,10 +18,12 @@ export interface HighlightTerms {
   /** The matching terms, each with the index of the query word that it matches. */
   readonly words: readonly (readonly [word: string, queryWord: number])[]
   /** Terms that match a query word only if they directly follow each other, as `data base` matches `database`. */
-  readonly sequences?: readonly (readonly [words: readonly string[], queryWord: number])[]
+  readonly sequences?: Sequences
   /** The indexes of the query words in each quoted phrase. */
   readonly phrases: readonly (readonly number[])[]
 }
+
+type Sequences = readonly (readonly [words: readonly string[], queryWord: number])[]
 
 /** UTF-16 offsets in the text, `to` exclusive. */
 interface Passage {
@@ -113,26 +115,31 @@ const punctuation = "[.'’_\\-*`~^\\u2010\\\\]"
 const separators = new RegExp(`${punctuation}+|${softBreaks.source}`, 'g')
 const punctuationRuns = new RegExp(`${punctuation}+`, 'g')
 
+const removePunctuation = (text: string): string => text.replace(punctuationRuns, '')
+
 /** A query compiled once for all texts. It finds its terms in a passage by substring search. */
 export class PreparedQuery {
   readonly words: ReadonlyMap<string, number>
   readonly phrases: HighlightTerms['phrases']
-  readonly sequences: NonNullable<HighlightTerms['sequences']>
+  readonly #sequences: Sequences
   /** The number of query words. */
   readonly queryWords: number
   /** A pattern for each query word or phrase, with its word count. */
-  readonly #patterns: readonly (readonly [pattern: RegExp, queryWords: number])[]
+  readonly #patterns: readonly (readonly [pattern: Pattern, queryWords: number])[]
 
-  /** Matches any query word with optional punctuation, and any non-ASCII character, which must be folded first. */
+  /**
+   * Matches any query word, and what may hide one: a non-ASCII character, or punctuation inside a word. Allowing
+   * punctuation after each letter instead would take several times as long to compile.
+   */
   readonly #hint: RegExp
 
   constructor({ words, phrases, sequences = [] }: HighlightTerms) {
     this.words = new Map(words)
     this.phrases = phrases
-    this.sequences = sequences
+    this.#sequences = sequences
     const sources = new Map<number, string>()
     for (const [queryWord, matches] of groupBy(words, ([, number]) => number)) {
-      const letters = matches.map(([word]) => word.replace(punctuationRuns, ''))
+      const letters = matches.map(([word]) => removePunctuation(word))
       sources.set(queryWord, minimalPrefixes(letters).map(escapeRegExp).join('|'))
     }
     for (const [sequence, queryWord] of sequences) {
@@ -140,10 +147,8 @@ export class PreparedQuery {
       sources.set(queryWord, [sources.get(queryWord) ?? [], source].flat().join('|'))
     }
     this.queryWords = sources.size
-    const hints = minimalPrefixes(words.map(([word]) => word.replace(punctuationRuns, ''))).map(
-      (letters) => Array.from(letters, escapeRegExp).join(`${punctuation}*`),
-    )
-    this.#hint = new RegExp(['[^\\0-\\x7f]', ...hints].join('|'), 'gi')
+    const hints = minimalPrefixes(words.map(([word]) => removePunctuation(word))).map(escapeRegExp)
+    this.#hint = new RegExp([outsideAscii.source, `${punctuation}[^ ]`, ...hints].join('|'), 'gi')
     // In scripts without spaces the words overlap: look for each by itself.
     const denseWords = new Set(
       words.filter(([word]) => isDense(word)).map(([, queryWord]) => queryWord),
@@ -153,16 +158,15 @@ export class PreparedQuery {
     )
     const quoted = new Set(spacedPhrases.flat())
     this.#patterns = [
-      ...spacedPhrases.map((phrase): [RegExp, number] => [
-        new RegExp(
+      ...spacedPhrases.map((phrase): [Pattern, number] => [
+        compilePattern(
           phrase.map((queryWord) => `(?:${sources.get(queryWord) ?? ''})`).join(betweenWords),
-          'u',
         ),
         new Set(phrase).size,
       ]),
       ...Array.from(sources)
         .filter(([queryWord]) => !quoted.has(queryWord))
-        .map(([, source]): [RegExp, number] => [new RegExp(source, 'u'), 1]),
+        .map(([, source]): [Pattern, number] => [compilePattern(source), 1]),
     ]
   }
 
@@ -175,6 +179,16 @@ export class PreparedQuery {
     return Math.min(count, this.queryWords)
   }
 
+  /** The sequences that the text may contain, including false positives. */
+  likelySequences(text: string): Sequences {
+    if (this.#sequences.length === 0) return []
+    const letters = removePunctuation(text.toLowerCase())
+    if (outsideAscii.test(letters)) return this.#sequences
+    return this.#sequences.filter(([words]) =>
+      words.every((word) => letters.includes(removePunctuation(word))),
+    )
+  }
+
   /** Yields the tokens that may match, including false positives. Skipping the rest cuts search time by 25%. */
   *likelyTokens(text: string): Generator<Token> {
     for (let to = 0; to < text.length; to += 1) {
@@ -184,13 +198,32 @@ export class PreparedQuery {
       const from = text.lastIndexOf(' ', at) + 1
       to = text.indexOf(' ', at)
       if (to === -1) to = text.length
-      yield* tokens(text.slice(from, to), from)
+      const word = text.slice(from, to)
+      if (removePunctuation(word).search(this.#hint) !== -1) yield* tokens(word, from)
     }
   }
 }
 
 /** The gap is bounded to prevent slow backtracking. */
 const betweenWords = '[^\\p{L}\\p{N}]{0,40}'
+/** The same for ASCII text. It also matches the letters of other scripts. */
+const betweenAsciiWords = '[^a-zA-Z0-9]{0,40}'
+const outsideAscii = /[^\u0000-\u007f]/
+
+type Pattern = Pick<RegExp, 'test'>
+
+/** Each `betweenWords` takes about 0.5 ms to compile, so it is used only to confirm a match that is not ASCII. */
+function compilePattern(source: string): Pattern {
+  const approximate = new RegExp(source.replaceAll(betweenWords, betweenAsciiWords), 'u')
+  let exact: RegExp | undefined
+  return {
+    test(text) {
+      const match = approximate.exec(text)
+      if (match === null) return false
+      return !outsideAscii.test(match[0]) || (exact ??= new RegExp(source, 'u')).test(text)
+    },
+  }
+}
 
 /** Leaves out words that begin with another word of the list. */
 function minimalPrefixes(words: readonly string[]): readonly string[] {

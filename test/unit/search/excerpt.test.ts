@@ -87,13 +87,25 @@ describe('a search excerpt', () => {
   })
 })
 
-test('likelyTokens never skips a token that matches the query', () => {
+test.each([
+  ['data, base', 1],
+  ['data — base', 1],
+  ['data и base', 0],
+  ['data и base, data base', 1],
+])('counts a split word only if no letter separates its parts: %s', (text, count) => {
+  const query = new PreparedQuery({ words: [], sequences: [[['data', 'base'], 0]], phrases: [] })
+  expect(new PreparedText(text).passages.map((passage) => query.count(passage))).toEqual([count])
+})
+
+test('likelyTokens and likelySequences never skip a token that matches the query', () => {
   const unit = fc.constantFrom(...Array.from("aAbCÉß1索  \n.'’_-+#$/"), '++', 'Node.js')
   fc.assert(
     fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
       for (const token of tokens(text)) {
         for (const term of listTerms(token)) {
           expect([...prepareQuery(term).likelyTokens(text)]).toContainEqual(token)
+          const query = new PreparedQuery({ words: [], sequences: [[[term], 0]], phrases: [] })
+          expect(query.likelySequences(text)).toHaveLength(1)
         }
       }
     }),
