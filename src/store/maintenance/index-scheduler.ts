@@ -98,8 +98,10 @@ export class NightlyIndexScheduler implements IndexScheduler {
 
   async #check(): Promise<boolean> {
     if (!this.#options.cluster.isSettled()) return false
+    // A night that begins during the check has not been checked.
+    const isNight = this.#options.clock.nowMs() >= this.#nightMs
     if (await this.#isDue()) return true
-    this.#finishNight()
+    if (isNight) this.#finishNight()
     return false
   }
 

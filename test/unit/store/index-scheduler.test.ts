@@ -61,12 +61,7 @@ interface Fixture {
 
 /** A blog with three posts at noon. By default, its listings were verified an hour earlier. */
 async function setUp(isVerified = true): Promise<Fixture> {
-  const time = fakeClock(Date.parse('2026-11-23T11:00:00Z'))
-  // Timers run at the end of a step, because the scheduler skips a night that begins during its check.
-  const clock: FakeClock = {
-    ...time,
-    after: (ms, task) => time.after(ms, () => queueMicrotask(task)),
-  }
+  const clock = fakeClock(Date.parse('2026-11-23T11:00:00Z'))
   const riak = memoryRiak(clock)
   const open: Fixture['open'] = async (options = {}) => {
     const log = recordingLog()
