@@ -86,7 +86,7 @@ export function escapeLinkText(text: string): string {
  * precedes it. The first alternative skips backslashes that the text itself had, and with them real TeX delimiters.
  */
 export const texLikeBracket: RegExp =
-  /\\\\(?:\\\[)?|(\\\[)(?!(?: |(?!\s)(?:\\[^\\[\]_<]|[^\\^_=<>+(]|(?<![\w'])\()*)\\\])/g
+  /\\\\(?:\\\[)?|(\\\[)(?!(?: |(?!\s)(?:\\[^\\[\]_<]|[^\\^_=<>+(]|="|(?<![\w'])\()*)\\\])/g
 
 /** Rewrites the escaped brackets that could be read as TeX, as in `\[n=24\]`. @param escaped - has no code spans. */
 export const protectBrackets = (escaped: string, replacement = '&#91;'): string =>
