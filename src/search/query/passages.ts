@@ -127,11 +127,8 @@ export class PreparedQuery {
   /** A pattern for each query word or phrase, with its word count. */
   readonly #patterns: readonly (readonly [pattern: Pattern, queryWords: number])[]
 
-  /**
-   * Matches any query word, and what may hide one: a non-ASCII character, or punctuation inside a word. Allowing
-   * punctuation after each letter instead would take several times as long to compile.
-   */
-  readonly #hint: RegExp
+  /** Each matching term begins with one of these, without its punctuation. */
+  readonly #prefixes: readonly string[]
 
   constructor({ words, phrases, sequences = [] }: HighlightTerms) {
     this.words = new Map(words)
@@ -147,8 +144,7 @@ export class PreparedQuery {
       sources.set(queryWord, [sources.get(queryWord) ?? [], source].flat().join('|'))
     }
     this.queryWords = sources.size
-    const hints = minimalPrefixes(words.map(([word]) => removePunctuation(word))).map(escapeRegExp)
-    this.#hint = new RegExp([outsideAscii.source, `${punctuation}[^ ]`, ...hints].join('|'), 'gi')
+    this.#prefixes = minimalPrefixes(words.map(([word]) => removePunctuation(word)))
     // In scripts without spaces the words overlap: look for each by itself.
     const denseWords = new Set(
       words.filter(([word]) => isDense(word)).map(([, queryWord]) => queryWord),
@@ -191,15 +187,18 @@ export class PreparedQuery {
 
   /** Yields the tokens that may match, including false positives. Skipping the rest cuts search time by 25%. */
   *likelyTokens(text: string): Generator<Token> {
-    for (let to = 0; to < text.length; to += 1) {
-      this.#hint.lastIndex = to
-      const at = this.#hint.exec(text)?.index
-      if (at === undefined) return
-      const from = text.lastIndexOf(' ', at) + 1
-      to = text.indexOf(' ', at)
-      if (to === -1) to = text.length
-      const word = text.slice(from, to)
-      if (removePunctuation(word).search(this.#hint) !== -1) yield* tokens(word, from)
+    const letters = removePunctuation(text.toLowerCase())
+    const prefixes = this.#prefixes.filter((prefix) => letters.includes(prefix))
+    const isAscii = !outsideAscii.test(letters)
+    if (isAscii && prefixes.length === 0) return
+    let from = 0
+    // Both strings have the same spaces. Words outside ASCII must be folded before they can be compared.
+    for (const word of letters.split(' ')) {
+      const space = text.indexOf(' ', from)
+      const to = space === -1 ? text.length : space
+      if (prefixes.some((prefix) => word.includes(prefix)) || (!isAscii && outsideAscii.test(word)))
+        yield* tokens(text.slice(from, to), from)
+      from = to + 1
     }
   }
 }
