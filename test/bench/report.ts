@@ -69,7 +69,18 @@ export function formatNumber(value: number): string {
 /** Smaller differences are ignored, because rounds of one build vary as much. */
 const noise = 0.1
 
-const comparedHeading = ['name', 'this', 'other', 'unit', 'CPU µs', 'other', 'speed ×', 'CPU ×']
+const comparedHeading = [
+  'name',
+  'this',
+  'other',
+  'unit',
+  'p99',
+  'other',
+  'CPU µs',
+  'other',
+  'speed ×',
+  'CPU ×',
+]
 
 /**
  * Formats a comparison of two builds and lists regressions. Ratios above 1 favour this build.
@@ -86,11 +97,13 @@ export function formatComparison(
     const its = other.results.map(comparable).find(({ name }) => name === result.name)
     return its === undefined ? [] : [{ own: result, its, ...computeSpeedup(result, its) }]
   })
-  const rows = pairs.map(({ own: { name, value, unit, cpuMicros }, its, speed, cpu }) => [
+  const rows = pairs.map(({ own: { name, value, unit, p99, cpuMicros }, its, speed, cpu }) => [
     name,
     formatNumber(value),
     formatNumber(its.value),
     unit,
+    formatNumber(p99),
+    formatNumber(its.p99),
     ...[cpuMicros, its.cpuMicros].map((micros) =>
       micros === undefined ? '' : formatNumber(micros),
     ),

@@ -83,15 +83,15 @@ const compare = (current: readonly TableResult[], other: readonly TableResult[])
   formatComparison({ results: current, failures: [] }, { results: other, failures: [] }, 'main~1')
 
 describe('formatComparison', () => {
-  const slower: TableResult = { ...gets, value: 6_172.8, cpuMicros: 160.8 }
+  const slower: TableResult = { ...gets, value: 6_172.8, p99: 40, cpuMicros: 160.8 }
 
   test('shows ratios above 1 when this build is faster, for both rates and durations', () => {
     const { text, isComplete } = compare([gets, merge], [slower, { ...merge, value: 1 }])
     expect(isComplete).toBe(true)
     expect(text.split('\n').slice(0, 3)).toEqual([
-      'name            this  other  unit   CPU µs  other  speed ×  CPU ×',
-      'riak.get.c64  12,346  6,173  ops/s    80.4    161     2.00   2.00',
-      'store.merge      0.5      1  ms                       2.00',
+      'name            this  other  unit   p99  other  CPU µs  other  speed ×  CPU ×',
+      'riak.get.c64  12,346  6,173  ops/s   20     40    80.4    161     2.00   2.00',
+      'store.merge      0.5      1  ms       1      1                    2.00',
     ])
     expect(text).toContain('Nothing is slower than at main~1.')
   })
