@@ -79,11 +79,15 @@ export function Stats({ figures }: { figures: readonly Stat[] }): Child {
 
 /**
  * Renders `<svg>` without Hono's namespace context, which would start an AsyncLocalStorage (see `renderToText`) and
- * hide the page's locale. Children must use SVG attribute names (`stroke-width`) and avoid `<title>`, which Hono would
- * treat as the page title.
+ * hide the page's locale. Children must use SVG attribute names (`stroke-width`) and `SvgTitle`.
  */
 export function Svg(attributes: Readonly<Record<string, Child>>): Child {
   return Object.assign(<g {...attributes} />, { tag: 'svg' })
+}
+
+/** Hono would treat `<title>` as the page title, and start an AsyncLocalStorage. */
+export function SvgTitle({ children }: { readonly children: string }): Child {
+  return Object.assign(<g>{children}</g>, { tag: 'title' })
 }
 
 export interface Tab {

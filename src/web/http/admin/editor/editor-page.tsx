@@ -323,7 +323,8 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       data-fields={[...formFieldNames, ...dataNames(settings.kinds)].join(' ')}
       data-sync={JSON.stringify(state.sync)}
     >
-      {resolveFontPair(settings.look) && <link rel="stylesheet" href={`${themeStylePath}?fonts`} />}
+      {resolveFontPair(settings.look) &&
+        raw(`<link rel="stylesheet" href="${themeStylePath}?fonts">`)}
       {/* Enter in a field presses the first button. Outside a dialog, this one does nothing. It cannot be disabled,
           because Chromium then presses the next button if the field is a checkbox or a radio button. */}
       {raw('<button type="submit" formmethod="dialog" hidden></button>')}

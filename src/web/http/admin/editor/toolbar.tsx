@@ -21,7 +21,7 @@ import { Button } from '../common/field.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import { type SaveAction, getDisplayStatus, type DisplayStatus } from './post-form.ts'
 import { isInMenu, MenuSwitch } from './in-menu.tsx'
-import { SavedAt } from '../common/components.tsx'
+import { SavedAt, Svg } from '../common/components.tsx'
 import { renderToText } from '../../pages/layout.tsx'
 
 interface ToolbarAction {
@@ -266,9 +266,9 @@ export function EditorToolbar(
         </div>
         <button type="button" id="settings-toggle" class="quiet" title={settings}>
           <span class="unseen">{settings}</span>
-          <svg viewBox="0 0 16 16" aria-hidden="true">
+          <Svg viewBox="0 0 16 16" aria-hidden="true">
             <path d="M1.5 2.5h13v11h-13zM10 2.5v11" />
-          </svg>
+          </Svg>
         </button>
       </div>
       <p id="trouble" role="alert"></p>

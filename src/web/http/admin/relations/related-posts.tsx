@@ -14,7 +14,7 @@ import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { readPostName } from '../common/post-name.ts'
 import { getPostId } from '../common/post-access.ts'
 import { requirePostAccess, mayWrite } from '../common/signed-in.ts'
-import { Svg } from '../common/components.tsx'
+import { Svg, SvgTitle } from '../common/components.tsx'
 
 /** The maximum number of nodes in the diagram. */
 const nodesMax = 60
@@ -66,7 +66,7 @@ function Neighbour({ node, description, y }: Row & { readonly y: number }): Chil
   const link = nodeUrl(node)
   const content = (
     <>
-      <title>{node.title}</title>
+      <SvgTitle>{node.title}</SvgTitle>
       <circle cx={spinePx + 18} cy={y} r="5" />
       <text x={spinePx + 34} y={y + 2}>
         {truncateTitle(node.title)}
