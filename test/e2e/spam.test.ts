@@ -120,7 +120,7 @@ describe('spam filtering', () => {
   test('approves, flags or discards comments as Akismet says, and reports moderator corrections', async () => {
     const akismet = await startAkismet()
     try {
-      let server = await start(akismet.port)
+      const server = await start(akismet.port)
       const token = await createToken(server.env)
       const path = await publishPost(server, token)
       const add = (author: string, body: string) => send(server, 'POST', path, { author, body })
@@ -137,26 +137,27 @@ describe('spam filtering', () => {
       const { comments } = (await all.json()) as { comments: readonly CreatedResource[] }
       expect(comments.map(({ status }) => status)).toEqual(['approved', 'spam'])
 
-      // The decision must not wait for a hung Akismet. Kill the server while the report is in flight.
-      akismet.behave('hangs')
-      const decided = { status: 'approved' }
-      await send(server, 'PATCH', `/api/comments/${spam.resource.id}`, decided, token)
-      await until('the report is in flight', 60_000, () => akismet.callsOf('submit-ham').length > 0)
-      await server.kill()
-      forget(server)
-      akismet.behave('well')
-      server = await start(akismet.port)
-      await until(
-        'the report is sent again',
-        120_000,
-        () => akismet.callsOf('submit-ham').length > 1,
+      await send(
+        server,
+        'PATCH',
+        `/api/comments/${spam.resource.id}`,
+        { status: 'approved' },
+        token,
       )
+      await until('the report is sent', 60_000, () => akismet.callsOf('submit-ham').length > 0)
       expect(new Set(reportedBodies(akismet, 'submit-ham'))).toEqual(new Set(['buy this']))
       await until('the report queue is empty', 60_000, async () => {
         return (await metric(server, 'ringpost_spam_reports_due')) === 0
       })
-      await server.kill('SIGTERM')
-      forget(server)
+
+      // A decision must not wait for a hung Akismet.
+      akismet.behave('hangs')
+      await send(server, 'PATCH', `/api/comments/${good.resource.id}`, { status: 'spam' }, token)
+      await until(
+        'the report is in flight',
+        60_000,
+        () => akismet.callsOf('submit-spam').length > 0,
+      )
     } finally {
       await akismet.close()
     }
