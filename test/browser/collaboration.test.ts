@@ -71,6 +71,9 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   ): Promise<readonly [Page, Page]> {
     post = await fixtures[0].post({ title: 'Together', body })
     const pages = await Promise.all([edit('ann', annOptions), edit('ben')])
+    // The editor that connects first would notice the other at its next poll, after 2 s. A focus event polls now.
+    await Promise.race(pages.map(waitForCollaboration))
+    for (const page of pages) await page.evaluate("dispatchEvent(new Event('focus'))")
     await Promise.all(pages.map(waitForCollaboration))
     return pages
   }

@@ -77,18 +77,16 @@ describe('ringpost', () => {
     expect([rejected.code, rejected.output]).toEqual([1, 'Failed: dev1@127.0.0.1 is up\nerror\n'])
   })
 
-  test.each(['SIGINT', 'SIGTERM'] as const)(
-    'serve exits with 0 on %s, removes node.json and can restart',
-    async (signal) => {
+  test('serve exits with 0 on SIGINT and SIGTERM, removes node.json and can restart', async () => {
+    const secrets = new Set<string>()
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGINT'] as const) {
       const server = remember(await serve(env()))
-      const secret = readFileSync(join(data(), 'session-secret'), 'utf8')
+      secrets.add(readFileSync(join(data(), 'session-secret'), 'utf8'))
       expect(await server.kill(signal), server.output()).toBe(0)
-      expect(existsSync(join(data(), 'riak/node.json'))).toBe(false)
-      const again = remember(await serve(env()))
-      expect(readFileSync(join(data(), 'session-secret'), 'utf8')).toBe(secret)
-      expect(await again.kill(signal)).toBe(0)
-    },
-  )
+      expect(existsSync(join(data(), 'riak/node.json')), signal).toBe(false)
+    }
+    expect(secrets.size).toBe(1)
+  })
 
   test('serve keeps running and exits cleanly after its output pipes close', async () => {
     const ports = await freePorts()
@@ -217,14 +215,18 @@ describe('ringpost', () => {
     expect(page).toContain('Kept')
   })
 
-  test('import is idempotent with or without a server and exits with 1 if a file fails', async () => {
+  test('import is idempotent with or without a server, prints the data folder and exits with 1 if a file fails', async () => {
     const source = writePosts(6)
     writeFileSync(join(source, 'empty.md'), '\n')
     const first = await runToEnd(['import', source], env())
     expect(first.code, first.output).toBe(1)
     expect(first.stdout).toBe('created 6, updated 0, unchanged 0, failed 1\n')
     expect(first.output).toMatch(/failed: empty\.md: the file is empty/)
+    expect(first.output).toContain(`Created a new blog in ${data()}`)
     const second = await runToEnd(['import', source], env())
+    expect(second.output).not.toContain('Created a new blog')
+    for (const { output } of [first, second])
+      expect(output).toContain(`in the data folder ${data()}:`)
     expect(second.stdout).toBe('created 0, updated 0, unchanged 6, failed 1\n')
     const server = remember(await serve(env()))
     const third = await runToEnd(['import', source], env())
@@ -245,15 +247,8 @@ describe('ringpost', () => {
     expect(await started.ended, started.output()).toBe(0)
   })
 
-  test('commands print the data folder when they create a blog or import into it', async () => {
+  test('commands print the data folder when they create a blog or cannot write to it', async () => {
     const source = writePosts(1)
-    const newBlogMessage = `Created a new blog in ${data()}`
-    const first = await runToEnd(['import', source], env())
-    expect(first.output).toContain(newBlogMessage)
-    expect(first.output).toContain(`in the data folder ${data()}:`)
-    const second = await runToEnd(['import', source], env())
-    expect(second.output).not.toContain(newBlogMessage)
-    expect(second.output).toContain(`in the data folder ${data()}:`)
     const other = join(path(), 'other')
     const token = await runToEnd(['token', 'create', '--name', 'me'], { RINGPOST_DATA: other })
     expect(token.output).toContain(`Created a new blog in ${other}`)
@@ -290,9 +285,8 @@ describe('ringpost', () => {
     expect((await runToEnd(['riak', 'status'], env())).code).toBe(0)
   })
 
-  test.each(['PORT', 'RINGPOST_PB_PORT', 'RINGPOST_RIAK_HTTP_PORT'])(
-    'serve reports that %s is in use',
-    async (variable) => {
+  test('serve reports which of its ports is in use', async () => {
+    for (const variable of ['PORT', 'RINGPOST_PB_PORT', 'RINGPOST_RIAK_HTTP_PORT']) {
       const other = createServer()
       other.listen(0, '127.0.0.1')
       await once(other, 'listening')
@@ -306,11 +300,11 @@ describe('ringpost', () => {
       expect(result.code).toBe(1)
       expect(result.output).toContain(`${variable} ${port} on 127.0.0.1 is in use`)
       expect(result.output.trim().split('\n')).toHaveLength(1)
-      // The failed start must not leave anything that blocks the next one.
-      const server = remember(await serve(env()))
-      expect((await fetch(server.url)).status).toBe(200)
-    },
-  )
+    }
+    // The failed starts must not leave anything that blocks the next one.
+    const server = remember(await serve(env()))
+    expect((await fetch(server.url)).status).toBe(200)
+  })
 
   test.each([
     [['serve'], { PORT: 'http' }, 'PORT is "http": expected a port number'],
