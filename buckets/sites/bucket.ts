@@ -76,7 +76,7 @@ export interface SiteValue {
   readonly look?: Register<ThemeSettings>
   /** Custom content types, merged independently by name. */
   readonly kinds?: readonly StoredContentType[]
-  /** Redirects from the former URLs of imported and renamed tags. Sorted. */
+  /** Redirects from the former URLs of imported and renamed tags, and of feeds (`feed-redirects.ts`). Sorted. */
   readonly tagAddresses?: readonly TagRedirect[]
 }
 

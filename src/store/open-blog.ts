@@ -214,6 +214,7 @@ function assembleSite({ core, settings, revocations, media }: SharedParts) {
     changeSettings: settings.changeSettings,
     hasConfiguredOrigins: settings.hasConfiguredOrigins,
     tagRedirects: settings.tagRedirects,
+    findFeedRedirect: settings.findFeedRedirect,
     addTagRedirects: settings.addTagRedirects,
   }
 }

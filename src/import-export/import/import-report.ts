@@ -19,7 +19,9 @@ const losses: readonly string[] = [findings, missingFiles, lostUrls, differenceK
 )
 /** Themes and repository files, which a site has by the dozen. */
 const countedOnly = new Set(
-  [skipReasons.outside, skipReasons.noFrontMatter].map((reason) => `skipped: ${reason}`),
+  [skipReasons.outside, skipReasons.layouts, skipReasons.noFrontMatter].map(
+    (reason) => `skipped: ${reason}`,
+  ),
 )
 
 function rank({ kind }: CountedKind): number {

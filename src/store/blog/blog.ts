@@ -53,6 +53,7 @@ import type { Collaboration } from './collaboration-operations.ts'
 import type { WorkingCopies } from './working-copy-operations.ts'
 import type { DisplayedVersion, AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 import type { JobRunner } from '../../common/job-runner.ts'
+import type { FeedRedirect } from '../../../buckets/sites/feed-redirects.ts'
 
 export type * from './account-operations.ts'
 export type * from './change-operations.ts'
@@ -453,6 +454,8 @@ export interface Blog {
   hasConfiguredOrigins(): boolean
   /** Redirects for imported tags, from the last segment of the old URL to the tag key. */
   tagRedirects(): Promise<ReadonlyMap<string, string>>
+  /** @internal Finds the redirect of an imported feed, according to the settings that were read last. */
+  findFeedRedirect(path: string): FeedRedirect | undefined
   /** Adds tag redirects, up to a fixed limit. Existing ones change only with `replace`. */
   addTagRedirects(
     addresses: ReadonlyMap<string, string>,

@@ -47,6 +47,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
 import { isConfirmed } from '../objects/replica-reader.ts'
+import { findFeedRedirect, isFeedKey } from '../../../buckets/sites/feed-redirects.ts'
 
 export const settingsKey = 'settings'
 
@@ -66,6 +67,7 @@ export interface StoredSite extends Pick<
   | 'changeSettings'
   | 'hasConfiguredOrigins'
   | 'tagRedirects'
+  | 'findFeedRedirect'
   | 'addTagRedirects'
 > {
   /** Everything that this server has read or written. */
@@ -110,7 +112,8 @@ export function openSite(
   const defaults = defaultSettings(options.site)
   let last = unknownSettings
   const isKnown = (): boolean => last.isPartial !== true
-  const cachedTagRedirects = () => new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
+  const cachedTagRedirects = () =>
+    new Map(last.tagAddresses?.filter(({ at }) => !isFeedKey(at)).map(({ at, tag }) => [at, tag]))
 
   /** Merges a value into the cached settings, and emits an event if they changed. */
   const mergeIntoCache = (value: SiteValue | undefined): SiteSettings => {
@@ -222,6 +225,7 @@ export function openSite(
       return cachedTagRedirects()
     },
     cachedTagRedirects,
+    findFeedRedirect: (path) => findFeedRedirect(last.tagAddresses ?? [], path),
     async addTagRedirects(addresses, { replace = false } = {}) {
       if (replace) mergeIntoCache((await objects.read(sites, settingsKey, 'edit'))?.value)
       const known = new Map(

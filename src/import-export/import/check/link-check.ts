@@ -25,6 +25,11 @@ export class LinkCheck {
   /** What to report if a path is not served. */
   readonly #pending = new Map<string, [origin: string, note: Note][]>()
 
+  /** @param alias - the path of an old feed that redirects. */
+  addFeed(alias: string): void {
+    this.#imported.add(toKey({ alias }))
+  }
+
   /** @param post - includes the notes from its conversion, which may have reported a link already. */
   add(post: SourcePost, { links, media }: CheckedPost['content']): void {
     const { origin, slug, aliases, notes } = post

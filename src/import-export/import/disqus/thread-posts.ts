@@ -10,6 +10,7 @@ import { extractIdQuery, extractPath } from '../text/slugs.ts'
 import { slugFromImportedName } from '../../../../buckets/names.ts'
 import { unique } from '../../../common/text.ts'
 import { dayMs } from '../../../common/time-zone.ts'
+import { slugFromPath } from '../source/file-names.ts'
 
 export type FoundPost =
   | { readonly kind: 'post'; readonly id: string }
@@ -101,7 +102,7 @@ function listLookupKeys({ link, identifier }: ThreadPage): readonly PostLocator[
   const isUrl = /^https?:\/\//i.test(reference) || reference.includes('/')
   const urls = [link, ...(isUrl ? [reference] : [])]
   const aliases = urls.flatMap(listAliases)
-  const slugs = [...urls.map(slugFromPath), ...(isUrl ? [] : [slugFromImportedName(reference)])]
+  const slugs = [...urls.map(guessPostSlug), ...(isUrl ? [] : [slugFromImportedName(reference)])]
   const numbers = [number, /^\d{1,12}$/.exec(reference)?.[0]].flatMap((item) =>
     item === undefined ? [] : [`?p=${item}`],
   )
@@ -125,10 +126,10 @@ function listAliases(url: string): readonly string[] {
   return bare === '' ? [] : [path, bare, `${bare}.html`]
 }
 
-function slugFromPath(url: string): string {
+function guessPostSlug(url: string): string {
   const path = extractPath(url).replace(/(?:^|\/)index\.\w+$/i, '')
   if (listPath.test(path)) return ''
-  const name = path.slice(path.lastIndexOf('/') + 1).replace(pageExtension, '')
+  const slug = slugFromPath(path)
   // A bare number is a day or year in a date archive.
-  return /^\d{1,4}$/.test(name) ? '' : slugFromImportedName(name)
+  return /^\d{1,4}$/.test(slug) ? '' : slug
 }

@@ -17,12 +17,21 @@ export function readByline(metadata: MetadataTable): string {
 /** Commas of any script (as in the editor), Pelican's semicolons (except in `&amp;`) and the `|` of CSV exports. */
 const tagSeparator = /[,،、，|]|(?<!&#?\w{1,8});/
 
+/** The taxonomies whose terms become tags. */
+export const tagKeys: readonly string[] = [
+  'tags',
+  'tag',
+  'categories',
+  'category',
+  'topics',
+  'topic',
+]
+
 /** Reads tags and categories, including Zola's `[taxonomies]`. A string is split at separators or between hashtags. */
 export function readTags(metadata: MetadataTable): readonly string[] {
   const taxonomies = metadata.get('taxonomies')
   const tables = isTable(taxonomies) ? [metadata, taxonomies] : [metadata]
-  const keys = ['tags', 'tag', 'categories', 'category', 'topics', 'topic']
-  const texts = tables.flatMap((table) => keys.flatMap((key) => readNames(table.get(key))))
+  const texts = tables.flatMap((table) => tagKeys.flatMap((key) => readNames(table.get(key))))
   const split = texts.flatMap((text) =>
     /^#\S+(?:\s+#\S+)+$/.test(text.trim()) ? text.trim().split(/\s+/) : text.split(tagSeparator),
   )

@@ -7,9 +7,8 @@
  */
 
 import { extractIdQuery, extractPath } from '../text/slugs.ts'
-import { slugFromImportedName } from '../../../../buckets/names.ts'
 import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
-import { stripExtension } from '../source/file-names.ts'
+import { nameFromPath, slugFromPath } from '../source/file-names.ts'
 import { upperFirst } from '../../../common/text.ts'
 
 export interface PostPaths {
@@ -40,8 +39,7 @@ export function derivePostPaths(metadata: MetadataTable, path: string): PostPath
     const parts = extractPath(value).split('/')
     hasPermalink ||= name !== 'slug'
     if (parts.length > 1 || extractIdQuery(value) !== undefined) addAlias(aliases, value)
-    if (explicitSlug === '')
-      explicitSlug = slugFromImportedName(stripExtension(parts.at(-1) ?? '').replace(/\.php$/i, ''))
+    explicitSlug ||= slugFromPath(extractPath(value))
   }
   const slug = explicitSlug === '' ? slugFromFile(path) : explicitSlug
   return {
@@ -66,7 +64,7 @@ const hashnodeId = /^c[a-z\d]{24}$/
 
 /** `2013/03/11-Hello World.md` → `hello-world`. */
 export function slugFromFile(path: string): string {
-  const slug = slugFromImportedName(getBaseName(path))
+  const slug = slugFromPath(path, (name) => stripDate(name, path))
   return hashnodeId.test(slug) ? '' : slug
 }
 
@@ -76,19 +74,16 @@ export const isOpaqueName = (name: string): boolean =>
 
 /** `2013-03-11-first_steps.md` → `First steps`. A name that does not look like a slug is left unchanged. */
 export function titleFromFile(path: string): string {
-  const name = getBaseName(path)
+  const name = stripDate(nameFromPath(path), path)
   if (/\s/.test(name) || !/\p{L}/u.test(name)) return name.trim()
   const label = name.replace(/[-_]+/g, ' ').trim()
   return /\p{Lu}/u.test(label) ? label : upperFirst(label)
 }
 
-/** Returns the file name without its date and extension. `index.md` and `README.md` use their folder's name. */
-function getBaseName(path: string): string {
-  const parts = path.split('/')
-  const name = stripExtension(parts.pop() ?? '')
-  const isFolderPage = /^_?index$|^readme$/i.test(name) && parts.length > 0
-  const stem = isFolderPage ? (parts.at(-1) ?? name) : name
-  const undated = stem
+/** @param path - its folders may hold the year and month of the date. */
+function stripDate(name: string, path: string): string {
+  const parts = path.split('/').slice(0, -1)
+  const undated = name
     .replace(/^\d{4}[-_.]?\d{2}[-_.]?\d{2}[-_. ]+(?=.)/, '')
     .replace(/^\d{4}-\d{1,2}-\d{1,2}-(?=.)/, '')
     .replace(/^\d{4}[-_]\d{2}[-_ ]+(?=\D)/, '')

@@ -16,9 +16,11 @@ import { importedFile, type FoundFile, type SourceFolder } from '../source/sourc
 import { stripExtension } from '../source/file-names.ts'
 import type { Note } from '../text/notes.ts'
 import { findDestinations, isImagePath } from '../text/links.ts'
-import { figureMarkdown } from '../text/figures.ts'
-import { getList } from '../front-matter/accessors.ts'
+import { getList, getString, getTable } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
+import type { ClassifiedFile } from '../sites/site.ts'
+import { normalizeKeys } from '../front-matter/publication.ts'
+import { figureMarkdown } from '../text/figures.ts'
 
 /** Published at `/` by Hugo and Zola, Astro and Gatsby, Hexo, Docusaurus, Pelican. */
 export const rootFolders: readonly string[] = [
@@ -139,7 +141,7 @@ export function resolveInFolder(path: string, target: string): string | undefine
   return parts.join('/')
 }
 
-/** A cover image that is named only in the front matter. */
+/** A cover or preview image that is named in the front matter. */
 export interface LeadImage {
   readonly target: string
   readonly alt: string
@@ -147,42 +149,72 @@ export interface LeadImage {
   readonly caption: string
 }
 
+/** Keys are compared without `-` and `_`. */
 const coverKeys = [
-  ...['heroimage', 'hero_image', 'hero', 'coverimage', 'cover_image', 'cover-img', 'cover'],
-  ...['featuredimage', 'featured_image', 'feature_image', 'banner', 'header'],
-  ...['header-img', 'header_img', 'header-image', 'header_image'],
+  ...['heroimage', 'hero', 'coverimage', 'coverimg', 'cover', 'featuredimage', 'featureimage'],
+  ...['banner', 'header', 'headerimg', 'headerimage'],
 ]
-const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
+const previewKey =
+  /^(?:(?:og:?|opengraph|social(?:media)?|share|seo|meta|twitter:?|preview|card|post|main|index|thumbnail)?(?:images?|img)(?:url|src|path)?|socialmediacard|thumb(?:nail)?|teaser|photos?)$/
+/** Tables in which generators and plugins expect these keys. */
+const settingTables = [
+  'params',
+  'extra',
+  'seo',
+  'meta',
+  'og',
+  'opengraph',
+  'social',
+  'twitter',
+  'header',
+]
+const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image', 'filename']
 
-/** @returns undefined if there is none, or if the body already contains it. */
-export function readLeadImage(metadata: MetadataTable, body: string): LeadImage | undefined {
+/**
+ * Lists the cover images, and then the images for link previews, which in Ringpost show a post's first image.
+ *
+ * @param declared - the file's own front matter. A site's default preview, such as its logo, belongs in no post.
+ */
+export function listLeadImages(
+  { metadata, previewImage }: ClassifiedFile,
+  declared: MetadataTable,
+): readonly LeadImage[] {
   // Hugo themes look for a page resource with this name.
-  const resource = getList(metadata, 'resources').find(
+  const resources = getList(metadata, 'resources').filter(
     (item) => isTable(item) && item.get('name') === 'featured-image',
   )
-  for (const name of [...coverKeys, 'resources', 'image']) {
-    const value = name === 'resources' ? resource : metadata.get(name)
+  const fields = new Map([...normalizeKeys(metadata), ['resources', resources]])
+  const own = normalizeKeys(declared)
+  const tables = [
+    own,
+    ...settingTables.flatMap((name) => getTable(own, name) ?? []).map(normalizeKeys),
+  ]
+  return [
+    ...readImages(fields, [
+      ...coverKeys,
+      'resources',
+      ...(isTable(fields.get('image')) ? ['image'] : []),
+    ]),
+    ...tables.flatMap((table) =>
+      readImages(table, [...coverKeys, ...[...table.keys()].filter((key) => previewKey.test(key))]),
+    ),
+    ...(previewImage === undefined ? [] : [{ target: previewImage, alt: '', caption: '' }]),
+  ]
+}
+
+/** A value is a path or a table, or a list of these. */
+function readImages(fields: MetadataTable, keys: readonly string[]): readonly LeadImage[] {
+  return keys.flatMap((key) => {
+    const value = getTable(fields, key) ?? getList(fields, key)[0]
     const table = isTable(value) ? value : undefined
-    // A plain `image` is usually a preview for social networks, not shown on the page.
-    const isPreview = name === 'image' && table === undefined
     const target =
-      table === undefined ? value : sourceNames.map((key) => table.get(key)).find(Boolean)
-    if (isPreview || typeof target !== 'string' || !mayBeImage(target)) continue
-    const file = target.slice(target.lastIndexOf('/') + 1)
-    if (findDestinations(body).some((link) => link.target.includes(file))) return undefined
-    const alt = table?.get('alt') ?? metadata.get(`${name}alt`) ?? metadata.get(`${name}_alt`)
-    const caption = ['caption', 'credit']
-      .map(
-        (key) =>
-          table?.get(key) ??
-          ['', '_', '-'].map((gap) => metadata.get(name + gap + key)).find(Boolean),
-      )
-      .filter((text) => typeof text === 'string')
-      .filter(Boolean)
-      .join(' – ')
-    return { target: target.trim(), alt: typeof alt === 'string' ? alt.trim() : '', caption }
-  }
-  return undefined
+      table === undefined ? value : sourceNames.map((name) => table.get(name)).find(Boolean)
+    if (typeof target !== 'string' || !mayBeImage(target)) return []
+    const read = (name: string): string =>
+      getString(table, name) ?? getString(fields, key + name) ?? ''
+    const caption = ['caption', 'credit'].map(read).filter(Boolean).join(' – ')
+    return [{ target: target.trim(), alt: read('alt'), caption }]
+  })
 }
 
 /** URLs of image services have no extension. */
@@ -191,15 +223,20 @@ function mayBeImage(target: string): boolean {
   return /^https?:\/\/[^/\s]+\/(?:[^\s]*\/)?[^\s/.]+$/i.test(path) || isImagePath(path)
 }
 
-/** Puts the image above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
+/** Puts the first image that exists above the text, unless the body already contains it. */
 export async function withLeadImage(
   body: string,
-  { target, alt, caption }: LeadImage,
+  images: readonly LeadImage[],
   find: (target: string) => Promise<ImportedFile | undefined>,
 ): Promise<string> {
-  for (const item of [target, `/${target}`]) {
-    const exists = /^https?:/i.test(item) || (await find(item)) !== undefined
-    if (exists) return `${figureMarkdown({ source: item, alt, caption })}\n\n${body}`
+  for (const { target, alt, caption } of images) {
+    const file = target.slice(target.lastIndexOf('/') + 1)
+    if (findDestinations(body).some((link) => link.target.includes(file))) return body
+    // Some themes resolve the path from the site's root even without a slash.
+    for (const item of [target, `/${target}`]) {
+      const exists = /^https?:/i.test(item) || (await find(item)) !== undefined
+      if (exists) return `${figureMarkdown({ source: item, alt, caption })}\n\n${body}`
+    }
   }
   return body
 }

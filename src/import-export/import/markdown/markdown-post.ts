@@ -18,7 +18,7 @@ import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { applyFallbacks } from '../html/fallbacks.ts'
 import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
 import { isImagePath } from '../text/links.ts'
-import { oneLine } from '../../../common/text.ts'
+import { oneLine, parseUrl } from '../../../common/text.ts'
 import {
   formatByline,
   truncate,
@@ -44,7 +44,7 @@ import { pickLanguage } from '../text/translations.ts'
 import { convertMaskedDialect } from '../text/dialects.ts'
 import { convertCallouts } from './callouts.ts'
 import { withMarkdownInHtml } from '../text/html-blocks.ts'
-import { readLeadImage, type LeadImage } from './images.ts'
+import { listLeadImages, type LeadImage } from './images.ts'
 import { convertCodeComponents, hasJsx, convertMdx } from './mdx.ts'
 import {
   readByline,
@@ -92,8 +92,8 @@ export interface MarkdownPost {
   readonly original: OriginalPost
   /** True if neither the front matter nor the file name provides a slug. */
   readonly isSlugFromTitle: boolean
-  /** Inserted above the body if the image file exists. */
-  readonly image: LeadImage | undefined
+  /** The first of these that exists is inserted above the body. */
+  readonly images: readonly LeadImage[]
   /** The URL on the old site. Empty if it cannot be derived, and undefined if the source has no URLs. */
   readonly oldUrl: string | undefined
   readonly otherUrls: readonly string[]
@@ -140,7 +140,8 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   const original: OriginalPost = isRestFile
     ? { text: content, syntax: 'rest', fields }
     : { text: evaluated, syntax: isHtmlName(path) ? 'html' : 'markdown', fields }
-  return { ...buildPost(source, classified, evaluated, site, notes), original }
+  const built = buildPost(source, classified, evaluated, site, notes)
+  return { ...built, original, images: listLeadImages(classified, ownMetadata ?? noMetadata) }
 }
 
 function buildPost(
@@ -149,7 +150,7 @@ function buildPost(
   text: string,
   site: Site | undefined,
   notes: Note[],
-): Omit<MarkdownPost, 'original'> {
+): Omit<MarkdownPost, 'original' | 'images'> {
   const { metadata, path, language } = classified
   const plain = convertBody({ path: source.path, metadata, body: text }, notes, site)
   const titled = extractTitle(metadata, plain) ?? deriveTitle(path, plain, notes)
@@ -177,7 +178,7 @@ function buildPost(
   const url = usesPermalink ? readPermalink(metadata) : (classified.buildUrl?.(explicit) ?? '')
   const day = (localTime ?? publishedAt ?? '').slice(0, 10)
   // Blog-to-Markdown converters record the post's feed id as `guid`.
-  const guid = metadata.get('guid') ?? (status === 'published' ? site?.buildFeedId?.(url, day) : '')
+  const guid = metadata.get('guid') ?? (status === 'published' ? deriveFeedId(site, url, day) : '')
   const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
   const fields = flattenFields(metadata)
   const inlineTags = site?.isVault === true ? findInlineTags(text) : []
@@ -209,7 +210,6 @@ function buildPost(
       notes,
     },
     isSlugFromTitle: urls.slug === '',
-    image: readLeadImage(metadata, titled.body),
     oldUrl: usesPermalink || 'buildUrl' in classified ? url : undefined,
     otherUrls: classified.listOtherUrls?.(explicit) ?? [],
     language,
@@ -222,6 +222,13 @@ function buildPost(
       ...(urls.slug === '' ? [] : [`slug:${urls.slug}`]),
     ],
   }
+}
+
+function deriveFeedId(site: Site | undefined, oldUrl: string, day: string): string | undefined {
+  const path = oldUrl.replace(/^\/+|(?<=^|\/)index\.html$/g, '')
+  if (site?.url === undefined || path === '') return undefined
+  const url = parseUrl(path, site.url.replace(/\/?$/, '/'))
+  return url && site.buildFeedId?.(url, day)
 }
 
 const languageFields = ['lang', 'language', 'locale']

@@ -23,11 +23,11 @@ import {
 } from '../source/file-names.ts'
 import { expandIncludes } from './included-files.ts'
 import { withLeadImage, rootFolders } from './images.ts'
-import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
+import { idFromPath, readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
 import type { DateConventions } from '../front-matter/post-date.ts'
 import { isNotebook, notebookToMarkdown } from './notebook.ts'
 import { openSite, readSiteLanguage, readSiteUrls } from '../sites/open-site.ts'
-import { skipReasons, type Site } from '../sites/site.ts'
+import { isInFolders, skipReasons, type Site } from '../sites/site.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { tryParseJson } from '../../../common/json.ts'
 import { asObject, asString } from '../text/json-values.ts'
@@ -35,19 +35,26 @@ import { readRedirectRules } from '../sites/redirect-rules.ts'
 import { skipStoredMedia } from '../source/fetched-media.ts'
 import { replaceDestinations } from '../text/links.ts'
 import { expandFileAutolinks, findLinkedFile, type LinkContext } from './linked-files.ts'
-import { findRoutedSlug, OldUrls, parseOldSiteUrl, toAlias, type PostWithUrls } from './old-urls.ts'
+import { findRoutedSlug, OldUrls, parseOldSiteUrl, toAlias } from './old-urls.ts'
 import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
+import { planFeedRedirects, type FeedEntry } from './old-feeds.ts'
 
 /** How much text is cached between the two passes. The rest of a large blog is read twice. */
 const defaultCachedCharsMax = 33_554_432
 const samplePostsMax = 20
+/** These depend on the site's configuration, so an earlier import may have decided otherwise. */
+const templateReasons = new Set<string>([
+  skipReasons.layouts,
+  skipReasons.templates,
+  skipReasons.outside,
+])
 
 interface ReadFile extends MarkdownPost {
   readonly inline: InlineFiles
 }
 
 /** The result of the first pass for one post. */
-interface PlannedPost extends PostWithUrls {
+interface PlannedPost extends FeedEntry {
   readonly title: string
   readonly date: string
   /** The post's path on the old site. */
@@ -82,7 +89,14 @@ export function markdownSource(
     progressUnit: 'files',
     close: async () => files.close?.(),
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {
-      const site = await openSite(files)
+      const detected = await openSite(files)
+      const siteUrls = await readSiteUrls(files, detected)
+      // `--old-site` may be a former domain, so feed IDs prefer the configured one.
+      const home = parseOldSiteUrl([...siteUrls, givenUrl ?? ''])
+      const site = detected && {
+        ...detected,
+        url: home.origin && `${home.origin}/${home.basePath}`,
+      }
       if (site !== undefined) {
         const { origin, text } = site.detection
         listener.noted(origin, { kind: 'site generator detected', text })
@@ -90,9 +104,9 @@ export function markdownSource(
       const inferred = await inferDateConventions(files)
       const zone = parseTimeZone(site?.zone) ?? inferred.zone
       const conventions = { ...inferred, zone: zone ?? timeZone }
-      const oldSite = parseOldSiteUrl([givenUrl ?? '', ...(await readSiteUrls(files, site))])
+      const oldSite = parseOldSiteUrl([givenUrl ?? '', ...siteUrls])
       const folder = { files, site, oldSite, fetched, listener, nowMs, conventions, importedSlug }
-      const { planned, skipped } = await planPosts(folder, cachedCharsMax)
+      const { planned, skipped, skippedFiles } = await planPosts(folder, cachedCharsMax)
       reportUnsupportedFiles(folder)
       const rules = await readRedirectRules(files, listPublishedFolders(site))
       const oldUrls = new OldUrls(
@@ -115,6 +129,8 @@ export function markdownSource(
         sample,
         language,
         timeZone: zone,
+        skippedFiles,
+        feedRedirects: site && planFeedRedirects(site, planned, oldSite, listener),
         posts: () => readPlannedPosts(folder, planned, oldUrls),
       }
     },
@@ -138,6 +154,7 @@ function reportUnsupportedFiles(folder: FolderContext): void {
     if (format === drawing) reportSkipped(folder, path, skipReasons.drawings)
     // Most database files in a site contain no posts.
     if (format === database || format === drawing) continue
+    if (isInFolders(site?.templateFolders ?? [], path)) continue
     if (typeof site?.classify({ path, metadata, body: 'any' }) === 'string') continue
     const text = `it is ${format}: convert it to Markdown, for example with pandoc`
     listener.noted(path, { kind: 'skipped: unsupported formats', text, isSkipped: true })
@@ -204,11 +221,16 @@ function explainEmptyImport({ files, unsupported }: SourceFolder, site: Site | u
 async function planPosts(
   folder: FolderContext,
   cachedCharsMax: number,
-): Promise<{ readonly planned: readonly PlannedPost[]; readonly skipped: number }> {
+): Promise<{
+  readonly planned: readonly PlannedPost[]
+  readonly skipped: number
+  readonly skippedFiles: ReadonlyMap<string, string>
+}> {
   const { files } = folder.files
   const found: PlannedPost[] = []
   let cachedChars = 0
   let skipped = 0
+  const skippedFiles = new Map<string, string>()
   for (const [index, file] of files.entries()) {
     folder.listener.read(index, files.length)
     const read = await readPost(folder, file)
@@ -216,6 +238,7 @@ async function planPosts(
     if (read.kind === 'skipped') {
       reportSkipped(folder, file.path, read.reason)
       skipped += 1
+      if (templateReasons.has(read.reason)) skippedFiles.set(idFromPath(file.path), file.path)
     }
     if (read.kind !== 'post') continue
     const { post, language } = read
@@ -232,6 +255,8 @@ async function planPosts(
       oldUrl: read.oldUrl,
       otherUrls: read.otherUrls,
       aliases: post.aliases,
+      tags: structuredClone(post.tags),
+      hasFeedId: post.feedId !== undefined,
       status: post.status,
       kind: post.kind,
       title: post.title,
@@ -252,6 +277,7 @@ async function planPosts(
   return {
     planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),
     skipped,
+    skippedFiles,
   }
 }
 
@@ -298,7 +324,7 @@ async function* readPlannedPosts(
       continue
     }
     const { oldSite, fetched } = folder
-    const { post, original, image, oldUrl, inline } = read
+    const { post, original, images, oldUrl, inline } = read
     const notes = [...post.notes]
     const local =
       oldSite.hosts.size === 0
@@ -320,10 +346,9 @@ async function* readPlannedPosts(
       original: { ...original, hosts: oldSite.hosts },
       resolveFiles: async (storedBody) => {
         const context = { ...folder, path, oldUrl, fetched: undefined }
-        const rendered =
-          image === undefined
-            ? body
-            : await withLeadImage(body, image, (target) => findLinkedFile(context, target, []))
+        const rendered = await withLeadImage(body, images, (target) =>
+          findLinkedFile(context, target, []),
+        )
         const fetching = {
           ...context,
           fetched: fetched && skipStoredMedia(fetched, storedBody, rendered),
@@ -343,6 +368,8 @@ async function readPost(
   file: SourceFile,
 ): Promise<ReadFile | Exclude<ReadPost, MarkdownPost>> {
   const { path, problem } = file
+  if (isInFolders(site?.templateFolders ?? [], path))
+    return { kind: 'skipped', reason: skipReasons.layouts }
   if (await isDuplicate(files, file)) return { kind: 'skipped', reason: skipReasons.copies }
   if (problem !== undefined) return { kind: 'unreadable', reason: problem }
   if (await hasRenderedOutput(files, path)) return { kind: 'skipped', reason: skipReasons.sources }

@@ -100,8 +100,7 @@ export class OldUrls {
     this.#addRules(rules)
     this.#reportAmbiguous()
     if (site.basePath !== '') {
-      const text =
-        'redirect the home page, listings and feeds under this base path in your reverse proxy'
+      const text = 'redirect the home page and listings under this base path in your reverse proxy'
       listener.noted(`/${site.basePath}/`, { kind: lostUrls.unknown, text })
     }
     this.#addPosts(posts.filter(({ status }) => status !== 'published'))

@@ -13,11 +13,12 @@ import {
   uniqueSlugs,
   postPath,
 } from '../text/slugs.ts'
-import { slugify, slugFromImportedName } from '../../../../buckets/names.ts'
+import { slugify } from '../../../../buckets/names.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import type { OldImage, OldFile, OldPost, OldRecord } from './old-post.ts'
 import { tableKey, findTableKeys } from './shortcodes.ts'
 import type { SourcePost } from '../source/import-source.ts'
+import { slugFromPath } from '../source/file-names.ts'
 
 /** Captions of all attachments are kept in memory. */
 const captionCharsMax = 400
@@ -136,8 +137,7 @@ const getFallbackKey = ({ number = '', title, published }: OldPost): readonly st
 ]
 
 /** Squarespace exports a slug as `2023/4/5/name` or `name.html`. */
-const explicitSlug = ({ slug = '' }: OldPost): string =>
-  slugFromImportedName(extractPath(slug).replace(/^.*\/|\.html?$/g, ''))
+const explicitSlug = ({ slug = '' }: OldPost): string => slugFromPath(extractPath(slug))
 
 /** Lists a post's old URLs: its permalink, former slugs and `?p=` forms. */
 export function listAliases(post: OldPost): readonly string[] {

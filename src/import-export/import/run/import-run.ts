@@ -38,6 +38,7 @@ import {
   type SourceItem,
   type SourceComment,
   type SourcePost,
+  type ImportPlan,
   type ImportSource,
   type SourceListener,
   type EncodingHint,
@@ -48,6 +49,7 @@ import { describeDifference } from './difference-notes.ts'
 import { lastImported, isItemError, ImportTarget, reuseStoredMedia } from './import-target.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
 import { postPath } from '../text/slugs.ts'
+import { encodeFeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
 
 export { createLogEntry } from './import-target.ts'
 export { undoImport, type UndoOutcome } from './undo-import.ts'
@@ -264,6 +266,8 @@ class Run {
       )
     if (settings !== undefined) this.#compareLanguages(plan.language, settings.language)
     await this.#saveTagRedirects(plan.tagAddresses ?? new Map())
+    await this.#saveFeedRedirects(plan)
+    await this.#reportSkippedButPublic(plan).catch(ignoreStoreError)
     const posts = plan.posts()
     // All workers take posts from one generator.
     await Promise.all(Array.from({ length: postConcurrency }, () => this.#work(posts)))
@@ -305,6 +309,33 @@ class Run {
     }
     if (redirects.size === 0 || this.#stoppedBy !== undefined) return
     await this.#write((blog) => blog.addTagRedirects(redirects))
+  }
+
+  async #saveFeedRedirects({ feedRedirects = [] }: ImportPlan): Promise<void> {
+    for (const { path } of feedRedirects) this.#links.addFeed(path)
+    if (feedRedirects.length === 0 || this.#stoppedBy !== undefined) return
+    await this.#write(async (blog) => {
+      await blog.addTagRedirects(new Map(feedRedirects.map(encodeFeedRedirect)))
+      const text = `a blog can have ${limits.tagRedirectsMax} tag and feed redirects: add this one to your reverse proxy`
+      for (const { path } of feedRedirects)
+        if (blog.findFeedRedirect(path) === undefined)
+          this.#tally.noted(`/${path}`, { kind: lostUrls.feeds, text })
+    })
+  }
+
+  /** The post is left alone, because it may have been edited since, or come from another source. */
+  async #reportSkippedButPublic({
+    skippedFiles = new Map<string, string>(),
+  }: ImportPlan): Promise<void> {
+    for (const [id, path] of skippedFiles) {
+      const post = (await this.#blog.postScan.readMany([id])).get(id)?.post
+      if (post?.status !== 'published') continue
+      this.#tally.noted(path, {
+        kind: 'skipped files that an earlier import published',
+        text: `${postPath(post.kind, post.slug)} is still public: delete it in the admin unless you want to keep it`,
+        isSkipped: true,
+      })
+    }
   }
 
   async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {

@@ -3,72 +3,222 @@
  *
  *     blog/blog.json < blog/2020/2020.json < blog/2020/hello.json < the front matter of blog/2020/hello.md
  *
- * Configuration and data in JavaScript are not run, only searched for the content folder and for drafts.
+ * Configuration and data in JavaScript are not run, only searched for folders, permalinks and drafts.
  *
  * Source: 11ty.dev/docs (data-cascade, data-template-dir, permalinks, dates, ignores).
  */
 
 import { pluralise } from '../../../common/text.ts'
-import { slugFromFile } from '../front-matter/post-paths.ts'
-import { isTable, parseMetadata, type MetadataTable } from '../front-matter/parse-metadata.ts'
-import { readNames, getString, getList } from '../front-matter/accessors.ts'
-import { slugFromImportedName } from '../../../../buckets/names.ts'
-import { readFirstFile, normalizeFolder, inferContentType, skipReasons } from './site.ts'
-import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { hasOwnText, isTemplate, toListingDraft } from './theme-pages.ts'
-import { matchesGlob, readListedStrings, replaceAllOrFail, strftime } from './patterns.ts'
+import {
+  isTable,
+  parseMetadata,
+  type FrontMatter,
+  type MetadataTable,
+  type MetadataValue,
+} from '../front-matter/parse-metadata.ts'
+import {
+  readNames,
+  getString,
+  getList,
+  getTable,
+  isTrue,
+  withDefaults,
+} from '../front-matter/accessors.ts'
+import { isInFolders, relativeTo, inferContentType, skipReasons } from './site.ts'
+import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import { hasOwnText, isLayout, isTemplate, toListingDraft } from './theme-pages.ts'
+import { matchesGlob, readListedStrings } from './patterns.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
+import { readEleventyConfig, type EleventyConfig } from './eleventy-config.ts'
+import { createUrlBuilder, type ListUrls } from './eleventy-urls.ts'
+import {
+  findFeedTemplates,
+  guessFeedFormat,
+  isUrlId,
+  type FeedTemplate,
+  type OldFeed,
+} from './feeds.ts'
+import { translatePermalink } from './script-permalinks.ts'
+import {
+  findExpressions,
+  findString,
+  findValues,
+  parseLiteralScript,
+  parseScriptData,
+  stripComments,
+} from './script-values.ts'
+import { isHtmlName } from '../source/file-names.ts'
 
-const configFiles = [
-  ...['eleventy.config.js', 'eleventy.config.mjs', 'eleventy.config.cjs', 'eleventy.config.ts'],
-  '.eleventy.js',
-]
 const dataExtensions = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs', '.11tydata.cjs']
 /** Tags that only define collections for templates. */
 const collections = /^(?:all|nav|posts?|pages?)$/i
-/** Template folders. Other folders starting with `_`, such as `_posts`, hold ordinary content. */
-const templates = /^_(?:includes?|layouts?|data|site|components?|partials?|templates?|tests?)$/i
+/** The permalink of a template that does not build a web page. */
+const otherOutput =
+  /\.(?:xml|xsl|json|txt|css|js|webmanifest|svg|csv|ics|opml|htaccess)$|\.well-known\/|\b_(?:redirects|headers)$/
 const postTag = /^(?:posts?|blog|articles?)$/i
 
-interface Eleventy {
-  /** The input folder: empty, or with a trailing slash. */
-  readonly input: string
-  readonly data: ReadonlyMap<string, MetadataTable>
+interface Eleventy extends EleventyConfig {
+  readonly globalData: MetadataTable
+  readonly dataFiles: ReadonlyMap<string, MetadataTable>
   readonly ignored: readonly string[]
   /** Globs from `.eleventyignore` and from `ignores.add()`, relative to the site's folder. */
   readonly excluded: readonly string[]
   readonly hasFolders: boolean
+  readonly listUrls: ListUrls
 }
 
 export async function openEleventy(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await readFirstFile(folder, configFiles)
-  if (found === undefined) return undefined
-  const { path: origin, text: config } = found
-  const setting = /\b(?:input\s*:|setInputDirectory\()\s*["'`]([\w./-]+)["'`]/
-  // If the configuration computes the input folder, assume it is the one that contains `_includes`.
-  const layout = folder.files.find(({ path }) => /(?:^|\/)_includes\//.test(path))?.path
-  const guessed = /\binput\s*:/.test(config) ? layout?.replace(/_includes\/.*/, '') : undefined
-  const input = normalizeFolder(setting.exec(config)?.[1] ?? guessed)
-  const data = await readDataFiles(folder)
+  const config = await readEleventyConfig(folder)
+  if (config === undefined) return undefined
+  const { origin, script, input, templateFolders, staticFolders } = config
+  const dataFiles = await readDataFiles(folder)
+  const globalFiles = await readGlobalFiles(folder, config)
   const ignored = (await folder.readData('.eleventyignore')) ?? ''
   const eleventy: Eleventy = {
-    input: input === '' ? '' : `${input}/`,
-    data,
+    ...config,
+    globalData: parseGlobalData(globalFiles, script),
+    dataFiles,
     ignored: ignored.split('\n').map((line) => line.trim().replace(/^\.?\/+|\/?\**$/g, '')),
     excluded: [
       ...ignored.split('\n'),
-      ...readListedStrings(config, /^(?![ \t]*\/\/).{0,80}\bignores\.add\(([^()]{0,500})\)/gm),
+      ...readListedStrings(script, /\bignores\.add\(([^()]{0,500})\)/g),
     ].map((pattern) => pattern.trim().replace(/^\.?\/+/, '')),
     hasFolders: folder.files.some(({ path }) => path.slice(input.length + 1).includes('/')),
+    listUrls: createUrlBuilder(script),
   }
+  const templates = await findFeedTemplates(
+    folder,
+    (path) =>
+      toInputPath(eleventy, path) !== undefined &&
+      !/(?<!\.11ty)\.(?:[cm]?[jt]s|json|xml)$/.test(path),
+  )
+  const plugins = findExpressions(script, 'addPlugin\\(\\s*(?:\\w+\\.)?feedPlugin\\s*,')
+  const siteFiles = [...globalFiles].filter(([name]) =>
+    /site|meta|config|global|settings/i.test(name),
+  )
   return {
     detection: {
       origin,
-      text: `detected an Eleventy site with ${pluralise(data.size, 'data file')}; JavaScript is not evaluated`,
+      text: `detected an Eleventy site with ${pluralise(dataFiles.size, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
-    classify: (text) => classifyFile(eleventy, text),
+    readsPermalinks: true,
+    readMetadata: readScriptFrontMatter,
+    templateFolders,
+    staticFolders,
+    url: findSiteUrl(
+      [...plugins, ...siteFiles.map(([, text]) => text), ...templates.map(({ text }) => text)],
+      config,
+    ),
+    feeds: [
+      ...templates.map((template) => toFeed(eleventy, template)),
+      ...plugins.map((options) => ({
+        path: /^\{(?![^]*outputPath)/.test(options)
+          ? 'feed.xml'
+          : findString(script, 'outputPath', options),
+        format: guessFeedFormat(findString(script, 'type', options) ?? 'atom'),
+      })),
+    ],
+    buildFeedId: ({ href }) => href,
+    classify: (text) =>
+      templates.some((feed) => feed.origin === text.path)
+        ? skipReasons.templates
+        : classifyFile(eleventy, text),
   }
+}
+
+/** Reads `---js` front matter if it consists of literals. */
+function readScriptFrontMatter(text: string): FrontMatter | undefined {
+  const [head, code = ''] = /^---js\n([^]*?)\n---\n+/.exec(text) ?? []
+  const metadata = head === undefined ? undefined : parseLiteralScript(code)
+  return metadata && { kind: 'metadata', metadata, body: text.slice(head?.length) }
+}
+
+/** A page outside the collections was public at its URL. A post stays a draft, because sites hide drafts that way. */
+function unlistExcludedPage(metadata: MetadataTable): MetadataTable {
+  const key = 'eleventyexcludefromcollections'
+  return isTrue(metadata.get(key))
+    ? new Map([...metadata, [key, 'false'], ['unlisted', 'true']])
+    : metadata
+}
+
+/** @returns the path in the input folder, or undefined if Eleventy does not render the file. */
+function toInputPath(
+  { input, data, output, templateFolders, ignored }: Eleventy,
+  path: string,
+): string | undefined {
+  const folders = [data, output, ...templateFolders, ...ignored].filter((name) => name !== input)
+  return isInFolders(folders, `${path}/`) ? undefined : relativeTo(input, path)
+}
+
+/** Eleventy has no such setting, so feeds and site data hold it. The URLs of authors and menus are nested deeper. */
+function findSiteUrl(texts: readonly string[], { pathPrefix }: EleventyConfig): string {
+  const setting =
+    /^([ \t]{0,20})(?:.{0,200}?[^\w\n])??(?:(?:site|base)_?url|url|base|domain|origin)["']? ?[:=][^,\n]{0,100}?(https?:\/\/[^\s"'`,]+)/gim
+  const urls = texts.flatMap(
+    (text) =>
+      [...text.slice(0, siteDataCharsMax).matchAll(setting)].sort(
+        ([, a = ''], [, b = '']) => a.length - b.length,
+      )[0]?.[2] ?? [],
+  )
+  const url = urls.find((item) => !item.includes('//localhost')) ?? ''
+  return pathPrefix === '' ? url : `${/^https?:\/\/[^/]+/.exec(url)?.[0] ?? ''}/${pathPrefix}`
+}
+
+function toFeed(
+  eleventy: Eleventy,
+  { origin, metadata, text, format, entryId }: FeedTemplate,
+): OldFeed {
+  const declared = metadata.size > 0 ? metadata : extractLiterals(text)
+  const data = withDefaults(applyCascade(eleventy, origin, declared), eleventy.globalData)
+  // A paginated template builds one feed for each item, such as a tag.
+  const alias = getString(getTable(data, 'pagination'), 'alias')?.toLowerCase() ?? ''
+  const item = 'paginationitem'
+  const [url] = eleventy.listUrls({
+    path: relativeTo(eleventy.input, origin) ?? '',
+    data: new Map([...data, [alias, item]]),
+  })
+  const tag = /tag|categor|topic/.test(alias) ? '*' : undefined
+  return { origin, path: url?.replaceAll(item, '*'), format, tag, hasCustomIds: !isUrlId(entryId) }
+}
+
+/** Sites keep a few short files of settings in the data folder. */
+const globalFilesMax = 100
+const siteDataCharsMax = 20_000
+
+/** @returns the texts by file name. */
+async function readGlobalFiles(
+  folder: SiteFolder,
+  { data }: EleventyConfig,
+): Promise<ReadonlyMap<string, string>> {
+  const texts = new Map<string, string>()
+  for (const path of folder.paths) {
+    const name = relativeTo(data, path) ?? ''
+    if (!/^[^/]+\.(?:json|ya?ml|[cm]?js)$/.test(name) || texts.size >= globalFilesMax) continue
+    const text = (await folder.readData(path)) ?? ''
+    texts.set(name, name.endsWith('js') ? stripComments(text) : text)
+  }
+  return texts
+}
+
+/** The global data that permalinks use, and a site-wide permalink. */
+function parseGlobalData(files: ReadonlyMap<string, string>, script: string): MetadataTable {
+  const data = new Map<string, MetadataValue>()
+  let [permalink] = findExpressions(script, `addGlobalData\\(\\s*["']permalink["']\\s*,`)
+  for (const [file, text] of files) {
+    const name = file.replace(/\.\w+$/, '').toLowerCase()
+    if (name === 'permalink')
+      permalink = findExpressions(text, 'exports\\s*=|export default')[0] ?? text
+    else if (name === 'eleventycomputed')
+      for (const [key, value] of extractPermalink(`eleventyComputed: {${text}}`))
+        data.set(key, value)
+    else if (file.endsWith('js')) data.set(name, parseScriptData(text))
+    else {
+      const read = parseMetadata(text, file.endsWith('.json') ? 'JSON' : 'YAML')
+      if (read.kind === 'metadata') data.set(name, read.metadata)
+    }
+  }
+  return withDefaults(data, extractPermalink(`permalink: ${permalink}`))
 }
 
 /** Reads the data files that apply to existing content, skipping invalid ones. */
@@ -85,13 +235,38 @@ async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, Me
   return data
 }
 
-/** Extracts the literal visibility settings from a JavaScript data file. */
-function extractLiterals(script: string): MetadataTable {
+/** Extracts the permalink and the literal visibility settings from a JavaScript data file. */
+function extractLiterals(text: string): MetadataTable {
+  const script = stripComments(text)
   const setting =
-    /\b(draft|published|permalink|eleventyExcludeFromCollections)["']?\s*:\s*["']?(true|false)\b/g
-  return new Map(
+    /(?<![\w.])(draft|published|permalink|eleventyExcludeFromCollections)["']?\s*:\s*["']?(true|false)\b/g
+  const flags = new Map(
     [...script.matchAll(setting)].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
   )
+  return withDefaults(flags, extractPermalink(script))
+}
+
+function extractPermalink(script: string): MetadataTable {
+  const [value = ''] = findExpressions(script, `(?<!\\.)permalink(?:["']?\\s*:|(?= ?\\())`)
+  const declaration = `(?:const ${value} ?=|function ${value}\\b)`
+  const [code = value] = /^\w+$/.test(value) ? findExpressions(script, declaration) : []
+  const permalink = translatePermalink(code)
+  if (permalink === undefined) return new Map()
+  const data = new Map([['permalink', permalink]])
+  // A computed permalink overrides front matter, unless its function reads it.
+  const overrides =
+    findValues(script, 'eleventyComputed')[0]?.includes(value) === true &&
+    !/\bpermalink\b/.test(code)
+  return overrides ? new Map([['eleventycomputed', data]]) : data
+}
+
+function applyCascade(
+  { dataFiles }: Eleventy,
+  path: string,
+  declared: MetadataTable = new Map(),
+): MetadataTable {
+  const cascade = [...listDataPaths(path).flatMap((item) => dataFiles.get(item) ?? []), declared]
+  return cascade.reduce((base, override) => deepMerge(base, override))
 }
 
 /** Lists a post's data files, outermost first. Later ones override earlier ones. */
@@ -104,19 +279,24 @@ function listDataPaths(path: string): readonly string[] {
 }
 
 function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | string {
-  const { input, data, ignored, hasFolders } = eleventy
-  const path = text.path.slice(input.length)
+  const { input, globalData, hasFolders, listUrls } = eleventy
+  const path = toInputPath(eleventy, text.path)
+  if (path === undefined) return skipReasons.outside
   const folders = path.split('/').slice(0, -1)
-  const isOutside =
-    !text.path.startsWith(input) ||
-    folders.some((folder) => templates.test(folder)) ||
-    ignored.some((item) => item !== '' && (text.path === item || text.path.startsWith(`${item}/`)))
-  // A top-level file without front matter is probably a README.
-  if (isOutside || (folders.length === 0 && text.metadata === undefined)) return skipReasons.outside
+  // A file without front matter in the repository's root is probably a README.
+  if (
+    folders.length === 0 &&
+    text.metadata === undefined &&
+    (input === '' || /^readme\./i.test(path))
+  )
+    return skipReasons.outside
   if (/^404\.\w+$/.test(path)) return skipReasons.errors
-  const declared: MetadataTable = text.metadata ?? new Map()
-  const cascade = [...listDataPaths(text.path).flatMap((item) => data.get(item) ?? []), declared]
-  const all = cascade.reduce((base, override) => deepMerge(base, override))
+  if (isLayout(path, text.body)) return skipReasons.layouts
+  const all = applyCascade(eleventy, text.path, text.metadata)
+  const data = withDefaults(all, globalData)
+  // An article may be named after a file, as in `/blog/node.js`.
+  if (isHtmlName(path) && otherOutput.test(getString(all, 'permalink') ?? ''))
+    return skipReasons.templates
   const tags = readNames(all.get('tags')).flatMap((tag) => tag.split(','))
   const metadata = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
   if (isTemplate(path, text.body)) return skipReasons.templates
@@ -128,13 +308,26 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const pattern = eleventy.excluded.find(
     (glob) => glob !== '' && matchesGlob(`${glob.replace(/\/$/, '')}/**`, text.path),
   )
+  const kind = hasPostTag ? 'post' : inferContentType(folders, path, metadata, { hasFolders })
   const file: ClassifiedFile = {
-    metadata: markUnpublished(metadata, pattern && `the site excludes ${pattern}`),
-    kind: hasPostTag ? 'post' : inferContentType(folders, path, metadata, { hasFolders }),
+    metadata: markUnpublished(
+      kind === 'page' ? unlistExcludedPage(metadata) : metadata,
+      pattern && `the site excludes ${pattern}`,
+    ),
+    kind,
     path,
-    buildUrl: (permalinkValues) => buildOldUrl(path, metadata, permalinkValues),
+    buildUrl: ({ localTime }) => listUrls({ path, data, localTime })[0],
+    listOtherUrls: ({ localTime }) => {
+      const urls = listUrls({ path, data, localTime })
+      // A function that cannot be evaluated often leaves the URL as it is.
+      return urls.length > 0
+        ? urls.slice(1)
+        : listUrls({ path, data: text.metadata ?? new Map(), localTime })
+    },
   }
-  return isTable(metadata.get('pagination')) ? toListingDraft(file) : file
+  const isHomeListing =
+    /^index\.\w+$/.test(path) && /\{%[^{}]{0,200}\bcollections\./.test(text.body)
+  return isHomeListing || isTable(metadata.get('pagination')) ? toListingDraft(file) : file
 }
 
 /** Concatenates lists and merges tables recursively. */
@@ -152,32 +345,4 @@ function deepMerge(base: MetadataTable, override: MetadataTable): MetadataTable 
       )
   }
   return all
-}
-
-/** `permalink` is a template; only the usual expressions are evaluated. */
-function buildOldUrl(
-  path: string,
-  metadata: MetadataTable,
-  permalinkValues: PermalinkValues,
-): string | undefined {
-  const permalink = getString(metadata, 'permalink')
-  const stem = path.replace(/\.\w+$/, '').replace(/(?:^|\/)index$/, '')
-  const fileSlug = slugFromFile(path)
-  if (permalink === undefined) return `${stem.split('/').slice(0, -1).join('/')}/${fileSlug}/`
-  if (/^false$/i.test(permalink) || permalink.includes('{%')) return undefined
-  const variables = new Map(
-    Object.entries({
-      'page.fileSlug': fileSlug,
-      'page.filePathStem': stem,
-      title: permalinkValues.title,
-    }),
-  )
-  return replaceAllOrFail(permalink, /\{\{([^{}]{1,200})\}\}/g, ([, expression = '']) => {
-    const [name = '', filter = ''] = expression.split('|').map((part) => part.trim())
-    const [, format] = /^date\s*:?\s*\(?["']([^"']+)["']\)?$/.exec(filter) ?? []
-    if (format !== undefined) return strftime(format, permalinkValues.localTime)
-    const text = variables.get(name) ?? getString(metadata, name.toLowerCase())
-    if (text === undefined || filter === '') return text
-    return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugFromImportedName(text) : undefined
-  })
 }

@@ -61,6 +61,14 @@ export function buildHugoUrl(page: HugoPage, values: PermalinkValues): string | 
     : `${prefix}/${path.replace(/\/$/, '')}${isFile && !path.endsWith('.html') ? '.html' : ''}`
 }
 
+/** The URL of a taxonomy's terms, with `*` for the term. */
+export function buildTermPattern({ config, prefix, name }: HugoPage): string {
+  const permalinks = getTable(config, 'permalinks')
+  const pattern =
+    getString(getTable(permalinks, 'term'), name) ?? getString(permalinks, name) ?? ':section/:slug'
+  return `${prefix}/${fillPattern(pattern, (token) => (token === 'section' ? name : '*'))}`
+}
+
 /** An alias without a leading slash is relative to the page's parent. Newer versions add the language to the others. */
 export function listOtherHugoUrls(page: HugoPage, values: PermalinkValues): readonly string[] {
   const parent = posix.dirname(`/${buildHugoUrl(page, values) ?? ''}`)

@@ -15,20 +15,23 @@ import {
   getString,
   withDefaults,
   getStrings,
+  tagKeys,
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import { stripExtension } from '../source/file-names.ts'
 import { readHugoConfig } from './hugo-config.ts'
-import { buildHugoUrl, listOtherHugoUrls, type HugoPage } from './hugo-urls.ts'
+import { buildHugoUrl, buildTermPattern, listOtherHugoUrls, type HugoPage } from './hugo-urls.ts'
 import {
   findRoot,
   listAncestors,
+  listContentFolders,
   readSectionMetadata,
   sectionSite,
   type SectionLocation,
   type ContentRoot,
 } from './sections.ts'
 import {
+  isInFolders,
   mergeConfig,
   relativeTo,
   normalizeFolder,
@@ -36,7 +39,10 @@ import {
   type Site,
   type SiteFolder,
 } from './site.ts'
-import { createFeedIds, matchesGlob } from './patterns.ts'
+import { matchesGlob } from './patterns.ts'
+import { findFeedTemplates, isUrlId, urlAsFeedId, type OldFeed } from './feeds.ts'
+import { listHugoFeeds, type HugoListing } from './hugo-feeds.ts'
+import { isImagePath } from '../text/links.ts'
 
 /** The timeout for matching all `ignoreFiles` patterns. 10,000 paths take a few milliseconds. */
 const ignoredFilesMs = 1_000
@@ -122,7 +128,58 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   }
 
   const settings = [getTable(getConfig(), 'params'), getConfig()]
-  const taxonomies = getTable(table, 'taxonomies')
+  const taxonomies = readNames([
+    ...(getTable(table, 'taxonomies')?.values() ?? ['tags', 'categories']),
+  ])
+
+  const listFeeds = (code: string): readonly OldFeed[] => {
+    const language = code === first ? undefined : code
+    const toListing = (kind: HugoListing['kind'], path: string): HugoListing => {
+      const metadata: MetadataTable = getSection(path, language) ?? new Map()
+      const folders = path.split('/')
+      const page = toPage({
+        folders,
+        name: folders.at(-1) ?? '',
+        language,
+        languageFolder: undefined,
+        isSection: true,
+        metadata,
+      })
+      const isTag = kind === 'term' && tagKeys.includes(path)
+      const url =
+        kind === 'term'
+          ? buildTermPattern(page)
+          : buildHugoUrl(page, { title: '', slug: '', localTime: undefined })
+      return { kind, url, prefix: page.prefix, metadata, tag: isTag ? '*' : language }
+    }
+    const sections = listContentFolders(folder, layout, language).filter(
+      (path) =>
+        !isInFolders(taxonomies, `${path}/`) &&
+        (!path.includes('/') || getSection(path, language) !== undefined),
+    )
+    return [
+      toListing('home', ''),
+      ...sections.map((path) => toListing('section', path)),
+      ...taxonomies.flatMap((name) => [toListing('taxonomy', name), toListing('term', name)]),
+    ].flatMap((listing) => listHugoFeeds(getConfig(language), listing))
+  }
+
+  const templateFolders = Object.entries({
+    layoutdir: 'layouts',
+    archetypedir: 'archetypes',
+    themesdir: 'themes',
+  })
+    .map(([setting, name]) => normalizeFolder(getString(table, setting) ?? name))
+    .filter((name) => !roots.some((root) => isInFolders([name], `${root.folder}/`)))
+  const templates = await findFeedTemplates(
+    folder,
+    (path) =>
+      path.endsWith('.xml') &&
+      isInFolders(templateFolders, path) &&
+      !path.includes('/exampleSite/'),
+  )
+  const custom = templates.find(({ entryId }) => entryId !== '' && !isUrlId(entryId))
+  const previewImages = findPreviewImages(folder.paths)
   const site = sectionSite(folder.files, {
     ...layout,
     hasOpaqueBundles: true,
@@ -147,25 +204,43 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
         .flatMap((item) => getStrings(item, 'mainsections'))
         .map((name) => name.toLowerCase()),
     ),
-    taxonomies:
-      taxonomies === undefined ? ['tags', 'categories'] : readNames([...taxonomies.values()]),
+    taxonomies,
     buildUrl: (location, values) => buildHugoUrl(toPage(location), values),
     listOtherUrls: (location, values) => listOtherHugoUrls(toPage(location), values),
   })
   return {
     ...site,
-    ...createFeedIds(getString(getConfig(), 'baseurl')),
+    url: getString(getConfig(), 'baseurl'),
+    templateFolders,
+    feeds: [...known]
+      .flatMap(listFeeds)
+      .map((feed) => ({ ...feed, ...(custom && { origin: custom.origin, hasCustomIds: true }) })),
+    buildFeedId: urlAsFeedId,
     readsPermalinks: true,
     hasShortcodes: true,
     staticFolders: listStaticFolders(getConfig(), roots),
     listTranslationPaths: (path) => listBundleTranslations(path, roots),
     classify: (file) => {
       const classified = site.classify(file)
+      if (typeof classified !== 'string')
+        return {
+          ...classified,
+          previewImage: previewImages.get(file.path.replace(/\/index\.[^/]+$/, '')),
+        }
       // With `contentDir = "content/en"`, `content/de` must not be counted among the theme's files.
       const isContent = classified === skipReasons.outside && file.path.startsWith('content/')
       return isContent ? skipReasons.languages : classified
     },
   }
+}
+
+/** Hugo's Open Graph template looks for these names in a page bundle. @returns file names by folder. */
+function findPreviewImages(paths: readonly string[]): ReadonlyMap<string, string> {
+  const images = paths.filter(isImagePath).map((path) => posix.parse(path))
+  const found = [/feature/i, /cover|thumbnail/i].flatMap((name) =>
+    images.filter(({ base }) => name.test(base)),
+  )
+  return new Map(found.reverse().map(({ dir, base }) => [dir, base]))
 }
 
 /** A page bundle inherits the files that it lacks from the same bundle in the other languages. */

@@ -5,6 +5,7 @@
  * hexo.io/docs/permalinks.
  */
 
+import { posix } from 'node:path'
 import {
   isTable,
   parseMetadata,
@@ -26,6 +27,7 @@ import { markUnpublished } from '../front-matter/publication.ts'
 import { listHexoUrls, listJekyllUrls, readCategories, type JekyllLocation } from './jekyll-urls.ts'
 import {
   checkLanguage,
+  isInFolders,
   mergeConfig,
   readConfig,
   normalizeFolder,
@@ -35,7 +37,8 @@ import {
 } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { hasOwnText, isTemplate, toListingDraft } from './theme-pages.ts'
-import { createFeedIds, findExclusion, matchesGlob, matchesWildcard } from './patterns.ts'
+import { findExclusion, matchesGlob, matchesWildcard } from './patterns.ts'
+import { readHexoFeeds, readJekyllFeeds } from './jekyll-feeds.ts'
 
 interface Jekyll {
   readonly config: MetadataTable
@@ -79,6 +82,15 @@ export async function openJekyll(
     (await readConfig(folder, files))?.table ?? getTable(config, 'authors'),
   )
   const jekyll = { config, isKnown, authors, isHexo, source: inSource }
+  const templateFolders = isHexo
+    ? []
+    : ['layouts', 'includes']
+        .map((name) => normalizeFolder(getString(config, `${name}_dir`) ?? `_${name}`))
+        .filter((name) => name !== '')
+  const isPage = (path: string): boolean =>
+    classifyPath(path, config)?.type === 'pages' &&
+    !isExcluded(path, config) &&
+    !isInFolders(templateFolders, path)
   const isKramdown = !isHexo && !/^(?:common|gfm)/i.test(getString(config, 'markdown') ?? '')
   return {
     detection: {
@@ -104,10 +116,9 @@ export async function openJekyll(
       hasBalancedHtmlBlocks: isKramdown,
       isKramdown,
     },
-    ...createFeedIds(
-      (getString(config, 'url') ?? '') + (isHexo ? '' : (getString(config, 'baseurl') ?? '')),
-      !isHexo,
-    ),
+    url: (getString(config, 'url') ?? '') + (isHexo ? '' : (getString(config, 'baseurl') ?? '')),
+    templateFolders: templateFolders.map((name) => posix.join(inSource, name)),
+    ...(isHexo ? readHexoFeeds(config) : await readJekyllFeeds(folder, config, inSource, isPage)),
     classify: (text) => classifyFile(jekyll, text),
   }
 }

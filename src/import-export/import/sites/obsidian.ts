@@ -11,7 +11,7 @@ import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { normalizeKeys, markUnpublished } from '../front-matter/publication.ts'
 import { matchesOutsideCode } from '../../../content/syntax/fences.ts'
 import { stripExtension } from '../source/file-names.ts'
-import { readFirstFile, skipReasons } from './site.ts'
+import { isInFolders, readFirstFile, skipReasons } from './site.ts'
 import type { Site, SiteFolder, DataFile, OpenSite } from './site.ts'
 import { isTrue } from '../front-matter/accessors.ts'
 
@@ -50,7 +50,7 @@ async function createVaultSite(
       hasHighlights: true,
     },
     classify: ({ path, metadata = new Map() }) =>
-      templateFolders.some((item) => path.startsWith(`${item}/`)) || isNoteTemplate(metadata)
+      isInFolders(templateFolders, path) || isNoteTemplate(metadata)
         ? skipReasons.forms
         : { metadata: isOptIn ? requirePublishFlag(metadata) : metadata, kind: 'post', path },
   }

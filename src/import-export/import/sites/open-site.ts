@@ -108,6 +108,15 @@ async function openInSubfolders(folder: SiteFolder): Promise<Site | undefined> {
   return {
     ...site,
     staticFolders: (site.staticFolders ?? []).map(([from, to]) => [`${name}/${from}`, to]),
+    templateFolders: [...sites].flatMap(([top, { templateFolders = [] }]) =>
+      templateFolders.map((inner) => `${top}/${inner}`),
+    ),
+    feeds: [...sites].flatMap(([top, subsite]) =>
+      (subsite.feeds ?? []).map((feed) => ({
+        ...feed,
+        origin: `${top}/${feed.origin ?? subsite.detection.origin}`,
+      })),
+    ),
     detection: { origin: `${name}/${detection.origin}`, text: detection.text },
     classify: (text) => {
       const [, top = '', path = ''] = /^([^/]+)\/(.+)$/.exec(text.path) ?? []
@@ -125,6 +134,7 @@ function subfolder(folder: SiteFolder, start: string): SiteFolder {
   const inner = (path: string): readonly string[] =>
     path.startsWith(start) ? [path.slice(start.length)] : []
   return {
+    paths: folder.paths.flatMap(inner),
     files: folder.files.flatMap((file) => inner(file.path).map((path) => ({ ...file, path }))),
     dataFiles: new Set([...folder.dataFiles].flatMap(inner)),
     readData: (path) => folder.readData(start + path),

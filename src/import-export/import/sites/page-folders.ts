@@ -26,6 +26,7 @@ import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { formatDestination } from '../../../content/syntax/escape-markdown.ts'
 import { figureMarkdown } from '../text/figures.ts'
 import { tryParseJson } from '../../../common/json.ts'
+import { readGravFeeds, readKirbyFeeds, readLektorFeeds } from './plugin-feeds.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   // Many repositories contain only Grav's `user` folder.
@@ -40,6 +41,7 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   const languages = configured.length === 0 ? seen : configured
   return {
     detection: { origin: root, text: `detected a Grav site${config?.problem ?? ''}` },
+    feeds: await readGravFeeds(folder, root),
     readMetadata: (text) => {
       const read = readFrontMatter(text)
       // Remove the summary delimiter.
@@ -79,6 +81,7 @@ export async function openKirby(folder: SiteFolder): Promise<Site | undefined> {
   }
   return {
     detection: { origin, text: 'detected a Kirby site' },
+    feeds: await readKirbyFeeds(folder),
     readMetadata: readKirbyFields,
     classify: createClassifier('content', toLanguages([first ?? '', ...codes]), adaptMetadata),
   }
@@ -199,12 +202,13 @@ function convertKirbyTags(text: string): string {
 
 const textFile = /^content\/(.+)\/contents(?:\+([\w-]+))?\.lr$/
 
-export function openLektor(folder: SiteFolder): Site | undefined {
+export async function openLektor(folder: SiteFolder): Promise<Site | undefined> {
   const found = folder.files.find(({ path }) => textFile.test(path))
   if (found === undefined) return undefined
   return {
     detection: { origin: found.path, text: 'detected a Lektor site' },
     dialect: { hasBalancedHtmlBlocks: true },
+    feeds: await readLektorFeeds(folder),
     readMetadata: readLektorFields,
     classify: ({ path, metadata = new Map(), body }) => {
       const [, url, language] = textFile.exec(path) ?? []

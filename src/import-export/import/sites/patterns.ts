@@ -5,8 +5,6 @@
  */
 
 import { dayMs, monthNames, weekdayNames } from '../../../common/time-zone.ts'
-import { parseUrl } from '../../../common/text.ts'
-import type { Site } from './site.ts'
 import { toEdit, applyEdits } from '../../../content/syntax/fences.ts'
 
 /** @returns undefined if a part of the pattern has no value. */
@@ -72,41 +70,20 @@ export function datePart(token: string, localTime: string | undefined): string |
   return parts[token]
 }
 
-/** Formats a date by `%Y`, `%m`, `%d` and `%b`. @returns undefined for other directives, and without a date. */
+/** Formats a date by its year, month and day. @returns undefined for other directives, and without a date. */
 export function strftime(format: string, localTime: string | undefined): string | undefined {
   const names: Readonly<Record<string, string>> = {
     Y: 'year',
     m: 'month',
     d: 'day',
+    y: 'short_year',
+    '-m': 'i_month',
+    '-d': 'i_day',
     b: 'short_month',
   }
-  return replaceAllOrFail(format, /%-?(.)/g, ([, char = '']) =>
+  return replaceAllOrFail(format, /%(-?.)/g, ([, char = '']) =>
     datePart(names[char] ?? '', localTime),
   )
-}
-
-/**
- * Derives feed ids as the generator's default templates do, from the post's absolute URL.
- *
- * @param base - the site's URL, from its configuration.
- * @param isBare - omits `.html` and the trailing slash, as Jekyll does.
- */
-export function createFeedIds(
-  base: string | undefined,
-  isBare: boolean = false,
-): Pick<Site, 'url' | 'buildFeedId'> {
-  const root = `${base?.replace(/\/+$/, '') ?? ''}/`
-  // Ignore the example.com placeholder that themes ship with.
-  if (!/^https?:\/\/[^/]+\.[^/]+\//i.test(root) || /\/\/(?:www\.)?example\.\w+\//.test(root))
-    return { url: base }
-  return {
-    url: base,
-    buildFeedId: (url) => {
-      const path = url.replace(/^\/+|\/+$/g, '')
-      const feedPath = isBare ? path.replace(/\.html$/, '') : path.replace(/(?<!\.\w+)$/, '/')
-      return path === '' ? undefined : parseUrl(feedPath, root)?.href
-    },
-  }
 }
 
 /*

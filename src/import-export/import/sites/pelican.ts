@@ -4,7 +4,7 @@
  */
 
 import { slugFromFile } from '../front-matter/post-paths.ts'
-import { slugFromImportedName } from '../../../../buckets/names.ts'
+import { slugFromImportedName, slugify } from '../../../../buckets/names.ts'
 import { dateFromPath } from '../text/dates.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
@@ -14,8 +14,8 @@ import { stripExtension } from '../source/file-names.ts'
 import { replaceDestinations } from '../text/links.ts'
 import { readFirstFile, normalizeFolder, skipReasons, relativeTo } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { parseUrl } from '../../../common/text.ts'
-import { replaceAllOrFail, strftime, createFeedIds } from './patterns.ts'
+import { feedAt, guessFeedFormat, urlAsFeedId, type OldFeed } from './feeds.ts'
+import { replaceAllOrFail, strftime } from './patterns.ts'
 import { createPathClassifier, type PelicanPath } from './pelican-paths.ts'
 import { getString, withDefaults } from '../front-matter/accessors.ts'
 
@@ -30,15 +30,14 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
   const roots = [named, 'content'].filter((item) => item !== '')
   const root = roots.find((item) => folder.files.some(({ path }) => path.startsWith(`${item}/`)))
   const classifyPath = createPathClassifier(`${found.text}\n${production}`)
-  const site = readSetting(production, 'SITEURL')
-  const { url: siteUrl, buildFeedId } = createFeedIds(site || readSetting(found.text, 'SITEURL'))
   return {
     detection: { origin, text: 'detected a Pelican site' },
-    url: siteUrl,
-    buildFeedId: (oldUrl, day) => {
-      const url = parseUrl(buildFeedId?.(oldUrl, day) ?? '')
-      return url && `tag:${url.hostname},${day}:${url.pathname}`
-    },
+    url: readSetting(production, 'SITEURL') || readSetting(found.text, 'SITEURL'),
+    templateFolders: [normalizeFolder(readSetting(config, 'THEME'))].filter(
+      (name) => name !== root,
+    ),
+    feeds: listPelicanFeeds(config),
+    buildFeedId: (url, day) => `tag:${url.hostname},${day}:${new URL(urlAsFeedId(url)).pathname}`,
     zone: readSetting(config, 'TIMEZONE'),
     author: readSetting(config, 'AUTHOR'),
     dialect: { hasBalancedHtmlBlocks: true },
@@ -48,6 +47,44 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
     },
     classify: (text) => classifyFile(config, root ?? '', text, classifyPath),
   }
+}
+
+const defaultFeeds: Readonly<Record<string, string>> = {
+  FEED_ALL_ATOM: 'feeds/all.atom.xml',
+  CATEGORY_FEED_ATOM: 'feeds/{slug}.atom.xml',
+  AUTHOR_FEED_ATOM: 'feeds/{slug}.atom.xml',
+  AUTHOR_FEED_RSS: 'feeds/{slug}.rss.xml',
+  TRANSLATION_FEED_ATOM: 'feeds/all-{lang}.atom.xml',
+}
+
+function listPelicanFeeds(config: string): readonly OldFeed[] {
+  const settings = [
+    'FEED',
+    'FEED_ALL',
+    'CATEGORY_FEED',
+    'TAG_FEED',
+    'AUTHOR_FEED',
+    'TRANSLATION_FEED',
+  ]
+  return settings
+    .flatMap((name) => [`${name}_ATOM`, `${name}_RSS`])
+    .flatMap((name) => {
+      const value = new RegExp(`^${name}[ \\t]*=.*`, 'm').exec(config)?.[0]
+      const pattern = value === undefined ? defaultFeeds[name] : readSetting(value, name)
+      if (value === undefined ? pattern === undefined : /=\s*(?:None|False|''|"")/.test(value))
+        return []
+      const [format, tag] = [
+        guessFeedFormat(name),
+        /^(?:CATEGORY|TAG)/.test(name) ? '*' : undefined,
+      ]
+      // Authors and categories share a default pattern, so the site's author needs an exact path.
+      const author = name.startsWith('AUTHOR') ? readSetting(config, 'AUTHOR') : undefined
+      return ['*', ...(author && pattern ? [slugify(author)] : [])].map((slug) => ({
+        path: pattern?.replace(/\{\w+\}|%s/, slug),
+        format,
+        tag,
+      }))
+    })
 }
 
 /**
@@ -134,11 +171,14 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
     const read = text === undefined ? undefined : readFrontMatter(text)
     if (read?.kind === 'metadata') metaFiles.set(path, read.metadata)
   }
+  const sources = listNikolaSources(config)
   const extension = /^PRETTY_URLS\s*=\s*False/m.test(config) ? '.html' : ''
   return {
     detection: { origin, text: 'detected a Nikola site' },
     staticFolders: [['files', '']],
-    ...createFeedIds(readSetting(config, 'SITE_URL')),
+    url: readSetting(config, 'SITE_URL'),
+    feeds: listNikolaFeeds(config),
+    buildFeedId: urlAsFeedId,
     zone: readSetting(config, 'TIMEZONE'),
     dialect: { hasBalancedHtmlBlocks: true },
     readMetadata: (text, path) => {
@@ -148,11 +188,11 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
       return isBare ? { kind: 'metadata', metadata: new Map(), body } : { ...parsed, body }
     },
     classify: ({ path, metadata = new Map(), body }) => {
-      const folders = path.split('/').slice(0, -1)
-      const isOutside = !/^(?:posts|pages|stories)$/.test(folders[0] ?? '')
-      if (isOutside) return skipReasons.outside
+      const source = sources.find(({ from }) => path.startsWith(`${from}/`))
+      if (source === undefined) return skipReasons.outside
+      const { from, to, isPost } = source
+      const folders = (to + path.slice(from.length)).split('/').slice(0, -1)
       const parsed = withDefaults(metadata, metaFiles.get(path) ?? new Map())
-      const isPost = folders[0] === 'posts'
       if (!isPost && body.trim() === '') return skipReasons.lists
       return {
         metadata: parsed,
@@ -162,4 +202,44 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
       }
     },
   }
+}
+
+/** Reads `POSTS = (("articles/*.md", "blog", "post.tmpl"),)` and `PAGES`: source folders and their paths in URLs. */
+function listNikolaSources(
+  config: string,
+): readonly { from: string; to: string; isPost: boolean }[] {
+  return Object.entries({ POSTS: ['posts'], PAGES: ['pages', 'stories'] }).flatMap(
+    ([name, defaults]) => {
+      const [value = ''] = new RegExp(`^${name} ?=.*(?:\\r?\\n[ \\t(#].*)*`, 'm').exec(config) ?? []
+      const entries = [
+        ...value.replace(/#.*/g, '').matchAll(/["']([^"'*]+)\/\*[^"']*["'],\s*["']([^"']*)/g),
+      ]
+      const folders =
+        entries.length > 0 ? entries.map((entry) => entry.slice(1)) : defaults.map((from) => [from])
+      return folders.map(([from = '', to = from]) => ({
+        from: normalizeFolder(from),
+        to,
+        isPost: name === 'POSTS',
+      }))
+    },
+  )
+}
+
+function listNikolaFeeds(config: string): readonly OldFeed[] {
+  const read = (name: string, fallback = ''): string => readSetting(config, name) ?? fallback
+  const list = (type: string, name: string, defaultExtension: string): readonly OldFeed[] => {
+    const extension = read(`${type}_EXTENSION`, defaultExtension)
+    return [
+      feedAt(`${read(`${type}_PATH`)}/${read(`${type}_FILENAME_BASE`, name)}${extension}`),
+      feedAt(`${read('TAG_PATH', 'categories')}/*${extension}`, '*'),
+      feedAt(
+        `${read('CATEGORY_PATH', 'categories')}/${read('CATEGORY_PREFIX', 'cat_')}*${extension}`,
+        '*',
+      ),
+    ]
+  }
+  return [
+    ...(/^GENERATE_RSS\s*=\s*False/m.test(config) ? [] : list('RSS', 'rss', '.xml')),
+    ...(/^GENERATE_ATOM\s*=\s*True/m.test(config) ? list('ATOM', 'feed', '.atom') : []),
+  ]
 }

@@ -6,7 +6,7 @@
 import { posix } from 'node:path'
 import { isLanguage } from '../../../common/languages.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import type { SourceFile } from '../source/file-names.ts'
 import { inferContentType, isBlogFolder, skipReasons, readConfig, relativeTo } from './site.ts'
 import type {
@@ -25,11 +25,14 @@ import {
   getList,
   getTable,
   getString,
+  getStrings,
+  tagKeys,
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import { slugFromImportedName } from '../../../../buckets/names.ts'
-import { createFeedIds, matchesGlob } from './patterns.ts'
+import { matchesGlob } from './patterns.ts'
 import { toListingDraft } from './theme-pages.ts'
+import { feedAt, urlAsFeedId, type OldFeed } from './feeds.ts'
 
 export interface ContentRoot {
   /** Empty for the imported folder itself. */
@@ -203,6 +206,20 @@ export async function readSectionMetadata(
   return (folder, language = '') => sections.get(`${language}:${folder}`)
 }
 
+/** The folders that have content in a language, relative to the content folder. */
+export function listContentFolders(
+  { files }: SiteFolder,
+  layout: ContentLayout,
+  language: string | undefined,
+): readonly string[] {
+  const found = files.flatMap(({ path }) => locateInRoots(path, layout) ?? [])
+  // The folder of an `index.md` is a page.
+  const paths = found
+    .filter((at) => at.language === language)
+    .map(({ path }) => path.replace(/\/index\.\w+$/, ''))
+  return [...new Set(paths.flatMap((path) => listAncestors(path).slice(1)))]
+}
+
 /** Lists a file's ancestor folders, starting with the root (`""`). */
 export function listAncestors(path: string): readonly string[] {
   const parts = path.split('/').slice(0, -1)
@@ -294,12 +311,42 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
         isSection ? '' : slug || slugFromFile(`${name}.md`),
       ].join('/'),
   })
+  const feeds = [...known].flatMap((code) => {
+    const language = code === first ? undefined : code
+    const sections = listContentFolders(folder, layout, language).filter((name) =>
+      hasZolaFeed(getSection(name, language)),
+    )
+    const own: MetadataTable = getTable(getTable(config.table, 'languages'), code) ?? new Map()
+    return listZolaFeeds(withDefaults(own, config.table), sections, language)
+  })
   return {
     ...site,
     hasTags: true,
     hasShortcodes: true,
-    ...createFeedIds(getString(config.table, 'base_url')),
+    url: getString(config.table, 'base_url'),
+    feeds,
+    buildFeedId: urlAsFeedId,
   }
+}
+
+const hasZolaFeed = (settings: MetadataTable | undefined): boolean =>
+  ['generate_feeds', 'generate_feed', 'feed'].some((name) => isTrue(settings?.get(name)))
+
+function listZolaFeeds(
+  config: MetadataTable,
+  sections: readonly string[],
+  language = '',
+): readonly OldFeed[] {
+  const names = ['feed_filenames', 'feed_filename'].flatMap((name) => getStrings(config, name))
+  const taxonomies = readNames(getList(config, 'taxonomies').filter(isTable).filter(hasZolaFeed))
+  return (names.length > 0 ? names : ['atom.xml']).flatMap((name) => [
+    ...[...(hasZolaFeed(config) ? [''] : []), ...sections].map((section) =>
+      feedAt(`${language}/${section}/${name}`, language),
+    ),
+    ...taxonomies.map((taxonomy) =>
+      feedAt(`${language}/${taxonomy}/*/${name}`, tagKeys.includes(taxonomy) ? '*' : language),
+    ),
+  ])
 }
 
 /** Extracts the name from RSS's author format: `ann@example.org (Ann Bee)`. */

@@ -6,6 +6,7 @@
  * quarto.org/docs/websites, quartz.jzhao.xyz/configuration.
  */
 
+import { posix } from 'node:path'
 import { slugify } from '../../../../buckets/names.ts'
 import { stripExtension } from '../source/file-names.ts'
 import {
@@ -27,7 +28,7 @@ import type {
   SiteFile,
   OpenSite,
 } from './site.ts'
-import { hasOwnText, toListingDraft } from './theme-pages.ts'
+import { hasOwnText, isLayout, toListingDraft } from './theme-pages.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { requirePublishFlag } from './obsidian.ts'
@@ -36,12 +37,30 @@ import { getTable, getString, withDefaults, getStrings } from '../front-matter/a
 import { dateFromPath } from '../text/dates.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import { authorNames, withAuthorNames } from '../front-matter/accessors.ts'
+import { feedAt } from './feeds.ts'
+import { findString, findValues, stripComments } from './script-values.ts'
+import {
+  readGatsbyFeeds,
+  readMkDocsFeeds,
+  readQuartoFeeds,
+  readQuartzFeeds,
+  readTemplateFeeds,
+  readVueFeeds,
+  type ReadFeeds,
+} from './plugin-feeds.ts'
 
 interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
   readonly name: string
   readonly configs: readonly string[]
   /** The default content folder. */
   readonly folder?: string
+  /** Reads the template folders, relative to the site's root. @param root - the content folder. */
+  readonly listTemplateFolders?: (
+    config: MetadataTable | undefined,
+    root: string,
+  ) => readonly string[]
+  /** Defaults to searching for feed templates. */
+  readonly readFeeds?: ReadFeeds
 }
 
 const generators: readonly SiteGenerator[] = [
@@ -49,20 +68,36 @@ const generators: readonly SiteGenerator[] = [
     name: 'MkDocs',
     configs: ['mkdocs.yml', 'mkdocs.yaml'],
     folder: 'docs',
+    listTemplateFolders: (config) => getStrings(getTable(config, 'theme'), 'custom_dir'),
+    readFeeds: readMkDocsFeeds,
     dialect: { hasBalancedHtmlBlocks: true },
   },
-  { name: 'VitePress', configs: scriptNames('.vitepress/config') },
-  { name: 'VuePress', configs: scriptNames('.vuepress/config') },
-  { name: 'Quarto', configs: ['_quarto.yml', '_quarto.yaml'], isPandoc: true },
+  { name: 'VitePress', configs: scriptNames('.vitepress/config'), readFeeds: readVueFeeds },
+  { name: 'VuePress', configs: scriptNames('.vuepress/config'), readFeeds: readVueFeeds },
+  {
+    name: 'Quarto',
+    configs: ['_quarto.yml', '_quarto.yaml'],
+    isPandoc: true,
+    readFeeds: readQuartoFeeds,
+  },
   {
     name: 'Quartz',
     configs: ['quartz.config.ts', 'quartz.config.yaml'],
     folder: 'content',
     isVault: true,
+    readFeeds: readQuartzFeeds,
     dialect: { hasHighlights: true },
   },
-  { name: 'Gatsby', configs: scriptNames('gatsby-config') },
-  { name: 'Bridgetown', configs: ['bridgetown.config.yml'], folder: 'src' },
+  { name: 'Gatsby', configs: scriptNames('gatsby-config'), readFeeds: readGatsbyFeeds },
+  {
+    name: 'Bridgetown',
+    configs: ['bridgetown.config.yml'],
+    folder: 'src',
+    listTemplateFolders: (config, root) =>
+      ['layouts_dir', 'components_dir', 'partials_dir']
+        .flatMap((name) => getStrings(config, name))
+        .map((name) => posix.join(root, name)),
+  },
   { name: 'mdBook', configs: ['book.toml'], folder: 'src' },
   { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
 ]
@@ -94,8 +129,17 @@ async function openGenerator(
   const execute = config?.get('execute')
   const defaults = new Map(execute === undefined ? [] : [['execute', execute]])
   const hasBlog = folder.files.some(({ path }) => isInBlogFolder(relativeTo(root, path) ?? ''))
+  const templateFolders = [
+    ...(generator.listTemplateFolders?.(config, root) ?? [])
+      .map(normalizeFolder)
+      .filter((name) => name !== root),
+    ...new Set(folder.files.flatMap(({ path }) => defaultTemplateFolder.exec(path)?.[0] ?? [])),
+  ]
+  const { readFeeds = readTemplateFeeds } = generator
   return {
     ...generator,
+    templateFolders,
+    feeds: await readFeeds(found, folder, root),
     detection: { origin: found.path, text: `detected a ${generator.name} site` },
     classify: (text) => {
       const path = relativeTo(root, text.path)
@@ -110,6 +154,9 @@ async function openGenerator(
     },
   }
 }
+
+/** Bridgetown's defaults, which are also the convention where a generator has no such setting. */
+const defaultTemplateFolder = /^(?:[^/]+\/)*?_(?:layouts|components|partials|includes)(?=\/)/
 
 /** Repository boilerplate files. */
 const repositoryFile =
@@ -138,10 +185,8 @@ function classifyFile(
   const name = stripExtension(path.slice(path.lastIndexOf('/') + 1)).toLowerCase()
   const metadata = declared ?? new Map()
   if (name.startsWith('_')) return skipReasons.parts
-  const isTemplates = folders.some((item) =>
-    /^_(?:layouts|components|partials|includes)$/.test(item),
-  )
-  if (isTemplates || (body.trim() === '' && !metadata.has('title'))) return skipReasons.templates
+  if (isLayout(path, body)) return skipReasons.layouts
+  if (body.trim() === '' && !metadata.has('title')) return skipReasons.templates
   if (name === '404') return skipReasons.errors
   const isAboutFolder = generator === customGenerator.name && !folders.some(isBlogFolder)
   if (declared === undefined && name === 'readme' && isAboutFolder) return skipReasons.outside
@@ -230,11 +275,25 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   const authors = authorNames((await readConfig(folder, files))?.table)
   const excluded = readListedStrings(found.text, /\bexclude\s*:\s*\[([^\]]{0,5000})\]/g)
   const locales = readListedStrings(found.text, /\blocales\s*:\s*\[([^\]]{0,5000})\]/g)
+  const script = stripComments(found.text)
+  const blog = findValues(script, 'blog').find((value) => value.startsWith('{')) ?? ''
+  const route = normalizeFolder(findString(script, 'routeBasePath', blog) ?? 'blog')
+  const blogFolder = normalizeFolder(findString(script, 'path', blog)) || 'blog'
+  const feedNames = [
+    'rss.xml',
+    'atom.xml',
+    ...(/["'](?:all|json)["']/.test(blog) ? ['feed.json'] : []),
+  ]
+  const translations = locales.filter((code) => code !== findString(script, 'defaultLocale'))
   return {
     detection: { origin: found.path, text: 'detected a Docusaurus site' },
+    feeds: ['', ...translations].flatMap((code) =>
+      feedNames.map((name) => feedAt(`${code}/${route}/${name}`, code)),
+    ),
     classify: ({ path, metadata }): ClassifiedFile | string => {
       const [, language, type, inner = ''] = translated.exec(path) ?? []
-      const postPath = type === 'blog' ? inner : blogPath.exec(path)?.[1]
+      const postPath =
+        type === 'blog' ? inner : (relativeTo(blogFolder, path) ?? blogPath.exec(path)?.[1])
       const pagePath =
         postPath === undefined ? (/^(?:docs|src\/pages)\/(.+)$/.exec(path)?.[1] ?? inner) : ''
       const contentPath = postPath ?? pagePath
@@ -251,7 +310,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
         buildUrl: ({ slug }) => {
           const day = dateFromPath(contentPath)?.slice(0, 10).replaceAll('-', '/')
           const name = slug || [day ?? [], slugFromFile(contentPath)].flat().join('/')
-          return [language ?? [], postPath === undefined ? [] : 'blog', name].flat().join('/')
+          return [language ?? [], postPath === undefined ? [] : route, name].flat().join('/')
         },
       }
     },

@@ -18,6 +18,7 @@ import {
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { dateFromLocation, findDateField } from '../front-matter/post-date.ts'
+import type { OldFeed } from './feeds.ts'
 
 /** A parsed content file. */
 export interface SiteFile {
@@ -36,6 +37,8 @@ export interface ClassifiedFile {
   readonly path: string
   /** Set if it is not the site's default language. */
   readonly language?: string | undefined
+  /** The image that the generator uses for link previews if the front matter names none. */
+  readonly previewImage?: string | undefined
   /** The old URL; absent or undefined if it cannot be derived. */
   buildUrl?(permalinkValues: PermalinkValues): string | undefined
   /** Further URLs that led to the post, or may have, depending on how the site was built. */
@@ -94,14 +97,20 @@ export interface Site {
   readonly staticFolders?: readonly (readonly [folder: string, path: string])[]
   /** The paths that translations of a file would have, if they share the files beside them with it. */
   readonly listTranslationPaths?: (path: string) => readonly string[]
+  /** Configured folders of layouts and partials, whose files are not pages. */
+  readonly templateFolders?: readonly string[]
+  readonly feeds?: readonly OldFeed[]
   /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
-  readonly buildFeedId?: (url: string, day: string) => string | undefined
+  readonly buildFeedId?: (url: URL, day: string) => string
   /** @returns a skip reason if the file is neither a post nor a page. */
   classify(text: SiteFile): ClassifiedFile | string
 }
 
 /** The subset of `SourceFolder` that site detection needs. */
-export type SiteFolder = Pick<SourceFolder, 'files' | 'dataFiles' | 'readData' | 'readText'>
+export type SiteFolder = Pick<
+  SourceFolder,
+  'paths' | 'files' | 'dataFiles' | 'readData' | 'readText'
+>
 
 /** Returns undefined if the folder does not belong to this generator. */
 export type OpenSite = (folder: SiteFolder) => Promise<Site | undefined> | Site | undefined
@@ -148,6 +157,7 @@ export const skipReasons = {
   redirects: 'pages that only redirect to another URL',
   errors: 'error pages',
   parts: 'partials of other pages',
+  layouts: 'layouts and other templates',
   templates: 'template-generated pages',
   forms: 'templates for new notes',
   drawings: 'plugin drawings, boards and tables',
@@ -240,6 +250,10 @@ export function relativeTo(folder: string, path: string): string | undefined {
   if (folder === '') return path
   return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : undefined
 }
+
+/** Whether one of the folders contains the path. An empty name matches nothing. */
+export const isInFolders = (folders: readonly string[], path: string): boolean =>
+  folders.some((folder) => path.startsWith(`${folder}/`))
 
 /** The names that a configuration in JavaScript may have. */
 export const scriptNames = (name: string): readonly string[] =>

@@ -109,6 +109,12 @@ export function isTemplate(path: string, body: string): boolean {
   )
 }
 
+/** Whether an HTML file wraps the content of other pages. */
+export const isLayout = (path: string, body: string): boolean =>
+  isHtmlName(path) &&
+  /\{\{-?\s*(?:content|layoutContent)\s*(?:\|\s*safe\s*)?-?\}\}/.test(body) &&
+  !/\{%-?\s*(?:raw|(?:set|assign|capture|for) content)\b/.test(body)
+
 /** At the top level, or in a folder for pages, errors or a language. `/rooms/404` is content. */
 const errorPath =
   /^\/?(?:(?:_?pages|errors?|[a-z]{2}(?:-[a-z]{2,4})?)\/){0,2}(?:40[134]|50[023x])(?:\/|(?:\/index)?(?:\.[a-z-]+){1,2})?$/i

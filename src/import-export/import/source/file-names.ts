@@ -2,6 +2,7 @@
 
 import { compareText } from '../../../common/text.ts'
 import { isImagePath } from '../text/links.ts'
+import { slugFromImportedName } from '../../../../buckets/names.ts'
 
 /**
  * The Markdown extensions of Jekyll, Hugo, Hexo and Pelican, plus reStructuredText and notebooks, which are converted.
@@ -58,6 +59,21 @@ export function stripExtension(path: string): string {
   return path.replace(anyExtension, '')
 }
 
+/** The last segment of a file or URL path, without its extension. An index file has the name of its folder. */
+export function nameFromPath(path: string): string {
+  const [file = '', folder] = path.split('/').reverse()
+  const name = stripExtension(file.replace(/\.(?:php|aspx?)$/i, ''))
+  return folder && indexName.test(file) ? folder : name
+}
+
+/** An index file may have a date or a language. SvelteKit and Next.js call it `page`. */
+const indexName =
+  /^(?:(?:\d{4}-\d\d-\d\d-|_)?index(?:\.(?![jt]s)[a-z]{2}(?:-[a-z]{2,4})?)?(?:\.html)?\.\w+|(?:readme|\+page)\.(?!html)\w+|page\.mdx)$/i
+
+/** `blog/Hello/index.html` → `hello`. @param trim - removes anything else that is not part of the slug. */
+export const slugFromPath = (path: string, trim = (name: string): string => name): string =>
+  slugFromImportedName(trim(nameFromPath(path)))
+
 export interface SourceFile {
   /** Relative to the folder, `/` between its parts. */
   readonly path: string
@@ -68,6 +84,8 @@ export interface SourceFile {
 }
 
 export interface FolderListing {
+  /** All regular files, sorted. */
+  readonly paths: readonly string[]
   /** Sorted by path. */
   readonly files: readonly SourceFile[]
   /** Format names of unsupported files, keyed by path. */
@@ -93,7 +111,8 @@ export function classifyFiles(
   const unsupported = new Map<string, string>()
   const dataFiles = new Set<string>()
   const images = new Map<string, string>()
-  for (const path of names) {
+  const paths = [...names].sort(compareText)
+  for (const path of paths) {
     const [, format] = unsupportedFormats.find(([pattern]) => pattern.test(path)) ?? []
     if (isTextName(path)) files.push({ path })
     else if (
@@ -109,7 +128,7 @@ export function classifyFiles(
     }
   }
   files.sort((a, b) => compareText(a.path, b.path))
-  return { files: flagDuplicates(files), unsupported, dataFiles, images }
+  return { paths, files: flagDuplicates(files), unsupported, dataFiles, images }
 }
 
 /**

@@ -21,6 +21,7 @@ import type {
 import type { CommentToImport } from '../../../store/blog/blog.ts'
 import type { SourceField } from '../text/attachments.ts'
 import type { Note } from '../text/notes.ts'
+import type { FeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
 
 export const importFormats = [
   'markdown',
@@ -139,6 +140,8 @@ export const missingFiles = {
 export const lostUrls = {
   taken: 'old URLs that lead to another post or page',
   unknown: 'old URLs without a redirect',
+  feeds: 'old feeds without a redirect',
+  feedIds: 'feed IDs that change',
   rules: 'redirect rules that were not imported',
   unsupported: 'linked files that were not imported because their type is unsupported',
   remote: 'links that still point to files on the old site',
@@ -167,6 +170,9 @@ export interface ImportPlan {
   readonly language?: string | undefined
   /** Tag keys, keyed by the slug in their old URLs. */
   readonly tagAddresses?: ReadonlyMap<string, string>
+  readonly feedRedirects?: readonly FeedRedirect[] | undefined
+  /** The paths of skipped files that an earlier import may have published, keyed by post id. */
+  readonly skippedFiles?: ReadonlyMap<string, string>
   /** A few of the posts, by which a folder is recognised after it has moved. */
   readonly sample?: readonly SourcePost[]
   /** Oldest first where the format allows it, which is the cheapest order to store. Called once. */

@@ -96,7 +96,13 @@ export async function slugPage(
   options: { readonly suffix?: string; readonly show: (post: PostView) => Promise<Page> },
 ): Promise<Page> {
   const { suffix = '' } = options
-  if (!isSlug(slug)) return redirectTrimmedSlug(missingPage(web, []), kind, slug, suffix)
+  if (!isSlug(slug)) {
+    const page = redirectTrimmedSlug(missingPage(web, []), kind, slug, suffix)
+    // Some generators keep spaces and punctuation in their URLs.
+    const mayBeAlias =
+      page.status === 404 && suffix === '' && isSlug(slug.replace(/[ ',:&+@]/g, '-'))
+    return mayBeAlias ? aliasPage(web, [`${kind}s/${slug}`], []) : page
+  }
   // Slugs are lower case.
   const key = slug.normalize('NFC').toLowerCase()
   const dependsOn = `slug:${key}`

@@ -47,12 +47,15 @@ import { SearchWaiters, handleSearch, openSearchDescription } from './search-rou
 import { subscribeHandler, showSubscription, receiveSubscription } from './subscriptions.tsx'
 import { mentionHandler } from './webmention.ts'
 import { withRequestQuery } from '../cache/redirect-query.ts'
+import { withFeedRedirect } from './old-feeds.ts'
 
 type PageHandler<P extends string> = (c: Context<Env, P>, isPrivate: boolean) => Promise<Page>
 
 export function routePublic(app: Hono<Env>, web: AppContext, rateLimits: CommentRateLimits): void {
   const page = <P extends string>(path: P, handler: PageHandler<P>): void => {
-    app.get(path as string, web.pages.cached(handler))
+    const render: PageHandler<P> = async (c, isPrivate) =>
+      withFeedRedirect(web, c.req.path, await handler(c, isPrivate))
+    app.get(path as string, web.pages.cached(render))
   }
 
   app.get('/', (c) => handleHome(web, c))

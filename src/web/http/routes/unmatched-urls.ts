@@ -36,6 +36,7 @@ import type { Env } from '../request/env.ts'
 import { tryDecodeUri } from '../../../common/text.ts'
 import { withRequestQuery } from '../cache/redirect-query.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
+import { withFeedRedirect } from './old-feeds.ts'
 
 /** A longer path gets a 404 without a read. */
 const pathCharsMax = 1_024
@@ -88,7 +89,11 @@ async function resolveUnmatchedPath(web: AppContext, path: string, number: numbe
   const old = tryDecodeUri(path)?.slice(1)
   if (old === undefined || old.length > pathCharsMax) return missingPage(web, [])
   const bare = old.replace(/^\/+|\/+$/g, '')
-  const imported = await aliasPage(web, [...new Set([old, bare])], [])
+  const imported = await withFeedRedirect(
+    web,
+    path,
+    await aliasPage(web, [...new Set([old, bare])], []),
+  )
   if (imported.status !== 404 || bare === '') return imported
   const tagListing = await slashedTagPage(web, bare, number)
   if (tagListing !== undefined) return tagListing

@@ -2,7 +2,8 @@
  * Redirects for the conventional URLs of other blog platforms, such as `/rss.xml` and `/category/news`.
  *
  * These rules do not read the store. Every target is a local path, either fixed or with one tag or slug segment.
- * Imported aliases take precedence.
+ * Imported aliases and feed redirects take precedence. A generator's paths belong in its site reader: those listed
+ * here serve sources without a configuration, and blogs that were imported before feed redirects were stored.
  */
 
 import { isSlug } from '../../../../buckets/names.ts'

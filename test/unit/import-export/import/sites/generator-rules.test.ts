@@ -78,6 +78,7 @@ describe('Jekyll', () => {
       'archive.html: skipped: template-generated pages',
       'plain.html: skipped: HTML or plain text files without front matter',
       '_posts/2015-05-06-notes.textile: skipped: unsupported formats',
+      '_config.yml: feed IDs that change',
     ])
   })
 

@@ -261,6 +261,389 @@ describe('old URLs', () => {
   })
 })
 
+const eleventy = { '.eleventy.js': '', 'posts/log.md': dated('First') }
+const astro = {
+  'astro.config.mjs': "export default { site: 'https://hive.example' }",
+  'src/content/diary/log.md': dated('First'),
+}
+const atomTemplate = (fields: string, id = '{{ absolutePostUrl }}'): string =>
+  `---\n${fields}\n---\n<feed xmlns="http://www.w3.org/2005/Atom"><entry><id>${id}</id></entry></feed>`
+
+describe('index files', () => {
+  test.each([
+    ['notes/swarm/2015-05-06-index.md', ''],
+    ['notes/swarm/index.en.md', ''],
+    ['notes/swarm/+page.md', ''],
+    ['notes/a.md', 'permalink: /2015/swarm/index.html'],
+    ['notes/a.md', 'url: /swarm/index.php'],
+  ])('%s with the fields %j gets the slug of its folder', async (path, fields) => {
+    await importSite({ [path]: dated('Second', fields) })
+    expect(await follow('/posts/swarm')).toBe('Second')
+  })
+})
+
+describe('Eleventy URLs', () => {
+  const title = 'Wax & Öl 2.0'
+  test.each([
+    ['/notes/2015-05-06-Log/', '{}'],
+    ['/posts/My%20Log/', '{ permalink: "/posts/My {{ page.fileSlug }}/" }'],
+    ['/5/Log/', `{ permalink: "{{ page.date | date: '%-m' }}/{{ page.fileSlug }}/" }`],
+    [
+      '/2015/Log/',
+      '{ permalink: link }\nfunction link({ page }) { return `/${page.date.getFullYear()}/${page.fileSlug}/` }',
+    ],
+    [
+      '/Log/',
+      '{ permalink: (data) => (data.permalink || data.page.filePathStem.replace("/notes", "")) + "/" }',
+    ],
+    ['/n/Log/', '{ permalink: "n/{{ page.fileSlug }}/index.html" }'],
+    ['/n/Log.html', `{ permalink: "{{ page.filePathStem | replace('notes', 'n') }}.html" }`],
+    ['/wax-and-oel-2-0/', '{ permalink: "/{{ title | slugify }}/" }'],
+    ['/wax-and-ol-2.0/', '{ permalink: "/{{ title | slug }}/" }'],
+    ['/2015/05/Log/', '{ permalink: "/{{ page.date | month }}/{{ page.fileSlug }}/" }'],
+    ['/diary/Log/', '{ permalink: "/{{ site.postPath }}/{{ page.fileSlug }}/" }'],
+    [
+      '/n/Log/',
+      '{ eleventyComputed: { permalink: (data) => data.draft ? false : `/n/${data.slug || data.page.fileSlug}/` } }',
+    ],
+    [
+      '/n/wax-and-oel-2-0/',
+      '{ permalink({ title }) {\nconst name = this.slugify(title)\nreturn "/n/" + name + "/" } }',
+    ],
+    [
+      '/notes/2015-05-06-Log/',
+      '{ eleventyComputed: { permalink(data) { if (data.draft) return false; return data.permalink } } }',
+    ],
+  ])('%s redirects for the directory data %s', async (url, data) => {
+    await importSite({
+      '.eleventy.js': 'config.addFilter("month", (date) => toDateTime(date).toFormat("yyyy/LL"))',
+      '_data/site.js': 'export default { postPath: "diary" }',
+      'articles/log.md': dated('First'),
+      'notes/notes.11tydata.js': `export default ${data}`,
+      'notes/2015-05-06-Log.md': page(title),
+    })
+    expect(await follow(url)).toBe('Wax &amp; Öl 2.0')
+  })
+
+  test.each([
+    '(data) => lookUp(data.title)',
+    '(data) => data.old ? `/a/${data.title}/` : `/b/${data.title}/`',
+    '"{% for n in (1..999999999) %}{% endfor %}"',
+  ])('the permalink %s is reported as unknown', async (code) => {
+    const data = `export default { permalink: ${code} }`
+    expect(await importSite({ ...eleventy, 'posts/posts.11tydata.js': data })).toContain(
+      'old URLs without a redirect: posts/log.md',
+    )
+  })
+})
+
+test.each([
+  [
+    'hours.md',
+    '---js\nconst title = "Hours"\nconst menu = { order: 2 };\n---\nDaily',
+    { status: 'published' },
+  ],
+  ['hours.md', '---js\n{ title: "Hours", draft: true }\n---\nDaily', { status: 'draft' }],
+  ['hours.md', '---js\nconst draft = isLate()\n---\nDaily', { status: 'draft' }],
+  [
+    'hours.md',
+    page('Hours', 'eleventyExcludeFromCollections: true'),
+    { status: 'published', unlisted: true },
+  ],
+  ['posts/hours.md', dated('Hours', 'eleventyExcludeFromCollections: true'), { status: 'draft' }],
+])('the Eleventy file %s with the text %j is imported as %j', async (path, text, fields) => {
+  await importSite({ ...eleventy, [path]: text })
+  expect(await anyPostAt(app.blog, 'hours')).toMatchObject(fields)
+})
+
+describe('template folders', () => {
+  test.each([
+    [
+      'web/shell',
+      { '.eleventy.js': '// input: "old"\nreturn { dir: { input: "web", layouts: "shell" } }' },
+    ],
+    ['shell', { '.eleventy.js': 'const parts = "shell"\nconfig.setIncludesDirectory(parts)' }],
+    [
+      'shell',
+      {
+        '.eleventy.js': 'const dir = require("./dirs")\nreturn { dir }',
+        'dirs.js': 'module.exports = { includes: "shell" }',
+      },
+    ],
+    [
+      'shell',
+      {
+        '.eleventy.js': 'return { dir: { layouts: find() } }',
+        'shell/base.njk': '{{ content | safe }}',
+      },
+    ],
+    ['web/_includes', { 'package.json': '{"scripts": {"build": "eleventy --input=web"}}' }],
+    ['shell', { ...jekyll, '_config.yml': 'layouts_dir: shell' }],
+    ['shell', { 'hugo.toml': 'contentDir = "."\narchetypeDir = "shell"' }],
+    ['shell', { 'pelicanconf.py': 'THEME = "shell"' }],
+    ['docs/shell', { 'mkdocs.yml': 'theme: {custom_dir: docs/shell}' }],
+    ['src/shell', { 'bridgetown.config.yml': 'partials_dir: shell' }],
+  ])('%s is skipped in the site %j', async (folder, site) => {
+    const report = await importSite({ ...site, [`${folder}/footer.md`]: dated('Footer') })
+    expect(report).toContain(`layouts and other templates: ${folder}/footer.md`)
+    expect(await follow('/posts/footer')).toBe('404 /posts/footer')
+  })
+
+  test('a layout that an earlier import published is reported until it is unpublished', async () => {
+    await importSite({ ...eleventy, 'shell/footer.md': page('Footer') })
+    const config = { '.eleventy.js': 'config.setLayoutsDirectory("shell")' }
+    expect(await importSite(config)).toContain('shell/footer.md: /pages/footer is still public')
+    const { id, revision } = await anyPostAt(app.blog, 'footer')
+    await app.blog.posts.save(
+      id,
+      { status: 'draft' },
+      { ifMatch: [revision], mode: 'change', by: 'vilem' },
+    )
+    expect(await importSite(config)).not.toContain('still public')
+  })
+})
+
+describe('old feeds', () => {
+  const tagged = dated('Second', 'tags: [wax]')
+  test.each([
+    ['/posts/index.xml', '/feed.rss', hugo],
+    ['/diary/index.xml', '/feed.rss', { ...hugo, 'content/diary/a.md': tagged }],
+    [
+      '/bees/posts/all.xml',
+      '/feed.rss',
+      {
+        ...hugo,
+        'hugo.toml': 'baseURL = "https://hive.example/bees/"\noutputFormats.RSS.baseName = "all"',
+      },
+    ],
+    [
+      '/on/wax/index.xml',
+      '/tags/wax/feed.rss',
+      { 'hugo.toml': 'permalinks.tags = "/on/:slug"', 'content/posts/a.md': tagged },
+    ],
+    [
+      '/nb/dagbok/index.xml',
+      '/tags/nb/feed.rss',
+      { ...bilingualHugo, 'content/nb/dagbok/a.md': tagged },
+    ],
+    [
+      '/diary/atom.xml',
+      '/feed.atom',
+      {
+        'config.toml': 'base_url = "/"',
+        'content/diary/_index.md': '+++\ngenerate_feeds = true\n+++',
+        'content/diary/a.md': tagged,
+      },
+    ],
+    ['/news.xml', '/feed.atom', { ...jekyll, '_config.yml': 'feed: {path: news.xml}' }],
+    [
+      '/feed/wax.xml',
+      '/tags/wax/feed.atom',
+      { '_config.yml': 'feed: {categories: [wax]}', '_posts/2015-05-06-a.md': tagged },
+    ],
+    [
+      '/follow/all.xml',
+      '/feed.atom',
+      { ...jekyll, 'follow/all.xml': atomTemplate('layout: null') },
+    ],
+    [
+      '/news.xml',
+      '/feed.rss',
+      { '_config.yml': 'feed: {type: rss2, path: news.xml}', 'source/_posts/a.md': tagged },
+    ],
+    [
+      '/follow.xml',
+      '/feed.atom',
+      {
+        ...eleventy,
+        'follow.njk': atomTemplate('permalink: "{{ site.feed.path }}"'),
+        '_data/site.json': '{"feed": {"path": "/follow.xml"}}',
+      },
+    ],
+    [
+      '/feed/all.json',
+      '/feed.json',
+      {
+        ...eleventy,
+        '.eleventy.js':
+          'config.addPlugin(feedPlugin, { type: "json", outputPath: "/feed/all.json" })',
+      },
+    ],
+    [
+      '/tags/wax.xml',
+      '/tags/wax/feed.atom',
+      {
+        ...eleventy,
+        'posts/a.md': tagged,
+        'by-tag.xml.njk': atomTemplate(
+          'pagination: {alias: tag}\npermalink: /tags/{{ tag | slug }}.xml',
+        ),
+      },
+    ],
+    [
+      '/diary/all.xml',
+      '/feed.rss',
+      { ...astro, 'src/pages/diary/all.xml.ts': "import rss from '@astrojs/rss'" },
+    ],
+    [
+      '/rss/wax.xml',
+      '/tags/wax/feed.rss',
+      { 'pelicanconf.py': "TAG_FEED_RSS = 'rss/{slug}.xml'", 'content/a.md': tagged },
+    ],
+    [
+      '/categories/cat_wax.xml',
+      '/tags/wax/feed.rss',
+      { 'conf.py': 'POSTS = (("diary/*.md", "d", "post.tmpl"),)', 'diary/a.md': tagged },
+    ],
+    [
+      '/news/atom.xml',
+      '/feed.atom',
+      { 'docusaurus.config.js': "blog: { routeBasePath: 'news' }", 'blog/a.md': tagged },
+    ],
+    [
+      '/news.xml',
+      '/feed.rss',
+      {
+        'gatsby-config.js':
+          "{ resolve: 'gatsby-plugin-feed', options: { feeds: [{ output: '/news.xml' }] } }",
+        'blog/a.md': tagged,
+      },
+    ],
+    [
+      '/feed_rss_created.xml',
+      '/feed.rss',
+      { 'mkdocs.yml': 'plugins:\n  - rss', 'docs/blog/a.md': tagged },
+    ],
+    [
+      '/news.xml',
+      '/feed.rss',
+      {
+        '_quarto.yml': '',
+        'news.qmd': page('News', 'listing: {feed: true}'),
+        'posts/a.md': tagged,
+      },
+    ],
+    [
+      '/news.xml',
+      '/feed.rss',
+      {
+        'package.json': '{}',
+        'app/news.xml/route.ts': '`<rss version="2.0">`',
+        'posts/a.md': tagged,
+      },
+    ],
+    [
+      '/diary.atom',
+      '/feed.atom',
+      {
+        'pages/01.diary/blog.md': page('Diary', 'content: {items: children}'),
+        'pages/01.diary/a/item.md': tagged,
+      },
+    ],
+    [
+      '/news.xml',
+      '/feed.atom',
+      {
+        'configs/atom.ini': '[blog]\nurl_path = /news.xml',
+        'content/blog/a/contents.lr': 'title: A\n---\nbody: Wax',
+      },
+    ],
+  ])('%s redirects to %s (site %#)', async (path, target, site) => {
+    expect(await importSite(site)).not.toContain('old feeds without')
+    expect(await follow(path)).toBe(`200 ${target}`)
+  })
+
+  test('a feed with a computed path is reported, and is not imported as a page', async () => {
+    const report = await importSite({
+      ...eleventy,
+      'follow.njk': atomTemplate('permalink: "{{ where }}"'),
+    })
+    expect(report).toContain('old feeds without a redirect: follow.njk')
+    expect(await follow('/pages/follow')).toBe('404 /pages/follow')
+  })
+
+  test('a post that quotes a feed is imported', async () => {
+    await importSite({ ...eleventy, 'posts/rss.md': dated('Second', '', '`<rss version="2.0">`') })
+    expect(await follow('/posts/rss/')).toBe('Second')
+  })
+
+  test('feed redirects cover only the old sections, and are not listed as tag redirects', async () => {
+    await importSite(hugo)
+    expect(await follow('/other/index.xml')).toBe('404 /other/index.xml')
+    expect(await app.blog.tagRedirects()).toEqual(new Map())
+  })
+
+  test.each([
+    ['/diary/log/', astro, {}],
+    [
+      '/read/log/',
+      {
+        ...astro,
+        'src/content.config.ts':
+          "const entries = defineCollection({ loader: glob({ base: './src/content/diary' }) })",
+        'src/pages/read/[...id].astro': "getCollection('entries')",
+      },
+      {},
+    ],
+    [
+      '/posts/log/',
+      {
+        ...eleventy,
+        '_data/meta.json': '{"url": "https://hive.example"}',
+        'all.njk': atomTemplate('permalink: all.xml'),
+      },
+      {},
+    ],
+    ['/posts/log/', eleventy, { oldSite: 'hive.example' }],
+    [
+      '/2015/01/02/log.html',
+      { ...jekyll, 'feed.xml': atomTemplate('', '{{ post.url | absolute_url }}') },
+      {},
+    ],
+  ])('the feed ID is the old URL %s (site %#)', async (path, site, options) => {
+    expect(await importSite(site, options)).not.toContain('feed IDs')
+    expect(await (await app.get('/feed.atom')).text()).toContain(
+      `<id>https://hive.example${path}</id>`,
+    )
+  })
+
+  test.each([
+    ["the site's URL is unknown", eleventy],
+    ['the old ID is unknown for 1 post', { 'gatsby-config.js': '', 'blog/a.md': tagged }],
+    [
+      'this feed may have its own IDs',
+      { ...hugo, 'layouts/rss.xml': atomTemplate('', 'urn:{{ .File.UniqueID }}') },
+    ],
+  ])('the report warns that feed IDs change if %s', async (cause, site) => {
+    expect(await importSite(site)).toMatch(new RegExp(`feed IDs that change: \\S+ ${cause}`))
+  })
+})
+
+describe('preview images', () => {
+  test.each([
+    ['image: comb.png', 'content/posts/a/comb.png'],
+    ['images: [/img/comb.png]', 'static/img/comb.png'],
+    ['ogImage: {url: img/comb.png}', 'static/img/comb.png'],
+    ['extra: {social_image: comb.png}', 'content/posts/a/comb.png'],
+    ['cover: gone.png\nthumbnail: comb.png', 'content/posts/a/comb.png'],
+    ['', 'content/posts/a/comb-featured.png'],
+  ])('the fields %j make %s the link preview', async (fields, path) => {
+    await importSite({ ...hugo, 'content/posts/a/index.md': dated('A', fields), [path]: png })
+    expect(await (await app.get('/posts/a')).text()).toMatch(
+      /og:image" content="[^"]*\/media\/comb-/,
+    )
+  })
+
+  test("a site's default preview image is not inserted into its posts", async () => {
+    await importSite({
+      ...jekyll,
+      '_config.yml': 'defaults: [{values: {image: /logo.png}}]',
+      'logo.png': png,
+    })
+    expect((await anyPostAt(app.blog, 'log')).body).not.toContain('logo')
+  })
+})
+
 describe('linked files', () => {
   test.each(['img/comb.png', '/nb/posts/log/img/comb.png'])(
     'a translated Hugo bundle gets %s from the original bundle',
@@ -402,6 +785,7 @@ describe('content that was not published', () => {
     ['index.html', 'layout: home', undefined, { ...jekyll, '_config.yml': 'paginate: 3' }],
     ['all.md', 'pagination: {enabled: true}', undefined, jekyll],
     ['all.md', 'pagination: {data: collections.posts}', undefined, { '.eleventy.js': '' }],
+    ['index.njk', '', 'My notes about keeping bees. {% set all = collections.posts %}', eleventy],
     ['content/posts/_index.md', '', undefined, hugo],
     [
       'content/wax/a.md',
