@@ -72,7 +72,7 @@ describe('executable code cells', () => {
 
 test('renders Markdown inside HTML, and shows a triple-brace shortcode literally', () => {
   expect(render('<figure>\n<figcaption>\n    By [Ann](/ann)\n</figcaption>\n</figure>')).toContain(
-    '<figcaption><p>By <a href="/ann">Ann</a></p>',
+    '<figcaption>\n<p>By <a href="/ann">Ann</a></p>',
   )
   expect(render('`{{{< video a.mp4 >}}}`')).toBe('<p><code>{{&lt; video a.mp4 &gt;}}</code></p>\n')
 })

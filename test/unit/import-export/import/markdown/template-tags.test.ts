@@ -163,7 +163,7 @@ describe('convertTemplateTags', () => {
       `${plain}<!-- {% include a.html %} -->\n{{ a.b }} \`{{< youtube x >}}\``,
     )
     expect(notes.map((note) => note.text.split(' ')[0])).toEqual(['chart', 'include'])
-    expect(renderPostMarkdown(convertTemplateTags('{{< a >}}\n\nB', []))).toBe('<p>B</p>\n')
+    expect(renderPostMarkdown(convertTemplateTags('{{< a >}}\n\nB', []))).toBe('\n<p>B</p>\n')
   })
 
   test("separates a tag's text from adjacent words", () => {

@@ -20,7 +20,7 @@ test.each([
   ['<div class="note" markdown>\n*Salt*\n</div>', '<em>Salt</em>'],
   [
     '<details markdown="1">\n  <summary>More</summary>\n  *Salt*\n\n  - a\n    - b\n</details>',
-    '<summary>More</summary><p><em>Salt</em></p>\n<ul>\n<li>a<ul>',
+    '<summary>More</summary>\n<p><em>Salt</em></p>\n<ul>\n<li>a<ul>',
   ],
 ])('renders Markdown inside an element with a markdown attribute: %j', (text, part) => {
   expect(render(text)).toContain(part)
