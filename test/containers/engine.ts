@@ -5,7 +5,15 @@
  * The suite builds its image from the local Node.js instead of the Dockerfile, so it needs no registry.
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freshFolder, until } from '../support/program.ts'
@@ -40,12 +48,14 @@ function commandSucceeds(command: string, args: readonly string[]): boolean {
 function makeRootFileSystem(into: string): void {
   const runtime = realpathSync(process.execPath)
   const libraries = execFileSync('ldd', [runtime], { encoding: 'utf8' }).match(/\/[^\s]+/g) ?? []
-  for (const file of [...libraries.filter((path) => path !== runtime), runtime]) {
-    const target = file === runtime ? join(into, 'usr/bin/node') : join(into, file)
-    mkdirSync(dirname(target), { recursive: true })
-    cpSync(file, target, { dereference: true })
+  for (const folder of ['tmp', 'data', 'etc', 'usr/bin'])
+    mkdirSync(join(into, folder), { recursive: true })
+  // Node.js keeps its path, because it may locate libraries relative to itself.
+  for (const file of [...libraries, runtime]) {
+    mkdirSync(join(into, dirname(file)), { recursive: true })
+    copyFileSync(file, join(into, file))
   }
-  for (const folder of ['tmp', 'data', 'etc']) mkdirSync(join(into, folder), { recursive: true })
+  if (runtime !== '/usr/bin/node') symlinkSync(runtime, join(into, 'usr/bin/node'))
   writeFileSync(join(into, 'etc/passwd'), 'root:x:0:0:root:/:/bin/false\n')
 }
 
