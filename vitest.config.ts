@@ -1,4 +1,4 @@
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification, TestUserConfig } from 'vitest/node'
 
@@ -19,6 +19,23 @@ const inProcess: TestUserConfig = {
   ],
 }
 
+/**
+ * Vite turns every use of an import into a getter call, which V8 cannot optimise. This plugin reads each named import
+ * of our own modules once. That is equivalent, because they have no import cycles and reassign no exports.
+ */
+const constantImports: Plugin = {
+  name: 'constant-imports',
+  transform: (source) => ({
+    code: source.replace(
+      /^import (\{.*\}) from ("\..*\.tsx?");$/gm,
+      (_statement, names: string, path: string, offset: number) =>
+        `import * as module$${offset} from ${path}; const ${names.replaceAll(' as ', ': ')} = module$${offset};`,
+    ),
+    // No line moves, so the source map stays valid.
+    map: null,
+  }),
+}
+
 function project(name: string, include: string[], timeoutMs: number, options: TestUserConfig = {}) {
   const defaults: TestUserConfig = {
     testTimeout: timeoutMs,
@@ -29,8 +46,28 @@ function project(name: string, include: string[], timeoutMs: number, options: Te
     experimental: { fsModuleCache: true },
     execArgv: [largeYoungHeap],
   }
-  return { test: { name, include, ...defaults, ...options } }
+  return { plugins: [constantImports], test: { name, include, ...defaults, ...options } }
 }
+
+const separateProjects = [
+  project('component', [`test/{unit,surface}/${testFiles}`, 'test/*.test.ts'], 60_000, {
+    ...inProcess,
+    exclude: [`${coreFolders}/${testFiles}`],
+  }),
+  project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
+  project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
+    ...inProcess,
+    exclude: [`${coreFolders}/${slowFiles}`],
+  }),
+]
+
+/** Replaces them in CI, because every project starts its own workers, which load and warm up the sources again. */
+const combinedProject = project(
+  'in-process',
+  separateProjects.flatMap(({ test }) => test.include),
+  60_000,
+  inProcess,
+)
 
 /** In running order: projects with long files start first, so that all workers finish at about the same time. */
 const projects = [
@@ -52,23 +89,21 @@ const projects = [
   }),
   project('integration', [`test/integration/${testFiles}`], 300_000),
   project('exhaustive', [`test/exhaustive/${testFiles}`], 600_000),
-  project('component', [`test/{unit,surface}/${testFiles}`, 'test/*.test.ts'], 60_000, {
-    ...inProcess,
-    exclude: [`${coreFolders}/${testFiles}`],
-  }),
-  project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
-  project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
-    ...inProcess,
-    exclude: [`${coreFolders}/${slowFiles}`],
-  }),
+  ...(process.env['TEST_SHARE_WORKERS'] === '1' ? [combinedProject] : separateProjects),
   project('budgets', [`test/bench/${testFiles}`], 60_000, inProcess),
 ]
+
+/** Rendering a simulator report starts an AsyncLocalStorage, which slows down every later promise of its worker. */
+const runsLast = ({ moduleId }: TestSpecification): boolean =>
+  moduleId.includes('/unit/testing/simulator/')
 
 class ProjectOrderSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = (file: TestSpecification): number =>
       projects.findIndex(({ test }) => test.name === file.project.name)
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
+    return (await super.sort(files)).sort(
+      (a, b) => rank(a) - rank(b) || Number(runsLast(a)) - Number(runsLast(b)),
+    )
   }
 }
 
