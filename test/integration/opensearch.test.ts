@@ -4,6 +4,7 @@ import { catalogs } from '../../buckets/indexes/bucket.ts'
 import { findKind } from '../../buckets/registry/lookup.ts'
 import { checkSearch } from '../../src/cli/commands/checks/search.ts'
 import { readEnvironment } from '../../src/assembly/startup/environment.ts'
+import { jobTable } from '../../src/common/job-table.ts'
 import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
 import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
@@ -50,6 +51,14 @@ describe.skipIf(!hasOpenSearch)(
       })
     })
     afterAll(() => node.remove())
+
+    // Every rebuild waits for the next run of this job. The built server keeps the real interval.
+    beforeAll(() => {
+      const job = jobTable['sync-search-index']
+      const { everyMs } = job
+      Object.assign(job, { everyMs: 1_000 })
+      return () => void Object.assign(job, { everyMs })
+    })
 
     /** What a server starts for one site. */
     function startServer(blog: Blog, { url = node.url, prefix = `test${++prefixes}` } = {}) {
