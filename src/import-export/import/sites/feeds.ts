@@ -74,8 +74,8 @@ export async function findFeedTemplates(
       continue
     const entry = text.slice(text.search(/<(?:entry|item)\b|"items"/))
     const [, entryId = ''] =
-      /(?:<(?:id|guid)\b[^>]{0,100}>|"id":)\s*([^<\n]*)/.exec(entry) ??
-      /<link>([^<]*)/.exec(entry) ??
+      /(?:<(?:id|guid)\b[^>]{0,100}>|"id":)\s*([^<\n]{0,300})/.exec(entry) ??
+      /<link>([^<]{0,300})/.exec(entry) ??
       []
     templates.push({ origin, metadata, text, entryId, format: format ?? guessFeedFormat(names) })
   }
