@@ -25,6 +25,8 @@ export async function measureInTurn(
     for (const { child } of sides) child.kill('SIGTERM')
   }
   process.once('SIGINT', stop).once('SIGTERM', stop)
+  // Otherwise the first round of one build competes with the other's warm-up.
+  await Promise.all(sides.map(({ atTurn }) => atTurn()))
   while (sides.some(({ isOver }) => !isOver())) {
     for (const side of sides) if (!side.isOver()) await side.go()
   }
@@ -61,6 +63,7 @@ function startChild(args: readonly string[], folder: string) {
   }
   return {
     child,
+    atTurn,
     isOver: () => code !== undefined,
     end: (): BuildResults => measured ?? { results: [], failures: [endedEarly(code)] },
     /** Resolves when the child requests its next turn or exits. */
