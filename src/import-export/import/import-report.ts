@@ -63,9 +63,13 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
     shown: 0,
   }))
   // Every kind gets its first example before any gets a second.
+  // Lost URLs go first, because only their examples say what to do.
+  const isLostUrl = ({ kind }: CountedKind): number =>
+    Number(Object.values<string>(lostUrls).includes(kind))
+  const byNeed = sections.toSorted((a, b) => isLostUrl(b) - isLostUrl(a))
   let linesLeft = summaryLinesMax - sections.length
   for (let round = 0; round < examplesMax; round++)
-    for (const section of sections)
+    for (const section of byNeed)
       if (round < section.available.length && linesLeft-- > 0) section.shown += 1
   const lines = sections.flatMap(({ kind, count, available, shown }) => [
     `${kind}: ${count}`,

@@ -26,6 +26,8 @@ import { quoteFloats, useRubyArithmetic, YamlKeyword } from './ruby-liquid.ts'
 export interface LiquidValues {
   readonly page: MetadataTable
   readonly site: MetadataTable
+  /** See `Site.globals`. */
+  readonly globals?: MetadataTable | undefined
   /** See `Site.isRubyLiquid`. */
   readonly isRuby?: boolean | undefined
 }
@@ -77,6 +79,31 @@ class Fields extends Drop {
   }
 }
 
+/** Data that a script may extend, so a missing name is unknown instead of nil. */
+class PartialFields extends Drop {
+  readonly #table: MetadataTable
+
+  constructor(table: MetadataTable) {
+    super()
+    this.#table = table
+  }
+
+  override liquidMethodMissing(key: string | number): unknown {
+    return toPartialLiquid(this.#table.get(String(key).toLowerCase()))
+  }
+
+  [Symbol.iterator](): never {
+    throw new RangeError('a loop over partial data may miss entries')
+  }
+}
+
+const toPartialLiquid = (value: MetadataValue | undefined): unknown =>
+  isTable(value)
+    ? new PartialFields(value)
+    : typeof value === 'string'
+      ? toLiquid(value, false)
+      : undefined
+
 function toLiquid(value: MetadataValue, isRuby: boolean): unknown {
   if (isTable(value)) return new Fields(value, isRuby, () => false)
   if (typeof value !== 'string') return value.map((item) => toLiquid(item, isRuby))
@@ -107,7 +134,9 @@ export class LiquidScope {
   readonly #isRuby: boolean
   #steps = 0
 
-  constructor({ page, site, isRuby = false }: LiquidValues = { page: new Map(), site: new Map() }) {
+  constructor(
+    { page, site, globals, isRuby = false }: LiquidValues = { page: new Map(), site: new Map() },
+  ) {
     const engine = this.#engine
     this.#isRuby = isRuby
     if (isRuby) useRubyArithmetic(engine)
@@ -121,6 +150,9 @@ export class LiquidScope {
       stringify(text).replace(/["<>]/g, (char) => `&#${char.charCodeAt(0)};`),
     )
     const variables = {
+      ...Object.fromEntries(
+        [...(globals ?? [])].map(([name, value]) => [name, toPartialLiquid(value)]),
+      ),
       ...Object.fromEntries([...page].map(([name, value]) => [name, toLiquid(value, isRuby)])),
       page: new Fields(page, isRuby),
       // Readers saw the production build.

@@ -277,7 +277,12 @@ function evaluateSource(
 }
 
 function toLiquidValues(page: MetadataTable, site: Site | undefined): LiquidValues {
-  return { page, site: site?.values ?? noMetadata, isRuby: site?.isRubyLiquid }
+  return {
+    page,
+    site: site?.values ?? noMetadata,
+    globals: site?.globals,
+    isRuby: site?.isRubyLiquid,
+  }
 }
 
 function convertBody(

@@ -50,7 +50,7 @@ export function createUrlBuilder(script: string): ListUrls {
       ...pickVariables(page.data, unique(permalink.match(/\w+/g) ?? [])),
       // A template cannot refer to itself.
       ...(getString(page.data, 'permalink') === permalink && { permalink: undefined }),
-      date: page.localTime,
+      date: page.localTime?.replace(/T00:00:00.*/, ''),
       page: {
         date: page.localTime,
         fileSlug: stem === 'index' ? stripDate(posix.basename(dir)) : stem,
@@ -152,7 +152,7 @@ function formatDate(localTime: string, format = ''): string | undefined {
   const directives = format.includes('%')
     ? format
     : replaceAllOrFail(format, /([a-z])\1*/gi, ([text]) => dateTokens.get(text))
-  return directives ? strftime(directives, localTime) : undefined
+  return directives ? strftime(directives, `${localTime.slice(0, 10)}T00:00:00`) : undefined
 }
 
 const letters: Readonly<Record<string, string>> = {

@@ -45,6 +45,7 @@ import {
   findValues,
   parseLiteralScript,
   parseScriptData,
+  readScript,
   stripComments,
 } from './script-values.ts'
 import { isHtmlName } from '../source/file-names.ts'
@@ -61,7 +62,7 @@ interface Eleventy extends EleventyConfig {
   readonly globalData: MetadataTable
   readonly dataFiles: ReadonlyMap<string, MetadataTable>
   readonly ignored: readonly string[]
-  /** Globs from `.eleventyignore` and from `ignores.add()`, relative to the site's folder. */
+  /** Globs from `.eleventyignore` and from `ignores.add()`, relative to the site's folder. They ignore case. */
   readonly excluded: readonly string[]
   readonly hasFolders: boolean
   readonly listUrls: ListUrls
@@ -102,6 +103,8 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
       text: `detected an Eleventy site with ${pluralise(dataFiles.size, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
+    globals: eleventy.globalData,
+    values: getTable(eleventy.globalData, 'site') ?? new Map(),
     readsPermalinks: true,
     readMetadata: readScriptFrontMatter,
     templateFolders,
@@ -195,13 +198,13 @@ async function readGlobalFiles(
   for (const path of folder.paths) {
     const name = relativeTo(data, path) ?? ''
     if (!/^[^/]+\.(?:json|ya?ml|[cm]?js)$/.test(name) || texts.size >= globalFilesMax) continue
-    const text = (await folder.readData(path)) ?? ''
-    texts.set(name, name.endsWith('js') ? stripComments(text) : text)
+    const text = await (name.endsWith('js') ? readScript(folder, path) : folder.readData(path))
+    texts.set(name, text ?? '')
   }
   return texts
 }
 
-/** The global data that permalinks use, and a site-wide permalink. */
+/** The literals in the global data, and a site-wide permalink. */
 function parseGlobalData(files: ReadonlyMap<string, string>, script: string): MetadataTable {
   const data = new Map<string, MetadataValue>()
   let [permalink] = findExpressions(script, `addGlobalData\\(\\s*["']permalink["']\\s*,`)
@@ -295,7 +298,10 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const all = applyCascade(eleventy, text.path, text.metadata)
   const data = withDefaults(all, globalData)
   // An article may be named after a file, as in `/blog/node.js`.
-  if (isHtmlName(path) && otherOutput.test(getString(all, 'permalink') ?? ''))
+  if (
+    otherOutput.test(getString(all, 'permalink') ?? '') &&
+    (isHtmlName(path) || !hasOwnText(text.body))
+  )
     return skipReasons.templates
   const tags = readNames(all.get('tags')).flatMap((tag) => tag.split(','))
   const metadata = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
@@ -306,12 +312,19 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   if ((isList && !hasOwnText(text.body)) || text.body.trim() === '') return skipReasons.lists
   const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
   const pattern = eleventy.excluded.find(
-    (glob) => glob !== '' && matchesGlob(`${glob.replace(/\/$/, '')}/**`, text.path),
+    (glob) =>
+      glob !== '' &&
+      matchesGlob(`${glob.toLowerCase().replace(/\/$/, '')}/**`, text.path.toLowerCase()),
   )
-  const kind = hasPostTag ? 'post' : inferContentType(folders, path, metadata, { hasFolders })
+  // The date of a page in the menu does not make it a post.
+  const hints: MetadataTable = metadata.has('eleventynavigation') ? new Map() : metadata
+  const kind = hasPostTag ? 'post' : inferContentType(folders, path, hints, { hasFolders })
+  const isThemePage = kind === 'page' && isHtmlName(path) && /\{[{%]/.test(text.body)
+  const isSearch = isThemePage && /search/i.test(path) && /<input\b/.test(text.body)
+  if (isSearch) return skipReasons.templates
   const file: ClassifiedFile = {
     metadata: markUnpublished(
-      kind === 'page' ? unlistExcludedPage(metadata) : metadata,
+      kind === 'page' && !isThemePage ? unlistExcludedPage(metadata) : metadata,
       pattern && `the site excludes ${pattern}`,
     ),
     kind,

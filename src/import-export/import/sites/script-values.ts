@@ -13,6 +13,8 @@ const modulesMax = 30
 const lookupsMax = 20
 const depthMax = 5
 
+const moduleSeparator = ';\f\n'
+
 /** A comment, a string, a regular expression or any other character. */
 const token =
   /\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|`(?:[^`\\]|\\[^])*`?|(?<=[(,=:] ?)\/(?:[^/\\\n]|\\.){1,200}\/|[^]/g
@@ -30,7 +32,7 @@ export async function readScript(folder: SiteFolder, path: string): Promise<stri
     const names = [stem, `${stem}.json`, ...scriptNames(stem), ...scriptNames(`${stem}/index`)]
     texts.push(stripComments((await readFirstFile(folder, names))?.text ?? ''))
   }
-  return texts.join(';\n')
+  return texts.join(moduleSeparator)
 }
 
 /** Splits the code at a separator outside brackets and strings, up to the end of the statement or enclosing bracket. */
@@ -96,29 +98,40 @@ export const findString = (
 ): string | undefined => resolveString(script, findValues(scope, name)[0])
 
 /** @returns undefined if the value is computed. Computed items and properties are left out. */
-function parseLiteral(code: string, depth: number): MetadataValue | undefined {
+function parseLiteral(code: string, script: string, depth: number): MetadataValue | undefined {
+  // A setting from an imported file, with a default: `settings.path ?? 'blog'`.
+  const [, name, fallback = ''] = /^\w+\.(\w+)(?:\s*(?:\?\?|\|\|)\s*([^]+))?$/.exec(code) ?? []
+  if (name !== undefined)
+    return unquote(findValues(script, name).find((value) => value !== code) ?? fallback)
+  if (/^`[^]*\$\{/.test(code)) return undefined
   if (!/^[[{]/.test(code)) return /^(?:true|false|-?[\d.]+)$/.test(code) ? code : unquote(code)
   if (depth > depthMax) return undefined
   const items = splitCode(code.slice(1))
   return code.startsWith('{')
-    ? parseEntries(items, depth + 1)
-    : items.map((item) => parseLiteral(item, depth + 1)).filter((item) => item !== undefined)
+    ? parseEntries(items, script, depth + 1)
+    : items
+        .map((item) => parseLiteral(item, script, depth + 1))
+        .filter((item) => item !== undefined)
 }
 
-function parseEntries(entries: readonly string[], depth = 0): MetadataTable {
+function parseEntries(entries: readonly string[], script = '', depth = 0): MetadataTable {
   return new Map(
     entries.flatMap((entry) => {
       const [, name = '', code = ''] = /^["']?([\w-]+)["']?\s*[:=]\s*([^]*)/.exec(entry) ?? []
-      const value = parseLiteral(code, depth)
+      const value = parseLiteral(code, script, depth)
       return value === undefined ? [] : [[name.toLowerCase(), value] as const]
     }),
   )
 }
 
-/** The literals that a module exports. */
+/** The literals that a module exports. @param script - the result of `readScript`. */
 export function parseScriptData(script: string): MetadataTable {
-  const [object = ''] = findExpressions(script, '(?:exports\\s*=|export default|return)(?=\\s*\\{)')
-  return parseEntries([...findExpressions(script, 'export const'), ...splitCode(object.slice(1))])
+  const [own = ''] = script.split(moduleSeparator)
+  const [object = ''] = findExpressions(own, '(?:exports\\s*=|export default|return)(?=\\s*\\{)')
+  return parseEntries(
+    [...findExpressions(own, 'export const'), ...splitCode(object.slice(1))],
+    script,
+  )
 }
 
 /** Reads an object, or a list of constants. @returns undefined if the script contains anything but literals. */

@@ -71,6 +71,8 @@ export interface Site {
   readonly isRubyLiquid?: boolean
   /** The configuration values available to templates, as in `{{ site.email }}`. */
   readonly values?: MetadataTable
+  /** Further template variables. Values that a script computes are missing. */
+  readonly globals?: MetadataTable
   /** Whether the generator processes `{% … %}` in content. */
   readonly hasTags?: boolean
   /** How the site's Markdown differs from CommonMark. */

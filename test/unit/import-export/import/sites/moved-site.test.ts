@@ -350,10 +350,37 @@ test.each([
     page('Hours', 'eleventyExcludeFromCollections: true'),
     { status: 'published', unlisted: true },
   ],
+  ['info/hours.md', dated('Hours', 'eleventyNavigation: {key: Hours}'), { kind: 'page' }],
   ['posts/hours.md', dated('Hours', 'eleventyExcludeFromCollections: true'), { status: 'draft' }],
 ])('the Eleventy file %s with the text %j is imported as %j', async (path, text, fields) => {
   await importSite({ ...eleventy, [path]: text })
   expect(await anyPostAt(app.blog, 'hours')).toMatchObject(fields)
+})
+
+test('Eleventy permalinks and posts use global data with imported settings and defaults', async () => {
+  await importSite({
+    ...eleventy,
+    'own.json': '{"keeper": "Vilem"}',
+    '_data/hive.js':
+      'const own = require("../own.json")\nexport default { keeper: own.keeper ?? "Nobody", path: own.path ?? "old", open: check() }',
+    'posts/a.md': dated(
+      'Second',
+      'permalink: "{{ hive.path }}/{{ date }}-a/"',
+      'By {{ hive.keeper }}. {% if hive.open %}Come in.{% endif %}',
+    ),
+  })
+  expect(await follow('/old/2015-05-06-a/')).toBe('Second')
+  expect((await anyPostAt(app.blog, 'a')).body).toMatch(/By Vilem\..*Come in/s)
+})
+
+test.each([
+  ['blanks/search.md', dated('Blank')],
+  ['search.md', page('Map', 'permalink: /map.xml', '{% map collections.all %}')],
+  ['search.njk', page('Find', '', 'Look for any of my notes: <input name="{{ name }}">')],
+  ['search.njk', page('Proof', 'eleventyExcludeFromCollections: true', 'proof: {{ key }}')],
+])('the Eleventy file %s with the text %j is not published', async (path, text) => {
+  await importSite({ ...eleventy, '.eleventyignore': 'BLANKS/', [path]: text })
+  expect(await follow('/pages/search')).toBe('404 /pages/search')
 })
 
 describe('template folders', () => {
