@@ -269,7 +269,7 @@ const folders = {
   'src/import-export/import/ghost': ['text', 'html', 'source'],
   // Disqus uses WordPress's comment format.
   'src/import-export/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
-  'src/import-export/import/restore': ['run'],
+  'src/import-export/import/restore': ['text', 'run'],
 
   'src/testing/simulator/world': [],
   'src/testing/simulator/model': ['world'],
@@ -323,7 +323,7 @@ const packageOwners = {
   isbot: '^src/web/http/views/',
   '@simplewebauthn/server': '^src/web/http/admin/passkeys/',
   marked:
-    '^src/(content/markdown/|import-export/import/front-matter/summary|web/browser/rich-text/markdown/)',
+    '^src/(content/markdown/|import-export/import/(front-matter/summary|html/figure-markdown)|web/browser/rich-text/markdown/)',
   'sanitize-html': '^src/(content/markdown|web/http)/',
   'image-size': '^src/web/http/',
   commander: '^src/(cli/commands/|common/terminal/|embedded/(commands/|main))',

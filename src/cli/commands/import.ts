@@ -33,8 +33,12 @@ import { openCommandStore, type StoreRequest } from '../../assembly/store/open-s
 import { formatImportCounts, showProgress, type Progress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { ImportUpdate } from '../../assembly/server/imports.ts'
-import { CountedNotes, formatNote, formatNotes } from '../../import-export/import/import-report.ts'
-import { differenceKinds } from '../../import-export/import/run/difference-notes.ts'
+import {
+  CountedNotes,
+  differenceKinds,
+  formatNote,
+  formatNotes,
+} from '../../import-export/import/import-report.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 import { limits } from '../../common/limits.ts'
 

@@ -7,6 +7,7 @@ import { lostUrls, missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
 import { limits } from '../../common/limits.ts'
 
+export { differenceKinds } from './run/difference-notes.ts'
 export { CountedNotes } from './text/notes.ts'
 
 /** The command adds up to 7 lines of totals. Only the counts of very many kinds exceed this limit. */

@@ -20,7 +20,7 @@ import { getList, getString, getTable } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import type { ClassifiedFile } from '../sites/site.ts'
 import { normalizeKeys } from '../front-matter/publication.ts'
-import { figureMarkdown } from '../text/figures.ts'
+import { figureMarkdown } from '../html/figure-markdown.ts'
 
 /** Published at `/` by Hugo and Zola, Astro and Gatsby, Hexo, Docusaurus, Pelican. */
 export const rootFolders: readonly string[] = [

@@ -1,7 +1,7 @@
 /** Converts one template tag to the Markdown for what it displayed, judging by its name and arguments. */
 
 import { markdownLink, playerTag, videoUrlPrefixes, isImagePath } from '../text/links.ts'
-import { figureMarkdown } from '../text/figures.ts'
+import { figureMarkdown } from '../html/figure-markdown.ts'
 import { convertHexoTag, convertInclude, argumentValues } from './theme-tags.ts'
 
 /** @returns undefined for an unknown tag. */

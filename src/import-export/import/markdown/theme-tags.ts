@@ -12,7 +12,7 @@
  */
 
 import { markdownLink, videoUrlPrefixes } from '../text/links.ts'
-import { figureMarkdown } from '../text/figures.ts'
+import { figureMarkdown } from '../html/figure-markdown.ts'
 import { captionedImage } from '../html/html-tree.ts'
 import { isAlertName } from './callouts.ts'
 import { replaceMatches } from '../../../content/syntax/fences.ts'

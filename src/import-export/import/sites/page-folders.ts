@@ -24,7 +24,7 @@ import { splitLanguage, type Languages } from './sections.ts'
 import { readConfig, inferContentType, skipReasons } from './site.ts'
 import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { formatDestination } from '../../../content/syntax/escape-markdown.ts'
-import { figureMarkdown } from '../text/figures.ts'
+import { figureMarkdown } from '../html/figure-markdown.ts'
 import { tryParseJson } from '../../../common/json.ts'
 import { readGravFeeds, readKirbyFeeds, readLektorFeeds } from './plugin-feeds.ts'
 

@@ -3,9 +3,9 @@
 import { Marked } from 'marked'
 
 import { oneLine } from '../../../common/text.ts'
-import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
-import { captionedImage } from '../html/html-tree.ts'
-import { markdownLink } from './links.ts'
+import { escapeAttribute, imageHtml } from './escape-html.ts'
+import { captionedImage } from './html-tree.ts'
+import { markdownLink } from '../text/links.ts'
 
 interface Figure {
   readonly source: string
