@@ -15,7 +15,7 @@ const webLink = /<a\s[^<>]*?\bhref=["']?((?:https?:\/)?\/[^\s"'<>]*)[^<>]*>(?:(?
 const homePage = /^(?:https?:)?\/\/[^/?]+\/?$/i
 /** A message about the reader's browser, or a placeholder such as "Loading…". */
 const browserNotice =
-  /\b(?:your|this|unsupported) (?:web )?browser|\biframes?\b|\bnot support|\b(?:enable|requires?) javascript|^loading$|^.{0,20}(?:…|\.{3})$/i
+  /\b(?:your|this|unsupported) (?:web )?browser|\biframes?\b|\b(?:no|inline) frames|\b(?:get|install|requires?) (?:adobe )?flash|\bnot support|\b(?:enable|requires?) javascript|^loading$|^.{0,20}(?:…|\.{3})$/i
 
 const toText = (html: string): string => oneLine(unescapeHtml(html.replace(/<[^<>]*>/g, ''))).trim()
 

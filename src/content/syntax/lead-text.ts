@@ -22,6 +22,8 @@ const bold = /<(strong|b)>.*?<\/\1>/gs
 const navigation = /<a [^<>]*(?:class="embed"|href="#)[^<>]*>.*?<\/a>/gs
 const credit =
   /^\(?(?:(?:\w+ )?(?:photo(?:graph)?|foto|image|picture|illustration)s?(?: ?:| (?:by|credits?|courtesy|via|source)\b)|(?:credits?|source) ?:|©)/i
+/** "Photos by my father filled the attic." names nobody. */
+const unnamedSentence = /^[^:©]{0,30} by \p{Ll}+,? \P{Lu}*[.!?]$/u
 const captionCharsMax = 300
 const colon = /[:：]$/
 const sentenceEnd = /[\p{Terminal_Punctuation}…—][\p{Quotation_Mark})]*$/u
@@ -37,7 +39,11 @@ function classify(html: string, text: string, parents: string, isBelowMedia: boo
   if (parents.includes('caption')) return 'caption'
   // Markdown has no syntax for a formatted caption, so authors put it below the image.
   const mayBeCaption = isBelowMedia && text.length <= captionCharsMax
-  if (mayBeCaption && (consistsOf(html, italics) || credit.test(text))) return 'caption'
+  if (
+    mayBeCaption &&
+    (consistsOf(html, italics) || (credit.test(text) && !unnamedSentence.test(text)))
+  )
+    return 'caption'
   if (consistsOf(html, navigation)) return 'other'
   if (/\b(?:li|dt|dd)\b/.test(parents)) return 'item'
   if (sentenceEnd.test(text) && !/t[dh]$/.test(parents)) return 'paragraph'

@@ -60,6 +60,16 @@ const htmlBlockStart = new RegExp(
   'i',
 )
 
+/** A fence inside one of these ends with it. */
+const rawSections = [
+  { start: /^ {0,3}<!--/, end: /-->/ },
+  { start: /^ {0,3}<pre[\s>]/i, end: /<\/pre>/i },
+  {
+    start: /^ {0,3}\{(?:\{[<%]|%-?) *(?:highlight|codeblock)\b/,
+    end: /\{(?:\{[<%] *\/ *|%-? *end)(?:highlight|codeblock)\b/,
+  },
+]
+
 const measureIndent = (line: string): number => line.search(/[^ ]|$/)
 
 const countCells = (row: string): number =>
@@ -85,6 +95,8 @@ class BlockScanner {
   readonly #lastPreEnd: number
   /** The number of open HTML elements in imported text. */
   #htmlDepth = 0
+  /** The end of the open raw section in imported text. */
+  #rawEnd: RegExp | undefined
 
   constructor(text: string, dialect: MarkdownDialect) {
     this.#lastPreEnd = [...text.matchAll(/<\/pre/gi)].at(-1)?.index ?? -1
@@ -96,6 +108,7 @@ class BlockScanner {
     const end = start + line.length
     const containers = this.#containers
     const [depth, inner] = continueContainers(expandTabs(line), containers)
+    if (this.#isImported) this.#trackRawSection(inner)
     if (this.#continueFence(inner, depth, end)) return
     const isContinued = depth === containers.length
     if (isContinued && (this.#continueHtml(inner, end) || this.#convertParagraph(inner, end)))
@@ -120,6 +133,14 @@ class BlockScanner {
       this.#fence = { block, marker, indent: this.#isImported ? measureIndent(rest) : 0 }
       this.#open = undefined
     } else if (!this.#openHtml(rest, start, end)) this.#readText(rest, start, end)
+  }
+
+  #trackRawSection(line: string): void {
+    if (this.#fence === undefined)
+      this.#rawEnd ??= rawSections.find(({ start }) => start.test(line))?.end
+    if (this.#rawEnd?.test(line) !== true) return
+    this.#rawEnd = undefined
+    this.#fence = undefined
   }
 
   #isInParagraph(): boolean {

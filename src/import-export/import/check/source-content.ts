@@ -45,6 +45,7 @@ export function readSource({ text, syntax }: OriginalPost): Content {
   const plain = replaceEnclosed(escaped, /<!--/g, '-->', () => ' ')
     .replace(/(data:[\w/+.-]{1,40};base64,)[\w+/=]+/g, '$1')
     .replace(/\sstyle=\{\{[^{}]{0,1000}\}\}/g, '')
+    .replace(/\$latex[ =]/g, '$ ')
     .replace(templateTag, stripTag)
     .replace(syntax === 'html' ? shortcode : shortcodeInMarkdown, stripTag)
   const content = readContent(tagArguments + (syntax === 'markdown' ? stripMarkdown(plain) : plain))
@@ -74,7 +75,7 @@ function escapeCode(markdown: string): string {
     codeRanges(markdown, 'template').map(([start, end]) => {
       const code = markdown
         .slice(start, end)
-        .replace(/^\s*(?:```|~~~)[^`\n]*\n|\{%-? *(?:end)?raw *-?%\}/g, '')
+        .replace(/^\s*(?:`{3,}|~~~)[^`\n]*\n|\{%-? *(?:end)?raw *-?%\}/g, '')
       // Reduce code to its words, so that its punctuation is not mistaken for markup later.
       const label = code.replace(/[!-/:-@[-`{-~]/g, ' ')
       return [start, end, `<code>${label}</code>`]

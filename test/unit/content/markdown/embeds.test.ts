@@ -144,6 +144,7 @@ describe('an embed without a card', () => {
 
   test.each([
     [`<iframe src="${url}" title="Radio">${link}</iframe>`, [page]],
+    [`<object data="${url}" title="Hum">Install Flash</object>`, [`Hum → ${url}`]],
     [`<object data="${url}"><p>Hear ${link}.</p></object>`, [page]],
     [`<iframe src="${url}" title="Radio">Hum</iframe>`, [`Hum → ${url}`]],
     [`<iframe src="${url}" title="&lt;b&gt; player"></iframe>`, [`&lt;b&gt; player → ${url}`]],

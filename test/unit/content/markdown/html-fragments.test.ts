@@ -88,6 +88,10 @@ test.each([
   ['<figure><img src="/a.png"><figcaption><p>Mo</p></figcaption></figure>\n\nBees.', 'Bees.'],
   ['https://vimeo.com/1\n\n> [!NOTE]\n> Bees sting.', 'Bees sting.'],
   ['![](/a.png "The hive")', 'The hive'],
+  [
+    '![](/a.png)\n\nPhotos by the dozen lay there.\n\nBees.',
+    'Photos by the dozen lay there. Bees.',
+  ],
   ['## One\n\n## Two', 'One · Two'],
   ['<strike>A <s>b</s> c</strike> D', 'D'],
   [`${'~~Wrong.~~\n\n'.repeat(4)}## Update\n\nRight.`, 'Right.'],
