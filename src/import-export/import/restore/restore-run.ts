@@ -212,7 +212,8 @@ class RestoreRun {
   async #noteDifferences(record: ExportRecord): Promise<void> {
     const origin = `${record.type}/${record.key}`
     const found = await retryWhileBusy(this.#clock, () => this.#blog.backups.diffRecord(record))
-    for (const note of found.map(describeDifference)) {
+    for (const difference of found) {
+      const note = describeDifference(origin, difference)
       this.#notes.add(origin, note)
       this.#listener.noted?.(origin, note)
     }

@@ -43,7 +43,8 @@ const notes: Readonly<Record<Difference['kind'], readonly [kind: string, advice:
 
 export const differenceKinds: readonly string[] = Object.values(notes).map(([kind]) => kind)
 
-export function describeDifference(difference: Difference): Note {
+export function describeDifference(origin: string, difference: Difference): Note {
   const [kind, advice] = notes[difference.kind]
-  return { kind, text: `${difference.name}: ${advice}` }
+  const { name } = difference
+  return { kind, text: origin.startsWith(`${name} `) ? advice : `${name}: ${advice}` }
 }

@@ -184,7 +184,7 @@ export class ReportBuilder implements SourceListener {
   }
 
   differs(origin: string, difference: Difference): void {
-    this.noted(origin, describeDifference(difference))
+    this.noted(origin, describeDifference(origin, difference))
   }
 
   report(): ImportReport {

@@ -17,7 +17,7 @@
 import { nameToEmoji } from 'gemoji'
 import { replaceMatches } from '../../../content/syntax/fences.ts'
 import { placeholderSource, rewriteProse, type Literals } from './literals.ts'
-import { fromKramdown, unwrapAttributeLists } from './kramdown.ts'
+import { fromKramdown, keepCodeInCells, unwrapAttributeLists } from './kramdown.ts'
 import { convertGists } from './links.ts'
 import { separateFromHtml, convertHtmlBlocks } from './html-blocks.ts'
 
@@ -64,7 +64,10 @@ export function convertMaskedDialect(
   dialect: Dialect = {},
 ): string {
   const unwrapped = unwrapAttributeLists(text)
-  const plain = dialect.isKramdown === true ? fromKramdown(unwrapped, literals) : unwrapped
+  const plain =
+    dialect.isKramdown === true
+      ? fromKramdown(unwrapped, literals)
+      : keepCodeInCells(unwrapped, literals)
   const noted = convertInlineFootnotes(convertGists(plain))
   const blocks = convertHtmlBlocks(
     separateFromHtml(noted),

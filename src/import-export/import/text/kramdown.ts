@@ -46,6 +46,25 @@ function escapePipesInCode(table: string, literals: Literals): string {
   )
 }
 
+const countCells = (row: string): number =>
+  row
+    .trim()
+    .replace(/\\.|\|$/g, '')
+    .split('|').length
+
+/** Other renderers allow such bars too. That shows in a row whose cells match the header only if its code is not split. */
+export function keepCodeInCells(text: string, literals: Literals): string {
+  return text.replace(tableRows, (table) => {
+    const rows = table.split('\n')
+    const [, border = ''] = rows
+    if (!tableBorder.test(border)) return table
+    const width = countCells(border)
+    return rows
+      .map((row) => (countCells(row) === width ? escapePipesInCode(row, literals) : row))
+      .join('\n')
+  })
+}
+
 const attributeList = /\{:(?![:/])([^{}]{1,500})\}/g
 const attribute = /[\w-]+=(?:"[^"]*"|'[^']*')|[.#][\w:-]+/g
 

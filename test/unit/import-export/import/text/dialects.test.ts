@@ -128,3 +128,10 @@ test('keeps bold text that ends in a non-breaking space', () => {
   for (const text of ['**Flour: **rye', '**a *b* c**,\u00a0**d**'])
     expect(convertDialect(text)).toBe(text)
 })
+
+test('escapes a vertical bar in code only if it would add a cell to the row', () => {
+  const table = '| Keys | Use |\n| --- | --- |\n| ` | ` |\n'
+  expect(convertDialect(`${table}| \`ls | wc\` | Count |`)).toBe(
+    `${table}| \`ls \\| wc\` | Count |`,
+  )
+})
