@@ -39,11 +39,13 @@ test.skipIf(!mayUnshare)(
     )
     // Repeat the signal, because Node drops those that arrive before our code runs.
     const signalTimer = setInterval(() => {
-      if (existsSync(`/proc/${serverPid}`)) process.kill(serverPid, 'SIGTERM')
+      if (output === '' && existsSync(`/proc/${serverPid}`)) process.kill(serverPid, 'SIGTERM')
     }, 20)
     wrapper.once('exit', () => clearInterval(signalTimer))
     const [code] = (await closed) as [number | null]
-    expect(output).toBe('')
-    expect(code).toBe(143)
+    // Newer Node.js versions can finish loading before they dispatch the signal, which then reaches the server's handler.
+    const late = 'SIGTERM: stopping. Repeat to exit immediately.\n'
+    expect(output).toBeOneOf(process.version.startsWith('v20.') ? [''] : ['', late])
+    expect(code).toBe(output === late ? 0 : 143)
   },
 )
