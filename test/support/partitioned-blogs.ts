@@ -24,9 +24,15 @@ export interface PartitionedBlogs {
   readonly heal: () => Promise<void>
 }
 
-/** Wall clocks stand still, that of `a` at 12:05. @param skewMs - how far the clock of `b` is ahead. */
+/**
+ * The wall clock of `a` starts at 12:05. Only `heal` moves the clocks, by a second, so that the side that is ahead makes
+ * the later edit.
+ *
+ * @param skewMs - how far the clock of `b` is ahead.
+ */
 export async function partitionedBlogs(skewMs = 0): Promise<PartitionedBlogs> {
-  const [a, b] = [await openSide(0), await openSide(skewMs)]
+  let nowMs = Date.parse('2026-03-10T12:05:00Z')
+  const [a, b] = [await openSide(() => nowMs), await openSide(() => nowMs + skewMs)]
   return {
     a,
     b,
@@ -34,12 +40,13 @@ export async function partitionedBlogs(skewMs = 0): Promise<PartitionedBlogs> {
       await Promise.all([a.settle(), b.settle()])
       await a.store.exchangeWith(b.store)
       for (const side of [a, b]) await side.sweeper.sweepOnce(0)
+      nowMs += 1_000
     },
   }
 }
 
-async function openSide(skewMs: number): Promise<Side> {
-  const clock = { ...patientClock(), nowMs: () => Date.parse('2026-03-10T12:05:00Z') + skewMs }
+async function openSide(nowMs: () => number): Promise<Side> {
+  const clock = { ...patientClock(), nowMs }
   const [store, passwords] = [memoryRiak(), cheapPasswords()]
   return { ...(await blogOn(store, { clock, passwords })), store, passwords }
 }
