@@ -13,7 +13,7 @@ import { readableText, prepareMarkdown } from '../text/readable-text.ts'
 import { listStems, primaryLanguage } from '../text/stems.ts'
 import { tokens, type Token } from '../text/tokens.ts'
 
-/** Increment this whenever an old index would give different results. Every index is then rebuilt. */
+/** Increment this whenever queries no longer match the terms of an old index. Every index is then rebuilt. */
 export const indexFormat = 1
 
 /** What the index knows about any post. One that is not listed has nothing else, which blocks late updates. */
