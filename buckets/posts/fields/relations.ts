@@ -12,6 +12,7 @@
 
 import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/text.ts'
 import { codeRanges, isInside, type Range } from '../../../src/content/syntax/markdown-code.ts'
+import { findUrlEnd } from '../../../src/content/syntax/url-end.ts'
 import { isSlug, slugKey, tagKey } from '../../names.ts'
 
 /** The maximum number of links in one post that produce backlinks. */
@@ -120,13 +121,19 @@ export interface PostLink {
 const linkPattern =
   /(?:https?:\/\/([^\s/<>()[\]"'`]+)|(?<=[(<"']|\]:[ \t]{0,3}))\/(?:posts|pages)\/([^\s/?#<>()[\]"'`]+)/gi
 
-/** Finds the distinct post links in Markdown, ignoring code. @param ignored - the ranges to ignore instead. */
-export function findPostLinks(body: string, ignored?: readonly Range[]): readonly PostLink[] {
+/** What precedes the URL of a Markdown or HTML link, whose own syntax ends it. */
+const linkOpening = /(?:\]\(|\]:[ \t]*|<|=["']?)$/
+
+/** Finds the distinct post links in Markdown, ignoring code. */
+export function findPostLinks(body: string): readonly PostLink[] {
   if (!/\/(?:posts|pages)\//i.test(body)) return []
   const found = new Map<string, PostLink>()
-  let code = ignored
-  for (const { 1: host, 2: rawSlug = '', index } of body.matchAll(linkPattern)) {
+  let code: readonly Range[] | undefined
+  for (const { 0: url, 1: host, 2: lastPart = '', index } of body.matchAll(linkPattern)) {
     if (isInside((code ??= codeRanges(body)), index)) continue
+    const isBare =
+      host !== undefined && !linkOpening.test(body.slice(Math.max(0, index - 5), index))
+    const rawSlug = isBare ? url.slice(-lastPart.length, findUrlEnd(url)) : lastPart
     // Trailing punctuation belongs to the sentence, not the URL.
     const slug = decodeUri(rawSlug.replace(/[.,:;!*]+$/, ''))
       .normalize('NFC')

@@ -5,13 +5,12 @@
 
 import { Tokenizer, type MarkedExtension } from 'marked'
 
+import { easternPunctuation } from '../syntax/url-end.ts'
 import { ifUsed } from './extensions.ts'
 
 const letter =
   /[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af\uf900-\ufaff]/
 const letters = new RegExp(letter, 'g')
-export const easternPunctuation: RegExp =
-  /[\u3000-\u3002\u3008-\u3011\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f]/
 
 const eastern = `(?:${letter.source}|${easternPunctuation.source})`
 const easternAtMark = new RegExp(`${eastern}[*~]|[*~]${eastern}`)

@@ -29,7 +29,7 @@ export interface Code extends Readonly<Omit<Block, 'kind'>> {
 export const toRange = ({ start, end }: Pick<Block, 'start' | 'end'>): Range => [start, end]
 
 /** False if the text has no code in any dialect. */
-export const mayContainCode = (text: string): boolean => /[`\t]|~~~| {4}/.test(text)
+const mayContainCode = (text: string): boolean => /[`\t]|~~~| {4}/.test(text)
 
 /** Code blocks and code spans with their delimiters, in order. */
 export function findCode(text: string, dialect: MarkdownDialect = 'post'): readonly Code[] {

@@ -20,13 +20,11 @@ import type { ListingMembership } from '../../../buckets/posts/schema.ts'
 import {
   partOf,
   collectRelations,
-  findPostLinks,
   translationOf,
   type Relation,
 } from '../../../buckets/posts/fields/relations.ts'
 import { deriveMemberships } from '../../../mapreduce/rows.ts'
 import { groupBy } from '../../common/group-by.ts'
-import { mayContainCode } from '../../content/syntax/markdown-code.ts'
 
 /** Maximum number of parts listed on a series page. */
 const seriesPartsMax = 100
@@ -195,11 +193,15 @@ export function relationsByListing(
   return groupBy(collectRelations(fields, isInternal), ({ to }) => listingOfTarget(to))
 }
 
-/** The backlink listings that hold the post unless its link is in code. Releases differ in what they read as code. */
-export function findCodeDependentListings(fields: PostFields): ReadonlySet<string> {
-  const { body } = fields
-  const links = isListed(fields) && mayContainCode(body) ? findPostLinks(body, []) : []
-  return new Set(links.map(({ slug }) => listingOfTarget(`post:${slug}`)))
+/** Selects the listings that hold the post only if its body links to their target. */
+export function selectBacklinkListings(
+  fields: PostFields,
+  memberships: readonly ListingMembership[],
+): ReadonlySet<string> {
+  if (!isListed(fields)) return new Set()
+  const explicit = relationsByListing({ ...fields, body: '' }, memberships)
+  const names = memberships.map(({ index }) => index)
+  return new Set(names.filter((name) => slugOfListing(name) !== undefined && !explicit.has(name)))
 }
 
 /** All listings that a post is in now. */

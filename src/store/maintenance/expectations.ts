@@ -7,6 +7,7 @@ import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import type { IndexProgress } from '../../../buckets/indexes/jobs.ts'
 import { entryKey, sortKey } from '../../../buckets/listings/listing.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
+import type { ListingMembership } from '../../../buckets/posts/schema.ts'
 import type { Claim } from '../../../buckets/slugs/bucket.ts'
 import { commentRows, postRows, type CommentRow, type PostRow } from '../../../mapreduce/rows.ts'
 import { toBatches } from '../../common/async.ts'
@@ -18,9 +19,9 @@ import type { IndexDifference } from '../blog/blog.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import {
   currentMemberships,
-  findCodeDependentListings,
   isTargetListing,
   relationsByListing,
+  selectBacklinkListings,
 } from '../listings/relations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
@@ -36,8 +37,8 @@ export interface ExpectedEntry {
   readonly clock: number
   readonly version: string
   readonly present: boolean
-  /** Set for a backlink that another release may have derived differently. A stored entry of this version is correct. */
-  readonly isCodeDependent?: boolean
+  /** Another release may have derived a backlink differently, so any stored entry of this version is correct. */
+  readonly isBacklink?: boolean
 }
 
 export interface Expectations {
@@ -161,21 +162,25 @@ async function expectPost(reader: SourceReader, expected: Expectations, id: stri
   for (const row of postRows({ ...value, fields: view.fields, clock: view.clock }, memberships)) {
     expectRow(expected, 'listings', row)
   }
-  acceptOtherBacklinks(expected, read.merged)
+  acceptOtherBacklinks(expected, read.merged, memberships)
   for (const row of claimRows(read.merged)) expectClaim(expected, row)
 }
 
-/** The release that saved a post decided which of its links are in code. That stands until the post is derived again. */
-function acceptOtherBacklinks({ listings }: Expectations, { value, view }: MergedPost): void {
+/** Releases differ in what they read as a link. The stored result stands until the post is derived again. */
+function acceptOtherBacklinks(
+  { listings }: Expectations,
+  { value, view }: MergedPost,
+  memberships: readonly ListingMembership[],
+): void {
   const { id, places } = value
   const atMs = Date.parse(view.fields.publishedAt ?? '')
   const key = entryKey({ id, sort: sortKey(atMs, id) })
-  for (const name of findCodeDependentListings(view.fields)) {
+  for (const name of selectBacklinkListings(view.fields, [...places, ...memberships])) {
     const entry = listings.get(name)?.get(key)
     if (entry === undefined) continue
     const present =
       entry.present && places.some((each) => each.index === name && each.atMs === atMs)
-    listings.get(name)?.set(key, { ...entry, present, isCodeDependent: true })
+    listings.get(name)?.set(key, { ...entry, present, isBacklink: true })
   }
 }
 

@@ -235,8 +235,8 @@ function compareListing(
   const differences: IndexDifference[] = []
   for (const [key, expectedEntries] of expected) {
     const entry = stored.get(key)
-    const { id, version, present, isCodeDependent = false } = expectedEntries
-    if (isCodeDependent && entry?.version === version && entry.present !== present) continue
+    const { id, version, present, isBacklink = false } = expectedEntries
+    if (isBacklink && entry?.version === version && entry.present !== present) continue
     if (entry?.present !== true) {
       if (expectedEntries.present) {
         differences.push({

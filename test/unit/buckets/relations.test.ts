@@ -115,6 +115,8 @@ describe('findPostLinks', () => {
     ['`[a](/posts/code)`\n\n```\n[b](/posts/code)\n```\n[c](/posts/text)', ['text']],
     ['- ```\n  [a](/posts/code)\n  ```\n\n[b](/posts/text)', ['text']],
     ['    [a](/posts/code)\n\n``[b](/posts/code)``\n\n> ~~~\n> [c](/posts/code)', []],
+    ['“https://b.example/posts/a” (https://b.example/posts/b—too)', ['b.example/a', 'b.example/b']],
+    ['[a](https://b.example/posts/a—b)', ['b.example/a—b']],
     ['the folder /posts/ and /my/posts/x, [media](/media/posts.jpg)', []],
   ])('in %j finds %j', (body, slugs) => {
     const found = findPostLinks(body).map(({ host, slug }) =>

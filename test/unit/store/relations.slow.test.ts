@@ -1,7 +1,6 @@
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
 import { derivedId } from '../../../src/common/ids.ts'
-import * as markdownCode from '../../../src/content/syntax/markdown-code.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -131,26 +130,33 @@ describe.each([
   })
 })
 
+const link = '[t](/posts/target)'
+
 test.each([
-  ['missed a link', '', '`a` [t](/posts/target)', [[0, 99]], 0],
-  ['removed a backlink', '[t](/posts/target)', '`a` [t](/posts/target)', [[0, 99]], 0],
-  ['counted a link in code', '', '`[t](/posts/target)`', [], 1],
+  ['missed a link', '', 'Text', link, 0],
+  ['removed a backlink', link, 'Text', link, 0],
+  ['counted a link in code', '', link, `\`${link}\``, 1],
 ] as const)(
   'verify accepts a release that %s, and the next save corrects it',
-  async (_name, first, body, code, count) => {
-    const blog = await blogOn(memoryRiak())
-    const target = await write(blog, 'Target')
-    const post = await write(blog, 'Old', {
+  async (_name, first, readAs, body, count) => {
+    const riak = memoryRiak()
+    const before = await blogOn(riak)
+    const target = await write(before, 'Target')
+    const post = await write(before, 'Old', {
       body: first,
       relations: [{ type: 'cites', to: 'post:other' }],
     })
-    await blog.settle()
-    const otherRelease = vi.spyOn(markdownCode, 'codeRanges').mockReturnValue(code)
-    await change(blog, post, { body })
-    await blog.settle()
-    otherRelease.mockRestore()
-    expect(await incomingRelations(blog, target)).toHaveLength(count)
+    await change(before, post, { body: readAs })
+    await before.settle()
+    // The listings now look as if another release had read `body` that way.
+    const at = { type: 'posts', bucket: 'blog', key: post.id }
+    const { context, siblings } = (await riak.get(at))!
+    const json = new TextDecoder().decode(siblings[0]!.value).replace(`"${readAs}"`, `"${body}"`)
+    await riak.put(at, { ...siblings[0]!, value: new TextEncoder().encode(json) }, { context })
+
+    const blog = await blogOn(riak)
     expect(await blog.jobs.verify()).toEqual([])
+    expect(await incomingRelations(blog, target)).toHaveLength(count)
     await change(blog, post, { title: 'New' })
     expect(await incomingRelations(blog, target)).toHaveLength(1 - count)
   },
