@@ -22,6 +22,7 @@ const inProcess: TestUserConfig = {
 /**
  * Vite turns every use of an import into a getter call, which V8 cannot optimise. This plugin reads each named import
  * of our own modules once. That is equivalent, because they have no import cycles and reassign no exports.
+ * As with native modules, `vi.spyOn` cannot replace an export.
  */
 const constantImports: Plugin = {
   name: 'constant-imports',
@@ -49,26 +50,6 @@ function project(name: string, include: string[], timeoutMs: number, options: Te
   return { plugins: [constantImports], test: { name, include, ...defaults, ...options } }
 }
 
-const separateProjects = [
-  project('component', [`test/{unit,surface}/${testFiles}`, 'test/*.test.ts'], 60_000, {
-    ...inProcess,
-    exclude: [`${coreFolders}/${testFiles}`],
-  }),
-  project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
-  project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
-    ...inProcess,
-    exclude: [`${coreFolders}/${slowFiles}`],
-  }),
-]
-
-/** Replaces them in CI, because every project starts its own workers, which load and warm up the sources again. */
-const combinedProject = project(
-  'in-process',
-  separateProjects.flatMap(({ test }) => test.include),
-  60_000,
-  inProcess,
-)
-
 /** In running order: projects with long files start first, so that all workers finish at about the same time. */
 const projects = [
   project('live', [`test/live/${testFiles}`], 1_200_000, {
@@ -89,7 +70,15 @@ const projects = [
   }),
   project('integration', [`test/integration/${testFiles}`], 300_000),
   project('exhaustive', [`test/exhaustive/${testFiles}`], 600_000),
-  ...(process.env['TEST_SHARE_WORKERS'] === '1' ? [combinedProject] : separateProjects),
+  project('component', [`test/{unit,surface}/${testFiles}`, 'test/*.test.ts'], 60_000, {
+    ...inProcess,
+    exclude: [`${coreFolders}/${testFiles}`],
+  }),
+  project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
+  project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
+    ...inProcess,
+    exclude: [`${coreFolders}/${slowFiles}`],
+  }),
   project('budgets', [`test/bench/${testFiles}`], 60_000, inProcess),
 ]
 
