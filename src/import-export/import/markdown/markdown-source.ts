@@ -272,13 +272,35 @@ async function planPosts(
   // An old URL such as `/posts/a` can only lead to the post with the slug `a`.
   const needsSlug = ({ oldUrl = '', slug }: PlannedPost): number =>
     Number(findRoutedSlug(toAlias(oldUrl)) === slug)
-  const ranked = found.sort((a, b) => a.rank - b.rank || needsSlug(b) - needsSlug(a))
+  const numbers = await readSlugNumbers(found, folder)
+  const getNumber = (post: PlannedPost): number => numbers.get(post) ?? Number.MAX_SAFE_INTEGER
+  const ranked = found.sort(
+    (a, b) => a.rank - b.rank || getNumber(a) - getNumber(b) || needsSlug(b) - needsSlug(a),
+  )
   const planned = ranked.map((item) => ({ ...item, slug: claimSlug(item.slug, item.language) }))
   return {
     planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),
     skipped,
     skippedFiles,
   }
+}
+
+/** For posts that want the same slug, the numbers that an earlier import gave them: 1 for `a`, 2 for `a-2`. */
+async function readSlugNumbers(
+  posts: readonly PlannedPost[],
+  { importedSlug }: TargetBlog,
+): Promise<ReadonlyMap<PlannedPost, number>> {
+  const toKey = ({ slug, language = '' }: PlannedPost): string => `${language}/${slug}`
+  const counts = new Map<string, number>()
+  for (const post of posts) counts.set(toKey(post), (counts.get(toKey(post)) ?? 0) + 1)
+  const numbers = new Map<PlannedPost, number>()
+  for (const post of posts.filter((item) => counts.get(toKey(item)) !== 1)) {
+    const stored = (await importedSlug(idFromPath(post.path))) ?? ''
+    const [, base, number] = /^(.*)-(\d+)$/.exec(stored) ?? []
+    if (stored === post.slug) numbers.set(post, 1)
+    else if (base === post.slug) numbers.set(post, Number(number))
+  }
+  return numbers
 }
 
 async function isDuplicate(

@@ -270,6 +270,21 @@ const atomTemplate = (fields: string, id = '{{ absolutePostUrl }}'): string =>
   `---\n${fields}\n---\n<feed xmlns="http://www.w3.org/2005/Atom"><entry><id>${id}</id></entry></feed>`
 
 describe('index files', () => {
+  test('a post keeps its slug when a later import derives the same one for another post', async () => {
+    await importSite({
+      'a.md': dated('First', 'slug: index'),
+      'b.md': dated('Second', 'slug: swarm'),
+    })
+    for (const _run of [1, 2]) {
+      await importSite({ 'a.md': dated('First', 'permalink: /swarm/index.html') })
+      expect([await follow('/posts/index'), await follow('/posts/swarm')]).toEqual([
+        'First',
+        'Second',
+      ])
+      expect((await anyPostAt(app.blog, 'swarm-2')).title).toBe('First')
+    }
+  })
+
   test.each([
     ['notes/swarm/2015-05-06-index.md', ''],
     ['notes/swarm/index.en.md', ''],
