@@ -183,6 +183,7 @@ describe('an export that an earlier version wrote', () => {
     'adce8297.zip',
     '0.2.0.zip',
     '9b394100.zip',
+    '0.3.0.zip',
   ])('%s restores the entire blog, and a second restore writes nothing', async (name) => {
     const { blog } = await newBlog()
     onTestFinished(() => blog.stop())
@@ -215,6 +216,7 @@ test.each([
   'adce8297.tar.gz',
   '0.2.0.tar.gz',
   '9b394100.tar.gz',
+  '0.3.0.tar.gz',
 ])('every key in %s has one kind and a readable value', async (packed) => {
   const store = await openPackedStore(packed)
   const stored = await listKeys(store)

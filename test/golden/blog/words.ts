@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '0.3.0.tar.gz': [
+    'ringpost_97IdN79lziGiD-SWqDCgpxGLrO45M-GVFEdfXYrCw8o',
+    'ringpost_MXbZQ99knvI5gCYmBgBFzxPOsz2YcZYSzyvfuf8BTZM',
+    'ringpost_2MY8WEmhY4tu3zUXgM-NmswWCUifAzwxNWKQdmiWNa0',
+  ],
   '9b394100.tar.gz': [
     'ringpost_s2_20aAXgos-W5C9hAmPV2-2jLRbwiGvqPI0iM0w5Eg',
     'ringpost_wDdzJzn8NUSO-XppISm0PJZYQm0G5JjaVCk6Hnk2bxI',
@@ -149,6 +154,17 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '0.3.0': {
+  atMs: 1798822913474,
+  session: 'h6tAQOfgWHMFQbHgk3Mhgb-o8fV4rMagX6lBkt4LXN8',
+  cursor: 'WyJiMjUzNDliMyIsMTc5ODgyMjg2NDIwMCwxNzk4ODIyOTEzMzk1LG51bGwsbnVsbF0g',
+  autosavedId: '01MB935NGVZAXCRRTT9X3N9WCC',
+  erasedId: '01MB935PFK8RFFJHXT7RJN0009',
+  webhook: {
+    id: '5GYCQHHN88HE09DZ7QKFZM8W5P',
+    url: 'http://127.0.0.1:20312/hook',
+    secret: 'whsec_ZnnnD8+Va8aJE2hpzPsEjGhYzzW6wZ7IVeaKegR1Weo='
+  }},
   '9b394100': {
     atMs: 1798764529320,
     session: 'So78UT5yYAXmAlRPHFFX4UNwcOumSY6T4oa1jM1sJGg',
