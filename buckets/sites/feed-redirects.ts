@@ -10,7 +10,7 @@ const feedFormats = ['atom', 'rss', 'json'] as const
 const keyPrefix = 'feed '
 
 export interface FeedRedirect {
-  /** Decoded, without a slash at either end. One `*` matches any text within a segment. */
+  /** Decoded, without a slash at either end. One `*` matches any text, because a tag can contain slashes. */
   readonly path: string
   readonly format: (typeof feedFormats)[number]
   /** A tag key, or `*` for the matched text. Without it, the target is the site's feed. */
@@ -44,5 +44,5 @@ export function findFeedRedirect(
 function matchWildcard(pattern: string, text: string): string | undefined {
   const [start = '', end] = pattern.split('*')
   if (end === undefined || !text.startsWith(start) || !text.endsWith(end)) return undefined
-  return /^[^/]+$/.exec(text.slice(start.length, text.length - end.length))?.[0]
+  return text.slice(start.length, text.length - end.length) || undefined
 }

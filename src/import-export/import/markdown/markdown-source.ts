@@ -420,7 +420,13 @@ async function readPost(
 }
 
 function reportSkipped({ listener }: FolderContext, path: string, reason: string): void {
-  listener.noted(path, { kind: `skipped: ${reason}`, text: 'not imported', isSkipped: true })
+  const hadUrl = reason === skipReasons.lists || reason === skipReasons.templates
+  const advice = hadUrl ? ': if its old URL gives 404, redirect it in your reverse proxy' : ''
+  listener.noted(path, {
+    kind: `skipped: ${reason}`,
+    text: `not imported${advice}`,
+    isSkipped: true,
+  })
 }
 
 /** R Markdown writes its rendered output next to the source. The output is imported instead. */

@@ -106,6 +106,14 @@ test('a repeated import keeps the link to a page of a downloaded PDF', () => {
 })
 
 describe('old URLs', () => {
+  test('the report says that a skipped listing page may need a redirect', async () => {
+    const report = await importSite({
+      ...eleventy,
+      'guides.md': '---\ntitle: Guides\npagination: {data: collections.guides, size: 5}\n---\n',
+    })
+    expect(report).toContain('guides.md: not imported: if its old URL gives 404')
+  })
+
   test('an alias that moves to another post redirects there after the next import', async () => {
     await importSite({ ...hugo, 'content/v1.md': page('Old rules', 'aliases: [/rules/]') })
     await importSite({
@@ -449,6 +457,12 @@ describe('old feeds', () => {
   const tagged = dated('Second', 'tags: [wax]')
   test.each([
     ['/posts/index.xml', '/feed.rss', hugo],
+    ['/authors/index.xml', '/feed.rss', { ...hugo, 'hugo.toml': 'taxonomies.author = "authors"' }],
+    [
+      '/tags/wax/comb/index.xml',
+      '/tags/wax%2Fcomb/feed.rss',
+      { ...hugo, 'content/posts/a.md': dated('Second', 'tags: [wax/comb]') },
+    ],
     ['/diary/index.xml', '/feed.rss', { ...hugo, 'content/diary/a.md': tagged }],
     [
       '/bees/posts/all.xml',
