@@ -16,14 +16,7 @@ import {
   type MetadataTable,
   type MetadataValue,
 } from '../front-matter/parse-metadata.ts'
-import {
-  readNames,
-  getString,
-  getList,
-  getTable,
-  isTrue,
-  withDefaults,
-} from '../front-matter/accessors.ts'
+import { readNames, getString, getList, getTable, withDefaults } from '../front-matter/accessors.ts'
 import { isInFolders, relativeTo, inferContentType, skipReasons } from './site.ts'
 import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { hasOwnText, isLayout, isTemplate, toListingDraft } from './theme-pages.ts'
@@ -135,14 +128,6 @@ function readScriptFrontMatter(text: string): FrontMatter | undefined {
   const [head, code = ''] = /^---js\n([^]*?)\n---\n+/.exec(text) ?? []
   const metadata = head === undefined ? undefined : parseLiteralScript(code)
   return metadata && { kind: 'metadata', metadata, body: text.slice(head?.length) }
-}
-
-/** A page outside the collections was public at its URL. A post stays a draft, because sites hide drafts that way. */
-function unlistExcludedPage(metadata: MetadataTable): MetadataTable {
-  const key = 'eleventyexcludefromcollections'
-  return isTrue(metadata.get(key))
-    ? new Map([...metadata, [key, 'false'], ['unlisted', 'true']])
-    : metadata
 }
 
 /** @returns the path in the input folder, or undefined if Eleventy does not render the file. */
@@ -323,10 +308,7 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const isSearch = isThemePage && /search/i.test(path) && /<input\b/.test(text.body)
   if (isSearch) return skipReasons.templates
   const file: ClassifiedFile = {
-    metadata: markUnpublished(
-      kind === 'page' && !isThemePage ? unlistExcludedPage(metadata) : metadata,
-      pattern && `the site excludes ${pattern}`,
-    ),
+    metadata: markUnpublished(metadata, pattern && `the site excludes ${pattern}`),
     kind,
     path,
     buildUrl: ({ localTime }) => listUrls({ path, data, localTime })[0],

@@ -368,11 +368,7 @@ test.each([
   ],
   ['hours.md', '---js\n{ title: "Hours", draft: true }\n---\nDaily', { status: 'draft' }],
   ['hours.md', '---js\nconst draft = isLate()\n---\nDaily', { status: 'draft' }],
-  [
-    'hours.md',
-    page('Hours', 'eleventyExcludeFromCollections: true'),
-    { status: 'published', unlisted: true },
-  ],
+  ['hours.md', page('Hours', 'eleventyExcludeFromCollections: true'), { status: 'draft' }],
   ['info/hours.md', dated('Hours', 'eleventyNavigation: {key: Hours}'), { kind: 'page' }],
   ['posts/hours.md', dated('Hours', 'eleventyExcludeFromCollections: true'), { status: 'draft' }],
 ])('the Eleventy file %s with the text %j is imported as %j', async (path, text, fields) => {
