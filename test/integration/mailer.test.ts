@@ -202,8 +202,23 @@ describe('mailer without authentication', () => {
     await expect(mailer.send(email, 'ann@a.example')).rejects.toThrow(EmailDeferred)
   })
 
+  test.each(['"me@blog.example"', 'me@blog.example,'])('corrects the sender %s', async (from) => {
+    const senders: string[] = []
+    const mailer = await start(
+      {
+        onMailFrom({ address }, _session, done) {
+          senders.push(address)
+          done()
+        },
+      },
+      from,
+    )
+    await mailer.send(email, 'ann@a.example')
+    expect(senders).toEqual(['me@blog.example'])
+  })
+
   test('treats a malformed sender as a configuration error, not as a rejected email', async () => {
-    const mailer = await start({}, '"me@blog.example"')
+    const mailer = await start({}, 'mailto:me@blog.example')
     const error = await captureSendError(mailer)
     expect(error).not.toBeInstanceOf(EmailRejected)
     expect(String(error)).toContain('MAIL_FROM is malformed')

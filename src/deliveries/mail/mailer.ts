@@ -81,8 +81,10 @@ export function openBulkMailer(account: MailAccount): BulkMailer {
 }
 
 /** Sends one email at a time. @param keepAlive - reuses the connection for the next email. */
-async function openConnection({ url, from }: MailAccount, keepAlive: boolean): Promise<BulkMailer> {
-  const transporter = await connect(url, mailGreetingMs, smtpReplyTimeoutMs, keepAlive)
+async function openConnection(account: MailAccount, keepAlive: boolean): Promise<BulkMailer> {
+  // Docker's `--env-file` keeps quotes. Nodemailer rejects them, and a trailing separator.
+  const from = account.from.replace(/[,;]$/, '').replace(/^"(.*)"$/, '$1')
+  const transporter = await connect(account.url, mailGreetingMs, smtpReplyTimeoutMs, keepAlive)
   let isBodySent = false
   transporter.use('stream', ({ message }, done) => {
     // The body stream starts flowing once the server accepts DATA.
@@ -129,7 +131,7 @@ function classifySendError(error: unknown, isBodySent: boolean): unknown {
   if (!(error instanceof Error)) return error
   // Nodemailer gives this the code of a malformed recipient, but the email can be sent once the sender is corrected.
   if (error.message.startsWith('Invalid sender'))
-    return new Error('MAIL_FROM is malformed: set it to one address, without quotes or separators')
+    return new Error('MAIL_FROM is malformed: set it to one address, such as blog@blog.example')
   const isReply =
     'code' in error &&
     ['EENVELOPE', 'EMESSAGE'].includes(String(error.code)) &&
