@@ -298,9 +298,17 @@ export class ImportTarget {
     const last = await this.#lastImported(id)
     const message = 'a post with this id exists but was not created by an import'
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
-    const input = keepGuesses(post, wanted, last.fields)
+    const source = keepGuesses(post, wanted, last.fields)
     const isEdited = existing !== undefined && existing.revision !== last.revisionId
-    const differences = isEdited ? comparePosts(last.fields, existing) : []
+    const edits = isEdited ? comparePosts(last.fields, existing) : []
+    // Publishing an edited draft would expose text that the source does not have.
+    const staysDraft =
+      source.status === 'published' &&
+      last.fields.status === 'draft' &&
+      existing?.status === 'draft' &&
+      edits.length > 0
+    const input = staysDraft ? { ...source, status: existing.status } : source
+    const differences = staysDraft ? comparePosts(source, existing) : edits
     if (isSame(input, last.fields)) return { ...unchanged, differences }
     const next = await this.#chooseNumber({ ...post, body: input.body }, wanted, last, number)
     if (next !== number) return { next }
@@ -325,7 +333,7 @@ export class ImportTarget {
     return {
       outcome: saved?.changed === true ? outcome : 'unchanged',
       isConflict: saved?.merge === 'conflict',
-      differences: isEdited && saved ? comparePosts(input, saved.post) : [],
+      differences: isEdited && saved ? comparePosts(source, saved.post) : [],
     }
   }
 }

@@ -105,6 +105,26 @@ test('a repeated import keeps the link to a page of a downloaded PDF', () => {
   expect(reuseStoredMedia(stored, '[Plan](https://mill.example/plan.pdf#page=3)')).toBe(stored)
 })
 
+test('a repeated import publishes a draft only if it was not edited in the blog', async () => {
+  const toFiles = (fields: string) => ({
+    'content/posts/log.md': dated('First', fields),
+    'content/posts/wax.md': dated('Second', fields),
+  })
+  await importSite({ ...hugo, ...toFiles('draft: true') })
+  const { id, revision } = await anyPostAt(app.blog, 'log')
+  await app.blog.posts.save(
+    id,
+    { body: 'Not ready' },
+    { ifMatch: [revision], mode: 'change', by: 'vilem' },
+  )
+  for (const fields of ['tags: [bees]', 'tags: [bees]', 'tags: [bees, wax]']) {
+    expect(await importSite(toFiles(fields))).toContain('posts that stay unpublished')
+    expect(await anyPostAt(app.blog, 'log')).toMatchObject({ status: 'draft', body: 'Not ready' })
+  }
+  expect((await anyPostAt(app.blog, 'log')).tags).toEqual(['bees', 'wax'])
+  expect(await follow('/posts/wax')).toBe('Second')
+})
+
 describe('old URLs', () => {
   test('the report says that a skipped listing page may need a redirect', async () => {
     const report = await importSite({
