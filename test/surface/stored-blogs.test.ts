@@ -149,7 +149,9 @@ async function expectAccounts(blog: Blog, folder: Folder): Promise<void> {
   const known = await Promise.all(
     drawnTokens[folder].map((token) => blog.tokens.authenticate(token)),
   )
-  expect(known).toEqual(tokens)
+  // Earlier releases did not record who created a token.
+  const creator = folder === '0.3.0.tar.gz' ? { createdBy: 'operator' } : {}
+  expect(known).toEqual(tokens.map((token) => ({ ...token, ...creator })))
 }
 
 describe('a data folder that an earlier version wrote', () => {
