@@ -22,7 +22,7 @@ const bold = /<(strong|b)>.*?<\/\1>/gs
 const navigation = /<a [^<>]*(?:class="embed"|href="#)[^<>]*>.*?<\/a>/gs
 const credit =
   /^\(?(?:(?:\w+ )?(?:photo(?:graph)?|foto|image|picture|illustration)s?(?: ?:| (?:by|credits?|courtesy|via|source)\b)|(?:credits?|source) ?:|©)/i
-/** "Photos by my father filled the attic." names nobody. */
+/** Prose that starts like a credit, but has no capitalised name: "Photos by my father filled the attic." */
 const unnamedSentence = /^[^:©]{0,30} by \p{Ll}+,? \P{Lu}*[.!?]$/u
 const captionCharsMax = 300
 const colon = /[:：]$/
