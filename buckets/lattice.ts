@@ -164,6 +164,8 @@ export interface Lineage {
   readonly request?: string
   /** Posts only: see `Revision.key`. Older versions omit it likewise. */
   readonly key?: string
+  /** Posts only: see `Revision.overwrites`. Older versions omit it likewise. */
+  readonly overwrites?: Readonly<Record<string, readonly string[]>>
 }
 
 export interface HeadSet<H extends Lineage, A extends Lineage> {
@@ -232,13 +234,14 @@ export function newestAncestors<A extends Lineage>(
   return ancestors.length <= max ? ancestors : ancestors.toSorted(newestFirst).slice(0, max)
 }
 
-export function toLineage({ id, parents, clock, request, key }: Lineage): Lineage {
+export function toLineage({ id, parents, clock, request, key, overwrites }: Lineage): Lineage {
   return {
     id,
     parents,
     clock,
     ...(request !== undefined && { request }),
     ...(key !== undefined && { key }),
+    ...(overwrites !== undefined && { overwrites }),
   }
 }
 

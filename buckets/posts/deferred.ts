@@ -34,7 +34,7 @@ export function hasPlaceholders({ title, body }: PostFields): boolean {
 /** Who saved, when, and how. */
 export type SaveDetails = Pick<
   Revision,
-  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo' | 'request' | 'key'
+  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo' | 'request' | 'key' | 'overwrites'
 >
 
 /** Returns the revision's id if it is a deferred save, or else the id of the deferred save that it is based on. */
@@ -139,7 +139,7 @@ export function replayAsDraft(save: Revision, edit: Edit): readonly Revision[] {
  * Replays a save whose base never appeared, after the post has moved on without it. Later authors were not shown the
  * save, so the post keeps its content and each change becomes a conflict. Its retractions still apply.
  *
- * @param post - the latest head.
+ * @param post - the head, or the merge of several.
  */
 export function replayAsConflicts(save: Revision, edit: Edit, post: Revision): readonly Revision[] {
   const [replayed, merge] = replaySave(save, edit, { ...post, heads: [post.id] })

@@ -76,6 +76,15 @@ const whenAbsent: Readonly<Record<keyof EditableFields, 'kept' | 'reset'>> = {
   ...mapFlags(() => 'kept'),
 }
 
+/** The editable fields that a request sets or resets. */
+export function listEditedFields({ input, mode }: Edit): readonly (keyof EditableFields)[] {
+  const isSet = (name: keyof EditableFields): boolean =>
+    name in input || (mode === 'replace' && whenAbsent[name] === 'reset')
+  const names = Object.keys(whenAbsent) as (keyof EditableFields)[]
+  // Removing the type also removes the custom fields.
+  return names.filter((name) => isSet(name) || (name === 'data' && input.type === ''))
+}
+
 function nextFields(
   base: PostFields,
   input: Partial<PostFields>,

@@ -63,10 +63,7 @@ export function mergeSides(
   }
   const body = mergeBody(base.fields.body, earlier.fields.body, later.fields.body)
   merged.set('body', body.text)
-  const locate = mapThree((name) => createLocator({ base, earlier, later }[name]))
-  const ranges = body.conflicts.flatMap((conflict) =>
-    bodyConflicts(conflict, locate, findOrigin(later, 'body')),
-  )
+  const ranges = toBodyConflicts({ base, earlier, later }, body.conflicts)
   return {
     fields: mergeTags(joinFields(merged), base.fields, [earlier.fields, later.fields]),
     conflicts: collectOpenConflicts(base, earlier, later, [...newConflicts, ...ranges]),
@@ -139,6 +136,14 @@ function mergeSets(
   const added = [...earlier, ...later].filter((element) => !base.includes(element))
   const kept = base.filter((element) => earlier.includes(element) && later.includes(element))
   return sortedUnique([...kept, ...added])
+}
+
+export function toBodyConflicts(
+  sides: Three<Side>,
+  conflicts: readonly TextConflict[],
+): readonly OpenConflict[] {
+  const locate = mapThree((name) => createLocator(sides[name]))
+  return conflicts.flatMap((each) => bodyConflicts(each, locate, findOrigin(sides.later, 'body')))
 }
 
 /** Lines of the body of a stored revision. */

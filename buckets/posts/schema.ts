@@ -141,6 +141,8 @@ export interface Revision {
   readonly request?: string
   /** Not part of the id. A hash of the user and the idempotency key, if the request named no base (`key-uses.ts`). */
   readonly key?: string
+  /** Not part of the id. By field, the provisional revisions whose value it replaces (`overwrites.ts`). */
+  readonly overwrites?: Readonly<Record<string, readonly string[]>>
 }
 
 export interface CollaborationInfo {
@@ -169,7 +171,11 @@ export const openConflictSchema: z.ZodType<OpenConflict> = z.looseObject({
 
 const retractionsSchema = z.record(z.string(), z.array(z.string())).exactOptional()
 
-const requestShape = { request: z.string().exactOptional(), key: z.string().exactOptional() }
+const requestShape = {
+  request: z.string().exactOptional(),
+  key: z.string().exactOptional(),
+  overwrites: z.record(z.string(), z.array(hashSchema)).exactOptional(),
+}
 
 const editSchema: z.ZodType<Edit> = z.looseObject({
   base: z.array(hashSchema),
@@ -215,13 +221,14 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
     author: input.author,
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
-  const { clock, savedAtMs, together, returnsTo, provisional, request, key } = input
+  const { clock, savedAtMs, together, returnsTo, provisional, request, key, overwrites } = input
   const annotations = {
     ...(together && { together }),
     ...(returnsTo && { returnsTo }),
     ...(provisional && { provisional }),
     ...(request && { request }),
     ...(key && { key }),
+    ...(overwrites && { overwrites }),
   }
   return { ...content, id: hashId(content), clock, savedAtMs, ...annotations }
 }

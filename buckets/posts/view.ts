@@ -31,6 +31,7 @@ import {
   collectAncestors,
   type Graph,
 } from './graph.ts'
+import { findOverwrittenFields, mergeWithOverwrites, type OverwrittenBase } from './overwrites.ts'
 import { isLater, isRetracted, restrict } from './retractions.ts'
 import { alignBaseDate, groupAttempts, intersectAttempts } from './retries.ts'
 import {
@@ -43,7 +44,7 @@ import {
   type RevisionFields,
   type PostValue,
 } from './schema.ts'
-import { mergeSides, toSide, type Side } from './merge-fields.ts'
+import { toSide, type Side } from './merge-fields.ts'
 import { mergeWithoutBase } from './merge-without-base.ts'
 
 export interface View {
@@ -203,6 +204,7 @@ class HeadMerger {
   readonly #attempts: ReadonlyMap<string, readonly Lineage[]>
   /** The heads that cannot be merged before a replay, in the order of `ids`. */
   readonly #waiting: readonly string[]
+  readonly #hasOverwrites: boolean
   readonly #graph: Graph
   readonly #value: PostValue
   readonly #bases: ReadonlyMap<string, Revision>
@@ -221,8 +223,10 @@ class HeadMerger {
       if (revision === undefined) this.possibleAttempts.add(id)
       return revision
     }
-    const findsRetries = this.ids.length > 1 && mergeBody !== mergeTextLegacy
-    this.#attempts = findsRetries ? groupAttempts(graph, this.ids, read) : new Map()
+    const isCurrentMerge = this.ids.length > 1 && mergeBody !== mergeTextLegacy
+    this.#hasOverwrites =
+      isCurrentMerge && [...graph.known.values()].some(({ overwrites }) => overwrites)
+    this.#attempts = isCurrentMerge ? groupAttempts(graph, this.ids, read) : new Map()
     this.#graph = addCommonParents(graph, this.#attempts)
     this.#waiting = this.#order(this.ids).waiting
   }
@@ -338,12 +342,14 @@ class HeadMerger {
     return others.reduce(
       (merged, id, index) => {
         const left = ordered.slice(0, index + 1)
-        const base = this.#planBase(left, id, depth)
+        const base = this.#planBase(left, [id], depth)
         const side = this.#planSide(id, depth)
         if (base !== undefined) {
+          const overwritten = this.#planOverwritten(left, [id], depth)
           return () => {
             const sides = [merged(), side()] as const
-            return mergeSides(alignBaseDate(base(), sides), ...sides, this.#mergeBody)
+            const common = alignBaseDate(base(), sides)
+            return mergeWithOverwrites(common, overwritten(), sides, this.#mergeBody)
           }
         }
         // The search reads the newest revisions first, so the stale side is the one with fewer known ancestors.
@@ -356,9 +362,27 @@ class HeadMerger {
     )
   }
 
+  /** A field in which one side has overwritten a deferred save of the other has its own base (`overwrites.ts`). */
+  #planOverwritten(
+    left: readonly string[],
+    right: readonly string[],
+    depth: number,
+  ): () => readonly OverwrittenBase[] {
+    if (!this.#hasOverwrites) return () => []
+    const plans = findOverwrittenFields(this.#graph, this.ids, left, right).flatMap((each) => {
+      const base = this.#planBase([...left, ...each.left], [...right, ...each.right], depth)
+      return base === undefined ? [] : () => ({ ...each, base: base() })
+    })
+    return () => plans.map((merge) => merge())
+  }
+
   /** @returns undefined if the search reached its limit without finding a base. */
-  #planBase(left: readonly string[], right: string, depth: number): (() => Side) | undefined {
-    const { ids, stubs, certain } = findMergeBases(this.#graph, left, [right])
+  #planBase(
+    left: readonly string[],
+    right: readonly string[],
+    depth: number,
+  ): (() => Side) | undefined {
+    const { ids, stubs, certain } = findMergeBases(this.#graph, left, right)
     const isComplete = stubs.length === 0
     if (!isComplete && this.#bases.size <= limits.mergeBaseReadsMax) {
       for (const id of stubs) this.missing.add(id)
@@ -376,13 +400,13 @@ class HeadMerger {
    * that differ only in the date that each server set. The later one is the base, so the retry changes nothing.
    * The empty first revision of an editor's draft is the base too, so it changes nothing either.
    */
-  #duplicateCreate(left: readonly string[], right: string): () => Side {
+  #duplicateCreate(left: readonly string[], right: readonly string[]): () => Side {
     const roots = (ids: readonly string[]): readonly (() => Side)[] =>
       [...collectAncestors(this.#graph, ids)]
         .filter((id) => this.#graph.known.get(id)?.parents.length === 0)
         .sort(revisionOrder(this.#graph))
         .map((id) => this.#planSide(id))
-    const [ours, theirs] = [roots(left), roots([right])]
+    const [ours, theirs] = [roots(left), roots(right)]
     const undated = ({ fields }: Side): RevisionFields => ({ ...fields, publishedAt: null })
     return () => {
       for (const one of ours.map((read) => read())) {
@@ -395,7 +419,7 @@ class HeadMerger {
         .map((read) => read())
         .filter(({ fields }) => isEmptyDraft(fields))
       const isHead = ({ revisions }: Side): boolean =>
-        revisions.some(({ id }) => id === right || left.includes(id))
+        revisions.some(({ id }) => right.includes(id) || left.includes(id))
       return empty.find(isHead) ?? empty[0] ?? emptyBase
     }
   }

@@ -42,6 +42,7 @@ import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './merged-post.ts'
+import { findOverwrites } from './pending-saves.ts'
 import type { PostSource } from './post-source.ts'
 
 export type SavePlan =
@@ -92,7 +93,10 @@ export async function planSave(
     current.view.clock,
   ])
   const { request, edit } = chooseRequest(current.value, view, requested, described)
-  const details = { ...described, request }
+  const overwrites = setsValues(current, edit, described, options)
+    ? await findOverwrites(context.history, current, edit, options.by)
+    : undefined
+  const details = { ...described, request, ...(overwrites && { overwrites }) }
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     if (options.needsOpenConflicts) assertConflictsOpen(current, edit)
     const planned = await planMerge(context, current, saved)
@@ -118,7 +122,7 @@ export async function planSave(
   // apply to the whole current post, sent back as it was read while all nodes are reachable.
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
   const isEcho = isLatest && input.title !== undefined && input.body !== undefined
-  if (!isChanged && (edit.retracts.length === 0 || isEcho)) {
+  if (!isChanged && overwrites === undefined && (edit.retracts.length === 0 || isEcho)) {
     return {
       ...planWithoutRevision(context, current, identity),
       known: view.heads,
@@ -134,6 +138,21 @@ export async function planSave(
     ...(provisional && { provisional }),
   })
   return classifyRevision(current.value, saved.id) === undefined ? put(saved) : repeat(saved.id)
+}
+
+/**
+ * Whether a save sets its fields whatever they held, instead of changing a version. A client that wants to undo a
+ * pending save either sends `If-Match: *`, or reads the post and patches it with values that it already shows.
+ */
+function setsValues(
+  { view }: MergedPost,
+  edit: Edit,
+  details: SaveDetails,
+  options: SaveOptions,
+): boolean {
+  if (options.ifMatch === '*') return true
+  if (view.waiting === undefined || edit.mode === 'replace' || options.isForm === true) return false
+  return edit.base.join() === view.heads.join() && !applyEdit(view, edit, details).isChanged
 }
 
 function descendsFrom({ value, bases, view }: MergedPost, ids: readonly string[]): boolean {

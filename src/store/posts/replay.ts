@@ -20,7 +20,12 @@ import {
   type PostValue,
   type Revision,
 } from '../../../buckets/posts/schema.ts'
-import { unreplayedSaves, view, viewReadyHeads } from '../../../buckets/posts/view.ts'
+import {
+  mergeRevision,
+  unreplayedSaves,
+  view,
+  viewReadyHeads,
+} from '../../../buckets/posts/view.ts'
 import { bypassHead, withoutReversed } from '../../../buckets/posts/waiting-heads.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { History } from './history.ts'
@@ -131,8 +136,14 @@ async function planReplay(
     return (await history.canTrustAbsence()) ? replayAsDraft(save, request) : undefined
   // A deletion needs the ordinary merge, which keeps a concurrent edit as a draft.
   const hasDeletion = [save, post].some(({ fields }) => fields.status === 'deleted')
-  if (request.base.length > 0 && post.clock > save.clock && !hasDeletion)
-    return replayAsConflicts(save, adjust(post), post)
+  if (request.base.length > 0 && post.clock > save.clock && !hasDeletion) {
+    // The replay must follow every head: a save that overwrites it would otherwise overwrite the other heads too.
+    const ready = viewReadyHeads(value, await history.bases(value))
+    if (ready === undefined) return undefined
+    if (ready.heads.length === 1) return replayAsConflicts(save, adjust(post), post)
+    const merge = mergeRevision(ready)
+    return [merge, ...replayAsConflicts(save, adjust(merge), merge)]
+  }
   const blank = blankBase(save, post.fields)
   return replaySave(save, adjust(blank), blank)
 }
