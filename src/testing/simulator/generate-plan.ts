@@ -47,6 +47,7 @@ const extraWorkloads = [
   'absence',
   'previews',
   'replacements',
+  'corrections',
 ]
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
@@ -155,8 +156,9 @@ function withExtraWorkloads(drawn: Plan, choose: Choices, hasLongOutage: boolean
 /** Runs last, with choices of its own, so that it leaves the plan's other steps as they are. */
 function withFinalWorkloads(drawn: Plan): Plan {
   const choose = new Choices(drawn.seed ^ 0x11c5_0000)
-  const plan = choose.oneIn(12) ? withWorkload(drawn, choose, 'previews', 3) : drawn
-  return choose.oneIn(6) ? withWorkload(plan, choose, 'replacements', 2) : plan
+  let plan = choose.oneIn(12) ? withWorkload(drawn, choose, 'previews', 3) : drawn
+  if (choose.oneIn(6)) plan = withWorkload(plan, choose, 'replacements', 2)
+  return choose.oneIn(5) ? withWorkload(plan, choose, 'corrections', 4) : plan
 }
 
 function withRestoreChecks(plan: Plan): Plan {

@@ -299,6 +299,12 @@ const checks = {
     find: '[result, text, ...versions.map((version) => version.text)]',
     replace: '[result, text]',
   },
+  'pending-save-is-not-overwritten': {
+    workloads: ['corrections'],
+    file: 'src/store/posts/pending-saves.ts',
+    find: 'revision.author === author',
+    replace: 'false',
+  },
 }
 
 /** By group and name. The runner reports each group's share separately. */

@@ -6,6 +6,7 @@ import { apps } from './apps.ts'
 import { archive } from './archive.ts'
 import { changes } from './changes.ts'
 import { comments } from './comments.ts'
+import { corrections } from './corrections.ts'
 import { crossposts } from './crossposts.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
@@ -62,6 +63,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     absence,
     previews,
     replacements,
+    corrections,
     faults,
   }),
 )
