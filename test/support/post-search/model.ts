@@ -172,3 +172,25 @@ export function* checkHealed(
       yield `${last.word} had seen every write, but its ${name} was not applied`
   }
 }
+
+/** If the last save has no base, the fields that it sets keep no other text of the pending saves on its side. */
+export function* checkOverwritten(
+  post: PostView,
+  writes: readonly Write[],
+  received: readonly Write[],
+  pending: readonly Write[],
+): Generator<string> {
+  const last = writes.at(-1)
+  if (last?.ifMatch !== '*') return
+  // A concurrent save can contain that text too.
+  const concurrent = writes.flatMap((write) =>
+    received.includes(write) ? [] : wordsIn(write.input),
+  )
+  for (const field of ['title', 'body'] as const) {
+    const sent = findWords(last.input[field] ?? post[field])
+    for (const { word } of pending) {
+      if (findWords(post[field]).includes(word) && ![...sent, ...concurrent].includes(word))
+        yield `${last.word} did not overwrite the pending ${word}`
+    }
+  }
+}

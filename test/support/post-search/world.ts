@@ -7,6 +7,7 @@ import { ignoreUnsettled } from '../../../src/common/errors.ts'
 import {
   actions,
   checkHealed,
+  checkOverwritten,
   checkRetractions,
   initial,
   withSeen,
@@ -146,7 +147,15 @@ export async function findViolation(world: World): Promise<string | undefined> {
   const server = serve(replicate(A.replica, B.replica), setup, 'B', 0)
   const post = (await server.read(id))!
   const conflicts = post.conflicts.length === 0 ? [] : (await server.conflicts(id))!
-  const [late] = checkHealed(post, conflicts, writes)
+  const pending = world.responses.flatMap(({ write, post: shown }) =>
+    write && shown?.isPending ? write : [],
+  )
+  const [late] = [
+    ...checkHealed(post, conflicts, writes),
+    ...(world.steps.at(-1)?.kind === 'save'
+      ? checkOverwritten(post, writes, world[side].writes, pending)
+      : []),
+  ]
   if (late !== undefined) {
     const texts = conflicts.map(({ hidden, shown }) => [hidden.text, shown.text])
     return `after the partition, ${late}: ${JSON.stringify([post.status, post.title, post.body, texts])}`
