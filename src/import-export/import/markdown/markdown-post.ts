@@ -127,7 +127,7 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   if (isNavigationFile(path, body)) return { kind: 'skipped', reason: skipReasons.contents }
   if (isPluginData(ownMetadata ?? noMetadata))
     return { kind: 'skipped', reason: skipReasons.drawings }
-  const classified = site?.classify({ path, metadata: ownMetadata, body }) ?? {
+  const classified = site?.classify({ path, metadata: ownMetadata, body, nowMs: source.nowMs }) ?? {
     metadata: ownMetadata ?? noMetadata,
     kind: 'post',
     path,

@@ -6,30 +6,51 @@
  */
 
 import { posix } from 'node:path'
+import type { CallExpression } from 'acorn'
 import { slug as githubSlug } from 'github-slugger'
 import { getString } from '../front-matter/accessors.ts'
 import { stripExtension } from '../source/file-names.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
-import { findExclusion, listNegated, readListedStrings } from './patterns.ts'
+import { createEntryCheck, type AstroEntry } from './astro-visibility.ts'
+import { readListedStrings } from './patterns.ts'
+import { parseScript, readScript } from './script-modules.ts'
+import { Resolver } from './script-resolver.ts'
 import {
-  normalizeFolder,
-  scriptNames,
-  readFirstFile,
+  checkSyntax,
+  findCalls,
+  findProperties,
+  findString,
+  getSource,
+  listStrings,
+  readExported,
+  resolveDefault,
+} from './script-settings.ts'
+import { findAncestor, getName, getParent } from './script-syntax.ts'
+import { asString, getProperty } from './script-values.ts'
+import {
+  describeUnknown,
   inferContentType,
-  skipReasons,
+  normalizeFolder,
+  readFirstFile,
   relativeTo,
+  scriptNames,
+  skipReasons,
+  type ClassifiedFile,
+  type Site,
+  type SiteFile,
+  type SiteFolder,
 } from './site.ts'
-import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { findFeedTemplates, urlAsFeedId } from './feeds.ts'
-import { findExpressions, findString, findValues, readScript, unquote } from './script-values.ts'
 
 const fallbackNotice = '; its content folders are empty, so all files were imported'
 
 interface Astro {
   readonly source: string
   readonly folders: readonly string[]
-  readonly excluded: readonly string[]
+  /** Set if the configuration may hide any page. */
+  readonly hiddenReason: string | undefined
+  readonly checkEntry: (entry: AstroEntry) => string | undefined
   /** The names of collections, keyed by their loader's folder. */
   readonly names: ReadonlyMap<string, string>
   readonly routes: readonly Route[]
@@ -46,8 +67,7 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
   const found = await readFirstFile(folder, scriptNames('astro.config'))
   if (found === undefined) return undefined
   const script = await readScript(folder, found.path)
-  const config =
-    findExpressions(script, 'export default').find((code) => code.includes('{')) ?? script
+  const config = readExported(script, new Resolver({ usesDefaults: true }))
   const source = normalizeFolder(findString(script, 'srcDir') ?? 'src')
   const inSource = (name: string): string => posix.join(source, name)
   const pages = inSource('pages')
@@ -56,20 +76,37 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
     folder,
     ['content.config', 'content/config'].map(inSource).flatMap(scriptNames),
   )
-  const folders = [...new Set([...defaultFolders, ...findLoaderFolders(collections?.text ?? '')])]
-  const patterns = /\bpattern\s*:\s*\[((?:[^[\]]|\[[^[\]]{0,50}\]){0,5000})\]/g
-  const excluded = listNegated(readListedStrings(collections?.text ?? '', patterns))
+  const content = collections
+    ? await readScript(folder, collections.path)
+    : parseScript({ path: '', text: '' })
+  const loaders = findCalls(content, /^glob$/)
+  const folders = [...new Set([...defaultFolders, ...loaders.flatMap(findLoaderFolders)])]
+  const checkEntry = await createEntryCheck(folder, content, pages)
+  const isSourceUnknown =
+    findProperties(script, 'srcDir').length > 0 && findString(script, 'srcDir') === undefined
+  const hiddenReason =
+    checkSyntax(script) ?? (isSourceUnknown ? describeUnknown('srcDir') : undefined)
   const hasContent = folder.files.some(({ path }) => findContentFolder(path, folders) !== undefined)
   const routes = await readRoutes(folder, pages)
-  const names = readCollectionNames(collections?.text ?? '')
-  const astro = { source, folders: hasContent ? folders : [''], excluded, names, routes }
+  const names = readCollectionNames(loaders)
+  const astro = {
+    source,
+    folders: hasContent ? folders : [''],
+    hiddenReason,
+    checkEntry,
+    names,
+    routes,
+  }
   const endpoints = await findFeedTemplates(
     folder,
     (path) => path.startsWith(`${pages}/`) && /\.[jt]s$/.test(path),
   )
   const isBare = endpoints.some(({ text }) => /\btrailingSlash\s*:\s*false/.test(text))
   return {
-    url: [findString(script, 'site') ?? '', findString(script, 'base', config)]
+    url: [
+      asString(getProperty(config, 'site')) ?? findString(script, 'site'),
+      asString(getProperty(config, 'base')),
+    ]
       .map(normalizeFolder)
       .join('/'),
     templateFolders: ['layouts', 'components'].map(inSource),
@@ -118,26 +155,34 @@ async function readRoutes(folder: SiteFolder, pages: string): Promise<readonly R
 
 /** `@astrojs/rss` uses an item's link as its ID. */
 function linksToRoute(endpoint: string, routes: readonly Route[]): boolean {
-  const link = unquote(findValues(endpoint, 'link')[0] ?? '') ?? ''
+  const script = parseScript({ path: '', text: endpoint })
+  const [node] = findProperties(script, 'link')
+  const link = node?.type === 'TemplateLiteral' ? getSource(script, node).slice(1, -1) : ''
   const [, prefix] = /^\/?([^$]*)\$\{(?:\w+\.)?(?:id|slug)\}\/?$/.exec(link) ?? []
   return !endpoint.includes('guid') && routes.some((route) => route.prefix === prefix)
 }
 
-function readCollectionNames(script: string): ReadonlyMap<string, string> {
+function readCollectionNames(loaders: readonly CallExpression[]): ReadonlyMap<string, string> {
   return new Map(
-    findExpressions(script, '(?=\\w+ ?[:=] ?defineCollection\\()').flatMap((code) =>
-      findLoaderFolders(code).map((folder) => [folder, /\w+/.exec(code)?.[0] ?? ''] as const),
-    ),
+    loaders.flatMap((loader) => {
+      const call = findAncestor(
+        loader,
+        (node) => node.type === 'CallExpression' && getName(node.callee) === 'defineCollection',
+      )
+      const owner = call && getParent(call)
+      const name = getName(owner?.type === 'VariableDeclarator' ? owner.id : owner)
+      return name === '' ? [] : findLoaderFolders(loader).map((folder) => [folder, name] as const)
+    }),
   )
 }
 
 /** Without a known route, the collection's name is assumed. @param folder - the content folder that has the file. */
-function buildEntryUrl(
+function locateEntry(
   { names, routes }: Astro,
   folder: string,
   inner: string,
   slug: string | undefined,
-): string {
+): Readonly<Record<'collection' | 'id' | 'url', string>> {
   const parts = stripExtension(inner).split('/')
   const name = names.get(folder) ?? (parts.length > 1 ? parts.shift() : '') ?? ''
   const route =
@@ -150,13 +195,18 @@ function buildEntryUrl(
       .map((part) => githubSlug(part))
       .join('/')
       .replace(/\/index$/, '')
-  return posix.join(route?.prefix ?? name, id)
+  const collection = route?.collections.includes(name) === false ? posix.basename(folder) : name
+  return {
+    collection: route?.collections.length ? collection : name,
+    id,
+    url: posix.join(route?.prefix ?? name, id),
+  }
 }
 
 /** Finds the folders of content loaders: `glob({ base: './posts', pattern: '…' })`. */
-function findLoaderFolders(collections: string): readonly string[] {
-  const setting = /\b(base|pattern)\s*:\s*\[?\s*["'`]([^"'`\n]{1,300})["'`]/g
-  return [...collections.matchAll(setting)].flatMap(([, name, value = '']) => {
+function findLoaderFolders({ arguments: [options] }: CallExpression): readonly string[] {
+  return ['base', 'pattern'].flatMap((name) => {
+    const [value = ''] = listStrings(getProperty(resolveDefault(options), name))
     // The fixed part of a pattern.
     const fixed = name === 'pattern' ? value.replace(/[^/]*[*{?[(].*$/, '') : value
     const plain = fixed.replace(/^(?:\.?\/)+|\/+$/g, '')
@@ -172,7 +222,7 @@ function findContentFolder(path: string, folders: readonly string[]): string | u
 }
 
 function classifyFile(astro: Astro, text: SiteFile): ClassifiedFile | string {
-  const { source, folders: known, excluded } = astro
+  const { source, folders: known, hiddenReason, checkEntry } = astro
   const { path, metadata, body } = text
   const folder = findContentFolder(path, known)
   // Outside the known folders, a file without front matter is probably a README.
@@ -184,17 +234,17 @@ function classifyFile(astro: Astro, text: SiteFile): ClassifiedFile | string {
   const declared: MetadataTable = metadata ?? new Map()
   const parts = inner.split('/')
   const folders = parts.slice(0, -1)
+  const { url, ...entry } = locateEntry(astro, folder, inner, getString(declared, 'slug'))
   const isHidden = parts.some((part) => part.startsWith('_'))
   return {
     metadata: markUnpublished(
       declared,
-      isHidden ? 'Astro ignores names that start with _' : findExclusion(excluded, inner),
+      isHidden
+        ? 'Astro ignores names that start with _'
+        : (hiddenReason ?? (isInPages ? undefined : checkEntry({ ...text, ...entry }))),
     ),
     kind: isInPages ? inferContentType(folders, inner, declared) : 'post',
     path: parts.map((part) => part.replace(/^_+/, '')).join('/'),
-    buildUrl: () =>
-      isInPages
-        ? stripExtension(inner).replace(/(?:^|\/)index$/, '/')
-        : buildEntryUrl(astro, folder, inner, getString(declared, 'slug')),
+    buildUrl: () => (isInPages ? stripExtension(inner).replace(/(?:^|\/)index$/, '/') : url),
   }
 }

@@ -11,7 +11,9 @@ import { unique } from '../../../common/text.ts'
 import { getString, getTable } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
 import { replaceAllOrFail, strftime } from './patterns.ts'
-import { findExpressions } from './script-values.ts'
+import type { Script } from './script-modules.ts'
+import { findCalls, getSource } from './script-settings.ts'
+import { getName } from './script-syntax.ts'
 
 export interface EleventyPage {
   /** Relative to the input folder. */
@@ -28,8 +30,8 @@ const getPermalink = (data: MetadataTable): string | undefined =>
   getString(getTable(data, 'eleventycomputed'), 'permalink') ?? getString(data, 'permalink')
 
 /** @param script - the configuration, which may define filters. */
-export function createUrlBuilder(script: string): ListUrls {
-  const isStrict = /\bstrict\s*:\s*true/.test(script)
+export function createUrlBuilder(script: Script): ListUrls {
+  const isStrict = /\bstrict\s*:\s*true/.test(script.text)
   // Sites often replace the slug filters, so the usual alternatives are listed too.
   const engines = [
     createEngine(script, isStrict ? strictSlug : looseSlug, defaultSlug),
@@ -45,7 +47,6 @@ export function createUrlBuilder(script: string): ListUrls {
     if (/^false$/i.test(permalink)) return []
     if (!permalink.includes('{')) return [posix.join('/', permalink)]
     if (permalink.length > limits.urlCharsMax || unsupportedSyntax.test(permalink)) return []
-    const stem = stripDate(name)
     const variables = {
       ...pickVariables(page.data, unique(permalink.match(/\w+/g) ?? [])),
       // A template cannot refer to itself.
@@ -53,8 +54,7 @@ export function createUrlBuilder(script: string): ListUrls {
       date: page.localTime?.replace(/T00:00:00.*/, ''),
       page: {
         date: page.localTime,
-        fileSlug: stem === 'index' ? stripDate(posix.basename(dir)) : stem,
-        filePathStem: posix.join('/', dir, stem),
+        ...derivePageNames(page.path),
         outputFileExtension: 'html',
       },
     }
@@ -72,6 +72,18 @@ export function createUrlBuilder(script: string): ListUrls {
       // A variable or filter is unknown.
       return []
     }
+  }
+}
+
+/** @param path - relative to the input folder. */
+export function derivePageNames(
+  path: string,
+): Readonly<Record<'fileSlug' | 'filePathStem', string>> {
+  const { dir, name } = posix.parse(path.replace(/\.11ty(?=\.\w+$)/, ''))
+  const stem = stripDate(name)
+  return {
+    fileSlug: stem === 'index' ? stripDate(posix.basename(dir)) : stem,
+    filePathStem: posix.join('/', dir, stem),
   }
 }
 
@@ -101,7 +113,7 @@ function pickVariables(data: MetadataTable, names: readonly string[]): Record<st
 
 type Slugger = (text: string) => string
 
-function createEngine(script: string, slug: Slugger, slugifyFilter: Slugger): Liquid {
+function createEngine(script: Script, slug: Slugger, slugifyFilter: Slugger): Liquid {
   const engine = new Liquid({
     templates: {},
     strictVariables: true,
@@ -120,9 +132,9 @@ function createEngine(script: string, slug: Slugger, slugifyFilter: Slugger): Li
     })
   register('date', formatDate)
   // A custom filter is understood if it formats a date or creates a slug.
-  for (const call of findExpressions(script, 'add\\w{0,12}Filter(?=\\()')) {
-    const name = /\w+/.exec(call)?.[0] ?? ''
-    const format = /[fF]ormat\([^"'()]{0,30}["']([^"']+)["']/.exec(call)?.[1]
+  for (const call of findCalls(script, /\badd\w{0,12}Filter$/)) {
+    const name = getName(call.arguments[0])
+    const format = /[fF]ormat\([^"'()]{0,30}["']([^"']+)["']/.exec(getSource(script, call))?.[1]
     if (/slug/i.test(name)) register(name, slug)
     else if (!(name in engine.filters))
       register(name, (time, given) => formatDate(time, given ?? format))

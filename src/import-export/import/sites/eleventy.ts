@@ -3,27 +3,46 @@
  *
  *     blog/blog.json < blog/2020/2020.json < blog/2020/hello.json < the front matter of blog/2020/hello.md
  *
- * Configuration and data in JavaScript are not run, only searched for folders, permalinks and drafts.
+ * Configuration and data in JavaScript are not run, only analysed for folders, permalinks and drafts.
  *
  * Source: 11ty.dev/docs (data-cascade, data-template-dir, permalinks, dates, ignores).
  */
 
 import { pluralise } from '../../../common/text.ts'
-import {
-  isTable,
-  parseMetadata,
-  type FrontMatter,
-  type MetadataTable,
-  type MetadataValue,
-} from '../front-matter/parse-metadata.ts'
+import { isTable, type FrontMatter, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { readNames, getString, getList, getTable, withDefaults } from '../front-matter/accessors.ts'
-import { isInFolders, relativeTo, inferContentType, skipReasons } from './site.ts'
-import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { hasOwnText, isLayout, isTemplate, toListingDraft } from './theme-pages.ts'
-import { matchesGlob, readListedStrings } from './patterns.ts'
-import { markUnpublished } from '../front-matter/publication.ts'
 import { readEleventyConfig, type EleventyConfig } from './eleventy-config.ts'
+import {
+  extractPermalink,
+  parseTemplateData,
+  readEleventyData,
+  scriptFrontMatter,
+  type EleventyData,
+} from './eleventy-data.ts'
 import { createUrlBuilder, type ListUrls } from './eleventy-urls.ts'
+import { checkEleventyPage } from './eleventy-visibility.ts'
+import { Resolver } from './script-resolver.ts'
+import {
+  findCalls,
+  getSource,
+  readDeclarations,
+  resolveDefault,
+  toMetadata,
+} from './script-settings.ts'
+import { getName } from './script-syntax.ts'
+import { asString, fromPrimitive, getProperty } from './script-values.ts'
+import {
+  inferContentType,
+  isInFolders,
+  relativeTo,
+  skipReasons,
+  type ClassifiedFile,
+  type Site,
+  type SiteFile,
+  type SiteFolder,
+} from './site.ts'
+import { hasOwnText, isLayout, isTemplate, toListingDraft } from './theme-pages.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
 import {
   findFeedTemplates,
   guessFeedFormat,
@@ -31,19 +50,8 @@ import {
   type FeedTemplate,
   type OldFeed,
 } from './feeds.ts'
-import { translatePermalink } from './script-permalinks.ts'
-import {
-  findExpressions,
-  findString,
-  findValues,
-  parseLiteralScript,
-  parseScriptData,
-  readScript,
-  stripComments,
-} from './script-values.ts'
 import { isHtmlName } from '../source/file-names.ts'
 
-const dataExtensions = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs', '.11tydata.cjs']
 /** Tags that only define collections for templates. */
 const collections = /^(?:all|nav|posts?|pages?)$/i
 /** The permalink of a template that does not build a web page. */
@@ -53,10 +61,8 @@ const postTag = /^(?:posts?|blog|articles?)$/i
 
 interface Eleventy extends EleventyConfig {
   readonly globalData: MetadataTable
-  readonly dataFiles: ReadonlyMap<string, MetadataTable>
+  readonly sources: EleventyData
   readonly ignored: readonly string[]
-  /** Globs from `.eleventyignore` and from `ignores.add()`, relative to the site's folder. They ignore case. */
-  readonly excluded: readonly string[]
   readonly hasFolders: boolean
   readonly listUrls: ListUrls
 }
@@ -65,18 +71,13 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
   const config = await readEleventyConfig(folder)
   if (config === undefined) return undefined
   const { origin, script, input, templateFolders, staticFolders } = config
-  const dataFiles = await readDataFiles(folder)
-  const globalFiles = await readGlobalFiles(folder, config)
+  const sources = await readEleventyData(folder, config)
   const ignored = (await folder.readData('.eleventyignore')) ?? ''
   const eleventy: Eleventy = {
     ...config,
-    globalData: parseGlobalData(globalFiles, script),
-    dataFiles,
+    globalData: new Map(sources.globals.flatMap(({ metadata }) => [...metadata])),
+    sources,
     ignored: ignored.split('\n').map((line) => line.trim().replace(/^\.?\/+|\/?\**$/g, '')),
-    excluded: [
-      ...ignored.split('\n'),
-      ...readListedStrings(script, /\bignores\.add\(([^()]{0,500})\)/g),
-    ].map((pattern) => pattern.trim().replace(/^\.?\/+/, '')),
     hasFolders: folder.files.some(({ path }) => path.slice(input.length + 1).includes('/')),
     listUrls: createUrlBuilder(script),
   }
@@ -86,14 +87,16 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
       toInputPath(eleventy, path) !== undefined &&
       !/(?<!\.11ty)\.(?:[cm]?[jt]s|json|xml)$/.test(path),
   )
-  const plugins = findExpressions(script, 'addPlugin\\(\\s*(?:\\w+\\.)?feedPlugin\\s*,')
-  const siteFiles = [...globalFiles].filter(([name]) =>
-    /site|meta|config|global|settings/i.test(name),
+  const plugins = findCalls(script, /\baddPlugin$/).flatMap(({ arguments: [plugin, options] }) =>
+    getName(plugin) === 'feedPlugin' && options ? [options] : [],
+  )
+  const siteFiles = sources.globals.filter(({ key = '' }) =>
+    /site|meta|config|global|settings/i.test(key),
   )
   return {
     detection: {
       origin,
-      text: `detected an Eleventy site with ${pluralise(dataFiles.size, 'data file')}; JavaScript is not evaluated`,
+      text: `detected an Eleventy site with ${pluralise(sources.fileCount, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
     globals: eleventy.globalData,
@@ -103,16 +106,18 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
     templateFolders,
     staticFolders,
     url: findSiteUrl(
-      [...plugins, ...siteFiles.map(([, text]) => text), ...templates.map(({ text }) => text)],
+      [
+        ...plugins.map((options) => getSource(script, options)),
+        ...siteFiles.map(({ text }) => text),
+        ...templates.map(({ text }) => text),
+      ],
       config,
     ),
     feeds: [
       ...templates.map((template) => toFeed(eleventy, template)),
-      ...plugins.map((options) => ({
-        path: /^\{(?![^]*outputPath)/.test(options)
-          ? 'feed.xml'
-          : findString(script, 'outputPath', options),
-        format: guessFeedFormat(findString(script, 'type', options) ?? 'atom'),
+      ...plugins.map(resolveDefault).map((options) => ({
+        path: asString(getProperty(options, 'outputPath', () => fromPrimitive('feed.xml'))),
+        format: guessFeedFormat(asString(getProperty(options, 'type')) ?? 'atom'),
       })),
     ],
     buildFeedId: ({ href }) => href,
@@ -123,11 +128,12 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
   }
 }
 
-/** Reads `---js` front matter if it consists of literals. */
+/** Reads `---js` front matter if all of its values are known. */
 function readScriptFrontMatter(text: string): FrontMatter | undefined {
-  const [head, code = ''] = /^---js\n([^]*?)\n---\n+/.exec(text) ?? []
-  const metadata = head === undefined ? undefined : parseLiteralScript(code)
-  return metadata && { kind: 'metadata', metadata, body: text.slice(head?.length) }
+  const [head, code = ''] = scriptFrontMatter.exec(text) ?? []
+  if (head === undefined) return undefined
+  const { metadata, isComplete } = toMetadata(readDeclarations(code))
+  return isComplete ? { kind: 'metadata', metadata, body: text.slice(head.length) } : undefined
 }
 
 /** @returns the path in the input folder, or undefined if Eleventy does not render the file. */
@@ -138,6 +144,8 @@ function toInputPath(
   const folders = [data, output, ...templateFolders, ...ignored].filter((name) => name !== input)
   return isInFolders(folders, `${path}/`) ? undefined : relativeTo(input, path)
 }
+
+const siteDataCharsMax = 20_000
 
 /** Eleventy has no such setting, so feeds and site data hold it. The URLs of authors and menus are nested deeper. */
 function findSiteUrl(texts: readonly string[], { pathPrefix }: EleventyConfig): string {
@@ -157,7 +165,11 @@ function toFeed(
   eleventy: Eleventy,
   { origin, metadata, text, format, entryId }: FeedTemplate,
 ): OldFeed {
-  const declared = metadata.size > 0 ? metadata : extractLiterals(text)
+  const code = /\.[cm]?[jt]s$/.test(origin) ? text : scriptFrontMatter.exec(text)?.[1]
+  const declared =
+    code === undefined
+      ? metadata
+      : extractPermalink(parseTemplateData(origin, code)(new Resolver()))
   const data = withDefaults(applyCascade(eleventy, origin, declared), eleventy.globalData)
   // A paginated template builds one feed for each item, such as a tag.
   const alias = getString(getTable(data, 'pagination'), 'alias')?.toLowerCase() ?? ''
@@ -170,100 +182,13 @@ function toFeed(
   return { origin, path: url?.replaceAll(item, '*'), format, tag, hasCustomIds: !isUrlId(entryId) }
 }
 
-/** Sites keep a few short files of settings in the data folder. */
-const globalFilesMax = 100
-const siteDataCharsMax = 20_000
-
-/** @returns the texts by file name. */
-async function readGlobalFiles(
-  folder: SiteFolder,
-  { data }: EleventyConfig,
-): Promise<ReadonlyMap<string, string>> {
-  const texts = new Map<string, string>()
-  for (const path of folder.paths) {
-    const name = relativeTo(data, path) ?? ''
-    if (!/^[^/]+\.(?:json|ya?ml|[cm]?js)$/.test(name) || texts.size >= globalFilesMax) continue
-    const text = await (name.endsWith('js') ? readScript(folder, path) : folder.readData(path))
-    texts.set(name, text ?? '')
-  }
-  return texts
-}
-
-/** The literals in the global data, and a site-wide permalink. */
-function parseGlobalData(files: ReadonlyMap<string, string>, script: string): MetadataTable {
-  const data = new Map<string, MetadataValue>()
-  let [permalink] = findExpressions(script, `addGlobalData\\(\\s*["']permalink["']\\s*,`)
-  for (const [file, text] of files) {
-    const name = file.replace(/\.\w+$/, '').toLowerCase()
-    if (name === 'permalink')
-      permalink = findExpressions(text, 'exports\\s*=|export default')[0] ?? text
-    else if (name === 'eleventycomputed')
-      for (const [key, value] of extractPermalink(`eleventyComputed: {${text}}`))
-        data.set(key, value)
-    else if (file.endsWith('js')) data.set(name, parseScriptData(text))
-    else {
-      const read = parseMetadata(text, file.endsWith('.json') ? 'JSON' : 'YAML')
-      if (read.kind === 'metadata') data.set(name, read.metadata)
-    }
-  }
-  return withDefaults(data, extractPermalink(`permalink: ${permalink}`))
-}
-
-/** Reads the data files that apply to existing content, skipping invalid ones. */
-async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, MetadataTable>> {
-  const data = new Map<string, MetadataTable>()
-  const wanted = new Set(folder.files.flatMap(({ path }) => listDataPaths(path)))
-  for (const path of wanted) {
-    if (!folder.dataFiles.has(path)) continue
-    const text = (await folder.readData(path)) ?? ''
-    const read = path.endsWith('.json') ? parseMetadata(text, 'JSON') : undefined
-    if (read === undefined || read.kind === 'metadata')
-      data.set(path, read?.metadata ?? extractLiterals(text))
-  }
-  return data
-}
-
-/** Extracts the permalink and the literal visibility settings from a JavaScript data file. */
-function extractLiterals(text: string): MetadataTable {
-  const script = stripComments(text)
-  const setting =
-    /(?<![\w.])(draft|published|permalink|eleventyExcludeFromCollections)["']?\s*:\s*["']?(true|false)\b/g
-  const flags = new Map(
-    [...script.matchAll(setting)].map(([, name = '', value = '']) => [name.toLowerCase(), value]),
-  )
-  return withDefaults(flags, extractPermalink(script))
-}
-
-function extractPermalink(script: string): MetadataTable {
-  const [value = ''] = findExpressions(script, `(?<!\\.)permalink(?:["']?\\s*:|(?= ?\\())`)
-  const declaration = `(?:const ${value} ?=|function ${value}\\b)`
-  const [code = value] = /^\w+$/.test(value) ? findExpressions(script, declaration) : []
-  const permalink = translatePermalink(code)
-  if (permalink === undefined) return new Map()
-  const data = new Map([['permalink', permalink]])
-  // A computed permalink overrides front matter, unless its function reads it.
-  const overrides =
-    findValues(script, 'eleventyComputed')[0]?.includes(value) === true &&
-    !/\bpermalink\b/.test(code)
-  return overrides ? new Map([['eleventycomputed', data]]) : data
-}
-
 function applyCascade(
-  { dataFiles }: Eleventy,
+  { sources }: Eleventy,
   path: string,
   declared: MetadataTable = new Map(),
 ): MetadataTable {
-  const cascade = [...listDataPaths(path).flatMap((item) => dataFiles.get(item) ?? []), declared]
+  const cascade = [...sources.listFiles(path).map(({ metadata }) => metadata), declared]
   return cascade.reduce((base, override) => deepMerge(base, override))
-}
-
-/** Lists a post's data files, outermost first. Later ones override earlier ones. */
-function listDataPaths(path: string): readonly string[] {
-  const parts = path.split('/').slice(0, -1)
-  const stems = parts.map((name, depth) => `${parts.slice(0, depth + 1).join('/')}/${name}`)
-  return [...stems, path.replace(/\.\w+$/, '')].flatMap((stem) =>
-    dataExtensions.map((extension) => stem + extension),
-  )
 }
 
 function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | string {
@@ -296,11 +221,10 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
     /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
   if ((isList && !hasOwnText(text.body)) || text.body.trim() === '') return skipReasons.lists
   const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
-  const pattern = eleventy.excluded.find(
-    (glob) =>
-      glob !== '' &&
-      matchesGlob(`${glob.toLowerCase().replace(/\/$/, '')}/**`, text.path.toLowerCase()),
-  )
+  // Such fields get a more specific note.
+  const isMarked =
+    getString(all, 'permalink') === 'false' ||
+    getString(all, 'eleventyexcludefromcollections') === 'true'
   // The date of a page in the menu does not make it a post.
   const hints: MetadataTable = metadata.has('eleventynavigation') ? new Map() : metadata
   const kind = hasPostTag ? 'post' : inferContentType(folders, path, hints, { hasFolders })
@@ -308,7 +232,10 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const isSearch = isThemePage && /search/i.test(path) && /<input\b/.test(text.body)
   if (isSearch) return skipReasons.templates
   const file: ClassifiedFile = {
-    metadata: markUnpublished(metadata, pattern && `the site excludes ${pattern}`),
+    metadata: markUnpublished(
+      metadata,
+      isMarked ? undefined : checkEleventyPage(eleventy, eleventy.sources, text),
+    ),
     kind,
     path,
     buildUrl: ({ localTime }) => listUrls({ path, data, localTime })[0],

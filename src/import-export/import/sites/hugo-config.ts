@@ -24,6 +24,9 @@ export async function readHugoConfig(folder: SiteFolder): Promise<SiteConfig | u
   return (
     main && {
       path: main.path,
+      hiddenReason: files.find(
+        ({ path, hiddenReason }) => hiddenReason && !/\/(?:menus?|params)\./.test(path),
+      )?.hiddenReason,
       table: files.map(nestByFileName).reduce(mergeConfig),
       problem: files
         .filter((file) => file === main || !file.problem.includes('no key-value pairs'))

@@ -22,6 +22,7 @@ import { stripExtension } from '../source/file-names.ts'
 import { readHugoConfig } from './hugo-config.ts'
 import { buildHugoUrl, buildTermPattern, listOtherHugoUrls, type HugoPage } from './hugo-urls.ts'
 import {
+  checkSections,
   findRoot,
   listAncestors,
   listContentFolders,
@@ -105,7 +106,11 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
       .find((above) => isTrue(getSection(above, language)?.get('draft')))
     if (draft !== undefined)
       return `its section ${draft} is a draft, which hides it in older versions of Hugo`
-    return ignored(file)
+    return (
+      ignored(file) ??
+      config.hiddenReason ??
+      checkSections(path, (above) => getSection(above, language))
+    )
   }
 
   const toPage = (location: SectionLocation): HugoPage => {

@@ -45,6 +45,8 @@ interface Jekyll {
   /** Whether the site has a configuration file. */
   readonly isKnown: boolean
   readonly isHexo: boolean
+  /** Set if the configuration may hide any page. */
+  readonly hiddenReason: string | undefined
   /** Display names, keyed by the author keys used in front matter. */
   readonly authors: ReadonlyMap<string, string>
   /** The content folder. Empty for the imported folder itself. */
@@ -81,7 +83,8 @@ export async function openJekyll(
   const authors = authorNames(
     (await readConfig(folder, files))?.table ?? getTable(config, 'authors'),
   )
-  const jekyll = { config, isKnown, authors, isHexo, source: inSource }
+  const hiddenReason = found?.hiddenReason ?? production?.hiddenReason
+  const jekyll = { config, hiddenReason, isKnown, authors, isHexo, source: inSource }
   const templateFolders = isHexo
     ? []
     : ['layouts', 'includes']
@@ -185,7 +188,10 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
   )
   const language = readLanguage(path, defaulted, config)
   const reason =
-    findExcludingPattern(path, jekyll) ?? getHiddenReason(location, jekyll) ?? language.reason
+    findExcludingPattern(path, jekyll) ??
+    getHiddenReason(location, jekyll) ??
+    language.reason ??
+    jekyll.hiddenReason
   const metadata = markUnpublished(named, reason)
   const isBlogPost = location.type === 'posts' || location.type === 'drafts'
   const listUrls = (values: PermalinkValues): readonly string[] => {

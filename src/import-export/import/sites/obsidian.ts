@@ -52,7 +52,11 @@ async function createVaultSite(
     classify: ({ path, metadata = new Map() }) =>
       isInFolders(templateFolders, path) || isNoteTemplate(metadata)
         ? skipReasons.forms
-        : { metadata: isOptIn ? requirePublishFlag(metadata) : metadata, kind: 'post', path },
+        : {
+            metadata: isOptIn ? markUnpublished(metadata, checkPublishFlag(metadata)) : metadata,
+            kind: 'post',
+            path,
+          },
   }
 }
 
@@ -86,13 +90,9 @@ async function findNoteWithWikiLinks({
   return undefined
 }
 
-/** Makes a note a draft unless it is marked as public. */
-export function requirePublishFlag(metadata: MetadataTable): MetadataTable {
-  return markUnpublished(
-    metadata,
-    isPublicNote(metadata) ? undefined : 'it is not marked "publish: true"',
-  )
-}
+/** @returns the reason for a draft, unless the note is marked as public. */
+export const checkPublishFlag = (metadata: MetadataTable): string | undefined =>
+  isPublicNote(metadata) ? undefined : 'it is not marked "publish: true"'
 
 function isPublicNote(metadata: MetadataTable): boolean {
   const plain = normalizeKeys(metadata)

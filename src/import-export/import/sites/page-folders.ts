@@ -52,8 +52,13 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
       const rendered = [...metadata].filter(([name]) => name !== 'visible')
       // PHP reads 03-04-2017 as 3 April, and 03/04/2017 as 4 March.
       const date = (getString(metadata, 'date') ?? '').replace(/(\d\d)-(\d\d)-(\d{4})/, '$1.$2.$3')
+      const isRestricted =
+        getString(metadata, 'routable') === 'false' || isTable(metadata.get('access'))
       return new Map([
-        ...rendered,
+        ...markUnpublished(
+          new Map(rendered),
+          isRestricted ? 'it is not routable, or requires a login' : undefined,
+        ),
         ...createMetadata({ taxonomies: metadata.get('taxonomy') ?? '', date }),
       ])
     }),

@@ -5,7 +5,7 @@
  */
 
 import { matchesWildcard } from './patterns.ts'
-import { normalizeFolder } from './site.ts'
+import { describeUnknown, normalizeFolder } from './site.ts'
 
 export interface PelicanPath {
   readonly isPage: boolean
@@ -41,7 +41,7 @@ function readLists(config: string): ReadonlyMap<string, List> {
       if (value !== undefined) parts.push([value])
       else if (text === '[' || text === '(') depth += 1
       else if (text === ']' || text === ')') depth -= 1
-      else if (!/^[\n,+#\\]/.test(text)) parts.push(lists.get(text))
+      else if (!/^[\n,+#\\]|^(?:False|None)$/.test(text)) parts.push(lists.get(text))
     }
     for (const part of parts) size += part?.length ?? Number.POSITIVE_INFINITY
     lists.set(name, size > itemsMax ? undefined : parts.flatMap((part) => part ?? []))
@@ -76,8 +76,9 @@ export function createPathClassifier(config: string): (path: string) => PelicanP
     const reasons = [
       depth < 0 && 'it is outside ARTICLE_PATHS and PAGE_PATHS',
       findDepth(lists.get(`${type}_EXCLUDES`) ?? [], path) > depth && `it matches ${type}_EXCLUDES`,
+      lists.get(`${type}_SAVE_AS`)?.join('') === '' && `${type}_SAVE_AS is empty`,
       isIgnored === true && 'it matches IGNORE_FILES',
-      computed !== undefined && `${computed} is computed, and may exclude it`,
+      computed !== undefined && describeUnknown(computed),
     ]
     return { isPage, reason: reasons.find((reason) => reason !== false) }
   }

@@ -12,7 +12,14 @@ import { markUnpublished } from '../front-matter/publication.ts'
 import { findDateField } from '../front-matter/post-date.ts'
 import { stripExtension } from '../source/file-names.ts'
 import { replaceDestinations } from '../text/links.ts'
-import { readFirstFile, normalizeFolder, skipReasons, relativeTo } from './site.ts'
+import {
+  describeUnknown,
+  describeUnreadable,
+  readFirstFile,
+  normalizeFolder,
+  skipReasons,
+  relativeTo,
+} from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { feedAt, guessFeedFormat, urlAsFeedId, type OldFeed } from './feeds.ts'
 import { replaceAllOrFail, strftime } from './patterns.ts'
@@ -106,6 +113,26 @@ function readSetting(config: string, name: string): string | undefined {
   return new RegExp(`^${name}[ \\t]*=[ \\t]*u?r?(["'])(.{0,300}?)\\1`, 'm').exec(config)?.[2]
 }
 
+/** Reads the status in `DEFAULT_METADATA`, which may be a dictionary, a list of pairs or a call of `dict`. */
+function readDefaultStatus(config: string): {
+  readonly status: string | undefined
+  readonly isUnknown: boolean
+} {
+  const code = config.replace(/^[ \t]*#.*/gm, '')
+  const setting = code.match(/^[ \t]*DEFAULT_METADATA\b.*(?:\r?\n[ \t].*)*/gm)?.join('\n') ?? ''
+  const statuses = Array.from(
+    setting.matchAll(/\bstatus["']?\]? *[:=,] *(?:u?["']([\w-]+)["'](?! *if\b))?/gi),
+    ([, value]) => value,
+  )
+  return {
+    status:
+      statuses.find((value) => value !== 'published') ??
+      /["']status["']\s*:\s*["']([\w-]+)["']/.exec(code)?.[1],
+    isUnknown:
+      statuses.includes(undefined) || /\*\*|METADATA(?: *= *|\.update\()(?!dict\()\w/.test(setting),
+  }
+}
+
 function classifyFile(
   config: string,
   root: string,
@@ -116,7 +143,11 @@ function classifyFile(
   if (path === undefined || (root === '' && text.metadata === undefined)) return skipReasons.outside
   const folders = path.split('/').slice(0, -1)
   const { isPage, reason } = classifyPath(path)
-  const status = /["']status["']\s*:\s*["']([\w-]+)["']/.exec(config)?.[1]
+  const { status, isUnknown } = readDefaultStatus(config)
+  const unknownStatus =
+    isUnknown && text.metadata?.has('status') !== true
+      ? describeUnknown('DEFAULT_METADATA')
+      : undefined
   const defaults = new Map([
     ...(status === undefined ? [] : [['status', status] as const]),
     ...(isPage || folders.length === 0 ? [] : [['category', folders.at(-1) ?? ''] as const]),
@@ -129,7 +160,7 @@ function classifyFile(
     /^DEFAULT_DATE\s*=/m.test(config)
   const undated = isDated ? undefined : 'Pelican ignores articles without a date'
   return {
-    metadata: markUnpublished(metadata, reason ?? undated),
+    metadata: markUnpublished(metadata, reason ?? undated ?? unknownStatus),
     kind: isPage ? 'page' : 'post',
     path,
     buildUrl: (permalinkValues) =>
@@ -170,6 +201,8 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
     const text = await folder.readData(`${stripExtension(path)}.meta`)
     const read = text === undefined ? undefined : readFrontMatter(text)
     if (read?.kind === 'metadata') metaFiles.set(path, read.metadata)
+    else if (read?.kind === 'broken')
+      metaFiles.set(path, markUnpublished(new Map(), describeUnreadable('its .meta file')))
   }
   const sources = listNikolaSources(config)
   const extension = /^PRETTY_URLS\s*=\s*False/m.test(config) ? '.html' : ''
@@ -190,12 +223,12 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
     classify: ({ path, metadata = new Map(), body }) => {
       const source = sources.find(({ from }) => path.startsWith(`${from}/`))
       if (source === undefined) return skipReasons.outside
-      const { from, to, isPost } = source
+      const { from, to, isPost, reason } = source
       const folders = (to + path.slice(from.length)).split('/').slice(0, -1)
       const parsed = withDefaults(metadata, metaFiles.get(path) ?? new Map())
       if (!isPost && body.trim() === '') return skipReasons.lists
       return {
-        metadata: parsed,
+        metadata: markUnpublished(parsed, reason),
         kind: isPost ? 'post' : 'page',
         path,
         buildUrl: ({ slug }) => [...folders, slug || slugFromFile(path)].join('/') + extension,
@@ -207,7 +240,7 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
 /** Reads `POSTS = (("articles/*.md", "blog", "post.tmpl"),)` and `PAGES`: source folders and their paths in URLs. */
 function listNikolaSources(
   config: string,
-): readonly { from: string; to: string; isPost: boolean }[] {
+): readonly { from: string; to: string; isPost: boolean; reason: string | undefined }[] {
   return Object.entries({ POSTS: ['posts'], PAGES: ['pages', 'stories'] }).flatMap(
     ([name, defaults]) => {
       const [value = ''] = new RegExp(`^${name} ?=.*(?:\\r?\\n[ \\t(#].*)*`, 'm').exec(config) ?? []
@@ -220,6 +253,8 @@ function listNikolaSources(
         from: normalizeFolder(from),
         to,
         isPost: name === 'POSTS',
+        reason:
+          value !== '' && entries.length === 0 ? `${name} does not name its folder` : undefined,
       }))
     },
   )

@@ -10,7 +10,9 @@ import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { stripExtension } from '../source/file-names.ts'
 import { feedAt, findFeedTemplates, type OldFeed } from './feeds.ts'
-import { findString, findValues, readScript, resolveString } from './script-values.ts'
+import { parseScript, readScript } from './script-modules.ts'
+import { findProperties, findString, resolveDefault } from './script-settings.ts'
+import { asString, getProperty, listItems } from './script-values.ts'
 import { relativeTo, type DataFile, type SiteFolder } from './site.ts'
 
 type Feeds = readonly OldFeed[]
@@ -26,10 +28,10 @@ const unknownFeed: OldFeed = { path: undefined, format: 'rss' }
 
 export const readGatsbyFeeds: ReadFeeds = async ({ path }, folder) => {
   const script = await readScript(folder, path)
-  if (!script.includes('gatsby-plugin-feed')) return []
-  const outputs = findValues(findValues(script, 'feeds').join(), 'output')
-  if (outputs.length === 0) return [/\bfeeds\b/.test(script) ? unknownFeed : feedAt('rss.xml')]
-  return outputs.map((output) => ({ path: resolveString(script, output), format: 'rss' }))
+  if (!script.text.includes('gatsby-plugin-feed')) return []
+  const feeds = listItems(findProperties(script, 'feeds').flatMap(resolveDefault))
+  if (feeds.length === 0) return [feedAt('rss.xml')]
+  return feeds.map((feed) => ({ path: asString(getProperty([feed], 'output')), format: 'rss' }))
 }
 
 export const readMkDocsFeeds: ReadFeeds = ({ text }) =>
@@ -43,12 +45,18 @@ export const readMkDocsFeeds: ReadFeeds = ({ text }) =>
     ),
   )
 
-export const readQuartzFeeds: ReadFeeds = ({ text }) =>
-  /\benableRSS: *false/.test(text) ? [] : [feedAt(`${findString(text, 'rssSlug') ?? 'index'}.xml`)]
+export const readQuartzFeeds: ReadFeeds = ({ path, text }) =>
+  /\benableRSS: *false/.test(text)
+    ? []
+    : [
+        feedAt(
+          `${(path.endsWith('.ts') ? findString(parseScript({ path, text }), 'rssSlug') : /\brssSlug: *["']?([\w/-]+)/.exec(text)?.[1]) ?? 'index'}.xml`,
+        ),
+      ]
 
 /** VitePress and VuePress have several plugins, so this looks for the file names. */
 export const readVueFeeds: ReadFeeds = async ({ path }, folder) => {
-  const script = await readScript(folder, path)
+  const { text: script } = await readScript(folder, path)
   if (!/(?:feed|rss)Plugin|plugin-(?:feed|rss)|new Feed\(/i.test(script)) return []
   const names = script.match(/(?<=["'`])(?!\/?sitemap)[\w/-]{1,100}\.(?:xml|rss|atom)(?=["'`])/g)
   return names?.map((name) => feedAt(name)) ?? [unknownFeed]

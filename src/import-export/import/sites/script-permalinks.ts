@@ -4,83 +4,124 @@
  *     (data) => `/notes/${data.slug || data.page.fileSlug}/`   →   /notes/{{ slug | default: page.fileSlug }}/
  */
 
-import { unique } from '../../../common/text.ts'
-import { replaceAllOrFail } from './patterns.ts'
-import { findExpressions, splitCode, unquote } from './script-values.ts'
+import type { AnyNode, CallExpression } from 'acorn'
+import { Resolver } from './script-resolver.ts'
+import { getName, splitMembers } from './script-syntax.ts'
+import { asString, getClosure, isTruthy, type Closure, type Values } from './script-values.ts'
+import { findInitializer, findVariable } from './script-variables.ts'
 
 /** A template that cannot be evaluated. */
 const computedPermalink = '{% computed %}'
+const stepsMax = 300
 
-/** The results with which a function hides a draft, or leaves the permalink as it is. */
-const passThrough = /^(?:|false|undefined|null|(?:\w+\.)?permalink)$/
-const fallbackOperator = /^(?:\|\||\?\?)/
-const stepsMax = 100
-
-/** @param code - a string or a function. @returns undefined if it does not set a URL. */
-export function translatePermalink(code: string): string | undefined {
-  const returned = findExpressions(code, 'return\\b')
-  const results = (returned.length > 0 ? returned : [code])
-    .map((result) => splitCode(result, /^=>/).at(-1) ?? '')
-    // The body of an inner function, whose results are listed too.
-    .filter((result) => !/^(?:\{|function\b)/.test(result))
-    .flatMap(listBranches)
-    .filter((result) => !passThrough.test(result))
-  const [result, other] = unique(results)
-  if (result === undefined) return undefined
-  return (other === undefined ? translateString(result, code) : undefined) ?? computedPermalink
-}
-
-/** The values that a conditional expression can have. */
-function listBranches(expression: string): readonly string[] {
-  return splitCode(expression.replace(/^\(([^]*)\)$/, '$1'), /^:/)
-    .map((branch) => splitCode(branch, /^\s\?\s/).at(-1) ?? '')
-    .flatMap((branch) => splitCode(branch, fallbackOperator))
-}
-
-/** @param scope - the code that declares the variables. */
-function translateString(expression: string, scope: string): string | undefined {
-  let steps = 0
-  const toLiquid = (code: string): string | undefined => {
-    if (++steps > stepsMax) return undefined
-    const [first = '', ...fallbacks] = splitCode(code, fallbackOperator)
-    if (fallbacks.length > 0) {
-      const values = [first, ...fallbacks].map(toLiquid)
-      return values.includes(undefined) ? undefined : values.join(' | default: ')
-    }
-    if (/^\(.*\)$/s.test(code)) return toLiquid(code.slice(1, -1))
-    const format = findDateFormat(code)
-    if (format !== undefined) return `page.date | date: "${format}"`
-    const [, filter, args] = /^(?:this\.)?(\w+)\(([^]*)\)$/.exec(code) ?? []
-    const [, object, method, options] =
-      /^([^]+)\.(toLowerCase|replace)\(((?:["'][^()]*)?)\)$/.exec(code) ?? []
-    const subject = object ?? (args && splitCode(args)[0])
-    if (subject !== undefined) {
-      const value = toLiquid(subject)
-      const call =
-        method === undefined ? filter : options ? `replace_first: ${options}` : 'downcase'
-      return value && `${value} | ${call}`
-    }
-    const [declared] = /^\w+$/.test(code) ? findExpressions(scope, `const ${code} ?=`) : []
-    if (declared !== undefined) return toLiquid(declared)
-    return /^(?:data\.)?([\w.]+|"[^"]*"|'[^']*')$/.exec(code.replaceAll('?.', '.'))?.[1]
-  }
-  const toOutput = (code: string): string | undefined => {
-    const value = toLiquid(code.trim())
-    return value && `{{ ${value} }}`
-  }
-  const parts = splitCode(expression, /^\+/).map((part) => {
-    const text = unquote(part)
-    return text === undefined
-      ? toOutput(part)
-      : replaceAllOrFail(text, /\$\{((?:[^{}]|\{[^{}]*\})*)\}/g, ([, code = '']) => toOutput(code))
+/** The URL of the pages that are built. @param permalink - a string or a function. @returns undefined if it sets none. */
+export function translatePermalink(permalink: Values): string | undefined {
+  const templates = permalink.flatMap((item) => {
+    const closure = getClosure(item)
+    if (closure !== undefined) return translateFunction(closure)
+    return item.kind === 'primitive' ? (asString([item]) ?? []) : computedPermalink
   })
-  return parts.includes(undefined) ? undefined : parts.join('')
+  return new Set(templates).size > 1 ? computedPermalink : templates[0]
+}
+
+function translateFunction({ node: declaration, frame }: Closure): readonly string[] {
+  const resolver = new Resolver()
+  const resolve = (node: AnyNode | undefined): Values => resolver.resolve(node, frame)
+  let steps = 0
+
+  const listTemplates = (result: AnyNode | null | undefined): readonly string[] => {
+    if (!result) return []
+    if (++steps > stepsMax) return [computedPermalink]
+    const node = inlineConstant(result)
+    if (node.type === 'ConditionalExpression')
+      return [node.consequent, node.alternate].flatMap(listTemplates)
+    if (node.type === 'LogicalExpression')
+      return [node.operator === '&&' ? undefined : node.left, node.right].flatMap(listTemplates)
+    // These results hide a page, or leave its permalink as it is.
+    if (getName(node) === 'permalink' || isTruthy(resolve(node)) === false) return []
+    return [toTemplate(node) ?? computedPermalink]
+  }
+
+  const toTemplate = (part: AnyNode): string | undefined => {
+    if (++steps > stepsMax) return undefined
+    const node = inlineConstant(part)
+    if (node.type === 'TemplateElement') return node.value.cooked ?? undefined
+    if (node.type === 'TemplateLiteral')
+      return join(
+        [...node.quasis, ...node.expressions].sort((a, b) => a.start - b.start).map(toTemplate),
+      )
+    if (node.type === 'BinaryExpression' && node.operator === '+')
+      return join([node.left, node.right].map(toTemplate))
+    return asString(resolve(node)) ?? join(['{{ ', toLiquid(node), ' }}'])
+  }
+
+  const toLiquid = (expression: AnyNode | undefined): string | undefined => {
+    if (expression === undefined || ++steps > stepsMax) return undefined
+    const node = inlineConstant(expression)
+    const text = asString(resolve(node))
+    if (text !== undefined) return JSON.stringify(text)
+    if (node.type === 'LogicalExpression' && node.operator !== '&&')
+      return join([toLiquid(node.left), ' | default: ', toLiquid(node.right)])
+    if (node.type !== 'CallExpression') {
+      const [root, ...names] = splitMembers(node)
+      if (root.type !== 'Identifier' || names.includes('')) return undefined
+      return (root.name === getName(declaration.params[0]) ? names : [root.name, ...names]).join(
+        '.',
+      )
+    }
+    const format = findDateFormat(node)
+    if (format !== undefined) return `page.date | date: "${format}"`
+    const {
+      callee,
+      arguments: [first, second],
+    } = node
+    const name = getName(callee)
+    if (callee.type !== 'MemberExpression' || callee.object.type === 'ThisExpression')
+      return join([toLiquid(first), ` | ${name}`])
+    if (name === 'toLowerCase') return join([toLiquid(callee.object), ' | downcase'])
+    if (name !== 'replace') return undefined
+    return join([
+      toLiquid(callee.object),
+      ' | replace_first: ',
+      toLiquid(first),
+      ', ',
+      toLiquid(second),
+    ])
+  }
+
+  return resolver.listResults(declaration, frame).flatMap(listTemplates)
+}
+
+const join = (parts: readonly (string | undefined)[]): string | undefined =>
+  parts.includes(undefined) ? undefined : parts.join('')
+
+function inlineConstant(node: AnyNode): AnyNode {
+  const isAssigned = findVariable(node)?.writes.some(
+    (write) => write.node.type !== 'CallExpression',
+  )
+  return isAssigned ? node : (findInitializer(node) ?? node)
 }
 
 /** Recognises the usual ways to format a date, which is assumed to be the page's. */
-function findDateFormat(code: string): string | undefined {
-  if (/\.get(?:UTC)?FullYear\(\)$/.test(code)) return '%Y'
-  if (/\.get(?:UTC)?Month\(\) ?\+ ?1.{0,20}\.padStart\(2/.test(code)) return '%m'
-  if (/\.get(?:UTC)?Date\(\).{0,20}\.padStart\(2/.test(code)) return '%d'
-  return /\.(?:toFormat|format)\(["']([\w/-]+)["']\)$/.exec(code)?.[1]
+function findDateFormat({ callee, arguments: [first] }: CallExpression): string | undefined {
+  if (callee.type !== 'MemberExpression') return undefined
+  const name = getName(callee).replace('UTC', '')
+  if (name === 'getFullYear') return '%Y'
+  if (first?.type !== 'Literal') return undefined
+  if (name === 'toFormat' || name === 'format') return /^[\w/-]+$/.exec(getName(first))?.[0]
+  if (name !== 'padStart' || first.value !== 2) return undefined
+  const number = findConvertedNumber(callee.object)
+  const isCall = (node: AnyNode | undefined, method: string): boolean =>
+    node?.type === 'CallExpression' && getName(node.callee).replace('UTC', '') === method
+  if (number?.type !== 'BinaryExpression') return isCall(number, 'getDate') ? '%d' : undefined
+  return isCall(number.left, 'getMonth') && number.operator + getName(number.right) === '+1'
+    ? '%m'
+    : undefined
+}
+
+/** The `n` in `String(n)`, `n.toString()` or a template literal. */
+function findConvertedNumber(node: AnyNode): AnyNode | undefined {
+  if (node.type === 'TemplateLiteral') return node.expressions[0]
+  if (node.type !== 'CallExpression') return undefined
+  return node.callee.type === 'MemberExpression' ? node.callee.object : node.arguments[0]
 }

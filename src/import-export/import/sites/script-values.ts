@@ -1,148 +1,207 @@
-/** Finds values in a JavaScript configuration without running it: literals, and constants that hold literals. */
+/** What static analysis knows about an expression: the values that it may have. */
 
-import { posix } from 'node:path'
-import { replaceAllOrFail } from './patterns.ts'
-import { readFirstFile, scriptNames, type SiteFolder } from './site.ts'
-import type { MetadataTable, MetadataValue } from '../front-matter/parse-metadata.ts'
+import { isTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
+import { readDate } from '../text/dates.ts'
+import type { FunctionNode } from './script-syntax.ts'
 
-/** Limits for hand-written scripts, which bound the time spent on any other. */
-const scriptCharsMax = 100_000
-const expressionCharsMax = 5_000
-const matchesMax = 50
-const modulesMax = 30
-const lookupsMax = 20
-const depthMax = 5
+export type Primitive = string | number | boolean | null | undefined
 
-const moduleSeparator = ';\f\n'
-
-/** A comment, a string, a regular expression or any other character. */
-const token =
-  /\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|`(?:[^`\\]|\\[^])*`?|(?<=[(,=:] ?)\/(?:[^/\\\n]|\\.){1,200}\/|[^]/g
-
-export const stripComments = (script: string): string =>
-  script.slice(0, scriptCharsMax).replace(token, (text) => (/^\/[/*]/.test(text) ? '' : text))
-
-/** @returns a script without comments, followed by the local modules that it imports. */
-export async function readScript(folder: SiteFolder, path: string): Promise<string> {
-  const script = stripComments((await folder.readData(path)) ?? '')
-  const imports = [...script.matchAll(/\b(?:from ?|require\()["'](\.[^"'\n]{1,200})["']/g)]
-  const texts = [script]
-  for (const [, name = ''] of imports.slice(0, modulesMax)) {
-    const stem = posix.join(posix.dirname(path), name)
-    const names = [stem, `${stem}.json`, ...scriptNames(stem), ...scriptNames(`${stem}/index`)]
-    texts.push(stripComments((await readFirstFile(folder, names))?.text ?? ''))
-  }
-  return texts.join(moduleSeparator)
-}
-
-/** Splits the code at a separator outside brackets and strings, up to the end of the statement or enclosing bracket. */
-export function splitCode(code: string, separator: RegExp = /^,/): readonly string[] {
-  const text = code.slice(0, expressionCharsMax).trim()
-  const parts: string[] = []
-  let [depth, start, end] = [0, 0, text.length]
-  for (const { 0: char, index } of text.matchAll(token)) {
-    if ('([{'.includes(char)) depth += 1
-    if (')]}'.includes(char)) depth -= 1
-    if (depth > 0 || index < start) continue
-    const rest = text.slice(index)
-    const endsLine =
-      /^\n\s*\w/.test(rest) && /[\w"'`)\]}]/.test(text.slice(0, index).trimEnd().slice(-1))
-    if (depth < 0 || char === ';' || endsLine) {
-      end = index
-      break
+export type Value =
+  | { readonly kind: 'unknown'; readonly isTruthy?: true }
+  | { readonly kind: 'primitive'; readonly value: Primitive }
+  /** A string whose unknown parts are `*`. */
+  | { readonly kind: 'pattern'; readonly pattern: string; readonly isTruthy?: true }
+  | { readonly kind: 'date'; readonly value: number }
+  | { readonly kind: 'regexp'; readonly pattern: string; readonly flags: string }
+  | { readonly kind: 'list'; readonly items: readonly Values[] }
+  | {
+      readonly kind: 'object'
+      /** The known keys. There may be others. */
+      readonly keys: readonly string[]
+      /** @returns no values if the key is absent. */
+      readonly get: (key: string) => Values
+      /** Set if the object is a function. */
+      readonly closure?: Closure | undefined
     }
-    const [found] = separator.exec(rest) ?? []
-    if (found === undefined) continue
-    parts.push(text.slice(start, index).trim())
-    start = index + found.length
-  }
-  return [...parts, text.slice(start, end).trim()]
+
+/** Alternatives, of which one applies. */
+export type Values = readonly Value[]
+
+export interface Closure {
+  readonly node: FunctionNode
+  readonly frame: Frame
 }
 
-/** The expression after each match. @param prefix - the source of a regular expression. */
-export function findExpressions(script: string, prefix: string): readonly string[] {
-  return [...script.matchAll(new RegExp(`(?<![\\w$-])(?:${prefix})`, 'g'))]
-    .slice(0, matchesMax)
-    .map(({ 0: text, index }) => splitCode(script.slice(index + text.length))[0] ?? '')
+/** The arguments of the enclosing functions, as far as they are known. */
+export type Frame = ReadonlyMap<FunctionNode, readonly Values[]>
+
+/** Undefined if it may be either. */
+export type Truth = boolean | undefined
+
+/** Anything larger is unknown, so that a script cannot double a value in each line. */
+const alternativesMax = 100
+const itemsMax = 1_000
+const stringCharsMax = 5_000
+
+export const unknown: Values = [{ kind: 'unknown' }]
+export const unknownString: Values = [{ kind: 'pattern', pattern: '*' }]
+export const unset: Values = [{ kind: 'primitive', value: undefined }]
+
+export const fromPrimitive = (value: Primitive): Values =>
+  typeof value === 'string' && value.length > stringCharsMax
+    ? unknownString
+    : [{ kind: 'primitive', value }]
+
+export const fromTruth = (truth: Truth): Values =>
+  (truth === undefined ? [true, false] : [truth]).flatMap(fromPrimitive)
+
+export const fromItems = (items: readonly Values[]): Values =>
+  items.length > itemsMax ? unknown : [{ kind: 'list', items }]
+
+export const fromTime = (value: number): Values => [{ kind: 'date', value }]
+
+export const createObject = (
+  get: (key: string) => Values,
+  keys: readonly string[] = [],
+): Values => [{ kind: 'object', keys, get }]
+
+/** @param other - the value of any other key. */
+export const fromRecord = (record: Readonly<Record<string, Values>>, other: Values = []): Values =>
+  createObject((key) => (Object.hasOwn(record, key) && record[key]) || other, Object.keys(record))
+
+/** Restores the types that YAML gives to scalars. */
+export function fromMetadata(value: MetadataValue | undefined): Values {
+  if (value === undefined) return []
+  if (isTable(value))
+    return createObject((key) => fromMetadata(value.get(key.toLowerCase())), [...value.keys()])
+  if (typeof value !== 'string') return fromItems(value.map(fromMetadata))
+  if (/^(?:true|false)$/i.test(value)) return fromPrimitive(/^t/i.test(value))
+  const date = /^\d{4}-\d\d-\d\d(?:$|[T ]\d)/.test(value) ? readDate(value) : undefined
+  if (date !== undefined) return fromTime(Date.parse(date.iso))
+  return fromPrimitive(/^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value)
 }
 
-/** The values of the properties and variables with this name. */
-export const findValues = (script: string, name: string): readonly string[] =>
-  findExpressions(script, `(?:${name})["']?\\s*(?::|=(?![=>]))`)
-
-/** @returns the text between the quotes, or undefined if the expression is not a single string. */
-export const unquote = (expression: string): string | undefined =>
-  /^(["'`])((?:(?!\1)[^])*)\1$/.exec(expression)?.[2]
-
-/** Environment variables count as unset. @returns undefined if the value is computed. */
-export function resolveString(script: string, expression: string = ''): string | undefined {
-  let lookups = 0
-  const resolve = (code: string): string | undefined => {
-    const value = code.replace(/^(?:process\.env\.\w+\s*(?:\|\||\?\?)\s*)+/, '')
-    const text = unquote(value)
-    if (text !== undefined)
-      return replaceAllOrFail(text, /\$\{([^{}]*)\}/g, ([, inner = '']) => resolve(inner.trim()))
-    if (!/^\w+(?:\.\w+)*$/.test(value) || ++lookups > lookupsMax) return undefined
-    const [name = '', owner] = value.split('.').reverse()
-    const object = owner && findValues(script, owner).find((item) => item.startsWith('{'))
-    return resolve(findValues(object ?? script, name).find((item) => item !== code) ?? '')
-  }
-  return resolve(expression)
-}
-
-/** The first value of a setting. @param scope - the part of the script that has the setting. */
-export const findString = (
-  script: string,
-  name: string,
-  scope: string = script,
-): string | undefined => resolveString(script, findValues(scope, name)[0])
-
-/** @returns undefined if the value is computed. Computed items and properties are left out. */
-function parseLiteral(code: string, script: string, depth: number): MetadataValue | undefined {
-  // A setting from an imported file, with a default: `settings.path ?? 'blog'`.
-  const [, name, fallback = ''] = /^\w+\.(\w+)(?:\s*(?:\?\?|\|\|)\s*([^]+))?$/.exec(code) ?? []
-  if (name !== undefined)
-    return unquote(findValues(script, name).find((value) => value !== code) ?? fallback)
-  if (/^`[^]*\$\{/.test(code)) return undefined
-  if (!/^[[{]/.test(code)) return /^(?:true|false|-?[\d.]+)$/.test(code) ? code : unquote(code)
-  if (depth > depthMax) return undefined
-  const items = splitCode(code.slice(1))
-  return code.startsWith('{')
-    ? parseEntries(items, script, depth + 1)
-    : items
-        .map((item) => parseLiteral(item, script, depth + 1))
-        .filter((item) => item !== undefined)
-}
-
-function parseEntries(entries: readonly string[], script = '', depth = 0): MetadataTable {
-  return new Map(
-    entries.flatMap((entry) => {
-      const [, name = '', code = ''] = /^["']?([\w-]+)["']?\s*[:=]\s*([^]*)/.exec(entry) ?? []
-      const value = parseLiteral(code, script, depth)
-      return value === undefined ? [] : [[name.toLowerCase(), value] as const]
-    }),
+/** Removes duplicates. */
+export function simplify(values: Values): Values {
+  if (values.length < 2) return values
+  const distinct = new Map(
+    values.map((item) => [item.kind === 'primitive' && item !== absent ? item.value : item, item]),
   )
+  return distinct.size > alternativesMax ? unknown : [...distinct.values()]
 }
 
-/** The literals that a module exports. @param script - the result of `readScript`. */
-export function parseScriptData(script: string): MetadataTable {
-  const [own = ''] = script.split(moduleSeparator)
-  const [object = ''] = findExpressions(own, '(?:exports\\s*=|export default|return)(?=\\s*\\{)')
-  return parseEntries(
-    [...findExpressions(own, 'export const'), ...splitCode(object.slice(1))],
-    script,
+/** Applies an operation to each pair of alternatives. */
+export const combine = (
+  left: Values,
+  right: Values,
+  operate: (a: Value, b: Value) => Values,
+): Values =>
+  left.length * right.length > alternativesMax
+    ? unknown
+    : simplify(left.flatMap((a) => right.flatMap((b) => operate(a, b))))
+
+export const getOnly = (values: Values = []): Value | undefined =>
+  values.length === 1 ? values[0] : undefined
+
+export function asString(values: Values | undefined): string | undefined {
+  const only = getOnly(values)
+  return only?.kind === 'primitive' && typeof only.value === 'string' ? only.value : undefined
+}
+
+export const getClosure = (value: Value | undefined): Closure | undefined =>
+  value?.kind === 'object' ? value.closure : undefined
+
+export const isNullish = (item: Value): boolean =>
+  item.kind === 'primitive' && (item.value ?? null) === null
+
+/** Whether the test has the same result for all alternatives, and which. @param ifTruthy - the result for an unknown but truthy value. */
+export function testAll(values: Values, test: (value: Value) => Truth, ifTruthy?: boolean): Truth {
+  const results = values.map((value) =>
+    value.kind === 'unknown' ? value.isTruthy && ifTruthy : test(value),
   )
+  return results.every((result) => result === results[0]) ? results[0] : undefined
 }
 
-/** Reads an object, or a list of constants. @returns undefined if the script contains anything but literals. */
-export function parseLiteralScript(text: string): MetadataTable | undefined {
-  if (text.length > expressionCharsMax) return undefined
-  const script = stripComments(text).trim()
-  const literalSyntax =
-    /"[^"\\\n]*"|'[^'\\\n]*'|\bconst \w+ ?=|\b\w+:|\b(?:true|false)\b|[\s\d[\]{}:,;]/g
-  if (script.replace(literalSyntax, '') !== '') return undefined
-  const entries = script.startsWith('{')
-    ? splitCode(script.slice(1))
-    : findExpressions(script, 'const ')
-  return entries.length < matchesMax ? parseEntries(entries) : undefined
+export const isTruthy = (values: Values): Truth =>
+  testAll(
+    values,
+    (item) => {
+      if (item.kind === 'pattern') return /[^*]/.test(item.pattern) || item.isTruthy
+      return item.kind !== 'primitive' || Boolean(item.value)
+    },
+    true,
+  )
+
+export const isExactly = (values: Values, expected: boolean | undefined): Truth =>
+  testAll(
+    values,
+    (item) => item.kind === 'primitive' && item.value === expected,
+    expected === true ? undefined : false,
+  )
+
+export const negate = (truth: Truth): Truth => (truth === undefined ? undefined : !truth)
+
+export const isAnyTrue = (truths: readonly Truth[]): Truth =>
+  truths.includes(true) || (truths.includes(undefined) ? undefined : false)
+
+/** @param getFallback - supplies the value if the key is absent. */
+export function getProperty(
+  values: Values,
+  key: string,
+  getFallback = (): Values => unset,
+): Values {
+  const found = values.map((item): Values => {
+    if (item.kind === 'object') return item.get(key)
+    if (item.kind === 'list')
+      return key === 'length' ? fromPrimitive(item.items.length) : (item.items[Number(key)] ?? [])
+    if (item.kind !== 'primitive') return unknown
+    if (typeof item.value !== 'string') return []
+    return key === 'length'
+      ? fromPrimitive(item.value.length)
+      : /^\d/.test(key)
+        ? fromPrimitive(item.value[Number(key)])
+        : []
+  })
+  const present = found.flat()
+  if (present.length === 0) return getFallback()
+  // A key that only some alternatives have must not hide the fallback.
+  const isPartial = found.some(({ length }) => length === 0) || present.includes(absent)
+  if (!isPartial) return simplify(present)
+  const fallback = getFallback()
+  return [
+    ...simplify([...present.filter((item) => item !== absent), ...fallback]),
+    ...(fallback.length === 0 ? [absent] : []),
+  ]
 }
+
+/** The alternative in which an object lacks the key. */
+export const absent: Value = { kind: 'primitive', value: undefined }
+
+/** An unknown spread or key supplies a value for every name. */
+export const hasUnknownKeys = (object: Value): boolean =>
+  getProperty([object], '', () => []).length > 0
+
+export const listKeys = (values: Values): readonly string[] =>
+  [...new Set(values.flatMap((item) => (item.kind === 'object' ? item.keys : [])))].slice(
+    0,
+    itemsMax,
+  )
+
+/** The items of lists. Any other value counts as its own item. */
+export const listItems = (values: Values): Values =>
+  values.flatMap((item) => (item.kind === 'list' ? item.items.flat() : [item]))
+
+export const concatLists = (left: Values, right: Values): Values =>
+  combine(left, right, (a, b) =>
+    a.kind === 'list' && b.kind === 'list' ? fromItems([...a.items, ...b.items]) : unknown,
+  )
+
+export const concatStrings = (left: Values, right: Values): Values =>
+  combine(left, right, (a, b) => {
+    const pattern = toPattern(a) + toPattern(b)
+    if (a.kind === 'primitive' && b.kind === 'primitive') return fromPrimitive(pattern)
+    return pattern.length > stringCharsMax ? unknownString : [{ kind: 'pattern', pattern }]
+  })
+
+export const toPattern = (item: Value): string =>
+  item.kind === 'primitive' ? String(item.value) : item.kind === 'pattern' ? item.pattern : '*'

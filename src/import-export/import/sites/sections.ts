@@ -8,7 +8,14 @@ import { isLanguage } from '../../../common/languages.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import type { SourceFile } from '../source/file-names.ts'
-import { inferContentType, isBlogFolder, skipReasons, readConfig, relativeTo } from './site.ts'
+import {
+  describeUnreadable,
+  inferContentType,
+  isBlogFolder,
+  skipReasons,
+  readConfig,
+  relativeTo,
+} from './site.ts'
 import type {
   PermalinkValues,
   ClassifiedFile,
@@ -188,6 +195,17 @@ function locateInRoots(
   return { path: inner, language: root.language === languages.first ? undefined : root.language }
 }
 
+const unreadableSection: MetadataTable = new Map()
+
+/** @returns the reason if a section above the file has unreadable front matter, which may have hidden its pages. */
+export function checkSections(
+  path: string,
+  getSection: (folder: string) => MetadataTable | undefined,
+): string | undefined {
+  const section = listAncestors(path).find((above) => getSection(above) === unreadableSection)
+  return section === undefined ? undefined : describeUnreadable(posix.join(section, '_index.md'))
+}
+
 /** @returns a function that gives the front matter of a folder's `_index.md` in one language. */
 export async function readSectionMetadata(
   { files, readData }: SiteFolder,
@@ -200,7 +218,11 @@ export async function readSectionMetadata(
     const read = readFrontMatter((await readData(path)) ?? '')
     sections.set(
       `${at.language ?? ''}:${parentFolder(at.path)}`,
-      read.kind === 'metadata' ? read.metadata : new Map(),
+      read.kind === 'metadata'
+        ? read.metadata
+        : read.kind === 'broken'
+          ? unreadableSection
+          : new Map(),
     )
   }
   return (folder, language = '') => sections.get(`${language}:${folder}`)
@@ -297,7 +319,9 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
     const pattern = ignored.find(
       (item) => matchesGlob(item, path) || matchesGlob(`**/${item}`, path),
     )
-    return pattern === undefined ? undefined : `it matches ignored_content: ${pattern}`
+    return pattern === undefined
+      ? checkSections(path, (above) => getSection(above, language))
+      : `it matches ignored_content: ${pattern}`
   }
   const site = sectionSite(folder.files, {
     inherited: (path, language) => markUnpublished(new Map(), isHidden(path, language)),

@@ -9,36 +9,54 @@
 import { posix } from 'node:path'
 import { slugify } from '../../../../buckets/names.ts'
 import { stripExtension } from '../source/file-names.ts'
+import { matchesGlob } from './patterns.ts'
+import { readScript } from './script-modules.ts'
+import {
+  findProperties,
+  findString,
+  listStrings,
+  listUnknown,
+  resolveAll,
+  resolveDefault,
+} from './script-settings.ts'
+import { asString, getProperty } from './script-values.ts'
 import {
   checkLanguage,
-  readFirstFile,
-  readConfig,
-  normalizeFolder,
-  isBlogFolder,
+  describeUnknown,
   inferContentType,
-  skipReasons,
-  scriptNames,
+  isBlogFolder,
+  normalizeFolder,
+  readConfig,
+  readFirstFile,
   relativeTo,
-} from './site.ts'
-import type {
-  PermalinkValues,
-  ClassifiedFile,
-  Site,
-  SiteFolder,
-  SiteFile,
-  OpenSite,
+  scriptNames,
+  skipReasons,
+  type ClassifiedFile,
+  type OpenSite,
+  type PermalinkValues,
+  type Site,
+  type SiteFile,
+  type SiteFolder,
 } from './site.ts'
 import { hasOwnText, isLayout, toListingDraft } from './theme-pages.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
-import { requirePublishFlag } from './obsidian.ts'
-import { findExclusion, listNegated, matchesGlob, readListedStrings } from './patterns.ts'
+import {
+  readDocusaurusExclusions,
+  readGatsbyExclusions,
+  readMdBookExclusions,
+  readMkDocsExclusions,
+  readQuartoExclusions,
+  readQuartzExclusions,
+  readVitePressExclusions,
+  readVuePressExclusions,
+  type ReadExclusions,
+} from './generator-exclusions.ts'
 import { getTable, getString, withDefaults, getStrings } from '../front-matter/accessors.ts'
 import { dateFromPath } from '../text/dates.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import { authorNames, withAuthorNames } from '../front-matter/accessors.ts'
 import { feedAt } from './feeds.ts'
-import { findString, findValues, stripComments } from './script-values.ts'
 import {
   readGatsbyFeeds,
   readMkDocsFeeds,
@@ -61,34 +79,53 @@ interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
   ) => readonly string[]
   /** Defaults to searching for feed templates. */
   readonly readFeeds?: ReadFeeds
+  readonly readExclusions?: ReadExclusions
 }
 
 const generators: readonly SiteGenerator[] = [
   {
     name: 'MkDocs',
+    readExclusions: readMkDocsExclusions,
     configs: ['mkdocs.yml', 'mkdocs.yaml'],
     folder: 'docs',
     listTemplateFolders: (config) => getStrings(getTable(config, 'theme'), 'custom_dir'),
     readFeeds: readMkDocsFeeds,
     dialect: { hasBalancedHtmlBlocks: true },
   },
-  { name: 'VitePress', configs: scriptNames('.vitepress/config'), readFeeds: readVueFeeds },
-  { name: 'VuePress', configs: scriptNames('.vuepress/config'), readFeeds: readVueFeeds },
+  {
+    name: 'VitePress',
+    readExclusions: readVitePressExclusions,
+    configs: scriptNames('.vitepress/config'),
+    readFeeds: readVueFeeds,
+  },
+  {
+    name: 'VuePress',
+    readExclusions: readVuePressExclusions,
+    configs: scriptNames('.vuepress/config'),
+    readFeeds: readVueFeeds,
+  },
   {
     name: 'Quarto',
+    readExclusions: readQuartoExclusions,
     configs: ['_quarto.yml', '_quarto.yaml'],
     isPandoc: true,
     readFeeds: readQuartoFeeds,
   },
   {
     name: 'Quartz',
+    readExclusions: readQuartzExclusions,
     configs: ['quartz.config.ts', 'quartz.config.yaml'],
     folder: 'content',
     isVault: true,
     readFeeds: readQuartzFeeds,
     dialect: { hasHighlights: true },
   },
-  { name: 'Gatsby', configs: scriptNames('gatsby-config'), readFeeds: readGatsbyFeeds },
+  {
+    name: 'Gatsby',
+    readExclusions: readGatsbyExclusions,
+    configs: scriptNames('gatsby-config'),
+    readFeeds: readGatsbyFeeds,
+  },
   {
     name: 'Bridgetown',
     configs: ['bridgetown.config.yml'],
@@ -98,7 +135,7 @@ const generators: readonly SiteGenerator[] = [
         .flatMap((name) => getStrings(config, name))
         .map((name) => posix.join(root, name)),
   },
-  { name: 'mdBook', configs: ['book.toml'], folder: 'src' },
+  { name: 'mdBook', readExclusions: readMdBookExclusions, configs: ['book.toml'], folder: 'src' },
   { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
 ]
 const customGenerator: SiteGenerator = { name: 'custom', configs: ['package.json'] }
@@ -119,12 +156,11 @@ async function openGenerator(
 ): Promise<Site | undefined> {
   const found = await readFirstFile(folder, generator.configs)
   if (found === undefined) return undefined
-  const config = /\.ya?ml$/.test(found.path)
-    ? (await readConfig(folder, [found.path]))?.table
-    : undefined
+  const yaml = /\.ya?ml$/.test(found.path) ? await readConfig(folder, [found.path]) : undefined
+  const config = yaml?.table
   const root = normalizeFolder(getString(config, 'docs_dir') ?? generator.folder)
   const rendered = getStrings(getTable(config, 'project'), 'render')
-  const applyExclusions = createExclusionFilter(found.text, config)
+  const checkFile = await generator.readExclusions?.({ ...found, table: config }, folder, root)
   // Quarto's `execute` setting controls whether code is shown.
   const execute = config?.get('execute')
   const defaults = new Map(execute === undefined ? [] : [['execute', execute]])
@@ -149,7 +185,10 @@ async function openGenerator(
         ? classified
         : {
             ...classified,
-            metadata: applyExclusions(path, withDefaults(classified.metadata, defaults)),
+            metadata: markUnpublished(
+              withDefaults(classified.metadata, defaults),
+              yaml?.hiddenReason ?? checkFile?.(path, classified.metadata),
+            ),
           }
     },
   }
@@ -222,40 +261,6 @@ function buildMkDocsUrl(
   return `${blog}${localTime.slice(0, 10).replaceAll('-', '/')}/${slug || slugify(title)}`
 }
 
-const exclusionLists =
-  /(?:^|[{,])[ \t]*(?:srcExclude|ignorePatterns|ignore)\s*:\s*\[([^\]]{0,5000})\]/gm
-
-/**
- * Applies the settings that exclude content from a site:
- *
- *     VitePress    srcExclude: ['drafts/**']
- *     Quartz       ignorePatterns: ['private'], Plugin.ExplicitPublish()
- *     VuePress     pagePatterns: ['!notes']
- *     Gatsby       ignore: ['notes/**']
- *     MkDocs       exclude_docs, draft_docs: a pattern on each line
- *
- * @returns a function that adds the reason to the front matter of an excluded file.
- */
-function createExclusionFilter(
-  script: string,
-  config: MetadataTable | undefined,
-): (path: string, metadata: MetadataTable) => MetadataTable {
-  const lines = ['exclude_docs', 'draft_docs'].flatMap((name) =>
-    (getString(config, name) ?? '').split('\n'),
-  )
-  const patterns = [
-    ...readListedStrings(script, exclusionLists),
-    ...listNegated(readListedStrings(script, /\bpagePatterns\s*:\s*\[([^\]]{0,5000})\]/g)),
-    ...lines,
-  ]
-  const isOptIn = /^[^/\n]*\bExplicitPublish\(/m.test(script)
-  return (path, metadata) => {
-    const reason = findExclusion(patterns, path)
-    if (reason !== undefined) return markUnpublished(metadata, reason)
-    return isOptIn ? requirePublishFlag(metadata) : metadata
-  }
-}
-
 /*
  * Docusaurus: a blog beside documentation, with its authors in a file.
  * Source: docusaurus.io/docs/blog, docusaurus.io/docs/api/plugins/@docusaurus/plugin-content-blog.
@@ -273,18 +278,29 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   if (found === undefined) return undefined
   const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
   const authors = authorNames((await readConfig(folder, files))?.table)
-  const excluded = readListedStrings(found.text, /\bexclude\s*:\s*\[([^\]]{0,5000})\]/g)
-  const locales = readListedStrings(found.text, /\blocales\s*:\s*\[([^\]]{0,5000})\]/g)
-  const script = stripComments(found.text)
-  const blog = findValues(script, 'blog').find((value) => value.startsWith('{')) ?? ''
-  const route = normalizeFolder(findString(script, 'routeBasePath', blog) ?? 'blog')
-  const blogFolder = normalizeFolder(findString(script, 'path', blog)) || 'blog'
+  const script = await readScript(folder, found.path)
+  const checkFile = readDocusaurusExclusions(script)
+  const localeSetting = resolveAll(findProperties(script, 'locales').slice(0, 1))
+  const locales = [...new Set(listStrings(localeSetting))]
+  const hasKnownLocales = localeSetting.length < 2 && listUnknown(localeSetting).length === 0
+  const checkLocale = (language: string | undefined): string | undefined =>
+    language === undefined || hasKnownLocales
+      ? checkLanguage(language, locales)
+      : describeUnknown('locales')
+  const blog = findProperties(script, 'blog')
+    .flatMap(resolveDefault)
+    .filter(({ kind }) => kind === 'object')
+    .slice(0, 1)
+  const route = normalizeFolder(asString(getProperty(blog, 'routeBasePath')) ?? 'blog')
+  const blogFolder = normalizeFolder(asString(getProperty(blog, 'path'))) || 'blog'
+  const feedTypes = listStrings(getProperty(getProperty(blog, 'feedOptions'), 'type'))
+  const defaultLocale = findString(script, 'defaultLocale')
   const feedNames = [
     'rss.xml',
     'atom.xml',
-    ...(/["'](?:all|json)["']/.test(blog) ? ['feed.json'] : []),
+    ...(feedTypes.includes('all') || feedTypes.includes('json') ? ['feed.json'] : []),
   ]
-  const translations = locales.filter((code) => code !== findString(script, 'defaultLocale'))
+  const translations = locales.filter((code) => code !== defaultLocale)
   return {
     detection: { origin: found.path, text: 'detected a Docusaurus site' },
     feeds: ['', ...translations].flatMap((code) =>
@@ -299,10 +315,11 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
       const contentPath = postPath ?? pagePath
       if (contentPath === '') return skipReasons.outside
       if (contentPath.split('/').some((part) => part.startsWith('_'))) return skipReasons.parts
+      const plugin = type ?? (postPath ? 'blog' : path.startsWith('docs/') ? 'docs' : 'pages')
       return {
         metadata: markUnpublished(
           withAuthorNames(metadata ?? new Map(), authors),
-          findExclusion(excluded, contentPath) ?? checkLanguage(language, locales),
+          checkFile(plugin, contentPath) ?? checkLocale(language),
         ),
         kind: postPath === undefined ? 'page' : 'post',
         path: contentPath,

@@ -4,8 +4,8 @@
  *
  *     hugo.toml, _config.yml, posts/posts.json … ──open──▶ Site ──classify(file)──▶ ClassifiedFile
  *
- * Invariant: a site's code is never executed. JavaScript and Python configurations are only searched for literal
- * values.
+ * Invariants: a site's code is never executed. A setting has a value, is unset or is unknown, and a page that an
+ * unknown setting may hide becomes a draft.
  */
 
 import type { PostKind } from '../../../../buckets/posts/fields/post-fields.ts'
@@ -17,7 +17,7 @@ import {
 } from '../front-matter/parse-metadata.ts'
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
-import { dateFromLocation, findDateField } from '../front-matter/post-date.ts'
+import { dateFromLocation, findDateField, resolvePostDate } from '../front-matter/post-date.ts'
 import type { OldFeed } from './feeds.ts'
 
 /** A parsed content file. */
@@ -27,6 +27,8 @@ export interface SiteFile {
   /** Undefined if the file has no front matter. */
   readonly metadata: MetadataTable | undefined
   readonly body: string
+  /** The time of the import, for rules that hide future or expired posts. */
+  readonly nowMs?: number
 }
 
 export interface ClassifiedFile {
@@ -185,11 +187,40 @@ export function checkLanguage(
   return isBuilt ? undefined : `the site does not build the language ${language}`
 }
 
+export const describeUnknown = (setting: string): string =>
+  `${setting} is computed, and may exclude it`
+
+export const describeUnreadable = (path: string): string =>
+  `${path} is unreadable, and may exclude it`
+
+/** A future post is imported as scheduled, so what counts is whether a build just after its date includes it. */
+export function findBuildTimes({ metadata = new Map(), path, nowMs }: SiteFile): {
+  readonly dateMs?: number
+  readonly nowMs?: number
+} {
+  if (nowMs === undefined) return {}
+  const { publishedAt } = resolvePostDate(
+    metadata,
+    path,
+    'published',
+    { nowMs, changedAtMs: nowMs },
+    [],
+  )
+  const dateMs = publishedAt === null ? nowMs : Date.parse(publishedAt)
+  return { dateMs, nowMs: Math.max(nowMs, dateMs + 1) }
+}
+
+/** A line of a YAML configuration whose setting can keep a page from being built. */
+const hidingSetting =
+  /^(?:(?:exclude|ignore|draft|disable)\w*|defaults|skip_render|cascade|module|languages|project|website):/
+
 export interface SiteConfig {
   readonly path: string
   readonly table: MetadataTable
   /** A clause to append to the report if the file is unreadable, or an empty string. */
   readonly problem: string
+  /** Set if an unreadable part may hide pages. */
+  readonly hiddenReason: string | undefined
 }
 
 /** Reads the first of these files that exists. */
@@ -206,13 +237,21 @@ export async function readConfig(
     const [invalidLine] = read.invalidLines ?? []
     const problem =
       invalidLine === undefined ? '' : `; some lines are not valid YAML (${invalidLine})`
-    return { path, table: read.metadata, problem }
+    const mayHide = read.invalidLines?.some((line) => hidingSetting.test(line))
+    return {
+      path,
+      table: read.metadata,
+      problem,
+      hiddenReason: mayHide ? describeUnreadable(path) : undefined,
+    }
   }
   const reason = read.kind === 'prose' ? 'it contains no key-value pairs' : read.reason
   return {
     path,
     table: new Map(),
     problem: `; the configuration is unreadable and was ignored (${reason})`,
+    hiddenReason:
+      read.kind === 'broken' && text.trim() !== '' ? describeUnreadable(path) : undefined,
   }
 }
 

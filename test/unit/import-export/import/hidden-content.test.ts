@@ -37,9 +37,24 @@ test.each<readonly [string, string, string, string]>([
   ['_config.yml', 'ignore: ["**/x/**"]', 'source/_posts/x/a.md', 'source/_posts/b.md'],
   ['_config.yml', 'exclude: ["*.tmp.md"]', '_posts/2020-01-01-a.tmp.md', '_posts/2020-01-01-b.md'],
   ['.eleventy.js', 'config.ignores.add("./posts/**/*.tmp.md")', 'posts/x/a.tmp.md', 'posts/b.md'],
-  ['docusaurus.config.js', "blog: { exclude: ['x/**'] }", 'blog/x/a.md', 'blog/b.md'],
-  ['gatsby-config.js', 'options: { ignore: [`**/x/**`] }', 'blog/x/a.md', 'blog/b.md'],
-  ['.vuepress/config.js', "pagePatterns: ['**/*.md', '!x']", 'x/a.md', 'blog/b.md'],
+  [
+    'docusaurus.config.js',
+    "export default { blog: { exclude: ['x/**'] } }",
+    'blog/x/a.md',
+    'blog/b.md',
+  ],
+  [
+    'gatsby-config.js',
+    'export default { options: { ignore: [`**/x/**`] } }',
+    'blog/x/a.md',
+    'blog/b.md',
+  ],
+  [
+    '.vuepress/config.js',
+    "export default { pagePatterns: ['**/*.md', '!x'] }",
+    'x/a.md',
+    'blog/b.md',
+  ],
 ])('%s with %j does not publish %s, but publishes %s', async (config, settings, hidden, shown) => {
   const kinds = await importFiles({ [config]: settings, [hidden]: post('a'), [shown]: post('b') })
   expect((await anyPostAt(blog, 'a')).status).toBe('draft')

@@ -369,7 +369,7 @@ describe('Eleventy URLs', () => {
   })
 
   test.each([
-    '(data) => lookUp(data.title)',
+    '(data) => `/${lookUp(data.title)}/`',
     '(data) => data.old ? `/a/${data.title}/` : `/b/${data.title}/`',
     '"{% for n in (1..999999999) %}{% endfor %}"',
   ])('the permalink %s is reported as unknown', async (code) => {
@@ -570,14 +570,17 @@ describe('old feeds', () => {
     [
       '/news/atom.xml',
       '/feed.atom',
-      { 'docusaurus.config.js': "blog: { routeBasePath: 'news' }", 'blog/a.md': tagged },
+      {
+        'docusaurus.config.js': "export default { blog: { routeBasePath: 'news' } }",
+        'blog/a.md': tagged,
+      },
     ],
     [
       '/news.xml',
       '/feed.rss',
       {
         'gatsby-config.js':
-          "{ resolve: 'gatsby-plugin-feed', options: { feeds: [{ output: '/news.xml' }] } }",
+          "exports.plugins = [{ resolve: 'gatsby-plugin-feed', options: { feeds: [{ output: '/news.xml' }] } }]",
         'blog/a.md': tagged,
       },
     ],
@@ -878,7 +881,7 @@ describe('content that was not published', () => {
       'i18n/fi/docusaurus-plugin-content-blog/a.md',
       '',
       undefined,
-      { 'docusaurus.config.js': "locales: ['en']" },
+      { 'docusaurus.config.js': "export default { locales: ['en'] }" },
     ],
   ])('%s with the fields %j becomes a draft', async (path, fields, body, site) => {
     const report = await importSite({
