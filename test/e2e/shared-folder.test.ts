@@ -2,6 +2,7 @@
 
 import { once } from 'node:events'
 import { readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { expect, onTestFinished, test } from 'vitest'
@@ -165,4 +166,28 @@ test('a store waits for the restart of a server that opened the folder first', a
   })
   remember(await serve(env()))
   await until('the store has found the new port', 30_000, () => store.posts.create(published))
+})
+
+test('two servers keep working when their store closes and either is killed or restarted', async () => {
+  const store = await open()
+  const start = async () => remember(await serve(env()))
+  const servers = await Promise.all([start(), start()])
+  const waitForPost = (slug: string, { url }: { url: string }) =>
+    until(`${url} has ${slug}`, 30_000, async () => (await fetch(`${url}/posts/${slug}`)).ok)
+  for (const slug of ['closed', 'killed']) await store.posts.create({ ...published, slug })
+  await store.close()
+  for (const server of servers) await waitForPost('closed', server)
+
+  const { pid } = (await readNodeFile(dataFolder()))!
+  const [owner, other] = servers[0].child.pid === pid ? servers : [servers[1], servers[0]]
+  // Its Riak ports were not needed at startup, so another program may have one.
+  const blocker = createServer().listen(other.pbPort, '127.0.0.1')
+  onTestFinished(() => void blocker.close())
+  await once(blocker, 'listening')
+  await owner.kill('SIGKILL')
+  await waitForPost('killed', other)
+  await until('the port is reported', 30_000, () =>
+    other.output().includes(`RINGPOST_PB_PORT ${other.pbPort} on 127.0.0.1 is in use`),
+  )
+  await waitForPost('killed', await start())
 })

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 
 import { limitConcurrency } from '../../common/async.ts'
+import { StoreError } from '../../common/errors.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import {
@@ -39,7 +40,7 @@ export interface FolderRequest {
   readonly machine: Machine
   readonly terminal: Pick<Terminal, 'printStderr'>
   readonly commandWaitMs?: number
-  /** Fails if `serve` or `riak start` runs the node, instead of using it. */
+  /** Fails if `serve` or `riak start` opened the folder first, instead of using its node. */
   readonly rejectsServer?: boolean
   /** The options of the node, if this process starts it. */
   readonly ownNode: Omit<Parameters<typeof startNode>[0], 'machine' | 'tenant' | 'dataFolder'>
@@ -72,6 +73,7 @@ function toTakeover(request: FolderRequest): FolderRequest {
   if (ownNode.program === libraryProgram) return request
   return {
     ...request,
+    rejectsServer: false,
     ownNode: { ...ownNode, lifetime: 'server', program: ownNode.program + takeoverSuffix },
   }
 }
@@ -83,10 +85,12 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
   const addresses = [formatNodeAddress(node)]
   let finding: Promise<number> | undefined
   let isClosed = false
+  /** Stays true if a restarted server gets the lock before this process does. */
+  let mayTakeOver = false
 
   async function findAgain(): Promise<number> {
     if (isOwnNode(node)) return node.pb.port
-    const mayTakeOver = isTransferable(node)
+    mayTakeOver ||= isTransferable(node)
     // A busy server would fail the probe, and be reported as stopped.
     const isUnchanged = (await readNodeFile(dataFolder))?.control.secret === node.control.secret
     if (isUnchanged && !mayTakeOver) return node.pb.port
@@ -128,17 +132,28 @@ async function findOrStartNode(
   const { machine, ownNode, rejectsServer = false } = request
   const { dataFolder } = request.environment
   const isRejected = (file: NodeFile | undefined): boolean =>
-    rejectsServer && file !== undefined && isServerNode(file)
+    rejectsServer && file !== undefined && isServerNode(file) && !isTransferable(file)
   const attempt = async (): Promise<RunningNode | NodeFile> => {
     const file = await readNodeFile(dataFolder)
     if (file?.lifetime === 'server' && !isRejected(file) && (await isRunning(file, machine)))
       return file
     assertMayStart?.()
-    return startNode({ ...ownNode, machine, tenant: blogTenant, dataFolder })
+    const options = { ...ownNode, machine, tenant: blogTenant, dataFolder }
+    return startNode(options).catch((error: unknown) => {
+      if (!ownNode.program.endsWith(takeoverSuffix) || !isPortInUse(error)) throw error
+      // The server is already serving pages, and the folder's other users find any port.
+      request.terminal.printStderr(`${error.message}. Until then, the node uses free ports.`)
+      return startNode({ ...options, pbPort: 0, httpPort: 0 })
+    })
   }
   const waitMs = isRejected(await readNodeFile(dataFolder)) ? 0 : serverWaitMs
   return whenFolderIsFree(request, () => serialise(attempt), waitMs)
 }
+
+const isPortInUse = (error: unknown): error is CommandError =>
+  error instanceof CommandError &&
+  error.cause instanceof StoreError &&
+  error.cause.code === 'BLOG_UNAVAILABLE'
 
 async function isRunning(file: NodeFile, machine: Machine): Promise<boolean> {
   // A file with our own PID is that of another store, or was left by a previous container.
