@@ -117,6 +117,8 @@ export interface SaveOptions extends WriteTuning, RetryOptions {
   readonly isSlugImplicit?: boolean
   /** @internal The user has confirmed the slug, so a numbered one stays even if the requested one has become free. */
   readonly keepsSlug?: boolean
+  /** @internal Conflicts with saves that are already stored show their side, although this save is later. */
+  readonly yieldsInConflicts?: boolean
   /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
 }

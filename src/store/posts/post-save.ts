@@ -33,6 +33,7 @@ import {
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
+import { mergeAsEarliest } from '../../../buckets/posts/yielding-merge.ts'
 import { InvalidInputError, OperationError, ignoreStoreError } from '../../common/errors.ts'
 import { isHash } from '../../common/ids.ts'
 import { systemActors } from '../../common/reserved-names.ts'
@@ -99,7 +100,7 @@ export async function planSave(
   const details = { ...described, request, ...(overwrites && { overwrites }) }
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     if (options.needsOpenConflicts) assertConflictsOpen(current, edit)
-    const planned = await planMerge(context, current, saved)
+    const planned = await planMerge(context, current, saved, options.yieldsInConflicts)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
   const repeat = (id: string): AuthorSavePlan => ({
@@ -313,6 +314,7 @@ async function planMerge(
   { source }: SaveContext,
   current: MergedPost,
   saved: Revision,
+  yieldsInConflicts = false,
 ): Promise<SavePlan> {
   const joined = await source.mergeHeads(addRevision(current.value, saved))
   if (joined.view.isPending) {
@@ -324,7 +326,7 @@ async function planMerge(
   if (joined.view.heads.length === 1) {
     return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'none' }
   }
-  const merged = mergeRevision(joined.view)
+  const merged = mergeRevision(yieldsInConflicts ? mergeAsEarliest(joined, saved) : joined.view)
   const next = await source.merged(addRevision(joined.value, merged))
   const known = new Set([...current.view.conflicts, ...saved.conflicts].map(({ id }) => id))
   const isClean = joined.view.conflicts.every(({ id }) => known.has(id))
