@@ -43,6 +43,8 @@ export interface CatalogRow {
   readonly name?: string
   /** See `conditionalDates`. Absent in values written by older versions. */
   readonly moments?: readonly DateCount[]
+  /** In the import log: the Ringpost version that ran the import. Absent up to 0.3.0. */
+  readonly release?: string
 }
 
 export const postRowSchema: z.ZodType<PostRow> = z.looseObject({
@@ -62,6 +64,7 @@ export const postRowSchema: z.ZodType<PostRow> = z.looseObject({
 export const catalogRowSchema: z.ZodType<CatalogRow> = z.looseObject({
   count: z.int().nonnegative(),
   name: z.string().exactOptional(),
+  release: z.string().exactOptional(),
   moments: z.exactOptional(z.array(z.tuple([z.int(), z.int().positive()]))),
 })
 

@@ -1,7 +1,7 @@
 /** Runs a CLI, sets its exit code, and prints errors as one-line messages on stderr. */
 
-import { readFileSync } from 'node:fs'
 import { CommanderError, type Command } from 'commander'
+import { packageVersion } from '../package-version.ts'
 import { StoreError } from '../errors.ts'
 import { keepAlive } from '../keep-alive.ts'
 import { CommandError } from './command-error.ts'
@@ -89,19 +89,4 @@ function formatError(error: unknown, doctor: string | undefined): string {
   const message = error instanceof Error ? error.message : String(error)
   const hint = 'set LOG_LEVEL=debug for a stack trace'
   return `ringpost: unexpected error: ${message.split('\n', 1)[0] ?? ''} (${hint})`
-}
-
-/** From package.json, whose relative path differs between `dist` and `src`. */
-function packageVersion(): string {
-  for (const path of ['../../../package.json', '../../../../package.json']) {
-    try {
-      const manifest: unknown = JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'))
-      if (typeof manifest === 'object' && manifest !== null && 'version' in manifest) {
-        return String(manifest.version)
-      }
-    } catch {
-      // Try the next one.
-    }
-  }
-  return 'unknown'
 }

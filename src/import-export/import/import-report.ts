@@ -1,7 +1,7 @@
 /** Formats the notes of an import: losses first, identical findings once, and no longer than a screen. */
 
 import type { ImportReport } from './run/import-run.ts'
-import { differenceKinds } from './run/difference-notes.ts'
+import { differenceKinds, visibilityKinds } from './run/difference-notes.ts'
 import { skipReasons } from './sites/site.ts'
 import { lostUrls, missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
@@ -15,9 +15,13 @@ const summaryLinesMax = 23
 const kindsMax = 30
 const examplesMax = 3
 
-const losses: readonly string[] = [findings, missingFiles, lostUrls, differenceKinds].flatMap(
-  (kinds) => Object.values<string>(kinds),
-)
+const losses: readonly string[] = [
+  visibilityKinds,
+  findings,
+  missingFiles,
+  lostUrls,
+  differenceKinds,
+].flatMap((kinds) => Object.values<string>(kinds))
 /** Themes and repository files, which a site has by the dozen. */
 const countedOnly = new Set(
   [skipReasons.outside, skipReasons.layouts, skipReasons.noFrontMatter].map(

@@ -110,6 +110,8 @@ export interface LoggedImport {
   /** The time range of the import's saves, in epoch ms. */
   readonly sinceMs: number
   readonly untilMs: number
+  /** @internal The Ringpost version that ran it, if known. */
+  readonly release?: string
 }
 
 /** The log of imports that can be undone. */
@@ -117,7 +119,7 @@ export interface ImportLog {
   /**
    * Call before the first write. @param id - the entry id, random by default. @returns a function that records the end.
    */
-  begin(name: string, sinceMs: number, id?: string): Promise<() => Promise<void>>
+  begin(name: string, sinceMs: number, id?: string, release?: string): Promise<() => Promise<void>>
   /** Records steps after `begin`. While nodes are down, no object is recorded as new, because it may exist on them. */
   readonly note: RecordImportSteps
   /** The steps recorded during an import, oldest first. */

@@ -63,7 +63,7 @@ export function openImportLog(
     for (const entry of entries) if (entry.version === open) await end(entry, atMs)
   }
   return {
-    async begin(name, sinceMs, id = freshId(clock, random)) {
+    async begin(name, sinceMs, id = freshId(clock, random), release) {
       const entries = await newest()
       const [last] = entries
       // Importing the same file resumes the interrupted entry.
@@ -72,7 +72,7 @@ export function openImportLog(
       const oldest = entries[listedImportsMax - 1]
       if (oldest !== undefined) await removeSteps(0, oldest.clock)
       const sort = sortKey(sinceMs, id)
-      const data = { count: 0, name }
+      const data = { count: 0, name, ...(release && { release }) }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }
       await writer.put(importLogKey, entry, 'fresh')
       return () => end(entry, clock.nowMs())
@@ -132,7 +132,13 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImpor
 
 function toLoggedImport({ id, sort, clock, version, data }: LogEntry, nowMs: number): LoggedImport {
   const untilMs = version === open ? Math.max(nowMs, clock) : clock
-  return { id, name: data?.name ?? '', sinceMs: sortTime(sort), untilMs }
+  return {
+    id,
+    name: data?.name ?? '',
+    sinceMs: sortTime(sort),
+    untilMs,
+    ...(data?.release && { release: data.release }),
+  }
 }
 
 /** @param entries - newest first. */

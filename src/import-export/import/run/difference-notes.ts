@@ -41,6 +41,13 @@ const notes: Readonly<Record<Difference['kind'], readonly [kind: string, advice:
   'erased item': ['items that stay erased', 'an erasure cannot be undone'],
 }
 
+/** Kinds of notes about what readers can see, which the report lists first. */
+export const visibilityKinds = {
+  stillPublic: 'skipped files that an earlier import published',
+  unchecked: 'skipped files that an earlier import may have published',
+  unpublished: 'published posts that become drafts',
+} as const
+
 export const differenceKinds: readonly string[] = Object.values(notes).map(([kind]) => kind)
 
 export function describeDifference(origin: string, difference: Difference): Note {

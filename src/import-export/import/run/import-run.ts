@@ -45,8 +45,10 @@ import {
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, findings, isFinding, type CountedKind } from '../text/notes.ts'
 import { pickLanguage } from '../text/translations.ts'
-import { describeDifference } from './difference-notes.ts'
-import { lastImported, isItemError, ImportTarget, reuseStoredMedia } from './import-target.ts'
+import { describeDifference, visibilityKinds } from './difference-notes.ts'
+import { lastImported, isItemError, ImportTarget } from './import-target.ts'
+import { reportSkippedButPublic } from './skipped-files.ts'
+import { reuseStoredMedia } from './stored-guesses.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
 import { postPath } from '../text/slugs.ts'
 import { encodeFeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
@@ -267,7 +269,7 @@ class Run {
     if (settings !== undefined) this.#compareLanguages(plan.language, settings.language)
     await this.#saveTagRedirects(plan.tagAddresses ?? new Map())
     await this.#saveFeedRedirects(plan)
-    await this.#reportSkippedButPublic(plan).catch(ignoreStoreError)
+    await reportSkippedButPublic(plan, this.#blog.posts, this.#clock, this.#tally)
     const posts = plan.posts()
     // All workers take posts from one generator.
     await Promise.all(Array.from({ length: postConcurrency }, () => this.#work(posts)))
@@ -323,21 +325,6 @@ class Run {
     })
   }
 
-  /** The post is left alone, because it may have been edited since, or come from another source. */
-  async #reportSkippedButPublic({
-    skippedFiles = new Map<string, string>(),
-  }: ImportPlan): Promise<void> {
-    for (const [id, path] of skippedFiles) {
-      const post = (await this.#blog.postScan.readMany([id])).get(id)?.post
-      if (post?.status !== 'published') continue
-      this.#tally.noted(path, {
-        kind: 'skipped files that an earlier import published',
-        text: `${postPath(post.kind, post.slug)} is still public: delete it in the admin unless you want to keep it`,
-        isSkipped: true,
-      })
-    }
-  }
-
   async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {
     for await (const item of posts) {
       if (this.#stoppedBy !== undefined) return
@@ -381,7 +368,12 @@ class Run {
       outcome,
       isConflict,
       differences = [],
-    } = await this.#target.savePost(post, fields)
+      unpublishedPath,
+    } = await this.#target.savePost(item, fields)
+    if (unpublishedPath !== undefined) {
+      const text = `its source is or may be hidden: if ${unpublishedPath} should be public, publish it from “Drafts” at /admin/posts`
+      this.#tally.noted(post.origin, { kind: visibilityKinds.unpublished, text })
+    }
     for (const difference of differences) this.#tally.differs(post.origin, difference)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)

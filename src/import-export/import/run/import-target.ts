@@ -7,14 +7,15 @@
  */
 
 import { isSameJson } from '../../../../buckets/canonical-json.ts'
-import { toShortHash, parseMediaId, fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import {
   postFieldNames,
   pickFlags,
   type PostFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
+import { packageVersion } from '../../../common/package-version.ts'
 import { retryWhileBusy, limitConcurrency } from '../../../common/async.ts'
 import { ignoreStoreError, InvalidInputError, StoreError } from '../../../common/errors.ts'
+import { getHeads } from '../../../common/heads.ts'
 import { derivedId } from '../../../common/ids.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
 import type { Clock } from '../../../common/ports.ts'
@@ -27,10 +28,17 @@ import type {
   Posts,
   RevisionSummary,
   PostView,
+  SaveResult,
 } from '../../../store/blog/blog.ts'
 import { comparePosts, type Difference } from '../../../store/blog/differences.ts'
-import { SourceError, type ImportedFile, type SourcePost } from '../source/import-source.ts'
-import { extractPdfFragment, findDestinations, replaceDestinations } from '../text/links.ts'
+import {
+  SourceError,
+  type ImportedFile,
+  type SourceItem,
+  type SourcePost,
+} from '../source/import-source.ts'
+import { postPath } from '../text/slugs.ts'
+import { isUserEdit, omitOverridingChanges, staysDraft, type Versions } from './blog-edits.ts'
 import {
   chooseCandidate,
   matchScore,
@@ -38,8 +46,10 @@ import {
   type Candidate,
   type SourceIdentity,
 } from './post-identity.ts'
+import { keepGuesses } from './stored-guesses.ts'
 
 const by = systemActors.importer
+const release = packageVersion()
 /** The maximum number of unrelated posts that may share one key. */
 const collisionsMax = 1_000
 
@@ -48,6 +58,8 @@ export interface SaveOutcome {
   /** The save left a conflict with an edit made in the blog. */
   readonly isConflict: boolean
   readonly differences?: readonly Difference[]
+  /** The post's path, if the save unpublished it. */
+  readonly unpublishedPath?: string
 }
 
 export interface SavedPost extends SaveOutcome {
@@ -126,7 +138,8 @@ export class ImportTarget {
   }
 
   /** @param wanted - the post's normalised fields. */
-  async savePost(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
+  async savePost(item: SourceItem, wanted: PostFields): Promise<SavedPost> {
+    const { post } = item
     let collidingTitle: string | undefined
     for (let number = 0; number < collisionsMax;) {
       const id = numberedId(post.id, number)
@@ -141,7 +154,7 @@ export class ImportTarget {
           outcome: 'created',
           isConflict: false,
         }
-      const result = await this.#update(post, wanted, existing, number)
+      const result = await this.#update(item, wanted, existing, number)
       if ('next' in result) {
         number = result.next
         collidingTitle ??= existing?.title
@@ -186,18 +199,41 @@ export class ImportTarget {
     )
   }
 
-  #findRuns(id: string): Promise<Candidate['runs']> {
-    this.#earlierRuns ??= this.#withRetry(() => this.#blog.importLog.history())
-    return this.#earlierRuns.then((runs) =>
-      this.#withRetry(async () => {
-        const times: number[] = []
-        for await (const revision of listRevisions(this.#blog.posts, id))
-          if (revision.by === by) times.push(Date.parse(revision.savedAt))
-        return times.map((ms) =>
-          runs.filter(({ sinceMs, untilMs }) => sinceMs <= ms && ms <= untilMs),
-        )
-      }),
+  #readHistory(id: string): Promise<readonly RevisionSummary[]> {
+    return this.#withRetry(async () => {
+      const history: RevisionSummary[] = []
+      for await (const revision of listRevisions(this.#blog.posts, id)) history.push(revision)
+      return history
+    })
+  }
+
+  async #findRuns(id: string, history?: readonly RevisionSummary[]): Promise<Candidate['runs']> {
+    const runs = await (this.#earlierRuns ??= this.#withRetry(() => this.#blog.importLog.history()))
+    return (history ?? (await this.#readHistory(id)))
+      .filter((revision) => revision.by === by)
+      .map(({ savedAt }) => Date.parse(savedAt))
+      .map((ms) => runs.filter(({ sinceMs, untilMs }) => sinceMs <= ms && ms <= untilMs))
+  }
+
+  /** Chooses what to save for a post that has later revisions than its last import. */
+  async #preserveEdits(
+    id: string,
+    compared: Omit<Versions, 'history'>,
+  ): Promise<{ readonly input: PostFields; readonly yieldsInConflicts: boolean }> {
+    const history = await this.#readHistory(id)
+    const versions = { ...compared, history }
+    const isSameRelease = (await this.#findRuns(id, history)).every(
+      (runs) => runs.length > 0 && runs.every((run) => run.release === release),
     )
+    // Another release may have converted the same source differently.
+    const yieldsInConflicts = !isSameRelease && history.some(isUserEdit)
+    const input = yieldsInConflicts
+      ? omitOverridingChanges(versions, this.#entry.sinceMs)
+      : versions.source
+    return {
+      input: staysDraft(versions) ? { ...input, status: 'draft' } : input,
+      yieldsInConflicts,
+    }
   }
 
   /** Whether one of the runs saved a post that matches one in the sample. */
@@ -285,7 +321,7 @@ export class ImportTarget {
 
   /** @returns the outcome, or the number to continue with if `existing` is a different post. */
   async #update(
-    post: SourcePost,
+    { post, original }: SourceItem,
     wanted: PostFields,
     existing: PostView | undefined,
     number: number,
@@ -300,24 +336,29 @@ export class ImportTarget {
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
     const source = keepGuesses(post, wanted, last.fields)
     const isEdited = existing !== undefined && existing.revision !== last.revisionId
-    const edits = isEdited ? comparePosts(last.fields, existing) : []
-    // Publishing an edited draft would expose text that the source does not have.
-    const staysDraft =
-      source.status === 'published' &&
-      last.fields.status === 'draft' &&
-      existing?.status === 'draft' &&
-      edits.length > 0
-    const input = staysDraft ? { ...source, status: existing.status } : source
-    const differences = staysDraft ? comparePosts(source, existing) : edits
-    if (isSame(input, last.fields)) return { ...unchanged, differences }
-    const next = await this.#chooseNumber({ ...post, body: input.body }, wanted, last, number)
+    const versions = { base: last.fields, source, originalText: original.text }
+    const { input, yieldsInConflicts } =
+      isEdited && !isSame(source, last.fields)
+        ? await this.#preserveEdits(id, { ...versions, current: existing })
+        : { input: source, yieldsInConflicts: false }
+    const differences = isEdited
+      ? comparePosts(isSame(input, source) ? last.fields : source, existing)
+      : []
+    const next = await this.#chooseNumber({ ...post, body: source.body }, wanted, last, number)
     if (next !== number) return { next }
+    if (isSame(input, last.fields)) return { ...unchanged, differences }
     // Merging a new version with the deletion would bring the post back as a draft.
     if (differences.some(({ kind }) => kind === 'deleted post'))
       return { ...unchanged, differences }
     // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
-    if (this.#isDryRun) return { outcome, isConflict: false, differences }
+    const unpublished = existing?.status === 'published' && {
+      unpublishedPath: postPath(existing.kind, existing.slug),
+    }
+    if (this.#isDryRun) {
+      const unpublishes = input.status === 'draft' && last.fields.status === 'published'
+      return { outcome, isConflict: false, differences, ...(unpublishes && unpublished) }
+    }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
     // A new redirect must not make feed readers show the post as updated.
@@ -328,13 +369,44 @@ export class ImportTarget {
     const reset = { tagNames: [], language: '', relations: [], ...pickFlags({}) }
     const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
-    const options = { ifMatch: [last.revisionId], mode: 'replace', by } as const
-    const saved = await this.write(({ posts }) => posts.save(id, fields, options))
+    const options = { ifMatch: [last.revisionId], mode: 'replace', by, yieldsInConflicts } as const
+    let saved = await this.write(({ posts }) => posts.save(id, fields, options))
+    const publishes = input.status === 'published' && last.fields.status === 'draft'
+    if (publishes && existing?.status === 'draft' && saved?.post.status === 'draft')
+      saved = await this.#publishSavedDraft(existing, saved)
     return {
       outcome: saved?.changed === true ? outcome : 'unchanged',
       isConflict: saved?.merge === 'conflict',
       differences: isEdited && saved ? comparePosts(source, saved.post) : [],
+      ...(saved?.post.status === 'draft' && unpublished),
     }
+  }
+
+  /**
+   * “Save draft” conflicts with the import's publication even if it changed only a setting. Resolves that conflict,
+   * unless the post was saved again after `checked`, which `staysDraft` has examined.
+   */
+  async #publishSavedDraft(checked: PostView, saved: SaveResult): Promise<SaveResult> {
+    const { post, own } = saved
+    const merge = (await this.#readHistory(post.id)).find(({ id }) => id === post.revision)
+    const known = [...getHeads(checked), ...own]
+    if (post.isPending || merge?.parents.every((id) => known.includes(id)) !== true) return saved
+    const resolves = post.conflicts.filter(({ field }) => field === 'status').map(({ id }) => id)
+    // The importer's own revisions are the base of its next save, so they must not contain the blog's edits.
+    const options = {
+      ifMatch: [merge.id],
+      mode: 'change',
+      by: systemActors.merge,
+      resolves,
+    } as const
+    const resolved = await this.write(({ posts }) =>
+      posts.save(post.id, { status: 'published' }, options),
+    )
+    if (resolved === undefined) return saved
+    const isClean = resolved.post.conflicts.every(({ id }) =>
+      checked.conflicts.some((open) => open.id === id),
+    )
+    return { ...saved, post: resolved.post, merge: isClean ? 'clean' : 'conflict' }
   }
 }
 
@@ -360,7 +432,9 @@ export function createLogEntry(
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs))))
+    (begun ??= retryWhileBusy(clock, () =>
+      importLog.begin(name, sinceMs, runId(path, sinceMs), release),
+    ))
   return {
     sinceMs,
     begin,
@@ -376,54 +450,6 @@ export function createLogEntry(
 function isSame(a: PostFields, b: PostFields): boolean {
   const names = [...postFieldNames, 'tagNames', 'relations'] as const
   return names.every((name) => isSameJson(a[name], b[name]))
-}
-
-/**
- * Prefers the stored values for anything the import can only guess: a date from the file's modification time (which
- * copying changes), the site-wide default author, a slug's numeric suffix, and links to files that were stored earlier
- * but are missing now.
- */
-function keepGuesses(post: SourcePost, wanted: PostFields, existing: PostFields): PostFields {
-  const base = (slug: string): string => slug.replace(/-\d+$/, '')
-  const keepsSlug = !post.isSlugExplicit && base(wanted.slug) === base(existing.slug)
-  return {
-    ...wanted,
-    body: reuseStoredMedia(existing.body, wanted.body),
-    ...(post.isDefaultAuthor === true && existing.author === '' ? { author: '' } : {}),
-    ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
-    ...(keepsSlug ? { slug: existing.slug } : {}),
-  }
-}
-
-/**
- * Rewrites the links in `wanted` to the media URLs already used in `existing`, matching by content hash or file name.
- */
-export function reuseStoredMedia(existing: string, wanted: string): string {
-  if (existing === wanted || !existing.includes('/media/')) return wanted
-  const unresolved = new Set<string>()
-  const byDigits = new Map<string, string>()
-  const byName = new Map<string, string>()
-  for (const { target: link } of findDestinations(existing)) {
-    const target = link.replace(extractPdfFragment(link), '')
-    const mark = parseMediaId(target)
-    if (mark === undefined) {
-      unresolved.add(link)
-      continue
-    }
-    byDigits.set(toShortHash(mark), target)
-    const name = fileNameFromUrl(target)
-    if (name === undefined) continue
-    // Two files of one name cannot be told apart.
-    const known = byName.get(name) ?? target
-    byName.set(name, known === target ? target : '')
-  }
-  return replaceDestinations(wanted, (target) => {
-    if (unresolved.has(target)) return undefined
-    const mark = parseMediaId(target)
-    const name = fileNameFromUrl(target)
-    const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(toShortHash(mark))
-    return file ? file + extractPdfFragment(target) : undefined
-  })
 }
 
 export interface Imported {

@@ -9,7 +9,7 @@ import {
   openImport,
   type SourceOptions,
 } from '../../../../../src/import-export/import/open-import.ts'
-import { reuseStoredMedia } from '../../../../../src/import-export/import/run/import-target.ts'
+import { reuseStoredMedia } from '../../../../../src/import-export/import/run/stored-guesses.ts'
 import { png } from '../../../../support/files.ts'
 import {
   anyPostAt,

@@ -1,0 +1,120 @@
+/** Decides which changes of a repeated import apply to a post that was edited in the blog. Pure. See ../README.md. */
+
+import { tagDisplayNames } from '../../../../buckets/names.ts'
+import { splitFields } from '../../../../buckets/posts/field-parts.ts'
+import {
+  flagNames,
+  normaliseFields,
+  textFieldNames,
+  type PostFieldName,
+  type PostFields,
+} from '../../../../buckets/posts/fields/post-fields.ts'
+import { isLater } from '../../../../buckets/posts/retractions.ts'
+import { mergeText } from '../../../../buckets/text/merge-text.ts'
+import { systemActors } from '../../../common/reserved-names.ts'
+import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
+import { findDestinations } from '../text/links.ts'
+
+export interface Versions {
+  /** The last imported revision. */
+  readonly base: PostFields
+  readonly source: PostFields
+  /** The source's text before its conversion. */
+  readonly originalText: string
+  readonly current: PostView
+  /** Newest first. */
+  readonly history: readonly RevisionSummary[]
+}
+
+const isAutomatic = ({ by }: RevisionSummary): boolean =>
+  by === systemActors.merge || by === systemActors.slugs
+
+export const isUserEdit = (revision: RevisionSummary): boolean =>
+  !isAutomatic(revision) && revision.by !== systemActors.importer
+
+/** Whether a user made the last change of the field. Unlike a merge, this also finds a change back to the base's value. */
+function isSetByUser({ history }: Versions, name: PostFieldName): boolean {
+  const last = history.find((revision) => !isAutomatic(revision) && revision.changed.includes(name))
+  return last !== undefined && isUserEdit(last)
+}
+
+/** Whether a draft stays a draft although its source is now published. */
+export function staysDraft(versions: Versions): boolean {
+  const { base, source, current } = versions
+  if (source.status !== 'published' || base.status === 'published' || current.status !== 'draft')
+    return false
+  return current.isPending || isSetByUser(versions, 'status') || hasPrivateContent(versions)
+}
+
+function hasPrivateContent({ base, source, current }: Versions): boolean {
+  const imported = new Set([base, source].flatMap(listContent))
+  if (listContent(current).some((item) => !imported.has(item))) return true
+  // Deleting or moving a line can reveal text that HTML was hiding.
+  const isBodyEdited = current.body !== base.body && current.body !== source.body
+  return isBodyEdited && base.body.includes('<')
+}
+
+/** Each line, tag, relation and custom field, with the name of its field. */
+function listContent(fields: PostFields): readonly string[] {
+  const { data = {}, relations = [] } = fields
+  return [
+    ...(['title', 'body', 'author', ...textFieldNames] as const).flatMap((name) =>
+      fields[name].split('\n').flatMap((line) => (line.trim() === '' ? [] : `${name} ${line}`)),
+    ),
+    ...tagDisplayNames(fields).map((name) => `tags ${name}`),
+    ...[...splitFields({ data, relations })].map((part) => JSON.stringify(part)),
+  ]
+}
+
+/** Removes the source's changes that would override an edit even in a merge whose conflicts show the edit. */
+export function omitOverridingChanges(versions: Versions, nowMs: number): PostFields {
+  const { base, source, current, history } = versions
+  const isPublishedByUser = current.status === 'published' && isSetByUser(versions, 'status')
+  const wasStatusImported = history.some(
+    ({ by, parents, changed }) =>
+      by === systemActors.importer && parents.length > 0 && changed.includes('status'),
+  )
+  // An edit of a revision that unpublished the post would unpublish it again.
+  const unpublishes = source.status === 'draft' && (base.status !== 'draft' || wasStatusImported)
+  if (isPublishedByUser && unpublishes) return base
+  // The merge would take place later, and show the import.
+  if (current.isPending) return unpublishes ? { ...base, status: 'draft' } : base
+
+  const body = omitAddedCover(versions)
+  const { conflicts } = mergeText(base.body, body, current.body)
+  // A later date wins a merge as a postponement, even if it is in the past.
+  const overridesDate =
+    isSetByUser(versions, 'publishedAt') &&
+    source.publishedAt !== current.publishedAt &&
+    isLater(source, base) &&
+    Date.parse(source.publishedAt ?? '') <= nowMs
+  const flags = flagNames.filter(
+    (name) => isSetByUser(versions, name) && source[name] !== current[name],
+  )
+  return normaliseFields({
+    ...source,
+    ...Object.fromEntries(flags.map((name) => [name, base[name] === true])),
+    ...(overridesDate && { publishedAt: base.publishedAt }),
+    body: conflicts.some(({ shown }) => shown === 'earlier') ? base.body : body,
+  })
+}
+
+/** An image in a block of its own, and the caption that `figureMarkdown` may put below it. */
+const leadingImage = /^(?:\[?!\[|<figure|<img).*?(?:\n\n|$)(?:\*[^\n]*\*\n\n)?/s
+
+function findFirstImage(body: string): string | undefined {
+  const at = body.search(/!\[|<img\b/)
+  return at < 0 ? undefined : findDestinations(body).find(({ start }) => start > at)?.target
+}
+
+/** A post's first image is its cover, so one from the source's metadata must not go above one that a user chose. */
+function omitAddedCover({ base, source, originalText, current }: Versions): string {
+  const [block] = leadingImage.exec(source.body) ?? []
+  const baseCover = findFirstImage(base.body)
+  if (block === undefined || findFirstImage(current.body) === baseCover) return source.body
+  // A line in italics that the post already had is no caption.
+  const [image = '', caption = ''] = block.split(/(?<=\n\n)/)
+  const rest = source.body.slice((base.body.startsWith(caption) ? image : block).length)
+  const isFromText = leadingImage.test(originalText.trimStart()) && !leadingImage.test(rest)
+  return isFromText || findFirstImage(rest) !== baseCover ? source.body : rest
+}

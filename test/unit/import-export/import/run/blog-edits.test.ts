@@ -1,0 +1,235 @@
+/** What a repeated import does with a post that was edited in the blog. */
+
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+
+import { OperationError } from '../../../../../src/common/errors.ts'
+import { listNotes } from '../../../../../src/import-export/import/import-report.ts'
+import { idFromPath } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
+import { openImport } from '../../../../../src/import-export/import/open-import.ts'
+import type { ImportOptions } from '../../../../../src/import-export/import/run/import-run.ts'
+import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
+import { emptyForEach, recordingListener, writeInto } from '../../../../support/import-into.ts'
+import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
+import { realClock } from '../../../../support/real-clock.ts'
+import { savePost, useHiddenVersions } from '../../../../support/save-post.ts'
+import { createBlogServer, openEditorSession, writerAt } from '../../../../support/writers.ts'
+
+let root: string
+let blog: Blog
+emptyForEach((...empty) => ([root, blog] = empty))
+
+const id = idFromPath('swarms.md')
+const body = 'They leave the old hive in May.\n\nScouts find a tree.\n\nThe queen follows.\n'
+const read = async () => (await blog.posts.read(id))!
+const edit = async (input: PostInput) => savePost(blog, await read(), input)
+
+/** @returns the notes, one on each line. */
+async function runImport(options: Partial<ImportOptions> = {}): Promise<string> {
+  const opened = await openImport(root, { format: undefined, html: 'markdown', media: undefined })
+  const listener = recordingListener()
+  const report = await opened.run({ blog, clock: realClock(), listener, ...options })
+  await opened.close()
+  await blog.settle()
+  expect(report.failed).toBe(0)
+  return listNotes(report).join('\n')
+}
+
+function importFile(fields: object = {}, text = body, isDryRun = false): Promise<string> {
+  const frontMatter = JSON.stringify({ title: 'Swarms', date: '2020-01-01', ...fields })
+  writeInto(root, { 'swarms.md': `---\n${frontMatter}\n---\n${text}` })
+  return runImport({ isDryRun, onCollision: 'update' })
+}
+
+/** Stores the post without a log entry of this release. */
+async function importWithEarlierRelease(): Promise<void> {
+  const fields = { title: 'Swarms', body, author: '', publishedAt: '2020-01-01T00:00:00Z' }
+  await blog.posts.create({ ...fields, status: 'published' }, { id, by: 'import' })
+}
+
+describe('after an import by an earlier release', () => {
+  const preview = { og_image: 'https://old.example/preview.png' }
+  const image = '![](https://blog.example/mine.png)'
+
+  test.each([
+    ['above the text', `${image}\n\n${body}`],
+    ['below the text', `${body}\n${image}\n`],
+  ])('og_image does not displace an image that was added %s', async (_, edited) => {
+    await importWithEarlierRelease()
+    await edit({ body: edited })
+    for (const tags of [[], ['bees'], ['bees']]) {
+      expect(await importFile({ ...preview, tags })).toContain('posts that keep edits')
+      expect(await read()).toMatchObject({ body: edited, tags, conflicts: [] })
+    }
+    await importFile(preview, body.replace('tree', 'chimney'))
+    expect((await read()).body).toBe(edited.replace('tree', 'chimney'))
+  })
+
+  test('og_image is added to an edited post that has no image', async () => {
+    await importWithEarlierRelease()
+    await edit({ body: body.replace('tree', 'box') })
+    await importFile(preview)
+    expect((await read()).body).toMatch(/preview\.png.*box/s)
+  })
+
+  test('an image that starts the source text is merged with an added image', async () => {
+    await importWithEarlierRelease()
+    await edit({ body: `${body}\n${image}\n` })
+    await importFile({}, `![](${preview.og_image})\n\n${body}`)
+    expect((await read()).body).toMatch(/preview\.png.*mine\.png/s)
+  })
+
+  test.each([
+    ['title', 'Mine', 'Theirs'],
+    ['summary', 'Mine', 'Theirs'],
+    ['author', 'Ana', 'Ben'],
+    ['slug', 'mine', 'theirs'],
+    ['language', 'de', 'fr'],
+    ['body', body.replace('tree', 'box'), body.replace('tree', 'chimney')],
+  ] as const)('a conflict in the %s shows the edit', async (name, edited, imported) => {
+    await importWithEarlierRelease()
+    await edit({ [name]: edited })
+    const run = () =>
+      name === 'body' ? importFile({}, imported) : importFile({ [name]: imported })
+    expect(await run()).toContain('edit conflicts to review')
+    const merged = await read()
+    expect(merged[name]).toBe(edited)
+    await run()
+    expect((await read()).revision).toBe(merged.revision)
+    expect((await useHiddenVersions(blog, merged))[name]).toBe(imported)
+  })
+
+  test('a moved and reworded paragraph is not replaced', async () => {
+    await importWithEarlierRelease()
+    const moved = 'Scouts find a tree.\n\nThe queen follows.\n\nThey leave the old hive in June.\n'
+    await edit({ body: moved })
+    await importFile({}, body.replace('May', '*May*'))
+    expect((await read()).body).toBe(moved)
+  })
+
+  test('an edited date is replaced only by a date in the future', async () => {
+    await importWithEarlierRelease()
+    const { publishedAt } = await edit({ publishedAt: '2019-06-01T00:00:00Z' })
+    await importFile({ date: '2020-01-01T05:00:00Z' })
+    expect((await read()).publishedAt).toBe(publishedAt)
+    await importFile({ date: '2999-01-01' })
+    expect((await read()).publishedAt).toMatch(/^2999/)
+  })
+
+  test('a post that was published and listed again in the blog stays so', async () => {
+    await importWithEarlierRelease()
+    await edit({ status: 'draft', unlisted: true })
+    const { revision } = await edit({ status: 'published', unlisted: false })
+    expect(await importFile({ draft: true, unlisted: true })).toContain('posts that stay published')
+    expect((await read()).revision).toBe(revision)
+  })
+
+  test('a page that is now read as hidden is unpublished and reported once', async () => {
+    await importWithEarlierRelease()
+    await edit({ summary: 'Mine' })
+    for (const isDryRun of [true, false])
+      expect(await importFile({ draft: true }, body, isDryRun)).toMatch(
+        /^published posts that become drafts: .*\/posts\/swarms/,
+      )
+    expect(await read()).toMatchObject({ status: 'draft', summary: 'Mine' })
+    await edit({ status: 'published' })
+    for (const text of [body, `${body}\nPrivate.\n`]) {
+      expect(await importFile({ draft: true }, text)).toContain('posts that stay published')
+      expect(await read()).toMatchObject({ status: 'published', body })
+    }
+  })
+})
+
+test('a conflict shows the changed source if this release imported the post', async () => {
+  await importFile()
+  await edit({ title: 'Mine' })
+  await importFile({ title: 'Theirs' })
+  expect(await read()).toMatchObject({ title: 'Theirs', conflicts: [{ field: 'title' }] })
+})
+
+describe('a draft whose source is now published', () => {
+  test.each<[string, PostInput]>([
+    ['published', { pinned: true }],
+    ['published', { commentsClosed: true, unlisted: true, math: true }],
+    ['published', { slug: 'bees', aliases: ['old'], language: 'de', kind: 'page' }],
+    ['published', { publishedAt: '2019-01-01T00:00:00.000Z' }],
+    ['published', { tags: [], summary: '', body: 'The queen follows.\n' }],
+    ['published', { author: 'Ben' }],
+    ['draft', { author: 'A secret guest' }],
+    ['draft', { title: 'Secret' }],
+    ['draft', { summary: 'Secret' }],
+    ['draft', { tags: ['secret'] }],
+    ['draft', { pinned: true, body: `${body}\nSecret.\n` }],
+  ])('has the status %s after the edit %j', async (status, input) => {
+    const fields = { tags: ['bees'], summary: 'In May' }
+    await importFile({ ...fields, draft: true })
+    await edit(input)
+    await importFile({ ...fields, draft: false, ...(input.author === 'Ben' && input) })
+    expect(await read()).toMatchObject({ ...input, status, conflicts: [] })
+  })
+
+  test('is published after its settings were saved in the editor', async () => {
+    await importFile({ draft: true })
+    const editor = await openEditorSession(await writerAt(createBlogServer(blog), blog, 'ed'), id)
+    editor.type('slug', () => 'bees')
+    await editor.press('draft')
+    for (const title of ['Swarms', 'Swarms in May']) {
+      expect(await importFile({ title })).not.toContain('conflict')
+      expect(await read()).toMatchObject({
+        title,
+        status: 'published',
+        slug: 'bees',
+        conflicts: [],
+      })
+    }
+  })
+
+  test('stays a draft if it is saved as a draft during the import', async () => {
+    await importFile({ draft: true })
+    await edit({ status: 'draft', pinned: true })
+    vi.spyOn(blog.posts, 'save').mockImplementationOnce(async (...args) => {
+      await edit({ status: 'draft', summary: 'Secret' })
+      return blog.posts.save(...args)
+    })
+    await importFile()
+    expect(await read()).toMatchObject({ status: 'draft', summary: 'Secret' })
+  })
+
+  test('stays a draft if it was unpublished in the blog', async () => {
+    await importFile({ draft: true })
+    await edit({ status: 'published' })
+    await edit({ status: 'draft' })
+    expect(await importFile()).toContain('posts that stay unpublished')
+    expect(await read()).toMatchObject({ status: 'draft', conflicts: [] })
+  })
+
+  test('stays a draft if an edit removed the markup that hides some text', async () => {
+    const text = `${body}\n<!--\nSecret.\n-->\n`
+    await importFile({ draft: true }, text)
+    await edit({ body: `${body}\nSecret.\n` })
+    await importFile({}, text)
+    expect((await read()).status).toBe('draft')
+  })
+})
+
+test.each([
+  ['BLOG_UNAVAILABLE', '/pages/footer is still public'],
+  ['BLOG_UNREADABLE_VALUE', 'may still be public'],
+] as const)('%s drops no warning about a skipped file that is public', async (code, warning) => {
+  const riak = memoryRiak()
+  blog = await blogOn(riak)
+  onTestFinished(() => blog.stop())
+  const pages = { 'shell/footer.md': '# Footer\n\nText', 'shell/header.md': '# Header\n\nText' }
+  writeInto(root, { ...pages, '.eleventy.js': 'module.exports = () => ({})' })
+  await runImport()
+  writeInto(root, { '.eleventy.js': 'module.exports = () => ({ dir: { layouts: "shell" } })' })
+  const outageMs = code === 'BLOG_UNAVAILABLE' ? 200 : Infinity
+  let sinceMs: number | undefined
+  riak.hooks.beforeGet = ({ key }) => {
+    if (key !== idFromPath('shell/footer.md')) return
+    if (Date.now() - (sinceMs ??= Date.now()) < outageMs)
+      throw new OperationError(code, 'the read failed')
+  }
+  const notes = await runImport()
+  expect(notes).toMatch(new RegExp(`footer.md: .*${warning}`))
+  expect(notes).toContain('/pages/header is still public')
+})
