@@ -72,7 +72,12 @@ const synchronous = new Set([
   ...['posts.freshId', 'comments.cursorAt', 'comments.discard'],
   ...['reports.counted', 'reports.mayBeWaiting', 'reports.onDue', 'changes.isRecheckDue'],
 ])
-const iterables = new Set(['postScan.changedSince', 'backups.walk', 'backups.mediaChunks'])
+const iterables = new Set([
+  'postScan.changedSince',
+  'backups.walk',
+  'backups.walkUnchecked',
+  'backups.mediaChunks',
+])
 
 const exampleSettings: SiteSettings = {
   title: 'Ring of Keys',

@@ -9,6 +9,7 @@ import { withBlog, type StoreRequest, type BlogCommand } from '../../assembly/st
 import { readPassword } from '../../common/terminal/read-password.ts'
 import { reportRemainingAccess } from './report-remaining-access.ts'
 import { reportUnread } from './report-unread.ts'
+import { warnOfDataLoss } from './report-data-loss.ts'
 
 /** The actor recorded in the account's history for these changes. */
 const { operator } = systemActors
@@ -41,6 +42,7 @@ export async function listAuthors({ blog, terminal, environment }: BlogCommand):
   for (const account of accounts) terminal.print(formatAccount(account))
   if (!isSettled)
     terminal.printStderr('A node is down, recovering or rebalancing: accounts may be missing.')
+  await warnOfDataLoss(blog, terminal)
   if (accounts.length + unread.length === 0) {
     const { site } = environment
     terminal.printStderr(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)

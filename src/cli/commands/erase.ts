@@ -15,6 +15,7 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { reportUnread } from './report-unread.ts'
+import { warnOfDataLoss } from './report-data-loss.ts'
 
 const confirmationWord = 'erase'
 
@@ -103,6 +104,7 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
 }
 
 export async function listErasures({ blog, terminal }: BlogCommand): Promise<void> {
+  await warnOfDataLoss(blog, terminal)
   const unread: string[] = []
   const erasures = await blog.erasures.list(unread)
   reportUnread(terminal, unread)
@@ -134,6 +136,7 @@ function formatPreview(preview: ErasurePreview): string {
 }
 
 async function warnIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {
+  await warnOfDataLoss(blog, terminal)
   const { isSettled } = await blog.health()
   if (isSettled) return
   terminal.printStderr(

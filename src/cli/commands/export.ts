@@ -1,7 +1,12 @@
 /** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
 
 import { pluralise } from '../../common/text.ts'
-import { exportTo, lacksOnlyDownNode, outageGap } from '../../import-export/export/export-to.ts'
+import {
+  DataLossError,
+  exportTo,
+  lacksOnlyDownNode,
+  outageGap,
+} from '../../import-export/export/export-to.ts'
 import type { Layout, Manifest } from '../../import-export/export/format.ts'
 import { DestinationInUseError } from '../../import-export/export/workspace.ts'
 import { diskFull, StoreError, systemCode } from '../../common/errors.ts'
@@ -17,6 +22,7 @@ import {
 } from '../../assembly/store/open-store.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
+import { describeDataLoss } from '../../store/blog/data-loss.ts'
 
 export interface ExportFlags {
   readonly format: Layout
@@ -105,6 +111,10 @@ function toCommandError(destination: string, error: unknown): unknown {
       cause: error,
     })
   }
+  if (error instanceof DataLossError) {
+    const message = `the complete export in ${destination} was not replaced: ${error.message}`
+    return new CommandError(message, 1, { cause: error })
+  }
   if (error instanceof StoreError) {
     return new CommandError(`the store failed (${error.message}): nothing was exported`, 1, {
       cause: error,
@@ -131,6 +141,11 @@ function printSummary(
       `${pluralise(comments, 'comment')}, ${pluralise(media, 'file')} of media`,
   )
   if (manifest.complete) return
+  if (manifest.incompleteNodes !== undefined) {
+    throw new CommandError(
+      `the export in ${destination} is incomplete: ${describeDataLoss(manifest.incompleteNodes)}. Keep your last complete export`,
+    )
+  }
   if (lacksOnlyDownNode(manifest)) {
     terminal.printStderr(
       `the export in ${destination} can be imported, but is marked as incomplete because ${manifest.downNode} is down. ` +

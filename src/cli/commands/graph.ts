@@ -20,6 +20,7 @@ import { publicUrl } from '../../assembly/startup/environment.ts'
 import { withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { systemCode } from '../../common/errors.ts'
+import { failOnDataLoss } from './report-data-loss.ts'
 
 /** @param destination - a new file, or a new folder for CSV. Defaults to standard output. */
 export async function exportGraph(
@@ -34,6 +35,7 @@ export async function exportGraph(
     throw new CommandError('CSV output is two files: specify a new folder for them', 2)
   }
   await withBlog(request, async (blog) => {
+    await failOnDataLoss(blog, 'cannot export the graph')
     const source: GraphSource = {
       blog,
       url,
@@ -46,6 +48,7 @@ export async function exportGraph(
     } catch (error) {
       throw toCommandError(destination, error)
     }
+    await failOnDataLoss(blog, 'the graph is incomplete')
   })
   if (missing.length > 0) {
     const examples = missing.slice(0, 10).join(', ')

@@ -5,6 +5,7 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 import type { ImportUpdate } from '../../assembly/server/imports.ts'
 import type { BlogCommand } from '../../assembly/store/open-store.ts'
+import { failOnDataLoss } from './report-data-loss.ts'
 
 /** How many deleted or restored posts are listed. Retained posts are always listed. */
 const examplesMax = 10
@@ -77,4 +78,5 @@ export async function undo(
   terminal.send?.({
     undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },
   } satisfies ImportUpdate)
+  await failOnDataLoss(blog, 'some imported content may have been missed')
 }

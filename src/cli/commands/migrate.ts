@@ -32,6 +32,7 @@ import {
   openRiak,
   type StoreRequest,
 } from '../../assembly/store/open-store.ts'
+import { failOnDataLoss } from './report-data-loss.ts'
 
 interface Stores {
   readonly source: RiakKv
@@ -120,9 +121,10 @@ async function runPass(
   if (sites.length > 0) terminal.printStderr(`Sites   ${sites.join(', ')}`)
   for (const site of sites) await checkBucketTypes(target, site, environment.riakAdmin)
   const blog = await openBlogOn(source, environment, machine)
-  const isSourceSettled = (): boolean => blog.ring.state().isSettled
+  const isSourceSettled = (): boolean => blog.ring.state().isSettled && blog.ring.isSteady()
   const listener = createListener(request)
   try {
+    await failOnDataLoss(blog, 'cannot migrate')
     for (let waited = 0; waited < ringWaitSeconds && !isSourceSettled(); waited++)
       await sleep(machine.clock, 1_000)
     const openTargetBlog = (site: string) =>
@@ -135,7 +137,7 @@ async function runPass(
       isSourceSettled,
       openTargetBlog,
       listener,
-    })
+    }).finally(() => failOnDataLoss(blog, 'the migration is incomplete'))
   } finally {
     listener.end()
     await blog.stop()

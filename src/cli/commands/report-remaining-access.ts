@@ -10,6 +10,7 @@ import {
   getLostPreviewScope,
 } from '../../store/blog/remaining-access.ts'
 import { formatToken } from './token.ts'
+import { warnOfDataLoss } from './report-data-loss.ts'
 
 /** The change has been stored, so a failed lookup is reported without failing the command. */
 export async function reportRemainingAccess(
@@ -54,6 +55,7 @@ export async function reportRemainingAccess(
     found?.isReliable === true &&
     (scope === undefined || previews?.isReliable === true)
   if (!isReliable) {
+    await warnOfDataLoss(blog, terminal)
     terminal.printStderr(
       'A node is down or a record is unreadable: other passkeys, API tokens or preview links may still work.',
     )

@@ -5,6 +5,7 @@ import type { TokenInput, TokenView } from '../../store/blog/blog.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { reportUnread } from './report-unread.ts'
+import { warnOfDataLoss } from './report-data-loss.ts'
 
 export async function createToken(
   { blog, terminal }: BlogCommand,
@@ -32,6 +33,7 @@ export async function listTokens({ blog, terminal }: BlogCommand): Promise<void>
     terminal.printStderr('No tokens: ringpost token create --name NAME')
   if (!isSettled)
     terminal.printStderr('A node is down, recovering or rebalancing: tokens may be missing.')
+  await warnOfDataLoss(blog, terminal)
 }
 
 /** @param prefix - a unique prefix of the token's id. */
@@ -40,6 +42,7 @@ export async function revokeToken({ blog, terminal }: BlogCommand, prefix: strin
   const found = all.filter(({ id }) => id.startsWith(prefix.toLowerCase()))
   const [token] = found
   if (token === undefined || prefix === '') {
+    await warnOfDataLoss(blog, terminal)
     throw new CommandError(`no token has the id ${prefix}. See: ringpost token list`)
   }
   if (found.length > 1) {

@@ -13,6 +13,7 @@ import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
 import { warnOnError, type JobGroup, type JobRun } from '../../common/job-runner.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import { sendConcurrently } from './concurrent-send.ts'
+import { hasFullCoverage } from '../../store/blog/data-loss.ts'
 
 /** The minimum interval between emails. */
 export const moderatorEmailIntervalMs = 900_000
@@ -22,7 +23,13 @@ export interface CommentMailOptions {
   readonly log: Log
   readonly blog: Pick<
     Blog,
-    'authors' | 'health' | 'jobRunner' | 'moderatorEmails' | 'replyNotifications' | 'settings'
+    | 'authors'
+    | 'health'
+    | 'jobRunner'
+    | 'moderatorEmails'
+    | 'replyNotifications'
+    | 'ring'
+    | 'settings'
   >
   readonly mailer: Mailer
   /** The blog's public URL. */
@@ -82,11 +89,12 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
     const recipients = new Map(moderators.map(({ email, name }) => [email, name]))
     if (recipients.size + unread.length === 0) {
       // During an outage, the accounts may only appear to be missing.
-      if ((await blog.health()).isSettled) await moderatorEmails.markSent(comments)
+      if (await hasFullCoverage(blog)) await moderatorEmails.markSent(comments)
       return
     }
-    // An unreadable account may belong to a moderator, so no comment is marked as sent until it is repaired.
-    let sentToAll = unread.length === 0 ? comments : []
+    // An unreadable or unlisted account may belong to a moderator, so no comment is marked as sent until it is repaired.
+    const hasLostData = blog.ring.state().incompleteNodes !== undefined
+    let sentToAll = unread.length === 0 && !hasLostData ? comments : []
     const send = async (email: string): Promise<boolean> => {
       const name = recipients.get(email) ?? ''
       recipients.delete(email)

@@ -50,6 +50,7 @@ import { encodeLines, hashChunks } from './lines.ts'
 import { OutageWatch, type Outage } from './outage-watch.ts'
 import { formatPostFile, type ExportedPost } from './post-file.ts'
 import { openWorkspace } from './workspace.ts'
+import { describeDataLoss } from '../../store/blog/data-loss.ts'
 
 /** A file is exported under every URL that posts use for it, up to this limit. */
 const namesPerFileMax = 4
@@ -88,6 +89,11 @@ export interface ExportListener {
   missing(description: string): void
 }
 
+/** A node has lost data, so the export was discarded instead of replacing a complete one. */
+export class DataLossError extends Error {
+  override readonly name = 'DataLossError'
+}
+
 type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
 type Counts = { -readonly [Name in keyof ExportCounts]: ExportCounts[Name] }
 
@@ -95,7 +101,7 @@ type Counts = { -readonly [Name in keyof ExportCounts]: ExportCounts[Name] }
  * Writes an export beside its destination, and moves it there when it is complete.
  *
  * @param destination - a folder, or a file that ends in `.zip`.
- * @throws DestinationInUseError, StoreError, or a system error from the disk.
+ * @throws DestinationInUseError, DataLossError, StoreError, or a system error from the disk.
  */
 export async function exportTo(destination: string, request: ExportRequest): Promise<Manifest> {
   const workspace = await openWorkspace(destination, request)
@@ -104,6 +110,8 @@ export async function exportTo(destination: string, request: ExportRequest): Pro
   )
   try {
     const manifest = await new ExportRun(request, writer, join(workspace.folder, 'sums')).execute()
+    if (manifest.incompleteNodes !== undefined && workspace.replacesCompleteExport)
+      throw new DataLossError(describeDataLoss(manifest.incompleteNodes))
     await writer.finish()
     await workspace.publish()
     return manifest
@@ -168,7 +176,7 @@ class ExportRun {
 
   async *steps(): AsyncGenerator<ExportStep> {
     const { blog, addresses, listener } = this.#request
-    for await (const step of blog.backups.walk({ addresses })) {
+    for await (const step of blog.backups.walkUnchecked({ addresses })) {
       await this.#throttle()
       if (step.kind === 'gap') {
         this.#recordMissing(formatMissing(step.gap))
@@ -309,7 +317,9 @@ export function lacksOnlyDownNode(manifest: Manifest): boolean {
   )
 }
 
-function formatOutage({ downNode }: Outage): string {
+function formatOutage({ downNode, incompleteNodes }: Outage): string {
+  if (incompleteNodes !== undefined)
+    return `any records whose replicas were lost on ${incompleteNodes.join(', ')}`
   if (downNode === undefined) return outageGap
   return `any writes that exist only on ${downNode}, which was down during the export`
 }

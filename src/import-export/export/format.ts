@@ -53,6 +53,8 @@ export interface Manifest {
   readonly complete: boolean
   /** With `--allow-node-down`, the node that was down throughout while the cluster was otherwise steady. */
   readonly downNode?: string
+  /** The Riak nodes that had lost data, so that any record may be missing. */
+  readonly incompleteNodes?: readonly string[]
   /** Descriptions of missing objects, truncated if there are many. */
   readonly gaps: readonly string[]
   readonly counts: ExportCounts
@@ -79,6 +81,7 @@ const manifestSchema: z.ZodType<Manifest> = z.looseObject({
   addresses: z.boolean(),
   complete: z.boolean(),
   downNode: z.string().exactOptional(),
+  incompleteNodes: z.array(z.string()).exactOptional(),
   gaps: z.array(z.string()),
   counts: countsSchema,
   sums: z.string().regex(hashPattern),

@@ -19,6 +19,8 @@ interface OutageWatchOptions {
 export interface Outage {
   /** With `allowNodeDown`, set if this node was down throughout and the cluster was otherwise steady. */
   readonly downNode?: string
+  /** The nodes that lacked data at any time during the export. */
+  readonly incompleteNodes?: readonly string[]
 }
 
 export class OutageWatch {
@@ -26,6 +28,7 @@ export class OutageWatch {
   #checkedMs = 0
   #allowedNode: string | undefined
   #hasOtherFault = false
+  readonly #incompleteNodes = new Set<string>()
 
   constructor(options: OutageWatchOptions) {
     this.#options = options
@@ -37,6 +40,7 @@ export class OutageWatch {
       await this.#verifySteady()
       this.#allowedNode = blog.backups.steadyCluster()?.downNode
     }
+    await this.#checkDisks()
     await this.#check()
   }
 
@@ -46,7 +50,10 @@ export class OutageWatch {
 
   /** @returns undefined if there was no outage. */
   async finish(): Promise<Outage | undefined> {
+    await this.#checkDisks()
     await this.#check()
+    if (this.#incompleteNodes.size > 0)
+      return { incompleteNodes: [...this.#incompleteNodes].sort() }
     const downNode = this.#allowedNode
     if (this.#options.allowNodeDown === true && !this.#hasOtherFault) {
       // A node may have failed or returned since the last probe.
@@ -60,9 +67,15 @@ export class OutageWatch {
     const { blog, clock, allowNodeDown = false } = this.#options
     this.#checkedMs = clock.monotonicMs()
     const { isSettled } = await blog.health()
+    for (const node of blog.ring.state().incompleteNodes ?? []) this.#incompleteNodes.add(node)
     const steady = blog.backups.steadyCluster()
     const isUnchanged = steady !== undefined && steady.downNode === this.#allowedNode
     if (!(allowNodeDown ? isUnchanged : isSettled)) this.#hasOtherFault = true
+  }
+
+  /** The periodic check can be a minute old, and a new process may not have finished its first. */
+  async #checkDisks(): Promise<void> {
+    if (!(await this.#options.blog.ring.checkDisks())) this.#hasOtherFault = true
   }
 
   /** Retries, because a probe gives up quickly on a busy cluster. A real fault lasts longer than this wait. */
@@ -71,6 +84,7 @@ export class OutageWatch {
     const untilMs = clock.monotonicMs() + verifyWaitMs
     do {
       if (await blog.backups.verifySteady()) return
+      if (blog.ring.state().incompleteNodes !== undefined) break
       await sleep(clock, verifyRetryMs)
     } while (clock.monotonicMs() < untilMs)
     this.#hasOtherFault = true

@@ -24,6 +24,8 @@ export interface Workspace {
   readonly outputPath: string
   /** A folder for temporary files. */
   readonly folder: string
+  /** Whether the destination holds an export whose manifest says `complete`. */
+  readonly replacesCompleteExport: boolean
   /** Moves the complete export to the destination. */
   publish(): Promise<void>
   /** Removes everything. Idempotent. */
@@ -47,7 +49,7 @@ export async function openWorkspace(
   const outputPath = join(folder, 'whole')
   const old = join(folder, 'old')
   await removeStaleWorkspace(folder, target, options.isAlive)
-  const isReplacing = await checkDestination(target, destination, options.replace)
+  const existing = await checkDestination(target, destination, options.replace)
   await mkdir(dirname(target), { recursive: true })
   await mkdir(folder, { mode: 0o700 })
   const discard = (): Promise<void> => rm(folder, { recursive: true, force: true })
@@ -61,8 +63,9 @@ export async function openWorkspace(
     outputPath,
     folder,
     discard,
+    replacesCompleteExport: existing === 'complete',
     publish: async () => {
-      if (isReplacing) await rename(target, old)
+      if (existing !== 'nothing') await rename(target, old)
       await rename(outputPath, target)
     },
   }
@@ -93,15 +96,15 @@ async function removeStaleWorkspace(
   await rm(folder, { recursive: true, force: true })
 }
 
-/** @returns whether an export or an empty folder exists. @throws DestinationInUseError if it must not be replaced. */
+/** @returns what the destination holds. @throws DestinationInUseError if it must not be replaced. */
 async function checkDestination(
   target: string,
   destination: string,
   replace: boolean,
-): Promise<boolean> {
+): Promise<'nothing' | 'empty' | 'incomplete' | 'complete'> {
   const stats = await stat(target).catch(ignoreMissing)
-  if (stats === undefined) return false
-  if (stats.isDirectory() && (await readdir(target)).length === 0) return true
+  if (stats === undefined) return 'nothing'
+  if (stats.isDirectory() && (await readdir(target)).length === 0) return 'empty'
   const existing = await readManifestAt(target).catch((error: unknown) => {
     if (!(error instanceof ArchiveError)) throw error
   })
@@ -115,5 +118,5 @@ async function checkDestination(
       `${destination} contains an export from ${existing.manifest.begunAt}: choose another destination, or use --replace`,
     )
   }
-  return true
+  return existing.manifest.complete ? 'complete' : 'incomplete'
 }

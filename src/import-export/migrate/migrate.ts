@@ -28,7 +28,7 @@ export interface MigrationOptions {
   readonly source: RiakReader
   readonly target: RiakKv
   readonly sites: readonly string[]
-  /** Whether the source's "not found" is reliable. */
+  /** Whether the source's "not found" and key listings are reliable. */
   readonly isSourceSettled: () => boolean
   /** Opens a site on the target, to repair it after a merge. */
   readonly openTargetBlog: (site: string) => Promise<Blog>

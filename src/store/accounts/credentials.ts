@@ -43,7 +43,7 @@ export async function findLatest<T>(
 ): Promise<MergedObject<T> | undefined> {
   const found = await objects.find(bucket, key, 'latest', subject)
   // It may have been created beyond a partition, and clients discard a credential that is rejected.
-  if (found === undefined && !cluster.isSteady()) throw unsettled(subject)
+  if (found === undefined && !cluster.isCaughtUp()) throw unsettled(subject)
   return found
 }
 

@@ -103,7 +103,13 @@ export function openBackups(options: BackupOptions): Backups {
   return {
     count: () => scan.count(),
 
-    walk: (request) => scan.steps(request),
+    async *walk(request) {
+      await cluster.assertNoDataLoss('cannot export')
+      yield* scan.steps(request)
+      await cluster.assertNoDataLoss('cannot export')
+    },
+
+    walkUnchecked: (request) => scan.steps(request),
 
     steadyCluster() {
       const phase = cluster.phase()

@@ -66,9 +66,11 @@ export interface Backups {
    *
    * @param options.addresses - if false, omits commenters' email addresses, IP addresses and user agents. If true, the
    *   last two are included only for comments awaiting moderation or a spam report.
-   * @throws StoreError if the store is unavailable.
+   * @throws StoreError if the store is unavailable; `BLOG_UNSETTLED` if a Riak node has lost data.
    */
   walk(options: { readonly addresses: boolean }): AsyncIterable<ExportScanStep>
+  /** @internal Like `walk`, for a caller that reports lost data itself. */
+  walkUnchecked(options: { readonly addresses: boolean }): AsyncIterable<ExportScanStep>
   /** @internal Undefined if `walk` can miss more than the writes that exist only on `downNode`. */
   steadyCluster(): { readonly downNode: string | undefined } | undefined
   /** @internal Whether the cluster is steady after a new probe of the ring. */

@@ -104,4 +104,6 @@ export interface Ring {
   state(): RingState
   /** @internal Whether index queries are as complete as the reachable nodes allow (`objects/cluster-state.ts`). */
   isSteady(): boolean
+  /** @internal Updates `incompleteNodes` now. @returns false if the check failed. */
+  checkDisks(): Promise<boolean>
 }

@@ -75,7 +75,8 @@ export class CommentSource {
       this.#keys.set(id, key)
       return key
     }
-    await cluster.assertUnused('comment', id)
+    await cluster.assertSteady(`comment ${id}`)
+    cluster.assertAbsenceIsFinal('comment', id)
     return undefined
   }
 

@@ -100,7 +100,7 @@ export function openModeratorEmails(options: ModeratorEmailOptions): ModeratorEm
     async enable() {
       if ((await lease.doneMs()) > 0) return true
       // After a recent failure, the time may only appear to be missing.
-      if (!cluster.isSteady()) return false
+      if (!cluster.isCaughtUp()) return false
       await lease.done(clock.nowMs() - startupMs)
       return true
     },

@@ -47,7 +47,7 @@ export class SpamCounter {
       const killed = await riak.fetchCounter(this.#location, {
         timeoutMs: limits.unsettledReadTimeoutMs,
       })
-      if (killed === undefined && !cluster.isSteady()) return undefined
+      if (killed === undefined && !cluster.isCaughtUp()) return undefined
       return { killed: Math.max(0, killed ?? 0) }
     } catch (error) {
       ignoreStoreError(error)
@@ -57,7 +57,7 @@ export class SpamCounter {
 
   /**
    * Like `read`, but waits longer and has the primary replicas confirm a missing counter. A command cannot rely on
-   * `isSteady`, because a new process may not know how long a node has been down.
+   * `isCaughtUp`, because a new process may not know how long a node has been down.
    */
   async readForBackup(): Promise<{ readonly killed: number } | undefined> {
     const { riak, objects } = this.#core

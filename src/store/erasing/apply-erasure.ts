@@ -38,13 +38,13 @@ export interface EraserOptions extends PostEraserOptions, AccountEraserOptions {
   readonly eraseFromSearch: EraseFromSearch | undefined
 }
 
-/** Whether "not found" can be trusted now. */
+/** Whether "not found" and index queries can be trusted now. */
 export async function isFullyReachable({
   cluster,
   isReplicationBehind,
 }: EraserOptions): Promise<boolean> {
   if (isReplicationBehind()) return false
-  return cluster.verifySettled()
+  return cluster.verifyFullCoverage()
 }
 
 export const erasesPosts = ({ kind, withPosts }: ErasureValue): boolean =>

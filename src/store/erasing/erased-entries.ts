@@ -121,13 +121,15 @@ export async function removeFromListings(
     options.listings.writer.clearCache()
     // Delete empty author listings too, because their keys name a person. During an outage, a listing may only appear
     // empty.
-    if (/^(?:tag|author)\//.test(name) && stripped.isEmpty && options.cluster.isSettled()) {
+    if (/^(?:tag|author)\//.test(name) && stripped.isEmpty && options.cluster.hasFullCoverage()) {
       await removeObjects(options, postListings.type, stripped.keys)
       written += stripped.keys.length
       if (name.startsWith('tag/')) deletedTags.add(name.slice('tag/'.length))
     } else if (stripped.written > 0) await options.counts.recount(name).catch(ignoreUnsettled)
   }
-  return written + (options.cluster.isSettled() ? await pruneTagCatalog(options, deletedTags) : 0)
+  return (
+    written + (options.cluster.hasFullCoverage() ? await pruneTagCatalog(options, deletedTags) : 0)
+  )
 }
 
 /** Removes the catalog entries of tags whose listings were deleted. */

@@ -51,7 +51,7 @@ export function openErasures(options: EraserOptions): StoredErasures {
   function forgetApplied(records: readonly ErasureValue[]): void {
     for (const [id, { state }] of pending) {
       const record = records.find((candidate) => candidate.id === id)
-      const isDone = record === undefined ? options.cluster.isSettled() : isApplied(record)
+      const isDone = record === undefined ? options.cluster.hasFullCoverage() : isApplied(record)
       if (isDone && state !== 'running') pending.delete(id)
     }
   }

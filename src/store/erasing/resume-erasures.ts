@@ -42,7 +42,7 @@ export function scheduleErasures(
       if (!records.some((record) => record.id === id)) attemptedAtMs.delete(id)
     }
     onPolled(records)
-    const isAllUp = cluster.isSettled() || cluster.policy().scans === 'recheck'
+    const isAllUp = cluster.hasFullCoverage() || cluster.policy().scans === 'recheck'
     const isOutage = options.isReplicationBehind() || !isAllUp
     const { eraseFromSearch } = options
     const isSearchDown =

@@ -5,7 +5,7 @@
  *     idle     within 15 s if it takes part in the shared scan, and otherwise only on `poll`
  *
  * It learns of changes from the shared scan if it can rely on that, and otherwise queries the indexes itself. After a
- * failed poll, or while the cluster is not steady and queries may miss changes, it is not current and pages are cached
+ * failed poll, or while the cluster is not caught up and queries may miss changes, it is not current and pages are cached
  * for only seconds.
  */
 
@@ -95,7 +95,7 @@ export class Watcher implements ChangeWatcher {
       },
     })
     this.#readJob = jobRunner.define('read-shared-scan', {
-      isDue: () => this.#isActive() && cluster.isSteady(),
+      isDue: () => this.#isActive() && cluster.isCaughtUp(),
       run: () => this.#readShared().then(() => this.#shared.demandFastScans()),
     })
     this.sharing = combineJobs(
@@ -184,7 +184,7 @@ export class Watcher implements ChangeWatcher {
       isDue: () => !this.#isActive(),
       run: async () => {
         try {
-          if (cluster.isSteady()) await this.#readShared()
+          if (cluster.isCaughtUp()) await this.#readShared()
         } finally {
           await this.#options.readRevocations()
           const isDue = this.#nowMs() - this.#scannedAtMs >= idleScanMs
@@ -198,7 +198,7 @@ export class Watcher implements ChangeWatcher {
     const { jobRunner, cluster } = this.#options
     let publisher: ScanPublisher | undefined
     return jobRunner.define('publish-shared-scan', {
-      isDue: () => cluster.isSteady(),
+      isDue: () => cluster.isCaughtUp(),
       run: async () => {
         publisher ??= new ScanPublisher(this.#options, this.#startedMs)
         const isFast = this.#isActive() || this.#shared.isFastScanDemanded()
@@ -276,7 +276,7 @@ export class Watcher implements ChangeWatcher {
     this.#polledAtMs = startedMs
     const coveredUntilMs = isCovered ? this.#shared.coveredUntilMs('fast') : Infinity
     const untilMs = Math.min(startedMs + currentMs, coveredUntilMs)
-    this.#currentUntilMs = cluster.isSteady() ? untilMs : -Infinity
+    this.#currentUntilMs = cluster.isCaughtUp() ? untilMs : -Infinity
   }
 
   async #scanOrResync(): Promise<void> {
@@ -285,9 +285,9 @@ export class Watcher implements ChangeWatcher {
     const scan = async (isDeep: boolean): Promise<boolean> => {
       const { posts, comments } = this.#windows
       await this.#report(await Promise.all([posts.scan(isDeep), comments.scan(isDeep)]))
-      return cluster.isSteady()
+      return cluster.isCaughtUp()
     }
-    if (this.#shared.hasGap() && cluster.isSteady()) await this.#shared.resync(() => scan(true))
+    if (this.#shared.hasGap() && cluster.isCaughtUp()) await this.#shared.resync(() => scan(true))
     else await scan(false)
   }
 

@@ -53,7 +53,7 @@ export class ScanPublisher {
     const fromMs = Math.max(...this.#windows.map((window) => window.fromMs))
     const scans = await Promise.all(this.#windows.map((window) => window.scan(!isFast)))
     // The queries may have been incomplete, so they must not count as progress.
-    if (!cluster.isSteady()) return false
+    if (!cluster.isCaughtUp()) return false
     const changes = scans.flatMap(({ type, changes }) => changes.map((each) => ({ ...each, type })))
     if (changes.length > 0 || sincePublishedMs >= heartbeatMs) this.#append(changes, startedMs)
     for (const scan of scans) scan.commit()

@@ -49,7 +49,7 @@ export class ScanReader {
   coveredUntilMs(speed: 'fast' | 'any'): number {
     const { clock, cluster } = this.#context
     const scan = this.#latest?.scan
-    if (scan === undefined || !this.#isContinuous(scan) || !cluster.isSteady()) return -Infinity
+    if (scan === undefined || !this.#isContinuous(scan) || !cluster.isCaughtUp()) return -Infinity
     // A publisher whose clock is ahead may query a range that excludes current writes.
     if (scan.fromMs > clock.nowMs()) return -Infinity
     if (scan.isFast && speed === 'fast') return this.#scannedMs + fastTimeoutMs

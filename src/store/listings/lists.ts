@@ -37,7 +37,7 @@ export function openLists(core: StoreCore): Lists {
     tracksSegmentClocks: true,
     // Months and relations are read whole. During a fault, the segment that would take the entries may be unreachable.
     getFirstPage: (name) =>
-      /^(?:all$|tag\/|author\/)/.test(name) && core.cluster.isSteady()
+      /^(?:all$|tag\/|author\/)/.test(name) && core.cluster.isCaughtUp()
         ? limits.listingPosts
         : undefined,
     onFlush: (name, result, mode) => counts.update(name, result, mode),

@@ -140,19 +140,23 @@ export class NightlyIndexScheduler implements IndexScheduler {
   /**
    * The middle of the unsettled minutes after the last fault, in epoch ms. No verification ends in those minutes, so
    * servers agree on whether one followed the fault, even if their clocks and their times of the fault differ a little.
+   * If a node that had lost data was repaired later, it is that time, because earlier verifications missed its keys.
    */
   #recoveredMs(): number | undefined {
     const { clock, cluster } = this.#options
     const ageMs = cluster.failureAgeMs() ?? 0
-    return ageMs < limits.unsettledMs ? undefined : clock.nowMs() - ageMs + limits.unsettledMs / 2
+    const faultAgeMs = ageMs < limits.unsettledMs ? Infinity : ageMs - limits.unsettledMs / 2
+    const latestAgeMs = Math.min(faultAgeMs, cluster.repairAgeMs())
+    return latestAgeMs === Infinity ? undefined : Math.floor(clock.nowMs() - latestAgeMs)
   }
 
   async #verifyAndRepair(pace: Pace): Promise<void> {
     const { clock, log, cluster, verify, heal } = this.#options
     const startedMs = clock.monotonicMs()
     const { count, first } = await verify(pace, loggedDifferencesMax)
-    // Nodes went down during the run, and may hold whatever seems to be missing.
-    if ((cluster.failureAgeMs() ?? Infinity) <= clock.monotonicMs() - startedMs) return
+    // Nodes went down or were repaired during the run, and may hold whatever seems to be missing.
+    const ageMs = Math.min(cluster.failureAgeMs() ?? Infinity, cluster.repairAgeMs())
+    if (ageMs <= clock.monotonicMs() - startedMs) return
     if (count > 0) {
       log.write('warn', 'listings differ from their sources; repairing', {
         count,

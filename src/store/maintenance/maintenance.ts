@@ -75,11 +75,19 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     rebuild: (progress) => rebuildIndexes(indexes, createIndexRun(unpaced, progress)),
     verify: (progress) => verifyIndexes(indexes, createIndexRun(unpaced, progress)),
   }
+  /** A requested job does what it can while a node has lost data, but does not report success. */
+  const requireComplete = async <T>(job: Promise<T>): Promise<T> => {
+    const result = await job
+    await options.cluster.assertNoDataLoss('some posts and comments may not have been checked')
+    return result
+  }
   const backgroundJobs = openBackgroundJobs({
     ...options,
     key: centres.localKey(latestJobKey),
     execute: (type, run) =>
-      type === 'verify' ? verifyIndexes(indexes, run, 0) : rebuildIndexes(indexes, run),
+      type === 'verify'
+        ? requireComplete(verifyIndexes(indexes, run, 0))
+        : requireComplete(rebuildIndexes(indexes, run)),
   })
   const sweeper = openSweeper({
     ...options,
@@ -100,7 +108,10 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     heal: async (pace) => (await rebuildIndexes(indexes, createIndexRun(pace))).written,
   })
   return {
-    jobs,
+    jobs: {
+      rebuild: (progress) => requireComplete(jobs.rebuild(progress)),
+      verify: (progress) => requireComplete(jobs.verify(progress)),
+    },
     backgroundJobs,
     sweeper,
     indexScheduler: scheduler,

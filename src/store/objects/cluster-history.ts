@@ -27,6 +27,8 @@ export interface ClusterHistory {
   readonly downSinceMs: ReadonlyMap<string, number>
   /** Nodes that have lost data (`../ring/disk-canaries.ts`). */
   readonly incompleteNodes: readonly string[]
+  /** When the last of those nodes was found repaired. */
+  readonly repairedMs: number
 }
 
 /** When this server, and when any server, last observed something. */
@@ -69,6 +71,7 @@ export const emptyHistory: ClusterHistory = {
   movedNodes: new Map(),
   downSinceMs: new Map(),
   incompleteNodes: [],
+  repairedMs: -Infinity,
 }
 
 export function applyEvent(
@@ -98,8 +101,11 @@ export function applyEvent(
       }
     case 'outage-reported':
       return backdateOutage(history, event.node, atMs)
-    case 'disks-checked':
-      return { ...history, incompleteNodes: event.incompleteNodes }
+    case 'disks-checked': {
+      const { incompleteNodes } = event
+      const isRepaired = history.incompleteNodes.length > 0 && incompleteNodes.length === 0
+      return { ...history, incompleteNodes, repairedMs: isRepaired ? atMs : history.repairedMs }
+    }
   }
 }
 

@@ -40,10 +40,15 @@ export interface PhasePolicy {
   /** The replicas that a read needs for a current value. */
   readonly reads: 'any' | 'quorum' | 'all'
   /**
-   * What it means if a coverage query or a key's primaries find nothing. `final`: the cluster is settled. `provisional`:
-   * it is only steady, so the node that is down may have the object. `per-key`: only trusted primaries prove anything.
+   * What it means if a key's primaries find nothing. `final`: the cluster is settled. `provisional`:
+   * the node that is down may have the object. `per-key`: only trusted primaries prove anything.
    */
   readonly absence: 'final' | 'provisional' | 'per-key'
+  /**
+   * What a coverage query, which reads one replica of each key, returns: every key, all but those that exist only on the
+   * node that is down, or any subset.
+   */
+  readonly coverage: 'complete' | 'reachable' | 'partial'
   /**
    * What a follower's pass does with its position: stores it, keeps it in memory, leaves it unchanged, or restarts from the
    * stored one. `recheck` also rereads the changes of the fault.
@@ -57,14 +62,62 @@ export interface PhasePolicy {
 }
 
 export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
-  healthy: { reads: 'any', absence: 'final', scans: 'checkpoint', deliveries: 'advance' },
-  suspect: { reads: 'quorum', absence: 'per-key', scans: 'hold', deliveries: 'hold' },
-  degraded: { reads: 'all', absence: 'per-key', scans: 'restart', deliveries: 'rewind' },
-  unresponsive: { reads: 'all', absence: 'per-key', scans: 'hold', deliveries: 'rewind' },
-  'one-down': { reads: 'all', absence: 'provisional', scans: 'provisional', deliveries: 'rewind' },
-  healing: { reads: 'all', absence: 'per-key', scans: 'recheck', deliveries: 'rewind' },
-  rebalancing: { reads: 'all', absence: 'per-key', scans: 'recheck', deliveries: 'rewind' },
-  incomplete: { reads: 'all', absence: 'final', scans: 'restart', deliveries: 'rewind' },
+  healthy: {
+    reads: 'any',
+    absence: 'final',
+    coverage: 'complete',
+    scans: 'checkpoint',
+    deliveries: 'advance',
+  },
+  suspect: {
+    reads: 'quorum',
+    absence: 'per-key',
+    coverage: 'partial',
+    scans: 'hold',
+    deliveries: 'hold',
+  },
+  degraded: {
+    reads: 'all',
+    absence: 'per-key',
+    coverage: 'partial',
+    scans: 'restart',
+    deliveries: 'rewind',
+  },
+  unresponsive: {
+    reads: 'all',
+    absence: 'per-key',
+    coverage: 'partial',
+    scans: 'hold',
+    deliveries: 'rewind',
+  },
+  'one-down': {
+    reads: 'all',
+    absence: 'provisional',
+    coverage: 'reachable',
+    scans: 'provisional',
+    deliveries: 'rewind',
+  },
+  healing: {
+    reads: 'all',
+    absence: 'per-key',
+    coverage: 'partial',
+    scans: 'recheck',
+    deliveries: 'rewind',
+  },
+  rebalancing: {
+    reads: 'all',
+    absence: 'per-key',
+    coverage: 'partial',
+    scans: 'recheck',
+    deliveries: 'rewind',
+  },
+  incomplete: {
+    reads: 'all',
+    absence: 'final',
+    coverage: 'partial',
+    scans: 'restart',
+    deliveries: 'rewind',
+  },
 }
 
 export function findPhase(snapshot: ClusterSnapshot): ClusterPhase {

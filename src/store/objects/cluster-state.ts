@@ -26,6 +26,7 @@ import {
   type ClusterSnapshot,
   type KeyOwners,
 } from './cluster-trust.ts'
+import { describeDataLoss } from '../blog/data-loss.ts'
 
 /** The checks that the ring monitor makes on demand. Each gives up after a short wait. */
 export interface RingChecks {
@@ -33,11 +34,14 @@ export interface RingChecks {
   probeSince(atMs: number, waitMs?: number): Promise<boolean>
   /** @returns undefined if it gave up. */
   findOwners(at: Location): Promise<KeyOwners | undefined>
+  /** Reads the disk canaries, unless that has started since this monotonic time. @returns false if it failed. */
+  checkDisksSince(atMs: number): Promise<boolean>
 }
 
 const unwatched: RingChecks = {
   probeSince: () => Promise.resolve(true),
   findOwners: () => Promise.resolve({ owners: [], nodeCount: 0 }),
+  checkDisksSince: () => Promise.resolve(true),
 }
 
 /** While all nodes respond, the last completed probe is never older than this. */
@@ -114,6 +118,19 @@ export class ClusterState {
 
   /** Whether coverage queries reach only replicas that have missed nothing. */
   isSteady(): boolean {
+    return this.policy().coverage !== 'partial'
+  }
+
+  /** Whether the cluster is both settled and steady, so that a coverage query finds every key. */
+  hasFullCoverage(): boolean {
+    return this.policy().coverage === 'complete'
+  }
+
+  /**
+   * Whether the reachable nodes have all recent writes. Unlike `isSteady`, it holds while a node has lost older data, so
+   * it suffices only for reads by key and for polling recent changes.
+   */
+  isCaughtUp(): boolean {
     return this.policy().absence !== 'per-key'
   }
 
@@ -131,6 +148,34 @@ export class ClusterState {
   /** The nodes that the last probe found down. */
   listDownNodes(): readonly string[] {
     return [...this.#history.downSinceMs.keys()]
+  }
+
+  /** The nodes that are known to have lost data. */
+  listIncompleteNodes(): readonly string[] {
+    return this.#history.incompleteNodes
+  }
+
+  /** Time since such nodes were repaired. Infinity if this server has seen no repair. */
+  repairAgeMs(): number {
+    return this.#clock.monotonicMs() - this.#history.repairedMs
+  }
+
+  /**
+   * Updates `listIncompleteNodes`, which a new process may not know yet.
+   *
+   * @param maxAgeMs - of an earlier check that suffices. The default is the time for which a restart unsettles the cluster.
+   * @returns false if the check failed.
+   */
+  checkDisks(maxAgeMs: number = limits.unsettledMs): Promise<boolean> {
+    return this.#checks.checkDisksSince(this.#clock.monotonicMs() - maxAgeMs)
+  }
+
+  /** For a scan of all keys. @param failure - begins the message. @throws OperationError `BLOG_UNSETTLED` */
+  async assertNoDataLoss(failure: string): Promise<void> {
+    await this.checkDisks()
+    const nodes = this.listIncompleteNodes()
+    if (nodes.length > 0)
+      throw new OperationError('BLOG_UNSETTLED', `${failure}: ${describeDataLoss(nodes)}`)
   }
 
   /** Whether a write can go to fallbacks only, without reaching the stored value. */
@@ -169,6 +214,11 @@ export class ClusterState {
     return this.#verify(() => this.isSteady())
   }
 
+  /** Like `hasFullCoverage`, after a new probe. Call it before destroying something that an index query did not find in use. */
+  async verifyFullCoverage(): Promise<boolean> {
+    return (await this.verifySettled()) && (await this.checkDisks()) && this.hasFullCoverage()
+  }
+
   /** The policy for deliveries after a new probe. If every node responds to it, earlier timeouts were only slowness. */
   async verifyDeliveries(): Promise<PhasePolicy['deliveries']> {
     if (this.policy().deliveries === 'rewind') return 'rewind'
@@ -183,7 +233,8 @@ export class ClusterState {
 
   /** Like `assertSettled`, before reporting that a coverage query found nothing. */
   async assertSteady(subject: string): Promise<void> {
-    if (!(await this.verifySteady())) throw unsettled(subject)
+    if (await this.verifySteady()) return
+    throw unsettled(subject, this.phase() === 'incomplete' ? 'a node has lost data' : undefined)
   }
 
   /** Call it after a lookup found an id absent. @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED` */
@@ -192,9 +243,9 @@ export class ClusterState {
     throw this.isSteady() ? new ProvisionalAbsenceError(kind, id) : unsettled(`${kind} ${id}`)
   }
 
-  /** Like `assertAbsenceIsFinal`, for an id that an index query or an unconfirmed read did not find. */
+  /** Like `assertAbsenceIsFinal`, for an id that an unconfirmed read did not find. */
   async assertUnused(kind: string, id: string): Promise<void> {
-    await this.assertSteady(`${kind} ${id}`)
+    if (!(await this.#verify(() => this.isCaughtUp()))) throw unsettled(`${kind} ${id}`)
     this.assertAbsenceIsFinal(kind, id)
   }
 
@@ -213,9 +264,9 @@ export class ClusterState {
   }
 }
 
-export function unsettled(subject: string): OperationError {
-  return new OperationError(
-    'BLOG_UNSETTLED',
-    `${subject} was not found, but may exist: nodes are down, recovering or rebalancing`,
-  )
+export function unsettled(
+  subject: string,
+  cause = 'nodes are down, recovering or rebalancing',
+): OperationError {
+  return new OperationError('BLOG_UNSETTLED', `${subject} was not found, but may exist: ${cause}`)
 }

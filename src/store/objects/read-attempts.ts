@@ -70,7 +70,7 @@ export const readAttempts: readonly ReadAttempt[] = [
     name: 'confirmed',
     options: ({ cluster, pr }) =>
       pr === undefined ? undefined : adaptTimeout(cluster, { ...allPrimaries, pr }),
-    isNotFoundFinal: ({ cluster }) => cluster.isSteady(),
+    isNotFoundFinal: ({ cluster }) => cluster.isCaughtUp(),
     tolerates: isRetryableError,
   },
   {
@@ -79,8 +79,8 @@ export const readAttempts: readonly ReadAttempt[] = [
     options({ plan: { ifStale }, cluster, timedOutRecently, errors }) {
       if (ifStale === undefined || cluster.policy().reads !== 'all') return undefined
       if (timedOutRecently(ifStale) || isTimeout(errors.confirmed)) return undefined
-      // In a steady cluster, all nodes reach the same vnodes.
-      return cluster.isSteady() ? { ...ifStale, everywhere: false } : ifStale
+      // Once the cluster has caught up, all nodes reach the same vnodes.
+      return cluster.isCaughtUp() ? { ...ifStale, everywhere: false } : ifStale
     },
     isNotFoundFinal: () => true,
     tolerates: isRetryableError,

@@ -148,8 +148,8 @@ export class ReplicaReader {
   }
 
   #recordTimeout(options: GetOptions): void {
-    // A steady cluster does not depend on the optional wait for every replica, which is short enough for load to exceed.
-    if (!this.#cluster.isSteady()) this.#cluster.record({ kind: 'timed-out' })
+    // A caught-up cluster does not depend on the optional wait for every replica, which is short enough for load to exceed.
+    if (!this.#cluster.isCaughtUp()) this.#cluster.record({ kind: 'timed-out' })
     this.#timedOutAtMs.set(options, this.#clock.monotonicMs())
   }
 }

@@ -166,7 +166,7 @@ async function listSaves(
     returnTerms: true,
     maxResults,
   })
-  const waitMs = indexWaitMs[cluster.isSteady() ? 'steady' : 'degraded']
+  const waitMs = indexWaitMs[cluster.isCaughtUp() ? 'steady' : 'degraded']
   const result = await waitAtMost(clock, waitMs, request, ignoreStoreError)
   if (result.kind !== 'done') return undefined
   return result.value.entries.map(({ key, term = '' }) => ({

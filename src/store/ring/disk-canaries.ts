@@ -46,6 +46,8 @@ interface Canary {
   readonly name: string
   /** 0 if the first primary lacks the canary. */
   readonly number: number
+  /** The highest number that any server has read. */
+  readonly highest: number
   /** Negative if the clocks were set back after the write. */
   readonly ageMs: number
   readonly context?: CausalContext
@@ -59,19 +61,23 @@ interface RegressedCanary {
 
 const names = Array.from({ length: canaryCount }, (_, at) => String(at))
 
+function isLow({ number, highest, ageMs }: Canary): boolean {
+  // An empty disk is detected even if the blog has hardly changed since its first canaries.
+  if (number === 0) return highest > 0
+  // Riak keeps the concurrent value with the later timestamp, which is the older one after clocks are set back.
+  return ageMs >= 0 && number < highest - lostIncrementsMax
+}
+
 export class DiskCanaries {
   readonly #options: DiskCanariesOptions
   #checkedMs = -Infinity
+  /** When the last successful read of the canaries began. */
+  #readMs = -Infinity
   #hasChanged = false
   readonly #low = new Map<string, RegressedCanary>()
 
   constructor(options: DiskCanariesOptions) {
     this.#options = options
-  }
-
-  /** Names of the nodes that have lost data. */
-  incompleteNodes(): readonly string[] {
-    return [...new Set([...this.#low.values()].map(({ owner }) => owner))].sort()
   }
 
   /** Records that this server has written something. */
@@ -85,48 +91,68 @@ export class DiskCanaries {
     const now = clock.monotonicMs()
     if (now - this.#checkedMs < checkIntervalMs) return
     this.#checkedMs = now
-    // Read the watermarks first, because another server may raise them while the canaries are being read.
-    const highest = await watermarks.read()
-    const highestSeen = ({ name }: Canary): number => highest.get(name) ?? 0
-    const read = await mapConcurrent(names, limits.storeConcurrency, (name) => this.#read(name))
-    const canaries = read.filter((canary) => canary !== undefined)
-    // Riak keeps the concurrent value with the later timestamp, which is the older one after clocks are set back.
-    const isLow = (canary: Canary): boolean =>
-      canary.ageMs >= 0 && canary.number < highestSeen(canary) - lostIncrementsMax
-    await this.#report(canaries.filter(isLow), canaries)
-
-    const higher = canaries.filter((canary) => canary.number > highestSeen(canary))
+    const canaries = await this.#readAll()
+    const higher = canaries.filter((canary) => canary.number > canary.highest)
     if (higher.length > 0)
       await watermarks.raise(new Map(higher.map(({ name, number }) => [name, number])))
     const due = canaries.filter((canary) => {
       // A future timestamp must not freeze the canary.
       const isOld = Math.abs(canary.ageMs) >= incrementIntervalMs
-      return isLow(canary) ? this.#isLowForLong(canary) : this.#hasChanged && isOld
+      return this.#low.has(canary.name) ? this.#isLowForLong(canary) : this.#hasChanged && isOld
     })
     if (due.length > 0) this.#hasChanged = false
-    await mapConcurrent(due, limits.storeConcurrency, (canary) =>
-      this.#increment(canary, highestSeen(canary)),
+    await mapConcurrent(due, limits.storeConcurrency, (canary) => this.#increment(canary))
+  }
+
+  /** Reads the canaries, unless that has started since this monotonic time. It writes nothing. @returns false if it failed. */
+  async readSince(atMs: number): Promise<boolean> {
+    if (this.#readMs <= atMs) await this.#readAll().catch(ignoreStoreError)
+    return this.#readMs >= atMs
+  }
+
+  /** Also reports the nodes that have lost data. */
+  async #readAll(): Promise<readonly Canary[]> {
+    const { clock, cluster, watermarks } = this.#options
+    const startedMs = clock.monotonicMs()
+    // Read the watermarks first, because another server may raise them while the canaries are being read.
+    const highest = await watermarks.read()
+    // Watermarks that could not be read would make every node look repaired.
+    const isKnown = highest.size > 0 || cluster.isCaughtUp()
+    const read = await mapConcurrent(names, limits.storeConcurrency, (name) =>
+      this.#read(name, highest.get(name) ?? 0),
     )
+    const canaries = read.filter((canary) => canary !== undefined)
+    if (isKnown) {
+      await this.#report(canaries.filter(isLow), canaries)
+      this.#readMs = Math.max(this.#readMs, startedMs)
+    }
+    return canaries
   }
 
   /** @returns undefined if the first primary does not respond. */
-  async #read(name: string): Promise<Canary | undefined> {
+  async #read(name: string, highest: number): Promise<Canary | undefined> {
     const { riak, clock } = this.#options
     const options = { r: 1, firstOwnerOnly: true, timeoutMs: limits.ringProbeMs }
     try {
       const found = await riak.get(this.#at(name), options)
-      if (found === undefined) return { name, number: 0, ageMs: Infinity }
+      if (found === undefined) return { name, highest, number: 0, ageMs: Infinity }
       const { context, siblings } = found
       const numbers = siblings.map(({ value }) => Number(Buffer.from(value).toString()))
       const writtenMs = Math.max(...siblings.map(({ lastModifiedMs }) => lastModifiedMs))
-      return { name, number: Math.max(...numbers), ageMs: clock.nowMs() - writtenMs, context }
+      return {
+        name,
+        highest,
+        number: Math.max(...numbers),
+        ageMs: clock.nowMs() - writtenMs,
+        context,
+      }
     } catch (error) {
       ignoreStoreError(error)
       return undefined
     }
   }
 
-  async #increment({ name, number, context }: Canary, highest: number): Promise<void> {
+  async #increment({ name, number, highest, context }: Canary): Promise<void> {
     const value = Buffer.from(String(Math.max(number, highest) + 1))
     const options = { ownersOnly: true, timeoutMs: limits.ringProbeMs }
     const content = { value, contentType: 'text/plain' }
@@ -147,7 +173,6 @@ export class DiskCanaries {
 
   async #report(low: readonly Canary[], read: readonly Canary[]): Promise<void> {
     const { clock, log, cluster } = this.#options
-    const before = this.incompleteNodes()
     for (const { name } of read) {
       if (!low.some((canary) => canary.name === name)) this.#low.delete(name)
     }
@@ -155,7 +180,8 @@ export class DiskCanaries {
       const sinceMs = this.#low.get(name)?.sinceMs ?? clock.monotonicMs()
       this.#low.set(name, { sinceMs, owner: await this.#findOwner(name) })
     }
-    const nodes = this.incompleteNodes()
+    const before = cluster.listIncompleteNodes()
+    const nodes = [...new Set([...this.#low.values()].map(({ owner }) => owner))].sort()
     cluster.record({ kind: 'disks-checked', incompleteNodes: nodes })
     if (nodes.join() === before.join()) return
     if (nodes.length > 0) log.write('warn', 'Riak nodes have lost data', { nodes })

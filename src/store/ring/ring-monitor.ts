@@ -63,6 +63,7 @@ export function unwatchedRing(cluster: ClusterState): Ring {
     stop: () => undefined,
     state: () => ({ isSettled: cluster.isSettled() }),
     isSteady: () => cluster.isSteady(),
+    checkDisks: () => Promise.resolve(true),
   }
 }
 
@@ -73,6 +74,7 @@ export function sharedRing(ring: Ring): Ring {
     stop: () => undefined,
     state: () => ring.state(),
     isSteady: () => ring.isSteady(),
+    checkDisks: () => ring.checkDisks(),
   }
 }
 
@@ -107,10 +109,11 @@ export class RingMonitor implements Ring {
   async start(): Promise<void> {
     if (this.#isStarted) return
     this.#isStarted = true
-    const { clock, cluster } = this.#options
+    const { clock, cluster, disks } = this.#options
     cluster.attachMonitor({
       probeSince: (atMs, waitMs) => this.#probeSince(atMs, waitMs),
       findOwners: (at) => this.#findOwners(at),
+      checkDisksSince: (atMs) => disks.readSince(atMs),
     })
     const first = this.#job.once().then(() => {
       if (this.#isStarted) this.#job.start()
@@ -126,13 +129,13 @@ export class RingMonitor implements Ring {
   }
 
   state(): RingState {
-    const { clock, cluster, disks, centres } = this.#options
+    const { clock, cluster, centres } = this.#options
     const moves = this.#moves.map(({ atMs, ...move }) => ({
       ...move,
       ageMs: clock.monotonicMs() - atMs,
     }))
     const age = cluster.failureAgeMs()
-    const incompleteNodes = disks.incompleteNodes()
+    const incompleteNodes = cluster.listIncompleteNodes()
     const otherCentres = centres.others()
     const lateSinceMs = centres.lateSinceMs()
     return {
@@ -152,6 +155,10 @@ export class RingMonitor implements Ring {
 
   isSteady(): boolean {
     return this.#options.cluster.isSteady()
+  }
+
+  checkDisks(): Promise<boolean> {
+    return this.#options.cluster.checkDisks(0)
   }
 
   async #tick(): Promise<void> {
@@ -180,7 +187,7 @@ export class RingMonitor implements Ring {
       const event =
         'the cluster is rebalancing; unknown URLs may get 503 until five minutes after the last transfer'
       log.write('info', event, {})
-    } else if (this.#isRebalancing && cluster.isSteady()) {
+    } else if (this.#isRebalancing && cluster.isCaughtUp()) {
       this.#isRebalancing = false
       log.write('info', 'the cluster has finished rebalancing', {})
     }

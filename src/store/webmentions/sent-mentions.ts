@@ -85,7 +85,7 @@ export function openSentMentions(
       const lookup = await objects.lookUp(sentMentions, mentionsPrefix + id, 'edit')
       if (lookup.status === 'found') return lookup.object.value
       // A new record would replace an unreachable one, along with its removed links and pending targets.
-      if (lookup.status === 'absent' || cluster.isSteady()) return undefined
+      if (lookup.status === 'absent' || cluster.isCaughtUp()) return undefined
       throw unsettled(`the webmention record of post ${id}`)
     },
   }

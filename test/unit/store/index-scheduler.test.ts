@@ -8,6 +8,7 @@ import { jobTable } from '../../../src/common/job-table.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
+import { loseCanary } from '../../support/lose-canary.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { timeOutOneRead } from '../../support/time-out-read.ts'
@@ -173,6 +174,20 @@ describe('the index scheduler', () => {
     await advance(clock, 4 * 60_000)
     expect(count()).toBe(1)
     await advance(clock, 3 * hourMs)
+    expect(count()).toBe(1)
+  })
+
+  test('runs once after a node that had lost data is repaired', async () => {
+    const { clock, riak, open } = await setUp()
+    const { blog, count } = await open({ isSingleNode: false })
+    const repair = await loseCanary(riak)
+    await blog.ring.start()
+    blog.indexScheduler.start()
+    await advance(clock, 2 * 60_000)
+    expect(count()).toBe(0)
+    await repair()
+    await finish(clock, () => count() === 1)
+    await advance(clock, 5 * 60_000)
     expect(count()).toBe(1)
   })
 

@@ -38,7 +38,8 @@ export function assessAccounts(reserved: readonly Pick<AuthorView, 'name' | 'rol
 /** With RIAK_NODES there is no setup link, so the first administrator must be added from the CLI. */
 export async function checkAdministrators({ blog, isEmbedded }: CheckContext): Promise<Findings> {
   const accounts = await blog.authors.list()
-  // Accounts may be missing from the list while nodes are down.
+  // Accounts may be missing from the list while nodes are down or have lost data.
+  if (blog.ring.state().incompleteNodes !== undefined) return []
   if (accounts.length === 0 && !(await blog.health()).isSettled) return []
   return [assessAdministrators(accounts, isEmbedded)]
 }

@@ -31,6 +31,7 @@ import type {
 } from '../../../store/blog/blog.ts'
 import type { RevisionSummary, ImportUndoCounts } from '../../../store/blog/blog.ts'
 import { listRevisions } from './import-target.ts'
+import { findIncompleteNodes, hasFullCoverage } from '../../../store/blog/data-loss.ts'
 
 /** The outcome for one post. `changed` and `commented` are reasons for keeping it. */
 export type UndoOutcome = 'deleted' | 'restored' | 'changed' | 'commented'
@@ -62,6 +63,7 @@ export async function undoImport(
   const { blog, clock, isDryRun } = options
   // Otherwise these saves would be attributed to an interrupted import.
   if (!isDryRun) await blog.importLog.close()
+  const hadLostData = (await findIncompleteNodes(blog)) !== undefined
   const steps = await blog.importLog.steps(logged)
   const restored = new Map<string, PostStep>()
   for (const step of steps) {
@@ -89,8 +91,9 @@ export async function undoImport(
   const others = await excludeReplied(blog, logged, steps, newPosts)
   const rest = await blog.backups.undoRestore(others.steps, isDryRun)
   await blog.settle()
-  // While nodes are unreachable the index may miss posts, so the import stays in the log for a retry.
-  if (!isDryRun && (await blog.health()).isSettled) await blog.importLog.remove(logged)
+  // While nodes are unreachable or have lost data, the index may miss posts, so the import stays in the log for a retry.
+  if (!isDryRun && !hadLostData && (await hasFullCoverage(blog)))
+    await blog.importLog.remove(logged)
   return { ...rest, comments: { ...rest.comments, kept: rest.comments.kept + others.replied } }
 }
 

@@ -139,7 +139,7 @@ async function readSiteAlerts(context: AdminContext): Promise<readonly Alert[]> 
   const creationTimes = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...creationTimes)) > limits.exportAgeNoteMs
   return [
-    ...(health.isSettled
+    ...(health.isSettled && blog.ring.isSteady()
       ? []
       : [{ message: explainUnsettled(context, messages.clusterDegraded), path }]),
     ...(web.search?.state().isFull === true

@@ -37,6 +37,7 @@ import {
 import type { ApiRequest, Endpoint, Reply } from './endpoint.ts'
 import { readVisible } from './posts.ts'
 import { defineResponse, idSchema, nextSchema, defineRequest, timeSchema } from './schema-names.ts'
+import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 /** The maximum page size for a post's comments. */
 const apiCommentsLimitMax = 1_000
@@ -126,6 +127,7 @@ const queueSchema = defineResponse('CommentQueue', 'Comments of one status, newe
   next: nextSchema,
   searched: z.int().describe('The number of comments scanned for this page.'),
   unread: z.array(z.string()).describe('The ids of comments that are temporarily unavailable.'),
+  incomplete: incompleteSchema,
 })
 
 type CommentJson = z.infer<typeof commentSchema>
@@ -311,7 +313,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
         const { status, by, at, isOfThisText } = comment.decision
         return { ...serializeComment(comment, true), decision: { status, by, at, isOfThisText } }
       })
-      return { value: { ...page, comments } }
+      return { value: { ...page, comments, ...flagIncomplete(web) } }
     },
   }),
   endpoint({

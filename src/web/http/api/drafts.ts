@@ -28,6 +28,7 @@ import {
   timeSchema,
   unreadSchema,
 } from './schema-names.ts'
+import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 const hashes = (description: string): z.ZodExactOptional<z.ZodArray<z.ZodString>> =>
   z.array(z.string()).describe(description).exactOptional()
@@ -70,6 +71,7 @@ const draftSchema: z.ZodType<DraftView> = defineResponse(
 const draftsSchema = defineResponse('Drafts', 'One author’s autosaves, most recent first.', {
   drafts: z.array(draftSchema),
   unread: unreadSchema,
+  incomplete: incompleteSchema,
   next: nextSchema,
 })
 
@@ -132,6 +134,7 @@ export const draftEndpoints: readonly Endpoint[] = [
           drafts: drafts.map(withEditableFields),
           next,
           ...(unread.length > 0 && { unread }),
+          ...flagIncomplete(web),
         },
       }
     },

@@ -7,6 +7,7 @@ import type { ErasureTarget } from '../../../store/blog/blog.ts'
 import { requireFound } from '../request/problem.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { defineResponse, defineRequest, timeSchema, unreadSchema } from './schema-names.ts'
+import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 const target = {
   kind: z.enum(['post', 'comment', 'person']),
@@ -77,6 +78,7 @@ const recordSchema = defineResponse(
 const recordsSchema = defineResponse('Erasures', 'All erasures, newest first.', {
   erasures: z.array(z.object(record)),
   unread: unreadSchema,
+  incomplete: incompleteSchema,
   running: z
     .array(
       z.object({
@@ -106,7 +108,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
       const { erasures } = web.blog
       const unread: string[] = []
       const value = { erasures: await erasures.list(unread), running: erasures.running() }
-      return { value: { ...value, ...(unread.length > 0 && { unread }) } }
+      return { value: { ...value, ...(unread.length > 0 && { unread }), ...flagIncomplete(web) } }
     },
   }),
   // The target is sent in the body to keep email addresses out of logs.

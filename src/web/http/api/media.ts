@@ -10,6 +10,7 @@ import { readFileUsage } from '../queries/file-usage.ts'
 import { requireFound } from '../request/problem.ts'
 import { endpoint, idempotencyKey, paging, searchParam, type Endpoint } from './endpoint.ts'
 import { defineResponse, nextSchema, timeSchema } from './schema-names.ts'
+import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 const fileSchema = defineResponse('File', 'An uploaded file. Its content is immutable.', {
   hash: z.string().describe('SHA-256 of its bytes.'),
@@ -27,6 +28,7 @@ const filesSchema = defineResponse('Files', 'Uploaded files, newest first.', {
   media: z.array(fileSchema),
   next: nextSchema,
   unread: z.array(z.string()).describe('The hashes of files that are temporarily unavailable.'),
+  incomplete: incompleteSchema,
 })
 
 const usageSchema = defineResponse('FileUsage', 'Where a file is used.', {
@@ -66,7 +68,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'A page of files.' },
     async run({ web, query }) {
       const { files, next, unread } = await web.blog.media.page(query)
-      return { value: { media: files.map(toMediaJson), next, unread } }
+      return { value: { media: files.map(toMediaJson), next, unread, ...flagIncomplete(web) } }
     },
   }),
   endpoint({

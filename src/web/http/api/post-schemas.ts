@@ -356,7 +356,7 @@ export const postPageFields: {
   incomplete: z
     .boolean()
     .describe(
-      'True if posts may be missing, because nodes are recovering or too many posts were saved during paging.',
+      'True if posts may be missing, because nodes are recovering or have lost data, or too many posts were saved during paging.',
     )
     .exactOptional(),
 }

@@ -29,7 +29,7 @@ const resultsSchema = defineResponse('Found', 'Search results, best match first.
   isWhole: z
     .boolean()
     .describe(
-      'False if results may be incomplete, because the index is being built, behind or full.',
+      'False if results may be incomplete, because the index is being built, behind or full, or a node has lost data.',
     ),
   isFull: z
     .boolean()
@@ -80,8 +80,10 @@ export const searchEndpoints: readonly Endpoint[] = [
       const { results, total, isLoose, meant = null, state } = found
       const next = formatNextCursor(at, total)
       const posts = results.map((result) => serializeResult(web, result))
-      const { isWhole, isFull } = state
-      return { value: { posts, next, total, isLoose, meant, isWhole: isWhole && !isFull, isFull } }
+      const { isFull } = state
+      const isWhole =
+        state.isWhole && !isFull && web.blog.ring.state().incompleteNodes === undefined
+      return { value: { posts, next, total, isLoose, meant, isWhole, isFull } }
     },
   }),
 ]

@@ -18,6 +18,7 @@ import {
   timeSchema,
   unreadSchema,
 } from './schema-names.ts'
+import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 const stateSchema = z
   .enum(subscriberStates, { error: `state must be one of ${subscriberStates.join(', ')}.` })
@@ -38,6 +39,7 @@ const subscribersSchema = defineResponse(
   {
     subscribers: z.array(subscriberSchema),
     unread: unreadSchema,
+    incomplete: incompleteSchema,
     next: nextSchema,
   },
 )
@@ -88,7 +90,12 @@ export const subscriberEndpoints: readonly Endpoint[] = [
       const unread: string[] = []
       const { subscribers, next } = await web.blog.subscribers.page(query, unread)
       return {
-        value: { subscribers: subscribers.map(toJson), next, ...(unread.length > 0 && { unread }) },
+        value: {
+          subscribers: subscribers.map(toJson),
+          next,
+          ...(unread.length > 0 && { unread }),
+          ...flagIncomplete(web),
+        },
       }
     },
   }),

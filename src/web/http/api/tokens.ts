@@ -16,6 +16,7 @@ import {
   type Endpoint,
 } from './endpoint.ts'
 import { defineResponse, defineRequest, timeSchema, unreadSchema } from './schema-names.ts'
+import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 const scope: z.ZodType<Scope> = z
   .enum(['read', 'write', 'admin'])
@@ -67,12 +68,7 @@ const createdTokenSchema = defineResponse('MadeToken', 'A new token.', {
 const tokensSchema = defineResponse('Tokens', 'Tokens that are valid, newest first.', {
   tokens: z.array(z.object(view)),
   unread: unreadSchema,
-  incomplete: z
-    .boolean()
-    .exactOptional()
-    .describe(
-      'Present while nodes are down, recovering or rebalancing. Valid tokens may be missing.',
-    ),
+  incomplete: incompleteSchema,
 })
 
 /** The token is derived from the Idempotency-Key and the server's secret: a repeated request gets the same one. */
@@ -94,9 +90,8 @@ export const tokenEndpoints: readonly Endpoint[] = [
     async run({ web }) {
       const unread: string[] = []
       const tokens = await web.blog.tokens.list(unread)
-      const incomplete = !web.blog.ring.isSteady()
       return {
-        value: { tokens, ...(unread.length > 0 && { unread }), ...(incomplete && { incomplete }) },
+        value: { tokens, ...(unread.length > 0 && { unread }), ...flagIncomplete(web) },
       }
     },
   }),

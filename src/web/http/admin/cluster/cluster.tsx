@@ -14,6 +14,7 @@ import { groupBy } from '../../../../common/group-by.ts'
 import { BackgroundJobs, ClockWarning, FailedItemAlerts } from './background-jobs.tsx'
 import { IndexJobs, buildRefreshHeader } from './index-jobs.tsx'
 import { OwnershipChanges, Servers } from './scale-out.tsx'
+import { explainDataLoss } from '../common/cluster-notice.ts'
 
 interface RingShare {
   readonly node: string
@@ -114,8 +115,10 @@ export async function show(context: AdminContext): Promise<Response> {
   )
   const statuses = web.blog.jobRunner.statuses()
   const isRebalancing = web.blog.monitoring.status().state === 'rebalancing'
+  const dataLoss = explainDataLoss(context)
   const isHealthy =
     answers &&
+    dataLoss === undefined &&
     (state.isSettled || isRebalancing) &&
     report?.nodes.some(isUnreachable) !== true &&
     (isRebalancing || report?.handoff?.state !== 'pending')
@@ -127,6 +130,7 @@ export async function show(context: AdminContext): Promise<Response> {
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
           <p>{answers ? messages.responding : messages.notResponding}</p>
           {isRebalancing ? <p>{messages.rebalancingNotice}</p> : null}
+          {dataLoss === undefined ? null : <p>{dataLoss}</p>}
           <p>{isRebalancing ? messages.rebalancing : describeRingState(locale, state, report)}</p>
           {report?.isEmbedded === true ? null : <p>{describeHandoff(locale, report)}</p>}
         </div>

@@ -212,7 +212,7 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
       {running.map((erasure) => (
         <Running erasure={erasure} />
       ))}
-      {isSettled && found?.isPartial !== true ? null : (
+      {isSettled && web.blog.ring.isSteady() && found?.isPartial !== true ? null : (
         <p class="hint">{explainUnsettled(context, messages.outage)}</p>
       )}
       {found === undefined ? (

@@ -24,6 +24,8 @@ import { openUpload } from './upload-stream.ts'
 import { Confirm, EarlierImports, UndoResult } from './undoing.tsx'
 import type { Reason } from '../../../../common/faults.ts'
 import { Form } from '../../pages/form.tsx'
+import { explainDataLoss } from '../common/cluster-notice.ts'
+import { findIncompleteNodes } from '../../../../store/blog/data-loss.ts'
 
 /** The platforms for which the page explains how to export. */
 const sources = {
@@ -249,6 +251,7 @@ export async function show(
     children: (
       <>
         <Notice isBad>{rejection && localiseReason(locale, rejection)}</Notice>
+        <Notice isBad>{explainDataLoss(context)}</Notice>
         <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
         {imports !== undefined ? (
           <ImportForm encodings={last?.encodings ?? []} />
@@ -317,6 +320,7 @@ export async function confirmOrUndo(context: AdminFormContext): Promise<Response
 
 export async function downloadExport(context: AdminContext): Promise<Response> {
   const { web, c } = context
+  if ((await findIncompleteNodes(web.blog)) !== undefined) return show(context, undefined, 503)
   const packed = await web.imports?.pack?.(c.req.raw.signal).catch((error: unknown) => {
     if (error instanceof OperationError) return error
     throw error

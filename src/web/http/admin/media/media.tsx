@@ -83,6 +83,9 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         {added.length === 0 ? null : <UploadedFiles files={added} />}
         {rejected.length === 0 ? null : <RejectedFiles rejected={rejected} />}
         {params.has('deleted') ? <Notice>{messages.deletion.done}</Notice> : null}
+        {web.blog.ring.state().incompleteNodes === undefined ? null : (
+          <Notice isNeutral>{locale.admin.cluster.dataLossNotice}</Notice>
+        )}
         <UploadForm />
         <SearchForm find={find} />
         <div id="library">

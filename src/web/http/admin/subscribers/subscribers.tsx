@@ -29,6 +29,8 @@ import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
 import { ImportSummary } from './import-summary.tsx'
 import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
+import { explainDataLoss } from '../common/cluster-notice.ts'
+import { findIncompleteNodes } from '../../../../store/blog/data-loss.ts'
 
 export const path = '/admin/subscribers'
 export const filePath = '/admin/subscribers/csv'
@@ -57,7 +59,8 @@ export async function show(
     imported,
     notice,
     formError,
-  }: { imported?: SubscriberImport; notice?: string; formError?: string } = {},
+    status = 200,
+  }: { imported?: SubscriberImport; notice?: string; formError?: string; status?: number } = {},
 ): Promise<Response> {
   const { web, c, locale } = context
   const { blog } = web
@@ -79,12 +82,13 @@ export async function show(
   const hasOlder = find === '' && skip + pageLength < (counts[subscriberStates.indexOf(state)] ?? 0)
   return adminPage(context, {
     title: menu.subscribers.label,
-    status: imported?.kind === 'rejected' || formError !== undefined ? 422 : 200,
+    status: imported?.kind === 'rejected' || formError !== undefined ? 422 : status,
     children: (
       <>
         {imported === undefined ? null : <ImportSummary result={imported} />}
         <Notice>{notice ?? done}</Notice>
         <Notice isBad>{formError}</Notice>
+        <Notice isBad>{explainDataLoss(context)}</Notice>
         <Notice isNeutral>{describePause(newsletter, locale)}</Notice>
         {web.config.sendsMail === true ? (
           <Switch isOn={newsletter.isOn} displayedVersion={newsletter.version} />
@@ -282,7 +286,9 @@ export async function uploadFiles(context: AdminContext): Promise<Response> {
 /**
  * `?all` includes inactive subscribers. Ghost and Ringpost honour their status, but other services would email them.
  */
-export async function exportSubscribers({ web, c }: AdminContext): Promise<Response> {
+export async function exportSubscribers(context: AdminContext): Promise<Response> {
+  const { web, c } = context
+  if ((await findIncompleteNodes(web.blog)) !== undefined) return show(context, { status: 503 })
   const others = c.req.query('all') === undefined ? [] : (['left', 'dropped'] as const)
 
   const unread: string[] = []
