@@ -2,6 +2,7 @@
 
 import { wipeDisk } from '../embedded/node/wipe-disk.ts'
 import type { Host } from './simulator/world/host.ts'
+import type { ClusterNode } from './simulator/world/riak-cluster.ts'
 import type { World } from './simulator/world/world.ts'
 import { findReplicaNodes } from './replicas.ts'
 import { assertPostId } from './server.ts'
@@ -22,6 +23,7 @@ type Faults = Pick<
   | 'pause'
   | 'resume'
   | 'wipe'
+  | 'refill'
   | 'skewClock'
 >
 
@@ -46,6 +48,15 @@ export function createFaults(world: World, time: TimeDriver): Faults {
     const host = findHost(ref)
     if (!host.isRunning) throw new Error(`${host.name} is down: call restart() first`)
     return host
+  }
+
+  function findNode(name: string, action: 'wiped' | 'refilled'): ClusterNode {
+    const host = findHost(name)
+    const node = cluster.members.find((each) => each.host === host)
+    if (node !== undefined) return node
+    throw new RangeError(
+      `${host.name} is a ${host.name.startsWith('s') ? 'server' : 'client'}: only nodes can be ${action}`,
+    )
   }
 
   const isNode = (name: string): boolean => cluster.names.includes(name)
@@ -156,18 +167,16 @@ export function createFaults(world: World, time: TimeDriver): Faults {
       if (!host.isPaused) throw new Error(`${host.name} is not paused`)
       host.resume()
     }),
-    wipe: fault(async (name) => {
-      const host = findHost(name)
-      const node = cluster.members.find((each) => each.host === host)
-      if (node === undefined)
-        throw new RangeError(
-          `${host.name} is a ${host.name.startsWith('s') ? 'server' : 'client'}: only nodes can be wiped`,
-        )
-      const wasRunning = host.isRunning
-      host.crash()
+    wipe: fault(async (name: string, options?: { readonly repair?: boolean }) => {
+      const node = findNode(name, 'wiped')
+      const wasRunning = node.host.isRunning
+      node.host.crash()
+      node.needsRefill = false
       await wipeDisk(node.disk)
-      if (wasRunning) await start(host)
+      if (options?.repair === false) await cluster.suspendRepair(node)
+      if (wasRunning) await cluster.start(node)
     }),
+    refill: fault((name) => cluster.refill(findNode(name, 'refilled'))),
     skewClock(ref, ms) {
       time.assertRunning()
       if (!Number.isSafeInteger(ms)) throw new RangeError(`the skew must be an integer, not ${ms}`)
@@ -177,7 +186,7 @@ export function createFaults(world: World, time: TimeDriver): Faults {
 }
 
 /** Describes what keeps the cluster from settling, and the call that ends it. */
-export function describeFaults({ hosts, network }: World): readonly string[] {
+export function describeFaults({ hosts, network, cluster }: World): readonly string[] {
   const isPartitioned = hosts.some((one) =>
     hosts.some((other) => !network.isConnected(one.name, other.name)),
   )
@@ -186,5 +195,8 @@ export function describeFaults({ hosts, network }: World): readonly string[] {
     ...(network.isDegraded ? ['responses are delayed or dropped (call heal)'] : []),
     ...hosts.filter((host) => !host.isRunning).map(({ name }) => `${name} is down (call restart)`),
     ...hosts.filter((host) => host.isPaused).map(({ name }) => `${name} is paused (call resume)`),
+    ...cluster.members
+      .filter(({ needsRefill }) => needsRefill)
+      .map(({ host }) => `${host.name} has lost data (call refill)`),
   ]
 }

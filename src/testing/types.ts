@@ -206,8 +206,14 @@ export interface TestCluster<
   /** Like SIGSTOP: connections stay open, but the process does not respond. */
   pause(host: HostRef): Promise<void>
   resume(host: HostRef): Promise<void>
-  /** Deletes a node's objects, even if they have no other replica. A running node is restarted. */
-  wipe(node: string): Promise<void>
+  /**
+   * Deletes a node's objects, even if they have no other replica. A running node is restarted.
+   *
+   * @param options.repair - if false, the node serves index queries without its objects until `refill`, as in Riak.
+   */
+  wipe(node: string, options?: { readonly repair?: boolean }): Promise<void>
+  /** Restarts a wiped node, which then restores its objects from the other replicas. */
+  refill(node: string): Promise<void>
   /** Sets how far a host's wall clock is ahead, or behind if negative. */
   skewClock(host: HostRef, ms: number): void
   /** Advances virtual time. */

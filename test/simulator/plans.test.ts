@@ -33,6 +33,9 @@ function listRegressions(): string[] {
     .map((name) => `${folder}/${name}`)
 }
 
+/** Only `--faults data-loss` adds `completeness`. */
+const drawnWorkloads = [...workloads.keys()].filter((name) => name !== 'completeness')
+
 /** The recovery is most of a run's cost, so these plans share all workloads between them. */
 function generateCombinedPlans(count: number): Plan[] {
   return Array.from({ length: count }, (_, index) => {
@@ -52,8 +55,20 @@ test(
   async () => {
     const plans = generateCombinedPlans(3)
     const exercised = plans.flatMap(({ steps }) => steps.map(getWorkload))
-    expect(new Set(exercised)).toEqual(new Set(workloads.keys()))
+    expect(new Set(exercised)).toEqual(new Set(drawnWorkloads))
     await expectPlansToPass([...plans.map(writePlan), ...listRegressions()])
+  },
+)
+
+// `data-loss.test.ts` covers this fault in CI.
+test.runIf(isFullRun)(
+  'no list or export wrongly claims to be complete while a node has lost data',
+  { timeout },
+  async () => {
+    const plans = [1, 2, 3].map((seed) =>
+      generatePlan(seed, { faults: ['data-loss'], stepCount: 40 }),
+    )
+    await expectPlansToPass(plans.map(writePlan))
   },
 )
 
@@ -62,7 +77,7 @@ test.runIf(isFullRun)(
   'a seed of each workload has the same trace hash whatever ran before it',
   { timeout },
   async () => {
-    const seeds = [...workloads.keys()].map((workload) => {
+    const seeds = drawnWorkloads.map((workload) => {
       let seed = 1
       while (!generatePlan(seed).workloads.includes(workload)) seed++
       return seed

@@ -61,7 +61,7 @@ export function addSimulate(program: Command, terminal: Terminal): void {
     )
     .option(
       '--faults <list>',
-      'partition, one-way, loss, crash, wipe, skew, jump, slow, membership or none (default: by seed)',
+      'partition, one-way, loss, crash, wipe, data-loss, skew, jump, slow, membership or none (default: by seed)',
       parseList,
     )
     .option('--workloads <list>', 'such as posts,comments,accounts (default: by seed)', parseList)

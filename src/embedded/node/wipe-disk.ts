@@ -7,6 +7,15 @@ import { metaKeys } from '../objects/meta-keys.ts'
 /** Records deleted in one write. */
 const batchRecords = 10_000
 
+/** Sets whether the node refetches its missing replicas when it next starts. */
+export function setRepairMarker(disk: Disk, needsRepair: boolean): Promise<void> {
+  const key = metaKeys.missingCopies()
+  const change: DiskChange = needsRepair
+    ? { kind: 'put', key, value: Uint8Array.of(1) }
+    : { kind: 'del', key }
+  return disk.write([change], { sync: true })
+}
+
 /**
  * @param needsRepair - whether the node should refetch the data from its peers. Pass false when wiping the entire
  *   cluster, which also deletes per-bucket properties.
@@ -16,8 +25,7 @@ export async function wipeDisk(disk: Disk, needsRepair = true): Promise<number> 
   const objects = rangeUnder(Buffer.from('o'))
   const indexEntries = rangeUnder(Buffer.from('i'))
   // Write the marker first, so that an interrupted wipe also triggers repair.
-  const marker = { kind: 'put', key: metaKeys.missingCopies(), value: Uint8Array.of(1) } as const
-  if (needsRepair) await disk.write([marker], { sync: true })
+  if (needsRepair) await setRepairMarker(disk, true)
   let count = 0
   const ranges = [objects, indexEntries, metaKeys.allVnodes(), metaKeys.allTrees()]
   if (!needsRepair) ranges.push(metaKeys.allProps())

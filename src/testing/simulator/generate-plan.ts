@@ -7,7 +7,7 @@
 
 import { Choices } from './model/choices.ts'
 import { checkedAfterRestore, countClientHosts, type Plan, type Step } from './model/plan.ts'
-import { varyPlan, withLongOutage } from './vary-plan.ts'
+import { varyPlan, withDataLoss, withLongOutage } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import { poorRingNodes } from './world/poor-claim.ts'
@@ -30,9 +30,9 @@ export interface PlanOptions extends Pick<
   readonly stepCount?: number | undefined
 }
 
-/** Excludes the two workloads that every plan includes. */
+/** Excludes the two workloads that every plan includes, and the one that `--faults data-loss` adds. */
 export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter(
-  (name) => name !== 'faults' && name !== 'maintenance',
+  (name) => !['faults', 'maintenance', 'completeness'].includes(name),
 )
 
 /** A step that starts within this time of a request overlaps it. */
@@ -261,5 +261,10 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
   if (hasLongOutage) varied = withLongOutage(varied, outage)
   if (duration !== undefined)
     varied = { ...varied, steps: withDuration(varied.steps, 1_000 * duration) }
+  if (options.faults?.includes('data-loss') === true)
+    varied = withDataLoss(
+      operations ? varied : withWorkload(varied, outage, 'completeness', 8),
+      outage,
+    )
   return drawsWorkloads ? withFinalWorkloads(varied) : varied
 }

@@ -73,6 +73,12 @@ export function withLongOutage(plan: Plan, choose: Choices): Plan {
   return { ...plan, steps: insertStep(steps, choose, heal) }
 }
 
+/** A node loses its data before the first step. Requests arrive once its restart no longer unsettles the cluster. */
+export function withDataLoss(plan: Plan, choose: Choices): Plan {
+  const loss = { index: 0, operation: 'faults.loseData', pauseMs: recoveryMs + 4 * detectionMs }
+  return { ...plan, steps: insertStep(plan.steps, choose, loss) }
+}
+
 export function varyPlan(plan: Plan, choose: Choices): Plan {
   let steps = choose.oneIn(2) ? withLastingPartition(plan, choose) : plan.steps
   const insert = (operation: string, pauseMs = 0): void => {

@@ -34,6 +34,7 @@ const weights = {
   skipTime: 0,
   stopNode: 0,
   isolateNode: 0,
+  loseData: 0,
 }
 
 /** The faults that `--faults` selects by each name. */
@@ -43,6 +44,8 @@ export const faultGroups: Readonly<Record<string, readonly string[]>> = {
   loss: ['loseResponses'],
   crash: ['crashNode', 'crashServer'],
   wipe: ['wipeDisk'],
+  // `vary-plan.ts` schedules this fault once.
+  'data-loss': [],
   skew: ['skewClock'],
   jump: ['jumpClock'],
   slow: ['slowNodes'],
@@ -175,6 +178,18 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
         const node = actor.choose.one(cluster.members)
         crash(actor, node.host, () => cluster.start(node))
         actor.trace((await cluster.wipe(node)) ? 'wiped' : 'not wiped: it holds an only replica')
+      },
+      /** Unlike after `wipeDisk`, the node is not repaired until the recovery. */
+      async loseData(actor) {
+        // Unlike Riak's, the embedded node's coverage plan does not vary. It always includes the first partition.
+        const node = cluster.members.find(
+          ({ riak }) => riak !== undefined && riak.membership.ring().owners[0] === riak.name,
+        )
+        if (node === undefined) return
+        crash(actor, node.host, () => cluster.start(node))
+        const isWiped = await cluster.wipe(node)
+        if (isWiped) await cluster.suspendRepair(node)
+        actor.trace(isWiped ? 'wiped without repair' : 'not wiped: it holds an only replica')
       },
       skewClock(actor) {
         const { choose, trace } = actor

@@ -6,6 +6,7 @@ import { apps } from './apps.ts'
 import { archive } from './archive.ts'
 import { changes } from './changes.ts'
 import { comments } from './comments.ts'
+import { completeness } from './completeness.ts'
 import { corrections } from './corrections.ts'
 import { crossposts } from './crossposts.ts'
 import { deliveries } from './deliveries.ts'
@@ -64,6 +65,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     previews,
     replacements,
     corrections,
+    completeness,
     faults,
   }),
 )

@@ -4,7 +4,7 @@ import { blogTenant } from '../../../assembly/store/tenant.ts'
 import { startPbListener } from '../../../embedded/listen/pb/pb-listener.ts'
 import { copyDisk } from '../../../embedded/node/checkpoint.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../../embedded/node/node.ts'
-import { wipeDisk } from '../../../embedded/node/wipe-disk.ts'
+import { setRepairMarker, wipeDisk } from '../../../embedded/node/wipe-disk.ts'
 import { openPeers } from '../../../embedded/peers/peers.ts'
 import type { BucketPropsMap } from '../../../embedded/ring/bucket-props.ts'
 import { ensureBucketTypes } from '../../../embedded/ring/bucket-types.ts'
@@ -35,12 +35,17 @@ const timers: ClusterTimers = {
   exchangeTickMs: 10_000,
 }
 
+/** A node that builds no hash trees takes part in no exchange. */
+const withoutAntiEntropy: ClusterTimers = { ...timers, exchangeTickMs: 365 * 86_400_000 }
+
 export interface ClusterNode {
   readonly host: Host
   disk: Disk
   /** The latest process, which may have crashed. */
   riak?: EmbeddedRiakNode
   hasLeft: boolean
+  /** Its disk was wiped, and only read repair restores objects until `refill`. */
+  needsRefill?: boolean
 }
 
 /** A copy of each member's disk. */
@@ -100,7 +105,12 @@ export class RiakCluster {
       disk: mountDisk(node.disk, owner),
       ringSize: this.#options.ringSize,
       modules: blogTenant.modules({ name, sync: true }),
-      cluster: { peers, timers, chooseClaim, onRemoved: () => this.#retire(node) },
+      cluster: {
+        peers,
+        timers: node.needsRefill === true ? withoutAntiEntropy : timers,
+        chooseClaim,
+        onRemoved: () => this.#retire(node),
+      },
     })
     await startPbListener({ ...ports, node: node.riak, port: pbPort })
   }
@@ -112,6 +122,20 @@ export class RiakCluster {
     this.hasWipedDisk = true
     await wipeDisk(node.disk)
     return true
+  }
+
+  /** Makes a stopped, wiped node behave as Riak does for hours: it serves index queries from its empty partitions. */
+  async suspendRepair(node: ClusterNode): Promise<void> {
+    node.needsRefill = true
+    await setRepairMarker(node.disk, false)
+  }
+
+  /** Restarts the node, which leaves index queries until it has its replicas again, as with `cluster/refill-node.sh`. */
+  async refill(node: ClusterNode): Promise<void> {
+    node.host.crash()
+    node.needsRefill = false
+    await setRepairMarker(node.disk, true)
+    await this.start(node)
   }
 
   /** Copies all disks at one moment, as `ringpost riak checkpoint` copies one. */

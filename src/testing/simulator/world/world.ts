@@ -129,7 +129,8 @@ export class World extends System<BlogServer> {
     this.noteDisruption()
     this.network.heal()
     for (const host of this.hosts) host.skewMs = 0
-    for (const node of this.cluster.members) await this.cluster.start(node)
+    for (const node of this.cluster.members)
+      await (node.needsRefill === true ? this.cluster.refill(node) : this.cluster.start(node))
     for (const client of this.clientHosts) await client.start()
     await this.cluster.finishTransfers()
   }
