@@ -451,6 +451,7 @@ describe('ClusterState', () => {
   test('settles after a node leaves the ring, even if RIAK_NODES still lists it', () => {
     const { clock, riak, cluster } = open(false)
     cluster.attachMonitor({
+      checkDisksSince: () => Promise.resolve(true),
       probeSince: () => Promise.resolve(true),
       findOwners: () => Promise.resolve(undefined),
     })
