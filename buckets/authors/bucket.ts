@@ -33,6 +33,14 @@ interface RoleWrite extends Register<Exclude<Role, 'contributor'> | 'none'> {
   readonly isContributor?: true
 }
 
+interface DisplayName extends Register<string> {
+  /** Earlier names that could be mistaken for a username, oldest first. Older servers omit this field. */
+  readonly former?: readonly string[]
+}
+
+/** The oldest are kept, because newer posts record their default byline themselves. */
+const formerNamesMax = 20
+
 /** An account with the same name that was created later on another server and disabled by the merge. */
 export interface DuplicateAccount {
   readonly id: string
@@ -47,7 +55,7 @@ export interface AuthorValue extends Credentials {
   readonly createdAtMs: number
   /** Use `readRole` and `encodeRole`. */
   readonly role: Retractable<RoleWrite>
-  readonly displayName: Register<string>
+  readonly displayName: DisplayName
   readonly url: Register<string>
   /** Conflicting accounts with the same name, which the merge has disabled. */
   readonly rivals?: readonly DuplicateAccount[]
@@ -69,7 +77,7 @@ const authorSchema: z.ZodType<AuthorValue> = z.looseObject({
     registerSchema<RoleWrite['value']>(z.enum(['admin', 'editor', 'author', 'none'])),
   ),
   password: passwordSchema,
-  displayName: text,
+  displayName: text.and(z.looseObject({ former: z.array(z.string()).exactOptional() })),
   email: emailSchema,
   url: text,
   sessions: z.exactOptional(retractableSchema(text)),
@@ -91,6 +99,18 @@ export function accountName(input: string): string {
 /** Whether the name is a valid account name. Invalid names need no store lookup. */
 export function isAccountName(name: string): boolean {
   return namePattern.test(name) && name.length <= limits.accountNameCharsMax
+}
+
+/** The names that may be the default byline of the account's posts. */
+export function listDisplayNames({ displayName }: AuthorValue): readonly string[] {
+  return [...(displayName.former ?? []), displayName.value]
+}
+
+export function writeDisplayName(account: AuthorValue, write: Register<string>): DisplayName {
+  const former = listDisplayNames(account)
+    .filter((name) => name !== write.value && isAccountName(name.toLowerCase()))
+    .slice(0, formerNamesMax)
+  return former.length === 0 ? write : { ...write, former }
 }
 
 export function encodeRole(role: Role | 'none'): Pick<RoleWrite, 'value' | 'isContributor'> {

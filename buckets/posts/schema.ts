@@ -301,6 +301,11 @@ export interface PostValue extends MaybePartial {
   readonly id: string
   /** The account that created the post. Absent in values written by older versions. */
   readonly startedBy?: string
+  /**
+   * The first byline if it was filled in from the creator's display name, or empty if it was chosen. Absent if that is
+   * unknown. It merges like an unknown field, as on older servers.
+   */
+  readonly defaultByline?: string
   /** At least one, ascending by (clock, id); none is known to be an ancestor of another. */
   readonly heads: readonly Head[]
   /** The last 500, newest first by (clock, id). */
@@ -337,6 +342,7 @@ export const postSchema: z.ZodType<PostValue> = z.looseObject({
   id: z.string().min(1),
   // A post must stay readable even if this field is damaged.
   startedBy: z.string().exactOptional().catch(''),
+  defaultByline: z.string().exactOptional(),
   heads: z.array(z.union([referenceSchema, revisionSchema])).min(1),
   ancestors: z.array(
     z.looseObject({

@@ -40,7 +40,8 @@ export const faults = {
   passwordsDiffer: 'the passwords do not match',
   role: 'This requires the {needed} role. Your role is {role}.',
   draftsOnly: 'Contributors cannot publish or change a published post. Ask an editor to do it.',
-  othersText: 'This post belongs to {author}. Authors can only edit their own posts.',
+  othersText:
+    'This post belongs to another account. To hand it over to you, an editor must change its byline to your username, “{author}”, and update the post or save the draft (Ctrl+S).',
   unsignedText: 'This post belongs to someone else. Authors can only edit their own posts.',
   discarded:
     'Somebody discarded these changes while you were editing. You can restore them from the history.',

@@ -36,6 +36,7 @@ import { openMedia } from './media/media.ts'
 import { openRelations } from './listings/relations.ts'
 import { PostAbsence } from './posts/post-absence.ts'
 import { PostSource } from './posts/post-source.ts'
+import { PostOwnership } from './posts/ownership.ts'
 import { PostWriter } from './posts/post-writer.ts'
 import { openPostScan } from './posts/post-scan.ts'
 import { openPosts } from './posts/posts.ts'
@@ -193,6 +194,7 @@ function openSharedParts(
     ...{ history, source, erased, writer, slugs, absence, emptyThreads, deriver },
     ...{ commentSource, commentDeriver, counter, revocations, flushListings, settle },
     accounts: new AccountSource({ ...core, revocations }),
+    ownership: new PostOwnership({ ...core, source, history }),
     media: openMedia(core),
     subscribers: openSubscribers(core),
     settings: openSite({ ...core, isSingleNode }),
@@ -269,6 +271,7 @@ function assemblePublishing(parts: SharedParts) {
     slugs,
     deriver,
     absence,
+    ownership: parts.ownership,
     flushListings,
     skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
   })
@@ -305,7 +308,7 @@ function assemblePublishing(parts: SharedParts) {
   }
 }
 
-function assembleEditing({ core, source, history, absence }: SharedParts) {
+function assembleEditing({ core, source, history, absence, ownership, accounts }: SharedParts) {
   const drafts = openDrafts({ ...core, source })
   const editing = { ...core, source, history }
   const collaboration = openCollaboration({ ...editing, drafts, absence })
@@ -316,6 +319,8 @@ function assembleEditing({ core, source, history, absence }: SharedParts) {
   const adminPosts = openAdminPostList({
     ...core,
     source,
+    ownership,
+    accounts,
     readChangedCopy: (postId) => workingCopies.readChanged(postId, 'UTC'),
   })
   return {
@@ -394,6 +399,7 @@ function assembleErasures(parts: SharedParts, editing: ReturnType<typeof assembl
     commentSource,
     erasedPosts: erased,
     accountSource: accounts,
+    ownership: parts.ownership,
     revocations,
     settle,
     settingsText: async () => JSON.stringify(await settings.settings()),

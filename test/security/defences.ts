@@ -204,6 +204,17 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: "const isValid = account !== undefined && account.role !== 'none'",
     test: 'test/unit/web/http/admin/users.test.ts',
   },
+  'link-bound-to-issuer': {
+    against: 'A former administrator using a reset link or invitation that they created',
+    by: 'the link names its issuer, who must still be an administrator',
+    test: 'test/unit/web/http/admin/link-issuers.test.ts',
+  },
+  'link-stays-revoked': {
+    against: 'A revoked link working again after its issuer is reactivated',
+    by: 'the link is bound to the version of the issuer’s role',
+    without: "return account?.role === 'admin'",
+    test: 'test/unit/web/http/admin/link-issuers.test.ts',
+  },
   'email-change-requires-password': {
     against: 'A stolen session redirecting password reset emails',
     by: 'changing the email address requires the password',
@@ -265,6 +276,27 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Exceeding a role’s permissions',
     by: 'the admin guard checks each route’s required role',
     test: 'test/unit/web/http/admin/access-control.test.ts',
+  },
+  'default-byline': {
+    against: 'Opening the posts of a user whose display name matches one’s username',
+    by: 'a post records the byline that was filled in, which grants nothing',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'inferred-default-byline': {
+    against: 'Opening such posts from earlier releases',
+    by: 'an unchanged byline is compared with the creator’s display names',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'list-own-posts': {
+    against: 'Reading the titles of such drafts in a list',
+    by: 'each index entry is checked for ownership',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'erase-own-posts': {
+    against: 'Erasing other users’ posts along with a person',
+    by: 'only posts that are certainly theirs are erased',
+    without: 'const isOwned = true',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
   scopes: {
     against: 'Exceeding a token’s scope',

@@ -3,6 +3,8 @@
 import { ignoreStoreError } from '../../common/errors.ts'
 import { systemActors } from '../../common/reserved-names.ts'
 import type { AuthorView, Role } from '../../store/blog/blog.ts'
+import { pluralise } from '../../common/text.ts'
+import { countOwnedPosts } from '../../store/blog/owned-posts.ts'
 import { isDemotion } from '../../store/blog/remaining-access.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { withBlog, type StoreRequest, type BlogCommand } from '../../assembly/store/open-store.ts'
@@ -25,6 +27,15 @@ export async function addAuthor(
     const profile = displayName === undefined ? {} : { displayName }
     const account = await blog.authors.add({ name, role, ...profile, password }, operator)
     terminal.print(`Added ${account.name} with the role ${account.role}.`)
+    const owned = await countOwnedPosts(blog, account.name)
+    if (owned?.count !== 0) {
+      const posts = owned
+        ? `${owned.isMore ? 'at least ' : ''}${pluralise(owned.count, 'existing post')}`
+        : 'any existing posts'
+      terminal.printStderr(
+        `${account.name} now owns ${posts} with that username as the byline or creator.`,
+      )
+    }
     if (!isSettled) {
       terminal.printStderr(
         'A node is down, recovering or rebalancing. If an account with this name already exists, ' +

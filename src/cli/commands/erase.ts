@@ -66,6 +66,7 @@ async function erase(
   )
   if (preview.postsLeft > 0)
     terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
+  for (const line of formatKeptPosts(preview)) terminal.printStderr(line)
   terminal.printStderr('Exports and backups still contain this data: see docs/erasing.md.')
   if (result.isPending === true) {
     const orSearch = environment.openSearch === undefined ? '' : ', or OpenSearch accepts no writes'
@@ -132,7 +133,15 @@ function formatPreview(preview: ErasurePreview): string {
       `${pluralise(postsLeft, 'post')} by this person will remain, under their name (--posts erases them)`,
     )
   }
-  return lines.join('\n')
+  return [...lines, ...formatKeptPosts(preview)].join('\n')
+}
+
+function formatKeptPosts({ postsKept }: ErasurePreview): readonly string[] {
+  if (postsKept === undefined) return []
+  return [
+    "These posts have this person's byline, but are kept because they may be somebody else's. To erase one: ringpost erase post ID",
+    ...postsKept.map(({ id, title }) => `${id}\t${title}`),
+  ]
 }
 
 async function warnIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {

@@ -11,6 +11,7 @@ import {
   accountName,
   encodeRole,
   readRole,
+  writeDisplayName,
   type AuthorValue,
 } from '../../../buckets/authors/bucket.ts'
 import {
@@ -75,8 +76,11 @@ export function openAuthors(options: AuthorsOptions): Authors {
     update(name, (account, writeClock, id) => {
       if (!reopen && readRole(account) === 'none') return account
       assertRoleSeen(account.name, account, value, displayedVersion)
+      const signedOut = withGeneration(account, { value: id, clock: writeClock, by })
+      // This would retract nothing, but the new role version would revoke the links that they have issued.
+      if (value === 'admin' && readRole(account) === 'admin') return signedOut
       return {
-        ...withGeneration(account, { value: id, clock: writeClock, by }),
+        ...signedOut,
         role: writeRetractable(account.role, { ...encodeRole(value), clock: writeClock, by }, id),
       }
     })
@@ -305,7 +309,9 @@ function withProfile(
 ): AuthorValue {
   return {
     ...(email === undefined ? account : withEmail(account, { ...write, value: email }, nonce)),
-    ...(displayName === undefined ? {} : { displayName: { ...write, value: displayName } }),
+    ...(displayName === undefined
+      ? {}
+      : { displayName: writeDisplayName(account, { ...write, value: displayName }) }),
     ...(url === undefined ? {} : { url: { ...write, value: url } }),
   }
 }
@@ -318,6 +324,7 @@ export function toAuthorView(value: AuthorValue): AuthorView {
     roleVersion: toRoleVersion(value),
     hasPassword: value.password.value !== '',
     displayName: value.displayName.value === '' ? value.name : value.displayName.value,
+    ...(value.displayName.former && { formerDisplayNames: value.displayName.former }),
     email: validEmail(value),
     url: value.url.value,
     createdAt: new Date(value.createdAtMs).toISOString(),

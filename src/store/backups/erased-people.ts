@@ -12,7 +12,10 @@ import { isIdSince } from '../../common/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** @param identity - an email address or an account name. @returns ids of the erasures of that person. */
-async function readErasures({ objects }: StoreCore, identity: string): Promise<readonly string[]> {
+export async function readErasures(
+  { objects }: StoreCore,
+  identity: string,
+): Promise<readonly string[]> {
   const found = await objects.read(subscribers, subscriberObjectKey(hashEmail(identity)), 'merge')
   return found?.value?.erasures ?? []
 }

@@ -75,6 +75,8 @@ export interface AuthorView {
   /** False while an invitation is pending. */
   readonly hasPassword: boolean
   readonly displayName: string
+  /** @internal Only those that could be mistaken for a username. */
+  readonly formerDisplayNames?: readonly string[]
   readonly email: string
   readonly url: string
   /** ISO 8601 UTC. */

@@ -26,8 +26,10 @@ export interface AdminPostQuery {
   readonly kind?: PostKind | undefined
   /** Terms that must all occur in the title, slug, tags, byline or text (`buckets/posts/fields/post-text.ts`). */
   readonly find?: string | undefined
-  /** Only posts that this account created or that have its name as the byline. */
+  /** Only the posts that this username owns. Any other name matches the creator or the byline. */
   readonly by?: string | undefined
+  /** @internal `by` is a search filter, which also matches bylines that grant no access. */
+  readonly matchesAnyByline?: boolean
   /**
    * The account that views the list in the admin. With it, `find` also searches working copies, and drafts have the
    * fields of theirs.

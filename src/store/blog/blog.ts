@@ -135,6 +135,8 @@ export interface CreateOptions
    * so it is safe to store late or repeatedly.
    */
   readonly isEmpty?: boolean
+  /** @internal Whether the byline was filled in from the creator's display name. If omitted, that is inferred. */
+  readonly hasDefaultByline?: boolean
   /** Awaited before a new post is stored. */
   readonly beforeNew?: () => Promise<void>
   /** Defers listing the post to the next `flushListings` batch. Import its comments before that call. */
@@ -185,6 +187,11 @@ export interface Posts {
   flushListings(): Promise<void>
   /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
   read(id: string, options?: AuthorReadTuning): Promise<PostView | undefined>
+  /**
+   * @internal Whether the post belongs to this username (`../posts/ownership.ts`). Reads only if the byline matches it.
+   * @throws StoreError if that cannot be decided now.
+   */
+  isOwner(post: Pick<PostView, 'id' | 'author' | 'startedBy'>, name: string): Promise<boolean>
   /** A slug that the editor replaced before publication resolves only with `includeDraftSlugs`, for editors' links. */
   bySlug(
     slug: string,

@@ -6,7 +6,7 @@ export interface ErasureTarget {
   readonly kind: ErasureKind
   /** A post or comment id, or a person's email address or username. */
   readonly id: string
-  /** Also erases posts that the person created or is credited for. */
+  /** Also erases the posts that the person owns, except for `ErasurePreview.postsKept`. */
   readonly withPosts?: boolean
 }
 
@@ -33,6 +33,8 @@ export interface ErasurePreview extends ErasureTarget {
   readonly accounts: readonly string[]
   /** Number of the person's posts that remain, still under their name. */
   readonly postsLeft: number
+  /** Posts with the person's username as their byline that may be somebody else's. Even `withPosts` keeps them. */
+  readonly postsKept?: readonly { readonly id: string; readonly title: string }[]
   /** The target was already erased, so only data that has reappeared is counted. */
   readonly isRepeated: boolean
   /** Some nodes are unreachable, so there may be more to erase than was counted. */
@@ -89,7 +91,13 @@ export interface Erasures {
   begin(
     target: ErasureTarget,
     by: string,
-  ): Promise<{ readonly record: ErasureRecord; readonly isDone: boolean } | undefined>
+  ): Promise<
+    | ({ readonly record: ErasureRecord; readonly isDone: boolean } & Pick<
+        ErasurePreview,
+        'postsKept'
+      >)
+    | undefined
+  >
   /** Erasures in progress on this server. */
   running(): readonly RunningErasure[]
   /**

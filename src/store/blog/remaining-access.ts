@@ -4,10 +4,12 @@
  */
 
 import { accountName } from '../../../buckets/authors/bucket.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { AuthorView, Blog, TokenView } from './blog.ts'
 
-type Store = Pick<Blog, 'tokens' | 'adminPosts' | 'ring'>
+type Store = Pick<Blog, 'tokens' | 'posts' | 'adminPosts' | 'ring'>
 type User = Pick<AuthorView, 'name' | 'displayName'>
 
 export interface RemainingTokens {
@@ -71,15 +73,16 @@ export async function findRemainingPreviews(
   const pages = await Promise.all(
     (['draft', 'scheduled'] as const).map((shelf) => blog.adminPosts.page({ ...query, shelf })),
   )
-  const postIds = pages
-    .flatMap(({ posts }) => posts)
-    .filter(
-      ({ startedBy, author }) =>
-        scope !== 'others' || (startedBy !== name && author.toLowerCase() !== name),
-    )
-    .map(({ id }) => id)
+  const postIds = await mapConcurrent(
+    pages.flatMap(({ posts }) => posts),
+    limits.storeConcurrency,
+    async (post) =>
+      scope === 'others' && (await blog.posts.isOwner(post, name).catch(ignoreStoreError))
+        ? []
+        : [post.id],
+  )
   return {
-    postIds,
+    postIds: postIds.flat(),
     isReliable: pages.every(({ unread }) => unread.length === 0) && blog.ring.isSteady(),
     isMore: pages.some(({ next }) => next !== null),
   }

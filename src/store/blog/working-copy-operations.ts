@@ -165,7 +165,7 @@ export interface WorkingCopies {
   /**
    * Stores an editor's changes, and returns everybody else's.
    *
-   * @param editor.authorize - throws unless the account may edit. `post` is undefined if it is new or unreachable.
+   * @param editor.authorize - throws or rejects unless the account may edit. `post` is undefined if it is new or unreachable.
    * @throws InvalidInputError, ErasedPostError
    */
   sync(
@@ -174,7 +174,7 @@ export interface WorkingCopies {
     editor: {
       readonly account: string
       readonly zone: string
-      readonly authorize: (post: PostView | undefined, owner: string) => void
+      readonly authorize: (post: PostView | undefined, owner: string) => unknown
     },
   ): Promise<SyncResponse & { post: PostView | undefined; copy: WorkingCopyView | undefined }>
   /** Merges changes that were made elsewhere into the working copy, by text. */
@@ -212,7 +212,7 @@ export interface WorkingCopies {
     postId: string,
     account: string,
     form: SubmittedForm,
-    authorize: (post: PostView | undefined, owner: string) => void,
+    authorize: (post: PostView | undefined, owner: string) => unknown,
   ): Promise<FormDocument | 'merged' | 'outside' | 'discarded'>
   /** @internal Sets the date, as typing it would. @returns the new version if `version` was current, or else `version`. */
   setDate(

@@ -14,7 +14,6 @@ import type { Pace } from '../../common/background-pace.ts'
 import type { EraseFromSearch } from '../blog/erasure-operations.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import { postOfKey } from '../objects/keys.ts'
-import type { PostSource } from '../posts/post-source.ts'
 import { closeAccount, deleteAccounts, type AccountEraserOptions } from './account-eraser.ts'
 import { updateRecord } from './erasure-log.ts'
 import { accountIdentities, findAccounts, findComments, findPosts } from './find-person.ts'
@@ -31,7 +30,6 @@ import {
 } from './post-eraser.ts'
 
 export interface EraserOptions extends PostEraserOptions, AccountEraserOptions {
-  readonly source: PostSource
   readonly commentSource: CommentSource
   /** Whether replication from another data centre is interrupted or catching up. */
   readonly isReplicationBehind: () => boolean
@@ -160,7 +158,7 @@ export class ErasureAttempt {
       return isComplete && this.record.identities.includes(hashEmail(name))
     }
     if (this.record.withPosts) {
-      await this.#erasePosts((await lookups.attempt(() => findPosts(store, belongsToPerson))) ?? [])
+      await this.#erasePosts((await findPosts(store, lookups, belongsToPerson, all)).owned)
     }
     // Until all nodes are back, the closed account has to win over concurrent changes.
     const deleted = isComplete ? accounts.map(({ name }) => name) : []

@@ -132,7 +132,8 @@ export function openErasures(options: EraserOptions): StoredErasures {
         })
       })
       const record = waited.kind === 'done' ? waited.value : toErasureRecord(registered.record)
-      return { record, isDone: record.isPending !== true }
+      const { postsKept } = registered.preview
+      return { record, isDone: record.isPending !== true, ...(postsKept && { postsKept }) }
     },
 
     running: () =>

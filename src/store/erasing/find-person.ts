@@ -5,7 +5,7 @@
  * the originals are gone. Email addresses are not indexed, so every comment is read.
  */
 
-import { accountName, type AuthorValue } from '../../../buckets/authors/bucket.ts'
+import { accountName, listDisplayNames, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { validEmail } from '../../../buckets/authors/credentials.ts'
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'
@@ -15,12 +15,17 @@ import { mapPaced, unpaced, type Pace } from '../../common/background-pace.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { pageKeys, pageEntries } from '../../riak/index-pages.ts'
 import type { AccountSource } from '../accounts/account-source.ts'
+import type { ErasurePreview } from '../blog/erasure-operations.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { reachableCommentKeys, type Lookups } from './lookups.ts'
+import type { PostOwnership } from '../posts/ownership.ts'
+import type { PostSource } from '../posts/post-source.ts'
+import { isOutage, reachableCommentKeys, type Lookups } from './lookups.ts'
 
 export interface PersonOptions extends StoreCore, Lists {
   readonly accountSource: AccountSource
+  readonly source: PostSource
+  readonly ownership: PostOwnership
 }
 
 export type NameFilter = (name: string) => boolean
@@ -98,12 +103,56 @@ export async function findAccountKeys(
   return found
 }
 
-/** Ids of the posts that they created, or that have their account name as the author. */
+/**
+ * @param accounts - all accounts. A byline that is also somebody else's display name may refer to either person.
+ * @returns `owned`: the ids of the posts that are certainly the person's. `kept`: the others that have their byline.
+ */
 export async function findPosts(
+  options: PersonOptions,
+  lookups: Lookups,
+  belongsToPerson: NameFilter,
+  accounts: readonly AuthorValue[],
+): Promise<{
+  readonly owned: readonly string[]
+  readonly kept: NonNullable<ErasurePreview['postsKept']>
+}> {
+  const othersNames = new Set(
+    accounts.filter(({ name }) => !belongsToPerson(name)).flatMap(listDisplayNames),
+  )
+  const inspect = async (id: string, names: ReadonlySet<string>) => {
+    const { found, merged } = (await options.source.find(id, 'edit')) ?? {}
+    // What remains of an erased post is removed again.
+    if (merged === undefined) return { id, title: '', isOwned: found?.value?.erased !== undefined }
+    const { title, author, isPending, conflicts } = merged.forAuthors
+    const results = await Promise.all(
+      [...names].map((name) => options.ownership.classify(merged, name)),
+    )
+    const isAmbiguous =
+      othersNames.has(author) || isPending || conflicts.some(({ field }) => field === 'author')
+    // defence: erase-own-posts
+    const isOwned = results.includes('creator') || (results.includes('assigned') && !isAmbiguous)
+    return { id, title, isOwned }
+  }
+  const indexed = await lookups.attempt(() => findIndexedPosts(options, belongsToPerson))
+  const posts = await mapPaced(unpaced, [...(indexed ?? [])], ([id, names]) =>
+    inspect(id, names).catch((error: unknown) => {
+      if (isOutage(error)) lookups.failure ??= error
+      else ignoreStoreError(error)
+      return { id, title: '', isOwned: false }
+    }),
+  )
+  return {
+    owned: posts.filter(({ isOwned }) => isOwned).map(({ id }) => id),
+    kept: posts.filter(({ isOwned }) => !isOwned).map(({ id, title }) => ({ id, title })),
+  }
+}
+
+/** Maps post ids to those of the person's usernames that are their creator or byline. */
+async function findIndexedPosts(
   { riak, site }: StoreCore,
   belongsToPerson: NameFilter,
-): Promise<readonly string[]> {
-  const found = new Set<string>()
+): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
+  const found = new Map<string, Set<string>>()
   const query = {
     type: postBucket.type,
     bucket: site,
@@ -113,8 +162,10 @@ export async function findPosts(
   }
   for await (const entries of pageEntries(riak, { ...query, returnTerms: true })) {
     // Terms are `by/<writerKey>/…`, and the `writerKey` of an account name is that name.
-    for (const { key, term } of entries)
-      if (belongsToPerson(term?.split('/')[1] ?? '')) found.add(key)
+    for (const { key, term } of entries) {
+      const name = term?.split('/')[1] ?? ''
+      if (belongsToPerson(name)) found.set(key, new Set(found.get(key)).add(name))
+    }
   }
-  return [...found]
+  return found
 }

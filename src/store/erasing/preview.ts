@@ -134,23 +134,21 @@ async function inspectPerson(
   { id, withPosts = false }: ErasureTarget,
 ): Promise<Findings> {
   const target = hashIdentity(id)
-  const accounts = (await findAccounts(options, lookups, [id])).filter((account) =>
-    accountIdentities(account).includes(target),
-  )
+  const all = await findAccounts(options, lookups, [id])
+  const accounts = all.filter((account) => accountIdentities(account).includes(target))
   const identities = sortedUnique([
     ...(isEmail(id) ? [target] : []),
     ...accounts.flatMap(accountIdentities),
   ])
   const names = accounts.map(({ name }) => name)
-  const findByName = async (find: typeof findPosts): Promise<readonly string[]> =>
+  const isErased = (name: string): boolean => names.includes(name)
+  const comments = await findComments(options, lookups, { identities })
+  const drafts =
     names.length === 0
       ? []
-      : ((await lookups.attempt(() => find(options, (name) => names.includes(name)))) ?? [])
-  const comments = await findComments(options, lookups, { identities })
-  const drafts = await findByName((core, isErased) =>
-    findAccountKeys(core, draftType.type, isErased),
-  )
-  const posts = await findByName(findPosts)
+      : ((await lookups.attempt(() => findAccountKeys(options, draftType.type, isErased))) ?? [])
+  const { owned: posts, kept } =
+    names.length === 0 ? { owned: [], kept: [] } : await findPosts(options, lookups, isErased, all)
   const erasedPosts = withPosts ? posts : []
   const footprint = await collectFootprint(options, lookups, erasedPosts)
   const { subscriptions, choices } = await countEmailSettings(options, identities)
@@ -170,6 +168,7 @@ async function inspectPerson(
       ...(subscriptions === 0 ? {} : { subscriptions }),
     },
     postsLeft: posts.length - erasedPosts.length,
+    ...(kept.length > 0 && { postsKept: kept }),
   }
 }
 

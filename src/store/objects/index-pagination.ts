@@ -134,12 +134,17 @@ export function createCountCache(clock: Clock): PromiseCache<BoundedCount> {
   return new PromiseCache(clock, { max: countCacheSize, ms: queueCountMs })
 }
 
-/** Counts the objects under an index prefix, up to `queueCountMax`. */
+/**
+ * Counts the objects under an index prefix, up to `queueCountMax`.
+ *
+ * @param countKeys - counts only some of the keys that were found.
+ */
 export async function countByIndex(
   riak: RiakKv,
   index: Index,
   prefix: string,
   from?: string,
+  countKeys?: (keys: readonly string[]) => Promise<number>,
 ): Promise<BoundedCount> {
   const { entries } = await riak.queryIndex({
     ...index,
@@ -148,5 +153,6 @@ export async function countByIndex(
   })
   const keys = new Set(entries.map(({ key }) => key))
   const isMore = keys.size > queueCountMax
-  return { count: isMore ? queueCountMax : keys.size, isMore }
+  const counted = [...keys].slice(0, queueCountMax)
+  return { count: (await countKeys?.(counted)) ?? counted.length, isMore }
 }

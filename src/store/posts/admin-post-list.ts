@@ -33,9 +33,15 @@ import {
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource, ReadPost } from './post-source.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { isAccountName, listDisplayNames } from '../../../buckets/authors/bucket.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import type { AccountSource } from '../accounts/account-source.ts'
+import { matchesUsername, type PostOwnership } from './ownership.ts'
 
 export interface AdminPostListOptions extends StoreCore {
   readonly source: PostSource
+  readonly ownership: PostOwnership
+  readonly accounts: AccountSource
   readonly readChangedCopy: (postId: string) => Promise<WorkingCopyView | undefined>
 }
 
@@ -70,15 +76,19 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
       const { posts, unread, next } = await page({ shelf, by, limit: limits.adminPagePosts })
       return { count: posts.length + unread.length, isMore: next !== null }
     }
+    const countKeys = isUsername(by)
+      ? (ids: readonly string[]) => countOwned(options, by, ids)
+      : undefined
     const countScheduled = (): Promise<BoundedCount> =>
       countByIndex(
         riak,
         index,
         statusIndexPrefix('scheduled', by),
         scheduledFrom(clock.nowMs(), by),
+        countKeys,
       )
     if (shelf === 'scheduled') return countScheduled()
-    const all = await countByIndex(riak, index, statusIndexPrefix(shelf, by))
+    const all = await countByIndex(riak, index, statusIndexPrefix(shelf, by), undefined, countKeys)
     if (shelf !== 'published' || all.isMore) return all
     // Scheduled posts are also indexed under `published`.
     return { count: Math.max(0, all.count - (await countScheduled()).count), isMore: false }
@@ -100,16 +110,48 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
   }
 }
 
+const isUsername = (by: string | undefined): by is string => by !== undefined && isAccountName(by)
+
+/** The index also has default bylines. More than a page of posts is read only if an account could have caused one. */
+async function countOwned(
+  { source, ownership, accounts }: AdminPostListOptions,
+  name: string,
+  ids: readonly string[],
+): Promise<number> {
+  if (ids.length > limits.adminPagePosts && !(await isOthersDisplayName(accounts, name)))
+    return ids.length
+  const results = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
+    readIndexedObject(async () => {
+      const merged = (await source.read(id, 'page'))?.merged
+      return merged && ownership.classify(merged, name)
+    }),
+  )
+  return results.filter((result) => result !== 'none').length
+}
+
+async function isOthersDisplayName(accounts: AccountSource, name: string): Promise<boolean> {
+  for await (const page of accounts.all([])) {
+    const names = page.filter((account) => account.name !== name).flatMap(listDisplayNames)
+    if (names.some((displayName) => matchesUsername(displayName, name))) return true
+  }
+  return false
+}
+
 /** Reads a quorum, so that authors see what they just saved. */
 async function readEntry(
-  { source, clock, readChangedCopy }: AdminPostListOptions,
+  { source, clock, ownership, readChangedCopy }: AdminPostListOptions,
   request: AdminPostQuery,
   terms: readonly string[],
   { key, term }: IndexPosition,
 ): Promise<AdminPostEntry | 'nothing' | 'unread'> {
   const read = await readIndexedObject(async () => {
     const { found, merged } = (await source.find(key, 'edit')) ?? {}
-    return found && merged && { found, merged }
+    if (found === undefined || merged === undefined) return undefined
+    const { by, matchesAnyByline = false } = request
+    // defence: list-own-posts
+    if (isUsername(by) && !matchesAnyByline && (await ownership.classify(merged, by)) === 'none')
+      return undefined
+    return { found, merged }
   })
   if (typeof read === 'string') return read
   const saved = read.merged.forAuthors

@@ -23,6 +23,7 @@ import { claimantsMax, isDraftOnlySlug, resolveClaim, wasPublic } from './former
 import { listRevisions, type History } from './history.ts'
 import { findLastListed } from './last-listed.ts'
 import { MergedPost } from './merged-post.ts'
+import type { PostOwnership } from './ownership.ts'
 import type { PostAbsence } from './post-absence.ts'
 import { readBase } from './post-save.ts'
 import { isErased, type PostSource } from './post-source.ts'
@@ -35,11 +36,13 @@ export interface PostReadsOptions extends StoreCore {
   readonly history: History
   readonly slugs: Slugs
   readonly absence: PostAbsence
+  readonly ownership: PostOwnership
 }
 
 type PostReads = Pick<
   Posts,
   | 'read'
+  | 'isOwner'
   | 'bySlug'
   | 'byAlias'
   | 'findOwnerId'
@@ -105,6 +108,8 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       if (post.isUnconfirmed === true || merged.isBlank) throw unsettled(`post ${id}`)
       return result.isSpreading ? { ...post, isSpreading: true } : post
     },
+
+    isOwner: (post, name) => options.ownership.isOwner(post, name),
 
     bySlug: (slug, tuning) => resolveSlug(options, slug.normalize('NFC'), slug, tuning),
 

@@ -126,6 +126,7 @@ export class PostWriter {
       readonly isKnownToExist: (first: Revision) => Promise<boolean>
       readonly assertRetry: (current: MergedPost, first: Revision) => Promise<void>
       readonly beforeNew?: (() => Promise<void>) | undefined
+      readonly hasDefaultByline?: boolean | undefined
       /** Skips the copy in `revisions` until a later save needs it, because few imported posts ever change. */
       readonly isOneOfMany?: boolean | undefined
       readonly tuning?: WriteTuning | undefined
@@ -141,7 +142,7 @@ export class PostWriter {
         return this.#confirm(read.merged, read.found, options.tuning)
       }
       await options.beforeNew?.()
-      const next = this.#source.begin(id, revision)
+      const next = this.#source.begin(id, revision, options.hasDefaultByline)
       const fresh = options.isOneOfMany === true ? [] : [revision]
       const planned = { kind: 'put', next, fresh, merge: 'none' } as const
       const pr = (await options.isKnownToExist(revision)) ? 'quorum' : 'new'

@@ -87,6 +87,7 @@ export function openPosts(options: PostsOptions): Posts {
             replay = { isReplay: true }
           },
           beforeNew: create.beforeNew,
+          hasDefaultByline: create.hasDefaultByline,
           isOneOfMany: create.isOneOfMany,
           tuning: create,
         })

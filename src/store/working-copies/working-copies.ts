@@ -191,9 +191,9 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
           deferMsMax: deferMsMax[listOthers().length === 0 ? 'alone' : 'together'],
         }),
         pace: request.update === '' && request.orphan === undefined ? 'poll' : 'typing',
-        change(state) {
+        async change(state) {
           const isNew = state.document === undefined && room?.post === undefined
-          authorize(post?.post, isNew ? account : state.owner)
+          await authorize(post?.post, isNew ? account : state.owner)
           if (room !== undefined) rooms.recordPresence(room, { ...request, account, text: '' })
           return state.receive(request, account)
         },
@@ -236,7 +236,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       })),
     receiveForm: (postId, account, form, authorize) =>
       update(postId, async (state) => {
-        authorize(state.post?.post, state.document === undefined ? account : state.owner)
+        await authorize(state.post?.post, state.document === undefined ? account : state.owner)
         return (await import('./forms.ts')).receiveForm(state, account, form)
       }),
     setDate: (postId, account, version, { at, zone }) =>

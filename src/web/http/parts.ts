@@ -192,7 +192,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
       async visitorBar(headers) {
         const signedIn = await writer(headers)
         if (signedIn === undefined) return () => ''
-        return createAdminBar(signedIn, headers, layout.cached().settings.language)
+        return createAdminBar(deps, signedIn, headers, layout.cached().settings.language)
       },
       onDocument: viewCounter(deps.blog.views, layout, links.origin),
       outageNotice: (fromMs) => renderOutageNotice(fromMs, layout.cached().locale),

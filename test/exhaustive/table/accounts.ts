@@ -2,7 +2,10 @@
 
 import assert from 'node:assert/strict'
 
-import { createResetUrl } from '../../../src/web/http/admin/users/invitation.ts'
+import {
+  createInvitationUrl,
+  createResetUrl,
+} from '../../../src/web/http/admin/users/invitation.ts'
 import type { AppContext } from '../../../src/web/http/context/app-context.ts'
 import * as authenticator from '../../support/authenticator.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
@@ -379,6 +382,32 @@ const invitation = defineSubject<string>({
   ],
 })
 
+const issuedLink = defineSubject<string>({
+  name: 'a link that an administrator has issued',
+  async setUp({ server: { blog, clock } }) {
+    await blog.authors.add({ name, role: 'admin', email, password: passwords.old }, 'first')
+    const issuer = await blog.authors.change(name, { url: 'https://ana.example/' }, name)
+    const invitee = await blog.authors.add({ name: 'zoe', role: 'admin' }, name)
+    const web = { clock, config: { secret }, links: { absolute: (path: string) => path } }
+    return createInvitationUrl(web as AppContext, invitee, issuer)
+  },
+  read: async ({ server }, link) => ({
+    ...(await account.readAccountFacts(server.blog)),
+    isLinkValid: (await server.app.request(link)).ok,
+  }),
+  whenConcurrent: keepLowestRole,
+  operations: [
+    changeRole('editor', { isLinkValid: false }),
+    close({ isLinkValid: false }),
+    {
+      name: 'reactivate the administrator',
+      follows: 'close the account',
+      prepare: viaUsers('invite', { name, email, role: 'admin' }),
+      effect: { role: 'admin' },
+    },
+  ],
+})
+
 const defineInvitee = (title: string, setUp: (user: User) => Promise<unknown>) =>
   defineSubject({
     name: title,
@@ -398,6 +427,7 @@ export const accountSubjects = [
   sessions,
   remainingAccess,
   invitation,
+  issuedLink,
   defineInvitee('an unused username', () => Promise.resolve()),
   defineInvitee('a closed account', async ({ server: { blog } }) => {
     await account.createAccount(blog)

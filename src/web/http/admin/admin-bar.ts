@@ -2,11 +2,12 @@
 
 import { escapeHtml } from '../../../common/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { documentLanguage } from '../pages/layout.tsx'
 import { parseAcceptLanguage } from '../request/headers.ts'
 import { loadAdminLocale } from '../i18n/locale.ts'
 import { editorPath, newPostPath } from './common/paths.ts'
-import { mayWrite, hasRole, type SignedIn } from './common/signed-in.ts'
+import { isKnownWritable, hasRole, type SignedIn } from './common/signed-in.ts'
 
 interface PageSubject {
   /** The post that the page shows. */
@@ -20,10 +21,11 @@ interface PageSubject {
  * @returns a function that renders the bar for a page.
  */
 export async function createAdminBar(
+  web: Pick<AppContext, 'blog'>,
   signedIn: SignedIn,
   headers: Headers,
   pageLanguage: string,
-): Promise<(page: PageSubject) => string> {
+): Promise<(page: PageSubject) => Promise<string>> {
   const locale = await loadAdminLocale(parseAcceptLanguage(headers.get('accept-language')), 'UTC')
   const messages = locale.admin.toolbar
   const { lang, dir = 'ltr' } = documentLanguage(locale.language)
@@ -33,9 +35,11 @@ export async function createAdminBar(
   const moderate = hasRole(signedIn.role, 'editor')
     ? link('/admin/comments', messages.comments)
     : ''
-  return ({ post }) => {
+  return async ({ post }) => {
     const edit =
-      post !== undefined && mayWrite(signedIn, post) ? link(editorPath(post.id), messages.edit) : ''
+      post !== undefined && (await isKnownWritable({ web, signedIn }, post))
+        ? link(editorPath(post.id), messages.edit)
+        : ''
     // defence: display-name-escaping
     return (
       `<div class="visitor"${language}><nav aria-label="${escapeHtml(messages.label)}">` +

@@ -14,7 +14,7 @@ import { contentLanguage, type AdminContext } from './common/admin-page.tsx'
 import { attempt } from './common/best-effort.ts'
 import { SavedAt, UnreadableRecords } from './common/components.tsx'
 import { editorPath, postsPath, withQuery } from './common/paths.ts'
-import { hasRole, mayWrite } from './common/signed-in.ts'
+import { hasRole } from './common/signed-in.ts'
 import { readChangedCopies, withDraftChanges } from './editor/listed-copies.tsx'
 import { queuePath, viewPath } from './moderation/moderation-form.ts'
 import { path as subscribersPath } from './subscribers/subscribers.tsx'
@@ -103,7 +103,7 @@ async function readPosts(context: AdminContext, shelf: 'draft' | 'review'): Prom
     limit: 2 * limit,
   })
   const posts = page.posts
-    .filter((post) => mayWrite(signedIn, post) && (shelf === 'review' || post.inReview !== true))
+    .filter((post) => shelf === 'review' || post.inReview !== true)
     .slice(0, limit)
   const copies = await readChangedCopies(context, posts)
   return posts

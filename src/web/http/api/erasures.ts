@@ -17,7 +17,7 @@ const target = {
     .describe('The id of a post or comment, or a person’s email address or username.'),
   withPosts: z
     .boolean()
-    .describe('For a person: also erase the posts that they created or that have their byline.')
+    .describe('For a person: also erase the posts that they own, except for `postsKept`.')
     .exactOptional(),
 }
 
@@ -42,12 +42,20 @@ const counts = z
   })
   .describe('The number of objects of each type.')
 
+const postsKept = z
+  .array(z.object({ id: z.string(), title: z.string() }))
+  .describe(
+    'Posts with the person’s username as their byline that are not erased, because they may be somebody else’s.',
+  )
+  .exactOptional()
+
 const previewSchema = defineResponse('ErasurePreview', 'The data that an erasure would remove.', {
   ...target,
   title: z.string().describe('The post’s title, or an excerpt of the comment.'),
   counts,
   accounts: z.array(z.string()).describe('The usernames of the affected accounts.'),
   postsLeft: count.describe('The number of the person’s posts that remain, with their byline.'),
+  postsKept,
   isRepeated: z
     .boolean()
     .describe('True if the target was erased before. Only data that has reappeared is counted.'),
@@ -72,7 +80,7 @@ const record = {
 const recordSchema = defineResponse(
   'Erasure',
   'The audit record of an erasure. It contains none of the erased data.',
-  record,
+  { ...record, postsKept },
 )
 
 const recordsSchema = defineResponse('Erasures', 'All erasures, newest first.', {
@@ -142,8 +150,8 @@ export const erasureEndpoints: readonly Endpoint[] = [
     errorCodes: ['BLOG_NOT_FOUND'],
     async run({ web, caller, body }) {
       const started = await web.blog.erasures.begin(await body(limits.formBytesMax), caller.name)
-      const { record, isDone } = requireFound(started, notFoundMessage)
-      return { value: record, status: isDone ? 201 : 202 }
+      const { record, isDone, ...kept } = requireFound(started, notFoundMessage)
+      return { value: { ...record, ...kept }, status: isDone ? 201 : 202 }
     },
   }),
   endpoint({

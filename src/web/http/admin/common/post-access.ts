@@ -21,7 +21,7 @@ export async function readEditablePost(context: AdminContext): Promise<PostView 
   const knownRevisions = getKnownRevisions(context.c.req.raw.headers, id)
   const read = context.web.blog.posts.read(id, { seen: knownRevisions })
   const post = await (context.c.req.method === 'POST' ? read : read.catch(ignoreProvisionalAbsence))
-  if (post !== undefined) requirePostAccess(context.signedIn, post)
+  if (post !== undefined) await requirePostAccess(context, post)
   return post
 }
 

@@ -4,6 +4,7 @@ import type { Context } from 'hono'
 import { getCookie, setCookie } from 'hono/cookie'
 
 import type { AuthorView, Role, PostView } from '../../../../store/blog/blog.ts'
+import { ignoreStoreError } from '../../../../common/errors.ts'
 import { reason } from '../../../../common/faults.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { WebError } from '../../request/problem.ts'
@@ -86,23 +87,28 @@ export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolea
   }
 }
 
-type Owned = Pick<PostView, 'author' | 'startedBy'>
+type Owned = Pick<PostView, 'id' | 'author' | 'startedBy'>
 
-/**
- * Editors may edit every post. Authors may edit posts that they created or whose byline is their username. Display
- * names do not count, because they are not unique.
- */
-export function mayWrite(
-  { role, name }: Pick<SignedIn, 'role' | 'name'>,
-  { author, startedBy }: Owned,
-): boolean {
-  return hasRole(role, 'editor') || startedBy === name || author.toLowerCase() === name
+interface UserContext {
+  readonly web: Pick<AppContext, 'blog'>
+  readonly signedIn: Pick<SignedIn, 'role' | 'name'>
 }
 
-/** @throws WebError BLOG_ROLE_TOO_LOW */
-export function requirePostAccess(signedIn: SignedIn, post: Owned): void {
-  if (mayWrite(signedIn, post)) return
-  const { author } = post
-  const why = author === '' ? reason('unsignedText') : reason('othersText', { author })
-  throw new WebError('BLOG_ROLE_TOO_LOW', why)
+/** Editors may edit every post, and other users those that they own. @throws StoreError if that cannot be checked. */
+export async function mayWrite({ web, signedIn }: UserContext, post: Owned): Promise<boolean> {
+  return hasRole(signedIn.role, 'editor') || web.blog.posts.isOwner(post, signedIn.name)
+}
+
+/** Like `mayWrite`, but false if that cannot be checked. For links and list entries that a page can omit. */
+export async function isKnownWritable(context: UserContext, post: Owned): Promise<boolean> {
+  return (await mayWrite(context, post).catch(ignoreStoreError)) === true
+}
+
+/** @throws WebError BLOG_ROLE_TOO_LOW; StoreError */
+export async function requirePostAccess(context: UserContext, post: Owned): Promise<void> {
+  if (await mayWrite(context, post)) return
+  const { name } = context.signedIn
+  // Saving an unchanged byline assigns nothing, so suggest another spelling.
+  const author = post.author === name ? name.toUpperCase() : name
+  throw new WebError('BLOG_ROLE_TOO_LOW', reason('othersText', { author }))
 }

@@ -21,17 +21,14 @@ type ListedPost = TaggedPost & Pick<PostView, 'revision'>
 const toPurpose = ({ signedIn }: AdminContext, id: string): string =>
   `listed post 1 ${id} ${signedIn.name}`
 
-/** @param isOwn - the user is known to own the post. */
-function mayChange(
-  { signedIn }: AdminContext,
-  post: AdminPostEntry | PostView,
-  isOwn = false,
-): boolean {
+/** @param post - one that the user may edit. */
+function mayChange({ signedIn }: AdminContext, post: AdminPostEntry | PostView): boolean {
   // Crossposts are managed on their own page, because deleting one cannot be undone.
-  if (post.carries !== undefined || !(isOwn || mayWrite(signedIn, post))) return false
+  if (post.carries !== undefined) return false
   return post.status !== 'published' || hasRole(signedIn.role, 'author')
 }
 
+/** @param props.posts - the result of `findPosts`, which has checked access. */
 export function BaseRevisions({
   context,
   posts,
@@ -77,10 +74,12 @@ export async function readChangeable(
   if (typeof post !== 'object' && base === undefined && 'form' in context)
     post = (await createDraftIfEdited(context, id)) ?? post
   if (typeof post !== 'object') return post
+  if (!mayChange(context, post)) return undefined
   // A post that was rebuilt from a later save does not record who created it.
-  return mayChange(context, post, post.startedBy === undefined && base !== undefined)
-    ? post
-    : undefined
+  if (post.startedBy === undefined && base !== undefined) return post
+  const isAllowed = await mayWrite(context, post).catch(ignoreStoreError)
+  if (isAllowed === undefined) return base === undefined ? 'unreachable' : post
+  return isAllowed ? post : undefined
 }
 
 /** Whether the list displayed a revision that this server cannot read, and which may be less public than `post`. */

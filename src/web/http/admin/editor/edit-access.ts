@@ -5,13 +5,15 @@
 
 import { getCookie, setCookie } from 'hono/cookie'
 
-import { ignoreUnsettled, OperationError } from '../../../../common/errors.ts'
+import { ignoreStoreError, ignoreUnsettled, OperationError } from '../../../../common/errors.ts'
+import { reason } from '../../../../common/faults.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { cookieOptions } from '../../request/cookies.ts'
+import { WebError } from '../../request/problem.ts'
 import { verifySignature, createSignature } from '../../request/security.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { getPostId, getKnownRevisions } from '../common/post-access.ts'
-import { requirePostAccess, mayWrite, hasRole } from '../common/signed-in.ts'
+import { requirePostAccess, isKnownWritable, hasRole } from '../common/signed-in.ts'
 
 const cookieName = 'ringpost_editable'
 const purpose = 'editable post 1'
@@ -30,9 +32,16 @@ function readSignatures({ c }: AdminContext): readonly string[] {
 }
 
 /** Adds the cookie to the response, if the post is this author's. */
-export function recordAccess(context: AdminContext, post: PostView | undefined): void {
+export async function recordAccess(
+  context: AdminContext,
+  post: PostView | undefined,
+): Promise<void> {
   const { c, web, signedIn } = context
-  if (hasRole(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
+  if (
+    hasRole(signedIn.role, 'editor') ||
+    post?.isPending !== false ||
+    !(await isKnownWritable(context, post))
+  )
     return
   const signature = createSignature(purpose, describeAccess(context), web.config.secret)
   const value = [...new Set([signature, ...readSignatures(context)])].slice(0, postsMax).join('~')
@@ -61,14 +70,11 @@ function hasAccess(context: AdminContext): boolean {
 export async function readForSave(
   context: AdminContext,
 ): Promise<{ readonly post: PostView | undefined; readonly isAbsent: boolean }> {
-  const { c, web, signedIn } = context
+  const { c, web } = context
   const id = getPostId(context)
   try {
     const post = await web.blog.posts.read(id, { seen: getKnownRevisions(c.req.raw.headers, id) })
-    // A post that was rebuilt from a later save does not record who created it.
-    const isOwnerUnknown = post?.startedBy === undefined
-    if (post !== undefined && !(isOwnerUnknown && hasAccess(context)))
-      requirePostAccess(signedIn, post)
+    if (post !== undefined) await requireCopyAccess(context, post, '')
     return { post, isAbsent: post === undefined }
   } catch (error) {
     ignoreUnsettled(error)
@@ -82,13 +88,23 @@ export async function readForSave(
  * @param owner - who started a post that has never been saved.
  * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
  */
-export function requireCopyAccess(
+export async function requireCopyAccess(
   context: AdminContext,
   post: PostView | undefined,
   owner: string,
-): void {
+): Promise<void> {
+  // A post that was rebuilt from a later save does not record who created it.
   if (post?.startedBy === undefined && hasAccess(context)) return
-  if (post === undefined && owner === '')
-    throw new OperationError('BLOG_UNSETTLED', 'the post is unavailable; try again shortly')
-  requirePostAccess(context.signedIn, post ?? { author: '', startedBy: owner })
+  if (post === undefined) {
+    if (owner === context.signedIn.name) return
+    throw owner === ''
+      ? new OperationError('BLOG_UNSETTLED', 'the post is unavailable; try again shortly')
+      : new WebError('BLOG_ROLE_TOO_LOW', reason('unsignedText'))
+  }
+  try {
+    await requirePostAccess(context, post)
+  } catch (error) {
+    ignoreStoreError(error)
+    if (!hasAccess(context)) throw error
+  }
 }

@@ -109,7 +109,7 @@ async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise
   const id = c.req.query('like')
   if (id === undefined) return {}
   const post = requireFound(await web.blog.posts.read(id, { seen: [] }))
-  requirePostAccess(signedIn, post)
+  await requirePostAccess({ web, signedIn }, post)
   const fields = pickPostFields((await readCurrentContent(web, post)).current)
   return { ...fields, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
 }
@@ -119,7 +119,7 @@ export async function show(context: AdminContext): Promise<Response> {
   const post = await readEditableOrNewPost(context, c.req.query('new') !== undefined)
   // A crosspost's body is edited on its original site.
   if (post?.carries !== undefined) return c.redirect(crosspostPath(post.id), 303)
-  recordAccess(context, post)
+  await recordAccess(context, post)
   const id = getPostId(context)
   const { workingCopies } = web.blog
   const initial = post ?? {
@@ -132,7 +132,7 @@ export async function show(context: AdminContext): Promise<Response> {
     post && readOtherEditors(context, id),
     post && workingCopies.recoverLegacyText(id, signedIn.name).catch(ignoreStoreError),
   ])
-  if (isStored) requireCopyAccess(context, post, copy.owner)
+  if (isStored) await requireCopyAccess(context, post, copy.owner)
   const [notices, unpublished] = await Promise.all([
     readCopyNotices(context, post, copy),
     readUnpublishedChanges(context, post, copy),
@@ -201,7 +201,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
     const saved = await savePost(context, received)
     if (saved instanceof Response) return saved
     recordKnownRevision(context, saved.post)
-    recordAccess(context, saved.post)
+    await recordAccess(context, saved.post)
     await clearAutosaves(context, id, request.autosaves)
     // Update also publishes, for example if it releases a scheduled post.
     const action = request.step?.planned?.action === 'publish' ? 'publish' : request.action

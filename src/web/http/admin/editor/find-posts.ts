@@ -20,7 +20,7 @@ import type {
 import type { AppContext } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { mayWrite, hasRole } from '../common/signed-in.ts'
+import { hasRole } from '../common/signed-in.ts'
 import { getDisplayStatus } from './post-form.ts'
 import type { PostKind } from '../../../../../buckets/posts/schema.ts'
 import { tagKey } from '../../../../../buckets/names.ts'
@@ -84,7 +84,24 @@ async function fromListing({ blog }: AppContext, name: ListingName, cursor: stri
   }
 }
 
-/** Reads one page for one status, before the full filter is applied. */
+async function filterByOwner(
+  { blog }: AppContext,
+  owner: string | undefined,
+  page: AdminPostPage,
+): Promise<AdminPostPage> {
+  if (owner === undefined) return page
+  const isOwned = await mapConcurrent(page.posts, limits.storeConcurrency, (post) =>
+    blog.posts.isOwner(post, owner).catch(ignoreStoreError),
+  )
+  const unread = page.posts.filter((_, at) => isOwned[at] === undefined).map(({ id }) => id)
+  return {
+    ...page,
+    posts: page.posts.filter((_, at) => isOwned[at]),
+    unread: [...page.unread, ...unread],
+  }
+}
+
+/** Reads one page of the posts that the user may edit for one status, before the full filter is applied. */
 async function readCandidates(
   context: AdminContext,
   view: ListView,
@@ -92,17 +109,24 @@ async function readCandidates(
 ): Promise<AdminPostPage> {
   const { web } = context
   const { find, kind, tag, month, cursor } = view
+  const owner = getOwnerFilter(context, view)
   if (status === 'published' && find !== '') {
     const found = await fromSearch(web, view)
-    if (found !== undefined) return found
+    if (found !== undefined) return filterByOwner(web, owner, found)
   } else if (status === 'published' && kind !== 'page') {
     const { timeZone } = web.layoutCache.cached().settings
-    if (tag !== undefined) return fromListing(web, { kind: 'tag', tag }, cursor)
-    if (month !== undefined) return fromListing(web, { kind: 'month', month, timeZone }, cursor)
+    if (tag !== undefined)
+      return filterByOwner(web, owner, await fromListing(web, { kind: 'tag', tag }, cursor))
+    if (month !== undefined)
+      return filterByOwner(
+        web,
+        owner,
+        await fromListing(web, { kind: 'month', month, timeZone }, cursor),
+      )
   }
-  const by = getOwnerFilter(context, view) ?? view.author
+  const filter = { kind, find, by: owner ?? view.author, matchesAnyByline: owner === undefined }
   const viewer = context.signedIn.name
-  return web.blog.adminPosts.page({ shelf: status, limit, kind, find, by, viewer, cursor })
+  return web.blog.adminPosts.page({ ...filter, shelf: status, limit, viewer, cursor })
 }
 
 function matchesFilter(
@@ -111,7 +135,7 @@ function matchesFilter(
   statusFilter: PostStatusFilter,
   post: AdminPostEntry,
 ): boolean {
-  const { web, signedIn } = context
+  const { web } = context
   const { kind = post.kind, tag, month, author } = view
   const { timeZone } = web.layoutCache.cached().settings
   const day = new Date(wallMs(Date.parse(post.publishedAt ?? post.savedAt), timeZone)).toISOString()
@@ -126,8 +150,7 @@ function matchesFilter(
     post.kind === kind &&
     (tag === undefined || post.tags.includes(tag)) &&
     (month === undefined || day.startsWith(month)) &&
-    (author === undefined || writers.includes(author.toLowerCase())) &&
-    mayWrite(view.isOwn ? { ...signedIn, role: 'author' } : signedIn, post)
+    (author === undefined || writers.includes(author.toLowerCase()))
   )
 }
 
@@ -201,7 +224,7 @@ export interface ListView {
   readonly author: string | undefined
   /** `yyyy-mm`. */
   readonly month: string | undefined
-  /** Restricts the list to posts that this user created or is credited for in the byline. */
+  /** Restricts the list to posts that this user owns. */
   readonly isOwn: boolean
   readonly cursor: string | undefined
 }

@@ -27,7 +27,7 @@ import {
   useLocale,
 } from '../../i18n/locale.ts'
 import { english, fill, fillWith } from '../../i18n/messages.ts'
-import { erasingPath } from '../common/paths.ts'
+import { editorPath, erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { explainUnsettled } from '../common/cluster-notice.ts'
 import { readPostName } from '../common/post-name.ts'
@@ -115,7 +115,7 @@ function Confirm({
   found: ErasurePreview
   isUnconfirmed: boolean
 }): Child {
-  const { kind, title, counts, accounts, postsLeft, isRepeated } = found
+  const { kind, title, counts, accounts, postsLeft, postsKept, isRepeated } = found
   const locale = useLocale()
   const messages = useAdminMessages().erasing
   const { confirmWord } = messages
@@ -142,6 +142,18 @@ function Confirm({
             <Button name="do" value="with-posts" label={messages.withPosts} />
           </p>
         </Form>
+      )}
+      {postsKept && (
+        <>
+          <p>{messages.postsKept}</p>
+          <ul>
+            {postsKept.map((post) => (
+              <li>
+                <a href={editorPath(post.id)}>{post.title || post.id}</a>
+              </li>
+            ))}
+          </ul>
+        </>
       )}
       <Form action={erasingPath} class="narrow">
         {target}

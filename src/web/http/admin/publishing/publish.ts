@@ -225,12 +225,20 @@ export async function saveOrPublish(
   const approved = await confirm(context, saves, stepOptions)
   if (approved instanceof Response) return approved
   const posts: Posts = context.web.blog.posts
-  const by = context.signedIn.name
+  const { name: by, displayName, formerDisplayNames = [] } = context.signedIn.account
+  // The editor may have been opened before the display name changed.
+  const defaultBylines = [displayName, ...formerDisplayNames]
   return mapConcurrent(approved, limits.storeConcurrency, ({ id, input, options }) => {
     const saving: Promise<SaveResult | undefined> =
       'ifMatch' in options
         ? posts.save(id, input, { ...options, mode: 'change', by })
-        : posts.create(input, { ...options, id, by })
+        : posts.create(input, {
+            ...options,
+            id,
+            by,
+            hasDefaultByline:
+              options.isEmpty === true || defaultBylines.includes(input.author ?? ''),
+          })
     return saving.catch(onError)
   })
 }

@@ -13,7 +13,7 @@ import { relatedPostsPath, editorPath } from '../common/paths.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { readPostName } from '../common/post-name.ts'
 import { getPostId } from '../common/post-access.ts'
-import { requirePostAccess, mayWrite } from '../common/signed-in.ts'
+import { requirePostAccess, isKnownWritable } from '../common/signed-in.ts'
 import { Svg, SvgTitle } from '../common/components.tsx'
 
 /** The maximum number of nodes in the diagram. */
@@ -131,12 +131,13 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
 }
 
 export async function showRelatedPosts(context: AdminContext): Promise<Response> {
-  const { web, signedIn, locale } = context
+  const { web, locale } = context
   const messages = locale.admin.relations
   const post = requireFound(await web.blog.posts.read(getPostId(context), { seen: [] }))
   const isPublished = isPublic(post, web.clock.nowMs())
   // Every user may explore the relations of a public post.
-  if (!isPublished) requirePostAccess(signedIn, post)
+  if (!isPublished) await requirePostAccess(context, post)
+  const isWritable = await isKnownWritable(context, post)
   const from = `post:${post.id}`
   const query = { from, follow: [], direction: 'both', depth: 1, limit: nodesMax } as const
   const graph = requireFound(await walkGraph(web, query, post))
@@ -146,8 +147,8 @@ export async function showRelatedPosts(context: AdminContext): Promise<Response>
     children: (
       <>
         <p>
-          {mayWrite(signedIn, post) ? <a href={editorPath(post.id)}>{messages.back}</a> : null}
-          {mayWrite(signedIn, post) && isPublished ? ' · ' : null}
+          {isWritable ? <a href={editorPath(post.id)}>{messages.back}</a> : null}
+          {isWritable && isPublished ? ' · ' : null}
           {isPublished ? <a href={postPath(post)}>{messages.viewPost}</a> : null}
         </p>
         {graph.nodes.length === 1 ? (

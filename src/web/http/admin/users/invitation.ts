@@ -5,6 +5,9 @@
  * Links are signed instead of stored, and include the account's session generation (`src/store/accounts/sessions.ts`).
  * Changing the password or role, revoking all sessions or closing the account changes the generation. A link therefore
  * works only once, and any such change invalidates it on every server.
+ *
+ * A link that an administrator creates also names them and the version of their role. Demoting or deactivating them
+ * changes that version, and restoring their role does not bring it back.
  */
 
 import type { AuthorView } from '../../../../store/blog/blog.ts'
@@ -35,16 +38,34 @@ interface Invitation {
   readonly untilMs: number
   /** Hash of the address to which it was mailed. */
   readonly mailedTo?: string
+  /** Absent in setup links, self-service reset links and links from earlier releases. */
+  readonly issuer?: { readonly name: string; readonly version: string }
+}
+
+/** Includes the account id, because an erased user's name can be reused. */
+const hashRole = ({ account, roleVersion = '' }: AuthorView): string =>
+  shortHash(`${account} ${roleVersion}`)
+
+async function isIssuerCurrent({ blog }: AppContext, { issuer }: Invitation): Promise<boolean> {
+  if (issuer === undefined) return true
+  const account = await blog.authors.read(issuer.name)
+  // defence: link-stays-revoked
+  return account?.role === 'admin' && hashRole(account) === issuer.version
 }
 
 function linkTo(web: AppContext, path: LinkPath, invitation: Invitation): string {
   return web.links.absolute(`${path}?key=${seal(purposes[path], invitation, web.config.secret)}`)
 }
 
-/** @returns an absolute URL. */
-export function createInvitationUrl(web: AppContext, { name, generation }: AuthorView): string {
+/** @param by - the administrator who issues it, unless it is a setup link. @returns an absolute URL. */
+export function createInvitationUrl(
+  web: AppContext,
+  { name, generation }: AuthorView,
+  by?: AuthorView,
+): string {
   const untilMs = web.clock.nowMs() + invitationMs
-  return linkTo(web, joinPath, { name, generation, untilMs })
+  const issuer = by && { name: by.name, version: hashRole(by) }
+  return linkTo(web, joinPath, { name, generation, untilMs, ...(issuer && { issuer }) })
 }
 
 export function createResetUrl(web: AppContext, { name, generation, email }: AuthorView): string {
@@ -66,6 +87,8 @@ export async function verifyInvitation(
   if (mailedTo !== undefined && mailedTo !== shortHash(account?.email ?? '')) return 'dead'
   // defence: invitation-once
   const isValid = account?.generation === invitation.generation && account.role !== 'none'
+  // defence: link-bound-to-issuer
+  if (isValid && !(await isIssuerCurrent(web, invitation))) return 'dead'
   return isValid ? account : 'dead'
 }
 

@@ -57,6 +57,7 @@ import {
 } from '../common/remaining-access.tsx'
 import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { createInvitationUrl, emailInvitation } from './invitation.ts'
+import { describeOwnedPosts } from './owned-posts.tsx'
 
 export const path = '/admin/people'
 
@@ -77,6 +78,7 @@ interface FormState extends FormErrors {
   }
   readonly submitted?: Invitee
   readonly notice?: string
+  readonly ownedPosts?: Child
 }
 
 const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
@@ -268,6 +270,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
         <Notice>{isRevoked ? locale.admin.accounts.notices.revoke : outcome.notice}</Notice>
         <Notice isNeutral>{tokenWarning}</Notice>
+        <Notice isNeutral>{outcome.ownedPosts}</Notice>
         <Notice isBad>{outcome.formError}</Notice>
         <UnreadableRecords ids={unread} />
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
@@ -312,7 +315,7 @@ async function issueLink(
   const { web, c } = context
   const here = c.req.header('origin') ?? ''
   const isElsewhere = parseUrl(here) !== undefined && here !== web.links.origin
-  const address = createInvitationUrl(web, to)
+  const address = createInvitationUrl(web, to, context.signedIn.account)
   const isEmailed = await emailInvitation(context, to, address)
   return { to, address, isEmailed, ...(isElsewhere ? { here } : {}) }
 }
@@ -478,5 +481,9 @@ async function invite(context: AdminFormContext, submitted: Invitee): Promise<Re
   } catch (error) {
     return show(context, { submitted, errors: toNameErrors(error, submitted, locale) })
   }
-  return show(context, { link: await issueLink(context, account) })
+  const [link, ownedPosts] = await Promise.all([
+    issueLink(context, account),
+    describeOwnedPosts(context, account),
+  ])
+  return show(context, { link, ownedPosts })
 }

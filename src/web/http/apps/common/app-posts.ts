@@ -47,8 +47,11 @@ export async function requirePost({ web, holder }: TokenContext, id: string): Pr
   const knownRevisions = holder.known.get(id)?.split('.') ?? []
   const post = await web.blog.posts.read(id, { seen: knownRevisions })
   if (post === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
-  if (mayEditPost(holder, post)) return post
-  throw new AppError('forbidden', `${holder.name} can edit only their own posts.`)
+  if (await mayEditPost(web, holder, post)) return post
+  throw new AppError(
+    'forbidden',
+    `${holder.name} can edit only their own posts. An editor can hand a post over by changing its byline to that username.`,
+  )
 }
 
 async function recordSaved(context: TokenContext, { post, own }: SaveResult): Promise<PostView> {
@@ -87,7 +90,10 @@ export async function createPost(context: TokenContext, input: PostInput): Promi
     : fields
   return recordSaved(
     context,
-    await getWritablePosts(context).create(permitted, { by: holder.name }),
+    await getWritablePosts(context).create(permitted, {
+      by: holder.name,
+      hasDefaultByline: holder.app !== undefined && input.author === undefined,
+    }),
   )
 }
 

@@ -87,7 +87,7 @@ export async function listPosts(
     const post = await context.web.blog.posts.read(id, { seen: [] })
     if (
       post !== undefined &&
-      mayEditPost(context.holder, post) &&
+      (await mayEditPost(context.web, context.holder, post)) &&
       posts.every((each) => each.id !== id)
     ) {
       posts.push(post)

@@ -365,7 +365,7 @@ describe('editor request checks', () => {
     for (const each of [url, `/admin/preview/${post.id}`]) {
       const response = await app.get(each, ann)
       expect(response.status).toBe(403)
-      expect(await response.text()).toContain('This post belongs to ed')
+      expect(await response.text()).toContain('an editor must change its byline')
     }
     for (const was of ['', post.revision]) {
       const fields = { title: 'Taken', kind: 'post', was, do: 'keep' }

@@ -1,0 +1,30 @@
+/** The notice about existing posts that an invited user will own. */
+
+import type { Child } from 'hono/jsx'
+
+import type { AuthorView } from '../../../../store/blog/blog.ts'
+import { countOwnedPosts } from '../../../../store/blog/owned-posts.ts'
+import { formatPlural } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { linkTo } from '../common/components.tsx'
+import { postsPath, withQuery } from '../common/paths.ts'
+
+export async function describeOwnedPosts(
+  { web, locale }: AdminContext,
+  { name }: AuthorView,
+): Promise<Child> {
+  const messages = locale.admin.accounts.invite
+  const owned = await countOwnedPosts(web.blog, name)
+  if (owned?.count === 0) return undefined
+  const message = owned?.isMore === true ? messages.ownedPostsAtLeast : messages.ownedPosts
+  const counted = owned && formatPlural(locale, message, owned.count, { name })
+  return (
+    <>
+      {counted ?? fill(messages.ownedPostsUnknown, { name })}{' '}
+      {fillWith(messages.ownedPostsHint, {
+        review: linkTo(withQuery(postsPath, { author: name })),
+      })}
+    </>
+  )
+}

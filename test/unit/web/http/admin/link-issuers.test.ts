@@ -1,0 +1,89 @@
+import { describe, expect, test } from 'vitest'
+
+import { OperationError } from '../../../../../src/common/errors.ts'
+import type { Blog } from '../../../../../src/store/blog/blog.ts'
+import { seal } from '../../../../../src/web/http/admin/common/sealed.ts'
+import { partitionedBlogs } from '../../../../support/partitioned-blogs.ts'
+import { createBlogServer, writerAt } from '../../../../support/writers.ts'
+
+const password = 'a password set with a link'
+const resetForm = { do: 'link', name: 'ana' }
+
+async function issueLink(form: Record<string, string>, skewMs = 0) {
+  const sides = await partitionedBlogs(skewMs)
+  const server = createBlogServer(sides.a)
+  const ana = await sides.a.authors.add(
+    { name: 'ana', role: 'admin', password: 'the first password' },
+    'set-up',
+  )
+  const bob = await writerAt(server, sides.a, 'bob', 'admin')
+  const page = await (await bob.post('/admin/people', form)).text()
+  const issued = /\/admin\/join\?key=([\w.-]+)/.exec(page)?.[1] ?? ''
+  expect((await server.request(`/admin/join?key=${issued}`)).status).toBe(200)
+  const redeem = async (key = issued): Promise<number> => {
+    const body = new URLSearchParams({ key, password, again: password })
+    const headers = { 'sec-fetch-site': 'same-origin' }
+    return (await server.request('/admin/join', { method: 'POST', body, headers })).status
+  }
+  return { ...sides, ana, redeem }
+}
+
+describe.each([
+  ['a reset link', resetForm],
+  ['an invitation', { do: 'invite', name: 'cho', role: 'admin' }],
+])('%s', (_, form) => {
+  test.each<[string, (blog: Blog) => Promise<unknown>]>([
+    ['deactivated', ({ authors }) => authors.close('bob', 'ana')],
+    ['demoted', ({ authors }) => authors.setRole('bob', 'editor', 'ana')],
+    ['erased', ({ erasures }) => erasures.erase({ kind: 'person', id: 'bob' }, 'ana')],
+  ])('is revoked permanently when its issuer is %s', async (change, revoke) => {
+    const { a, redeem } = await issueLink(form)
+    await revoke(a)
+    expect(await redeem()).toBe(410)
+    if (change === 'demoted') await a.authors.setRole('bob', 'admin', 'ana')
+    else await a.authors.add({ name: 'bob', role: 'admin' }, 'ana')
+    expect(await redeem()).toBe(410)
+    expect(await a.authors.verify(form.name, password)).toBeUndefined()
+  })
+
+  test('survives changes that leave its issuer an administrator', async () => {
+    const { a, heal, redeem } = await issueLink(form)
+    await a.authors.setPassword('bob', 'another password of his', 'bob')
+    await a.authors.setRole('bob', 'admin', 'ana')
+    await a.sessions.revokeAll('bob', 'bob')
+    await heal()
+    expect(await redeem()).toBe(303)
+  })
+})
+
+test.each([60_000, -60_000])(
+  'a demotion that was reversed across a partition revokes the issuer’s links (skew %i ms)',
+  async (skewMs) => {
+    const { a, b, heal, redeem } = await issueLink(resetForm, skewMs)
+    await heal()
+    await b.authors.setRole('bob', 'author', 'ana')
+    await b.authors.setRole('bob', 'admin', 'ana')
+    await a.authors.setRole('bob', 'admin', 'ana')
+    await heal()
+    expect(await redeem()).toBe(410)
+  },
+)
+
+test('a link returns 503 while its issuer’s account is unreachable', async () => {
+  const { a, redeem } = await issueLink(resetForm)
+  const error = new OperationError('BLOG_UNSETTLED', 'unreachable')
+  const recover = a.store.faults.inject(
+    { type: 'authors', key: 'bob', times: Infinity },
+    { kind: 'fail', error },
+  )
+  expect(await redeem()).toBe(503)
+  recover()
+  expect(await redeem()).toBe(303)
+})
+
+test('a link from an earlier release works without an issuer', async () => {
+  const { a, ana, redeem } = await issueLink(resetForm)
+  await a.authors.close('bob', 'ana')
+  const link = { name: 'ana', generation: ana.generation, untilMs: Date.now() + 60_000 }
+  expect(await redeem(seal('invitation 1', link, 'a secret of tests'))).toBe(303)
+})
