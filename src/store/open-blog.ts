@@ -36,6 +36,7 @@ import { openMedia } from './media/media.ts'
 import { openRelations } from './listings/relations.ts'
 import { PostAbsence } from './posts/post-absence.ts'
 import { PostSource } from './posts/post-source.ts'
+import { readErasures } from './backups/erased-people.ts'
 import { PostOwnership } from './posts/ownership.ts'
 import { PostWriter } from './posts/post-writer.ts'
 import { openPostScan } from './posts/post-scan.ts'
@@ -194,7 +195,12 @@ function openSharedParts(
     ...{ history, source, erased, writer, slugs, absence, emptyThreads, deriver },
     ...{ commentSource, commentDeriver, counter, revocations, flushListings, settle },
     accounts: new AccountSource({ ...core, revocations }),
-    ownership: new PostOwnership({ ...core, source, history }),
+    ownership: new PostOwnership({
+      ...core,
+      source,
+      history,
+      readErasures: (name) => readErasures(core, name),
+    }),
     media: openMedia(core),
     subscribers: openSubscribers(core),
     settings: openSite({ ...core, isSingleNode }),

@@ -6,7 +6,7 @@ export interface ErasureTarget {
   readonly kind: ErasureKind
   /** A post or comment id, or a person's email address or username. */
   readonly id: string
-  /** Also erases the posts that the person owns, except for `ErasurePreview.postsKept`. */
+  /** Also erases the posts that the person certainly owns. */
   readonly withPosts?: boolean
 }
 
@@ -33,7 +33,7 @@ export interface ErasurePreview extends ErasureTarget {
   readonly accounts: readonly string[]
   /** Number of the person's posts that remain, still under their name. */
   readonly postsLeft: number
-  /** Posts with the person's username as their byline that may be somebody else's. Even `withPosts` keeps them. */
+  /** @internal Posts with the person's byline that may be somebody else's. Even `withPosts` keeps them. */
   readonly postsKept?: readonly { readonly id: string; readonly title: string }[]
   /** The target was already erased, so only data that has reappeared is counted. */
   readonly isRepeated: boolean
@@ -92,10 +92,12 @@ export interface Erasures {
     target: ErasureTarget,
     by: string,
   ): Promise<
-    | ({ readonly record: ErasureRecord; readonly isDone: boolean } & Pick<
-        ErasurePreview,
-        'postsKept'
-      >)
+    | {
+        readonly record: ErasureRecord
+        readonly isDone: boolean
+        /** @internal */
+        readonly postsKept?: NonNullable<ErasurePreview['postsKept']>
+      }
     | undefined
   >
   /** Erasures in progress on this server. */

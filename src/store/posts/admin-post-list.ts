@@ -33,15 +33,18 @@ import {
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource, ReadPost } from './post-source.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isAccountName, listDisplayNames } from '../../../buckets/authors/bucket.ts'
+import {
+  isAccountName,
+  listDisplayNames,
+  type AuthorValue,
+} from '../../../buckets/authors/bucket.ts'
 import { mapConcurrent } from '../../common/async.ts'
-import type { AccountSource } from '../accounts/account-source.ts'
 import { matchesUsername, type PostOwnership } from './ownership.ts'
 
 export interface AdminPostListOptions extends StoreCore {
   readonly source: PostSource
   readonly ownership: PostOwnership
-  readonly accounts: AccountSource
+  readonly accounts: { all(unread: string[]): AsyncIterable<readonly AuthorValue[]> }
   readonly readChangedCopy: (postId: string) => Promise<WorkingCopyView | undefined>
 }
 
@@ -129,7 +132,10 @@ async function countOwned(
   return results.filter((result) => result !== 'none').length
 }
 
-async function isOthersDisplayName(accounts: AccountSource, name: string): Promise<boolean> {
+async function isOthersDisplayName(
+  accounts: AdminPostListOptions['accounts'],
+  name: string,
+): Promise<boolean> {
   for await (const page of accounts.all([])) {
     const names = page.filter((account) => account.name !== name).flatMap(listDisplayNames)
     if (names.some((displayName) => matchesUsername(displayName, name))) return true

@@ -15,7 +15,6 @@ import {
 import { ignoreStoreError } from '../../common/errors.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
 import { systemActors } from '../../common/reserved-names.ts'
-import { readErasures } from '../backups/erased-people.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -52,6 +51,8 @@ function classifyByNames(
 interface OwnershipOptions extends StoreCore {
   readonly source: PostSource
   readonly history: History
+  /** Returns the ids of the erasures of a username. */
+  readonly readErasures: (name: string) => Promise<readonly string[]>
 }
 
 export class PostOwnership {
@@ -106,7 +107,7 @@ export class PostOwnership {
     if (!isAccountName(creator)) return 'assigned'
     const [found, erasures] = await Promise.all([
       this.#options.objects.find(authors, creator, 'edit', `the account ${creator}`),
-      readErasures(this.#options, creator),
+      this.#options.readErasures(creator),
     ])
     const account = found?.value
     // The display names of an erased creator are unknown.
