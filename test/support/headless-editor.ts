@@ -180,3 +180,7 @@ export class HeadlessEditor {
     return this.selectPositions(this.binding.toPosition(anchor), this.binding.toPosition(head))
   }
 }
+
+/** Replaces the random labels of new footnotes with `new`. */
+export const maskNewLabels = (markdown: string): string =>
+  markdown.replace(/\[\^[\da-f]{8}\]/g, '[^new]')

@@ -11,7 +11,7 @@ export type MarkdownCommand = (
 ) => { readonly changes: readonly TextChange[]; readonly selection: TextSelection }
 
 const linePrefix = /^(?:#{1,6} |[-*+] (?:\[[ xX]\] )?|\d+[.)] )?/
-const referenceOrUrl = /\[\^[^[\]]*\]|\]\([^()]*\)/g
+
 const quotePrefix = /^(?:> ?)?/
 
 const insertAt = (offset: number, insert: string): TextChange => ({
@@ -96,11 +96,7 @@ export const toggleCode: MarkdownCommand = (text, range) => {
 }
 
 export const insertFootnote: MarkdownCommand = (text, { to }) => {
-  const line = text.slice(expandToLines(text, { from: to, to }).from, to)
-  const label = createFootnoteLabel(line.replace(referenceOrUrl, ' '), (each) =>
-    text.includes(`[^${each}]`),
-  )
-  const reference = `[^${label}]`
+  const reference = `[^${createFootnoteLabel()}]`
   const definition = `${separateFrom(reference + text.slice(to))}${reference}: `
   return {
     changes: [insertAt(to, reference), insertAt(text.length, definition)],

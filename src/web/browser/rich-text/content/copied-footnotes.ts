@@ -3,6 +3,7 @@
 import { Fragment, Slice, type Node } from 'prosemirror-model'
 import type { Transaction } from 'prosemirror-state'
 
+import { createFootnoteLabel } from '../../shared/footnote-label.ts'
 import { getAttributes, nodes } from '../schema.ts'
 
 export const isFootnote = ({ type }: Node): boolean => type === nodes.footnote
@@ -13,14 +14,8 @@ const readLabels = (blocks: readonly Node[]): string[] =>
 /** Renames pasted footnotes whose labels the post already uses, because the page shows one footnote for each label. */
 function renameFootnotes(blocks: readonly Node[], doc: Node): readonly Node[] {
   const existing = readLabels(doc.children)
-  const pasted = readLabels(blocks)
-  const used = new Set([...existing, ...pasted])
-  const renamed = new Map<string, string>()
-  let number = 1
-  for (const label of pasted.filter((each) => existing.includes(each))) {
-    while (used.has(String(number))) number++
-    renamed.set(label, String(number++))
-  }
+  const taken = readLabels(blocks).filter((label) => existing.includes(label))
+  const renamed = new Map(taken.map((label) => [label, createFootnoteLabel()]))
   function rename(node: Node): Node {
     if (node.isText) return node
     const label = renamed.get(getAttributes(node).label)

@@ -29,8 +29,8 @@ function numberFootnotes(doc: Node): DecorationSet {
   const decorate = ({ node, from, to }: Located): Decoration => {
     const isRepeated = node.type === nodes.footnote && published.get(readLabel(node)) !== from
     const number = isRepeated ? 0 : order.indexOf(readLabel(node)) + 1
-    const attributes =
-      number > 0 ? { 'data-number': String(number) } : { 'data-unused': labels.footnoteUnused }
+    const unused = node.type === nodes.footnote ? { 'data-unused': labels.footnoteUnused } : {}
+    const attributes = number > 0 ? { 'data-number': String(number) } : unused
     return Decoration.node(from, to, attributes, { number })
   }
   return DecorationSet.create(doc, [...references, ...footnotes].map(decorate))
@@ -72,7 +72,10 @@ export const createReferenceView: NodeViewConstructor = (
 ) => {
   const dom = createElement('sup', { className: 'footnote-reference', title: labels.footnote })
   const update = (_: Node, current: readonly Decoration[]): true => {
-    setText(dom, current.map(({ spec }) => (spec as { number?: number }).number).join(''))
+    setText(
+      dom,
+      current.map(({ spec }) => (spec as { number?: number }).number || '').join('') || '?',
+    )
     return true
   }
   update(node, decorations)

@@ -9,7 +9,6 @@ import {
   findAncestor,
   openParagraph,
   placeCaret,
-  readText,
   toCommand,
   type Edit,
   type Located,
@@ -32,9 +31,20 @@ export function findBodyEnd(doc: Node): number {
   return doc.resolve(0).posAtIndex(last + 1)
 }
 
-/** The labels in the order in which the page numbers them. */
+/** The labels in the order in which the page numbers them. References in an unused footnote do not count. */
 export function listReferencedLabels(doc: Node): string[] {
-  return [...new Set(findAll(doc, nodes.footnoteReference).map(({ node }) => readLabel(node)))]
+  const labels = new Set<string>()
+  const footnotes = new Map<string, Node>()
+  const visit = (node: Node): boolean => {
+    if (node.type === nodes.footnoteReference) labels.add(readLabel(node))
+    if (node.type !== nodes.footnote) return true
+    if (!footnotes.has(readLabel(node))) footnotes.set(readLabel(node), node)
+    return false
+  }
+  doc.descendants(visit)
+  // The set grows during the loop.
+  for (const label of labels) footnotes.get(label)?.descendants(visit)
+  return [...labels]
 }
 
 function findFootnotePosition(doc: Node, label: string): number {
@@ -79,10 +89,7 @@ export function removeFootnote(tr: Transaction, position: number): true {
 export const addFootnote: Edit = (tr) => {
   const { $to, to } = tr.selection
   if (!$to.parent.isTextblock || $to.parent.type.spec.code) return false
-  const label = createFootnoteLabel(
-    readText($to.parent).slice(0, $to.parentOffset),
-    (each) => findAll(tr.doc, nodes.footnote, each).length > 0,
-  )
+  const label = createFootnoteLabel()
   addReference(tr, to, to, label)
   return goToFootnote(tr, label)
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../../../../src/web/browser/rich-text/editing/commands.ts'
 import { HeldChanges } from '../../../../../../src/web/browser/rich-text/held-changes.ts'
 import { applyChanges } from '../../../../../../src/web/browser/rich-text/markdown/changes.ts'
-import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+import { HeadlessEditor, maskNewLabels } from '../../../../../support/headless-editor.ts'
 
 const listTypes = ({ state }: HeadlessEditor): string[] =>
   state.doc.children.map(({ type }) => type.name)
@@ -138,8 +138,8 @@ describe("a co-author's edit", () => {
     const editor = new HeadlessEditor('claim‸\n\nlast')
     const coauthor = new HeadlessEditor(editor).type(' wo')
     editor.run(insertFootnote).type('note')
-    expect(coauthor.receive(editor).type('rds').markdown).toBe(
-      'claim[^claim]\n\nlast words\n\n[^claim]: note',
+    expect(maskNewLabels(coauthor.receive(editor).type('rds').markdown)).toBe(
+      'claim[^new]\n\nlast words\n\n[^new]: note',
     )
   })
 

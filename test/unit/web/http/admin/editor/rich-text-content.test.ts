@@ -15,7 +15,7 @@ import { mediaEditing } from '../../../../../../src/web/browser/rich-text/conten
 import { parsePastedText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
 import { parsePlainText } from '../../../../../../src/web/browser/rich-text/content/plain-text.ts'
 import { completeUrl } from '../../../../../../src/web/browser/shared/urls.ts'
-import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+import { HeadlessEditor, maskNewLabels } from '../../../../../support/headless-editor.ts'
 
 const image = '![Loaf](/media/a.jpg "Fresh")'
 const table = (cell: string): string => `| a | b |\n| --- | --- |\n| ${cell} | d |`
@@ -112,10 +112,10 @@ describe('pasted text', () => {
       'renames a footnote whose label is in use',
       'a[^1]‸\n\n[^1]: x',
       'b[^1]\n\n[^1]: y',
-      'a[^1]b[^2]\n\n[^1]: x\n\n[^2]: y',
+      'a[^1]b[^new]\n\n[^1]: x\n\n[^new]: y',
     ],
   ])('%s', (_, source, text, expected) => {
-    expect(paste(source, text).markdown.trimEnd()).toBe(expected)
+    expect(maskNewLabels(paste(source, text).markdown.trimEnd())).toBe(expected)
   })
 })
 

@@ -22,7 +22,8 @@ import {
   removeRow,
   removeTable,
 } from '../../../../../../src/web/browser/rich-text/editing/tables.ts'
-import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+import { listReferencedLabels } from '../../../../../../src/web/browser/rich-text/editing/footnotes.ts'
+import { HeadlessEditor, maskNewLabels } from '../../../../../support/headless-editor.ts'
 
 const [bullets, numbers, tasks, quote] = [
   '⟨Mod-Shift-8⟩',
@@ -279,14 +280,20 @@ test.each([
   ['inserts a code block', 'a', insertCodeBlock('js'), 'b', `a\n\n${fence('b', 'js')}`],
   ['inserts HTML', 'a', insertSource, '<div>\nb\n</div>⟨Escape⟩c', 'a\n\n<div>\nb\n</div>\n\nc'],
   ['inserts a definition list as source', '', insertSource, 'a\n: b', 'a\n: b'],
-  ['returns from a footnote by Escape', 'a', insertFootnote, 'b⟨Escape⟩ c', 'a[^a] c\n\n[^a]: b'],
-  ['leaves a footnote by two Enters', 'a', insertFootnote, 'b\n\nc', 'a[^a]\n\nc\n\n[^a]: b'],
+  [
+    'returns from a footnote by Escape',
+    'a',
+    insertFootnote,
+    'b⟨Escape⟩ c',
+    'a[^new] c\n\n[^new]: b',
+  ],
+  ['leaves a footnote by two Enters', 'a', insertFootnote, 'b\n\nc', 'a[^new]\n\nc\n\n[^new]: b'],
   [
     'adds footnotes in the order of their references',
     'a‸ b[^1]\n\n[^1]: d',
     insertFootnote,
     'c',
-    'a[^a] b[^1]\n\n[^a]: c\n\n[^1]: d',
+    'a[^new] b[^1]\n\n[^new]: c\n\n[^1]: d',
   ],
   ['turns selected paragraphs into code', '‸a\n\nb‸', insertCodeBlock(''), '', fence('a\nb')],
   ['keeps a selected divider when typing', '---\n\n‸b', selectNodeBackward, 'a', '---\n\na\n\nb'],
@@ -295,7 +302,7 @@ test.each([
     'a',
     insertFootnote,
     'b⟨Escape⟩⟨Alt-Enter⟩c',
-    'a[^a]\n\n[^a]: bc',
+    'a[^new]\n\n[^new]: bc',
   ],
   ['deletes an empty footnote with its reference', 'a‸c', insertFootnote, '⟨Backspace⟩b', 'abc'],
   ['continues above the footnotes', '- a[^1]\n\n[^1]: c', goToEnd, 'b', '- a[^1]\n\nb\n\n[^1]: c'],
@@ -304,7 +311,22 @@ test.each([
   ['cuts a heading without leaving an empty one', '## ‸a‸\n\nb', cut, 'x', 'x\n\nb'],
   ['cuts a quote without leaving an empty one', '> ‸a‸\n\nb', cut, 'x', 'x\n\nb'],
 ])('%s', (_, source, command, keys, expected) => {
-  expect(new HeadlessEditor(source).run(command).type(keys).markdown).toBe(expected)
+  expect(maskNewLabels(new HeadlessEditor(source).run(command).type(keys).markdown)).toBe(expected)
+})
+
+test('gives different labels to footnotes that offline authors add after the same word', () => {
+  const ann = new HeadlessEditor('One claim.\n\nAnother claim.\n\nEnd.')
+  const ben = new HeadlessEditor(ann)
+  ann.placeAfter('One claim').run(insertFootnote).type('First')
+  ben.placeAfter('Another claim').run(insertFootnote).type('Second')
+  expect(ann.receive(ben).html).toMatch(/fn-1">First.*fn-2">Second/s)
+})
+
+test('numbers footnotes as the page does, ignoring references in unused ones', () => {
+  const { state } = new HeadlessEditor(
+    'A[^a]\n\n[^a]: x[^c]\n\nB[^b]\n\n[^b]: x\n\n[^c]: x\n\n[^d]: x[^e]\n\n[^e]: x',
+  )
+  expect(listReferencedLabels(state.doc)).toEqual(['a', 'b', 'c'])
 })
 
 test('publishes both footnotes that two authors add concurrently', () => {

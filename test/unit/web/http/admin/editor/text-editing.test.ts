@@ -17,6 +17,7 @@ import {
   computePatches,
   type Patch,
 } from '../../../../../../src/web/http/admin/editor/text-patches.ts'
+import { maskNewLabels } from '../../../../../support/headless-editor.ts'
 
 const replay = (text: string, patches: readonly Patch[]): string =>
   patches.reduceRight((all, [from, to, put]) => all.slice(0, from) + put + all.slice(to), text)
@@ -115,10 +116,8 @@ test.each([
   ['Code', 'a «b»', 'a `«b»`', toggleCode],
   ['Code', '«a\nb»\nc', '```\n«a\nb»\n```\n\nc', toggleCode],
   ['Divider', 'a«»', 'a\n\n---\n\n«»', wrapInBlock('---\n\n', '')],
-  ['Footnote', 'a[^1] b«»', 'a[^1] b[^b]\n\n[^b]: «»', insertFootnote],
-  ['Footnote', 'Tea[^tea][^1]«»', 'Tea[^tea][^1][^tea-2]\n\n[^tea-2]: «»', insertFootnote],
-  ['Footnote', '[a](b.html).«»', '[a](b.html).[^a]\n\n[^a]: «»', insertFootnote],
-  ['Footnote', 'a\n\n«»', 'a\n\n[^note]\n\n[^note]: «»', insertFootnote],
+  ['Footnote', 'a[^1] b«»', 'a[^1] b[^new]\n\n[^new]: «»', insertFootnote],
+  ['Footnote', 'a\n\n«»', 'a\n\n[^new]\n\n[^new]: «»', insertFootnote],
 ])('in Markdown mode, %s turns %j into %j', (_name, before, after, command) => {
   const source = before.replace(/[«»]/g, '')
   const { changes, selection } = command(source, {
@@ -131,9 +130,11 @@ test.each([
   )
   const { anchor, head } = selection
   expect(
-    replay(result, [
-      [anchor, anchor, '«'],
-      [head, head, '»'],
-    ]),
+    maskNewLabels(
+      replay(result, [
+        [anchor, anchor, '«'],
+        [head, head, '»'],
+      ]),
+    ),
   ).toBe(after)
 })
