@@ -3,6 +3,7 @@
 import type { MarkedExtension, Parser, Token, Tokens } from 'marked'
 
 import { escapeHtml, unescapeHtml } from '../../common/text.ts'
+import { footnoteMarker, noteLinesMax, readNoteLines } from '../syntax/note-content.ts'
 import { lineStart } from './extensions.ts'
 
 // Footnotes: `[^name]` in the text, `[^name]: the note` on a line of its own.
@@ -23,34 +24,16 @@ export interface Footnotes {
   list(parser: Parser): string
 }
 
-const definition = /^ {0,3}\[\^([^\]\s]{1,64})\]:[ \t]*/
 const reference = /^\[\^([^\]\s]{1,64})\]/
-/** The beginning of another note, or of a block that ends a paragraph. */
-const blockStart =
-  /^ {0,3}(?::\s|\[\^[^\]\s]{1,64}\]:|#{1,6}\s|>|`{3}|~{3}|[-*+]\s|\d{1,9}[.)]\s|<|\{:)/
-const indentation = /^(?: {2}|\t)/
 
 /** Reads the content after a marker such as `[^a]:`, which is one paragraph followed by indented lines. */
 function indentedText(
   source: string,
   marker: RegExp,
 ): { readonly raw: string; readonly text: string } {
-  const lines = source.split('\n', 2_000)
-  const text = [(lines[0] ?? '').replace(marker, '')]
-  let end = 1
-  for (let at = 1; at < lines.length; at++) {
-    const line = lines[at] ?? ''
-    if (line.trim() === '') continue
-    const isNext = at === end && text[0] !== '' && !blockStart.test(line)
-    if (!isNext && !indentation.test(line)) break
-    while (end < at) {
-      text.push('')
-      end += 1
-    }
-    text.push(line.replace(/^(?: {1,4}|\t)/, ''))
-    end = at + 1
-  }
-  const raw = lines.slice(0, end).join('\n')
+  const lines = source.split('\n', noteLinesMax)
+  const text = readNoteLines((at) => (at === 0 ? lines[0]?.replace(marker, '') : lines[at]))
+  const raw = lines.slice(0, text.length).join('\n')
   const after = /^\n+/.exec(source.slice(raw.length))?.[0] ?? ''
   return { raw: raw + after, text: text.join('\n').trim() }
 }
@@ -66,10 +49,10 @@ export function createFootnotes(): Footnotes {
         level: 'block',
         start: (source) => lineStart(source, /\n {0,3}\[\^[^\]\s]{1,64}\]:/),
         tokenizer(source) {
-          const name = definition.exec(source)?.[1]
+          const name = footnoteMarker.exec(source)?.[1]
           // Nested footnote definitions are left as text, which bounds the recursion.
           if (name === undefined || isInFootnote) return undefined
-          const { raw, text } = indentedText(source, definition)
+          const { raw, text } = indentedText(source, footnoteMarker)
           if (text === '') return undefined
           const { state } = this.lexer
           const { top } = state

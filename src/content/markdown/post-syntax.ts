@@ -7,7 +7,7 @@ import { autolinks } from './autolinks.ts'
 import { eastAsian } from './east-asian.ts'
 import { embedLines } from './embeds.ts'
 import { ifUsed, lineStart } from './extensions.ts'
-import { knownTags } from './html-elements.ts'
+import { knownTags } from '../syntax/html-elements.ts'
 import { abbreviations, definitionLists, type Footnotes } from './markdown-extra.ts'
 
 /** `<AlertBox level="warning">`, `</AlertBox>`, `<Figure … />` alone on a line (MDX). */

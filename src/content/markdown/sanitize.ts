@@ -14,7 +14,14 @@ import { describeElement } from '../syntax/render-result.ts'
 import { parseUrl } from '../../common/text.ts'
 import { resolveFallbacks } from './embed-fallbacks.ts'
 import { findEmbedCard } from './embeds.ts'
-import { blocks, embeds, inline, knownTags, replacementTags } from './html-elements.ts'
+import {
+  blocks,
+  embeds,
+  inline,
+  knownTags,
+  nonTextTags,
+  replacementTags,
+} from '../syntax/html-elements.ts'
 
 export type Flavour = 'post' | 'comment'
 
@@ -293,7 +300,7 @@ export function sanitize(html: string, flavour: Flavour, onRemove?: RemovalListe
     allowProtocolRelative: true,
     // defence: allowed-elements
     disallowedTagsMode: 'discard',
-    nonTextTags: ['script', 'style', 'textarea', 'option', 'noscript', 'template', 'title'],
+    nonTextTags: [...nonTextTags],
     transformTags: transforms(flavour),
     // Without a source an image is an empty frame.
     exclusiveFilter: (frame) => frame.tag === 'img' && (frame.attribs['src'] ?? '') === '',

@@ -32,6 +32,13 @@ export interface Block {
   isClosed?: boolean
 }
 
+/** A line that begins a footnote. */
+interface NoteStart {
+  readonly lineStart: number
+  /** The containers around the footnote. */
+  readonly parents: readonly Container[]
+}
+
 interface Fence {
   readonly block: Block
   readonly marker: string
@@ -80,6 +87,7 @@ const countCells = (row: string): number =>
 
 class BlockScanner {
   readonly blocks: Block[] = []
+  readonly noteStarts: NoteStart[] = []
   readonly #dialect: MarkdownDialect
   readonly #isImported: boolean
   readonly #containers: Container[] = []
@@ -114,8 +122,16 @@ class BlockScanner {
     if (isContinued && (this.#continueHtml(inner, end) || this.#convertParagraph(inner, end)))
       return
     const isText =
-      isContinued && !this.#isImported && this.#isInText() && weakListMarker.test(inner)
+      isContinued &&
+      !this.#isImported &&
+      this.#isInText() &&
+      (weakListMarker.test(inner) || (this.#open?.kind === 'table' && /^ *\[/.test(inner)))
     const [opened, rest] = isText ? [[], inner] : openContainers(inner, this.#isImported)
+    const note = opened.findIndex(({ isFootnote }) => isFootnote)
+    if (note !== -1) {
+      const parents = [...containers.slice(0, depth), ...opened.slice(0, note)]
+      this.noteStarts.push({ lineStart: start, parents })
+    }
     const marker =
       this.#isImported || measureIndent(rest) < 4 ? fenceLine.exec(rest)?.[1] : undefined
     if (opened.length > 0 || (!isContinued && (marker !== undefined || !this.#isLazyLine(rest)))) {
@@ -247,13 +263,19 @@ function findSuffix(line: string, count: number): number {
   return at
 }
 
-/** @returns the blocks in order. Fenced code without a closing fence ends with its container. */
-export function splitMarkdownBlocks(text: string, dialect: MarkdownDialect): readonly Block[] {
+function scan(text: string, dialect: MarkdownDialect): BlockScanner {
   const scanner = new BlockScanner(text, dialect)
   let start = 0
   for (const line of text.split('\n')) {
     scanner.read(line.endsWith('\r') ? line.slice(0, -1) : line, start)
     start += line.length + 1
   }
-  return scanner.blocks
+  return scanner
 }
+
+/** @returns the blocks in order. Fenced code without a closing fence ends with its container. */
+export function splitMarkdownBlocks(text: string, dialect: MarkdownDialect): readonly Block[] {
+  return scan(text, dialect).blocks
+}
+
+export const findNoteStarts = (text: string): readonly NoteStart[] => scan(text, 'post').noteStarts

@@ -60,7 +60,7 @@ export function isInFencedCode(text: string, at: number): boolean {
   return last?.kind === 'fenced' && last.end === at && last.isClosed !== true
 }
 
-function findCodeInBlock(text: string, block: Block): readonly Code[] {
+export function findCodeInBlock(text: string, block: Block): readonly Code[] {
   const { kind, start, end } = block
   if (kind === 'fenced' || kind === 'indented') return [{ ...block, kind }]
   const source = text.slice(start, end)

@@ -5,6 +5,7 @@ export interface Container {
   readonly kind: 'quote' | 'item' | 'note'
   /** The indentation of its content. */
   readonly width: number
+  readonly isFootnote?: boolean
 }
 
 export const containersMax = 32
@@ -56,7 +57,9 @@ function readMarker(line: string, isImported: boolean): [marker: string, Contain
   if (note === undefined) return undefined
   return [
     note,
-    isImported ? { kind: 'item', width: indent.length + 4 } : { kind: 'note', width: 2 },
+    isImported
+      ? { kind: 'item', width: indent.length + 4 }
+      : { kind: 'note', width: 2, isFootnote: note.includes('[') },
   ]
 }
 

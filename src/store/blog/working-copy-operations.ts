@@ -187,6 +187,11 @@ export interface WorkingCopies {
   ): Promise<void>
   /** Replaces the content, after taking a snapshot of it. */
   restore(postId: string, account: string, changes: FieldValues): Promise<void>
+  /**
+   * @internal Stores an outside edit as a snapshot, before a shortened version of it is saved. Idempotent.
+   * @param savedBody - replaces the working copy's body, if that equals the edit's.
+   */
+  archive(postId: string, account: string, edit: WorkingCopyEdit, savedBody: string): Promise<void>
   /** Reverts to the saved post. Changes that `version` lacks can be recovered by their authors. Idempotent. */
   discard(postId: string, version: string): Promise<void>
   /**

@@ -60,6 +60,7 @@ import {
 import { repeatsRetainedText } from './divergence.ts'
 import { findMergeBase, type AttributedText } from './merge-base.ts'
 import { mergeEntries, type FieldMerge } from './merge-entries.ts'
+import { planOmissions } from './omitted-footnotes.ts'
 import { checkJoin, decodeSide, readSide, withSide } from './overlaps/check-join.ts'
 import { mergeTexts } from './overlaps/merge-texts.ts'
 import { planResolution } from './overlaps/open-overlaps.ts'
@@ -343,6 +344,13 @@ export class CopyDocument {
     this.#step(toBase(to, version), {}, () => this.#forgetChanges(version))
   }
 
+  /** Removes the unused footnotes that the save of this state has left out. @returns whether there were any. */
+  removeOmittedFootnotes(vector: Vector, savedBody: string): boolean {
+    const body = planOmissions(this.#doc.getText('body'), vector, savedBody)
+    if (body.length > 0) this.#step(this.content.base, { body })
+    return body.length > 0
+  }
+
   /** The body without unsaved insertions. */
   get savedBody(): string {
     const { text, sources } = this.#attributeBody()
@@ -478,7 +486,9 @@ export class CopyDocument {
   }
 
   #getClient(key: string): number {
-    const client = this.#clients.get(key) ?? this.#createClient()
+    const client =
+      this.#clients.get(key) ??
+      firstRecordClient + this.#random.uint32() * 2 ** 16 + (this.#random.uint32() >>> 16)
     this.#clients.set(key, client)
     return client
   }
@@ -486,9 +496,5 @@ export class CopyDocument {
   /** @param inputs - everything besides the document that determines what the client writes. */
   #deriveClient(...inputs: readonly unknown[]): number {
     return deriveClient([this.encode(), ...inputs])
-  }
-
-  #createClient(): number {
-    return firstRecordClient + this.#random.uint32() * 2 ** 16 + (this.#random.uint32() >>> 16)
   }
 }

@@ -25,6 +25,7 @@ import { wordPatches } from '../../../buckets/text/patches.ts'
 import { applyUpdate, hashFieldValue, textNames } from '../../common/collaboration/document.ts'
 import { lookUp } from '../../common/lookup.ts'
 import { parseTagList } from '../../common/tag-list.ts'
+import { removeUnusedFootnotes } from '../../content/syntax/footnotes.ts'
 import type { CapturedSave, SaveComparison } from '../blog/blog.ts'
 import { toFormValues } from '../blog/form-values.ts'
 import type { History } from '../posts/history.ts'
@@ -150,12 +151,19 @@ function hasVersion({ document, snapshots }: CopyState, { epoch, vector }: Versi
   })
 }
 
+/** A published revision has no unused footnotes, so it does not matter whether they have been deleted. */
+function toPublished(save: CapturedSave): CapturedSave {
+  return { ...save, values: { ...save.values, body: removeUnusedFootnotes(save.values.body) } }
+}
+
 export async function compareSave(
   history: History,
   state: CopyState,
-  save: CapturedSave,
+  captured: CapturedSave,
 ): Promise<SaveComparison> {
   const { document, post } = state
+  const save =
+    (captured.status ?? post?.view.fields.status) === 'published' ? toPublished(captured) : captured
   const stated: Ancestry = { parents: save.basedOn, isSuperseded: false, repeatsText: false }
   const version = parseVersion(save.version)
   if (version === undefined) return { ...stated, hasVersion: false, hasDeletedText: false }

@@ -196,6 +196,40 @@ const updateAfterDeletion = defineSubject<string>({
   ],
 })
 
+const unusedFootnote = defineSubject<string>({
+  name: 'an unused footnote',
+  isAlwaysWritable: true,
+  async setUp(user) {
+    await createChangedPost(user)
+    const step = typing(7, ({ body }) => ({ body: `${body}\n\n[^a]: Gossip` }))
+    await user.load(await step.prepare(user, undefined))
+    return user.credentials.cookie
+  },
+  async read({ server }) {
+    const { posts, workingCopies } = server.blog
+    const { body = '' } = (await posts.read(postId, { seen: [] })) ?? {}
+    const copy = await workingCopies.read(postId, 'UTC')
+    const snapshots = await Promise.all(
+      (copy?.snapshots ?? []).map(({ id }) => workingCopies.readSnapshot(postId, id)),
+    )
+    return {
+      isMiddlePublic: post.readBodyFacts(body)['middle'] !== 0,
+      isFootnotePublic: body.includes('Gossip'),
+      isFootnoteRecoverable: JSON.stringify([copy?.values, snapshots]).includes('Gossip'),
+      isChanged: copy?.isChanged === true,
+    }
+  },
+  operations: [
+    {
+      ...update,
+      name: 'update in the editor',
+      prepare: (user, cookie) => pressUpdate(user.withCookie(cookie)),
+      isAcknowledged: ({ text }) => text.includes('"own":'),
+      effect: { isMiddlePublic: true, isChanged: false },
+    },
+  ],
+})
+
 const history = defineSubject({
   name: 'the history',
   setUp: createChangedPost,
@@ -280,6 +314,7 @@ export const workingCopySubjects = [
   autosavedDraft,
   draftInForm,
   updateAfterDeletion,
+  unusedFootnote,
   history,
   privateDraft,
 ]

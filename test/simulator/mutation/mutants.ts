@@ -266,8 +266,8 @@ const checks = {
   'publication-without-confirmation': {
     workloads: ['publishing'],
     file: 'src/web/http/admin/publishing/publish.ts',
-    find: 'await confirm(context, saves, stepOptions)',
-    replace: 'saves',
+    find: 'await confirm(context, prepared, stepOptions)',
+    replace: 'prepared',
   },
   'revocation-not-shared': {
     workloads: ['absence'],

@@ -38,7 +38,11 @@ async function resolveSavedConflicts(
     const options = { ifMatch: was.length === 0 ? getHeads(post) : was, resolves }
     // The page showed both versions, but the post may have been published since.
     const isUpdate = isLive || isSameHeads(was, getHeads(post))
-    const result = await saveOrPublish(context, [{ id: post.id, post, input, options, isUpdate }])
+    const keepsFootnotes =
+      post.status === 'published' &&
+      post.conflicts.some(({ id, field }) => field === 'body' && !resolves.includes(id))
+    const save = { id: post.id, post, input, options, isUpdate, keepsFootnotes }
+    const result = await saveOrPublish(context, [save])
     if (result instanceof Response) return result
     const [saved] = result
     if (saved !== undefined) recordKnownRevision(context, saved.post)

@@ -258,6 +258,7 @@ async function changeEach(
       options: { ifMatch: getHeads(post), isForm: true, together, isSlugImplicit },
       writers: together?.writers,
       isFromStore: true,
+      isInWorkingCopy: together !== undefined,
       wasPublished: context.form.has('undo') && toPostsVersion([post]) === displayedVersion,
       back: draft?.back ?? planned?.back,
     })

@@ -242,6 +242,7 @@ async function saveContent(
     post,
     writers,
     ...review,
+    isInWorkingCopy: version !== undefined,
     baseline: inspected && toBaseline({ post, copy, values, version }),
     savedDate: isNew || Number.isNaN(Date.parse(values.exact)) ? undefined : values.exact,
     input: { ...input, ...statusAfter(action, web.clock.nowMs()) },

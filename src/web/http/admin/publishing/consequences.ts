@@ -53,6 +53,12 @@ export interface IntendedSave {
   readonly writers?: readonly string[] | undefined
   /** The saved content has been published before, here or on another site, so nothing in it is private. */
   readonly wasPublished?: boolean
+  /** `input` equals a version of the working copy. */
+  readonly isInWorkingCopy?: boolean
+  /** Unused footnotes stay, because the hidden side of an open conflict may refer to them. */
+  readonly keepsFootnotes?: boolean
+  /** The body with the unused footnotes that `input` omits, if it is stored nowhere else. */
+  readonly bodyToArchive?: string
 }
 
 export interface Consequences {

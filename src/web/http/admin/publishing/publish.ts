@@ -33,6 +33,7 @@ import {
   sealPlan,
   type Plan,
 } from './plan.ts'
+import { archiveCompleteBody, omitUnusedFootnotes } from './unused-footnotes.ts'
 
 /** What the publish step of an older server submits as `confirmed`. It names no revision. */
 export const legacyVersion = 'form'
@@ -222,23 +223,21 @@ export async function saveOrPublish(
   saves: readonly IntendedSave[],
   { onError, ...stepOptions }: PublishOptions = {},
 ): Promise<Response | readonly (SaveResult | undefined)[]> {
-  const approved = await confirm(context, saves, stepOptions)
+  const prepared = await mapConcurrent(saves, limits.storeConcurrency, (save) =>
+    omitUnusedFootnotes(context, save),
+  )
+  const approved = await confirm(context, prepared, stepOptions)
   if (approved instanceof Response) return approved
   const posts: Posts = context.web.blog.posts
   const { name: by, displayName, formerDisplayNames = [] } = context.signedIn.account
   // The editor may have been opened before the display name changed.
   const defaultBylines = [displayName, ...formerDisplayNames]
-  return mapConcurrent(approved, limits.storeConcurrency, ({ id, input, options }) => {
-    const saving: Promise<SaveResult | undefined> =
-      'ifMatch' in options
-        ? posts.save(id, input, { ...options, mode: 'change', by })
-        : posts.create(input, {
-            ...options,
-            id,
-            by,
-            hasDefaultByline:
-              options.isEmpty === true || defaultBylines.includes(input.author ?? ''),
-          })
-    return saving.catch(onError)
-  })
+  const store = async (save: IntendedSave): Promise<SaveResult | undefined> => {
+    const { id, input, options } = save
+    await archiveCompleteBody(context, save)
+    if ('ifMatch' in options) return posts.save(id, input, { ...options, mode: 'change', by })
+    const hasDefaultByline = options.isEmpty === true || defaultBylines.includes(input.author ?? '')
+    return posts.create(input, { ...options, id, by, hasDefaultByline })
+  }
+  return mapConcurrent(approved, limits.storeConcurrency, (save) => store(save).catch(onError))
 }

@@ -308,3 +308,115 @@ describe('an open overlap', () => {
     expect(await readPost()).toMatchObject({ body, status: 'draft' })
   })
 })
+
+describe('an unused footnote', () => {
+  const published = `${body}[^a]\n\n[^a]: By phone.`
+  const typed = `${published}\n\n[^b]: He was fired.`
+  const typeInTab = async (fields: Fields = {}) =>
+    (await openTab('ann'))({ body: typed, ...fields })
+  const typeInForm = async () => ({ ...(await openForm()), body: typed.replaceAll('\n', '\r\n') })
+
+  async function publishInList(): Promise<void> {
+    const send = (fields: Fields) => app.form('/admin/posts', fields, sessions['ann'])
+    await send(await readForm(await send({ do: 'published', 'post[]': id }), 'publish-step'))
+  }
+
+  async function expectOnlyInSnapshot(): Promise<void> {
+    expect(await readPost()).toMatchObject({ status: 'published', body: published, conflicts: [] })
+    const copy = await readCopy()
+    expect(copy).toMatchObject({ isChanged: false, values: { body: published } })
+    const snapshots = copy.snapshots.filter(({ reason }) => reason === 'discard')
+    expect(snapshots).toHaveLength(1)
+    await submit({ ...(await openForm()), revert: snapshots[0]!.id })
+    expect((await readCopy()).values.body).toBe(typed)
+  }
+
+  describe.each<[string, () => Promise<Fields>]>([
+    ['the editor', typeInTab],
+    ['a form without JavaScript', typeInForm],
+    ['a form of 0.2.0', async () => ({ ...(await typeInForm()), displayed: '' })],
+    [
+      'a form of 0.1.0',
+      async () => ({ title: 'Post', body: typed, was: (await readPost()).revision }),
+    ],
+  ])('in %s', (_, type) => {
+    test('moves to a snapshot on Update, even if that is sent twice', async () => {
+      const form = { ...(await type()), do: 'keep' }
+      for (const each of [form, form]) expect((await submit(each)).status).toBe(303)
+      await expectOnlyInSnapshot()
+    })
+
+    test('moves to a snapshot on Publish, even if that is confirmed twice', async () => {
+      await editByApi({ status: 'draft' })
+      const step = await readForm(
+        await submit({ ...(await type()), do: 'publish' }),
+        'publish-step',
+      )
+      for (const each of [step, step]) expect((await submit(each)).status).toBe(303)
+      await expectOnlyInSnapshot()
+    })
+  })
+
+  test('moves to a snapshot when the post is scheduled', async () => {
+    await editByApi({ status: 'draft' })
+    await confirm(await submit({ ...(await typeInTab({ at: '2099-01-01T10:00' })), do: 'publish' }))
+    expect((await readPost()).publishedAt).toMatch(/^2099/)
+    await expectOnlyInSnapshot()
+  })
+
+  test('moves to a snapshot when the post list publishes the draft', async () => {
+    await editByApi({ status: 'draft' })
+    await typeInTab()
+    await publishInList()
+    await expectOnlyInSnapshot()
+  })
+
+  test('moves to a snapshot if it is the only change', async () => {
+    await submit({ ...(await typeInTab({ body: published })), do: 'keep' })
+    await submit({ ...(await typeInTab()), do: 'keep' })
+    await expectOnlyInSnapshot()
+  })
+
+  test('stays in a saved draft, but not in the revision that the post list publishes', async () => {
+    await submit({ ...(await typeInTab()), do: 'draft' })
+    expect((await readPost()).body).toBe(typed)
+    await publishInList()
+    expect(await readPost()).toMatchObject({ status: 'published', body: published })
+    expect((await readCopy()).isChanged).toBe(false)
+  })
+
+  test('needs no confirmation in an Update that was captured before its removal', async () => {
+    const type = await openTab('ann')
+    const forms = [await type({ body: typed }), await type({ body: `Hello. ${typed}` })]
+    for (const form of forms) expect((await submit({ ...form, do: 'keep' })).status).toBe(303)
+    expect((await readPost()).body).toBe(`Hello. ${published}`)
+    expect((await readCopy()).isChanged).toBe(false)
+  })
+
+  test.each([
+    ['refers to it', `Gossip[^b] ${typed}`],
+    ['types in it', `${typed} Or not.`],
+  ])('stays in the working copy if somebody %s after pressing Update', async (_, later) => {
+    const form = await typeInTab()
+    await typeInTab({ body: later })
+    await submit({ ...form, do: 'keep' })
+    expect((await readPost()).body).toBe(published)
+    expect((await readCopy()).values.body).toBe(later)
+  })
+
+  test('is removed, unlike a similar line that the page shows as a heading', async () => {
+    const heading = 'Text\n[^c]: A heading\n---\n\nMore text'
+    await submit({
+      ...(await typeInTab({ body: `${heading}\n\n[^b]: He was fired.` })),
+      do: 'keep',
+    })
+    expect((await readPost()).body).toBe(heading)
+    expect((await readCopy()).isChanged).toBe(false)
+  })
+
+  test('stays in a body that the API has saved, also when the post list tags it', async () => {
+    await editByApi({ body: typed })
+    await app.form('/admin/posts', { do: 'tag', tag: 'bread', 'post[]': id }, sessions['ann'])
+    expect(await readPost()).toMatchObject({ body: typed, tags: ['bread'] })
+  })
+})

@@ -1,4 +1,4 @@
-/** The HTML elements that the sanitiser keeps or replaces. */
+/** The HTML elements that the sanitiser keeps, replaces or removes. */
 
 export const inline: readonly string[] = [
   ...['a', 'abbr', 'b', 'bdi', 'bdo', 'br', 'cite', 'code', 'del', 'dfn', 'em', 'i', 'ins', 'kbd'],
@@ -26,6 +26,16 @@ export const replacementTags: Readonly<Record<string, string>> = {
 }
 /** Third-party embeds become links. */
 export const embeds: readonly string[] = ['iframe', 'video', 'audio', 'embed', 'object']
+/** Elements that are removed together with their content. */
+export const nonTextTags: readonly string[] = [
+  'script',
+  'style',
+  'textarea',
+  'option',
+  'noscript',
+  'template',
+  'title',
+]
 
 export const knownTags: ReadonlySet<string> = new Set([
   ...inline,
