@@ -10,9 +10,8 @@ import { buildExcerpt, highlight, type Piece } from './query/excerpt.ts'
 import { PreparedQuery, PreparedText, type HighlightTerms } from './query/passages.ts'
 import { correctedQuery, withoutQuotes } from './query/parse-query.ts'
 import { planQuery, type Plan } from './query/plan.ts'
-import { prepareMarkdown } from './text/readable-text.ts'
 import { rank } from './query/rank.ts'
-import { SearchIndex, type SearchPost } from './index/search-index.ts'
+import { outdatedVersion, SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
 import { defaultMemory } from '../common/memory-budget.ts'
 import type { Clock } from '../common/ports.ts'
@@ -203,9 +202,10 @@ export class SearchEngine {
   }
 
   #unknown(changes: SearchProtocol['unknown']['request']['changes']): readonly string[] {
-    const unknown = changes.filter(
-      ({ id, changedMs }) => (this.#index.find(id)?.changedMs ?? -Infinity) < changedMs,
-    )
+    const unknown = changes.filter(({ id, changedMs }) => {
+      const known = this.#index.find(id)
+      return known === undefined || known.changedMs < changedMs || known.version === outdatedVersion
+    })
     return [...new Set(unknown.map(({ id }) => id))]
   }
 
@@ -245,7 +245,7 @@ export interface CachedText {
 }
 
 export function prepareSource({ version, title, text, hasMath }: ExcerptSource): CachedText {
-  return { version, title, text: new PreparedText(prepareMarkdown(text, hasMath)) }
+  return { version, title, text: new PreparedText(text, hasMath) }
 }
 
 export function excerptFrom(

@@ -21,7 +21,7 @@ import {
   Cursor,
   type Postings,
 } from './postings.ts'
-import { readableText, prepareMarkdown } from '../text/readable-text.ts'
+import { readableText } from '../text/readable-text.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
 import { compareText } from '../../common/text.ts'
 import { Vocabulary } from './vocabulary.ts'
@@ -60,6 +60,9 @@ export interface Document extends Pick<SearchPost, 'id' | 'version' | 'shownFrom
   readonly titleWords: number
   readonly textWords: number
 }
+
+/** The version of a document that must be indexed again. No post has it. */
+export const outdatedVersion = -1
 
 /** A post's position in the order of publication. */
 type Age = Pick<Document, 'id' | 'shownFromMs'>
@@ -153,7 +156,7 @@ export class SearchIndex {
     const found = new TermCollector()
     const isPublic = shownFromMs !== undefined
     const text = isPublic && !isCutOff(post, this.cutoff) ? post.text : ''
-    const textWords = found.read(readableText(prepareMarkdown(text, post.hasMath)), inText)
+    const textWords = found.read(readableText(text, post.hasMath), inText)
     const titleWords = isPublic ? found.read(post.title, inTitle) : 0
     if (isPublic) for (const tag of [...post.tags, post.author]) found.read(tag, inTags)
     const number = this.#add({

@@ -8,10 +8,12 @@
 
 import { deserialize, serialize } from 'node:v8'
 import { crc32 } from 'node:zlib'
-import { type SearchIndex, type SavedIndex } from './search-index.ts'
+import { outdatedVersion, type SearchIndex, type SavedIndex } from './search-index.ts'
 
-/** Increment this whenever an old snapshot would give different results, e.g. after changing `tokens.ts`. */
+/** Increment this whenever queries no longer match the terms of an old snapshot, e.g. after changing `tokens.ts`. */
 const format = 6
+/** Increment this to correct which text is indexed. An old snapshot serves searches while its posts are indexed again. */
+const textVersion = 1
 const magic = 'RPSEARCH'
 const checkedFrom = 16
 /** The number of bytes that `readFullLimit` needs. */
@@ -30,6 +32,8 @@ export interface SnapshotMetadata {
 
 export interface Snapshot extends SavedIndex {
   readonly facts: SnapshotMetadata
+  /** Absent up to 0.3.0. */
+  readonly textVersion?: number
 }
 
 export function encodeSnapshot(index: SearchIndex, facts: SnapshotMetadata): Uint8Array {
@@ -37,6 +41,7 @@ export function encodeSnapshot(index: SearchIndex, facts: SnapshotMetadata): Uin
   const { words, spellings } = vocabulary
   const body = serialize({
     facts,
+    textVersion,
     documents,
     words,
     spellings,
@@ -60,6 +65,14 @@ export function readFullLimit(snapshot: Uint8Array): number | undefined {
   return header.readDoubleLE(checkedFrom) || undefined
 }
 
+/** Resets the checkpoint, so that the next catch-up rereads every post that has text in the index. */
+function markOutdated(snapshot: Snapshot): Snapshot {
+  const documents = snapshot.documents.map((document) =>
+    document?.textWords ? { ...document, version: outdatedVersion } : document,
+  )
+  return { ...snapshot, documents, facts: { ...snapshot.facts, markMs: 0 } }
+}
+
 /** Never throws. @returns an error message unless the snapshot is intact and matches this site and format. */
 export function decodeSnapshot(
   saved: Uint8Array,
@@ -80,7 +93,8 @@ export function decodeSnapshot(
     for (const { blocks } of [snapshot.postings.documents, snapshot.postings.places]) {
       for (const [at, block] of blocks.entries()) blocks[at] = new Uint8Array(block)
     }
-    return snapshot.facts.site === site ? snapshot : `it belongs to the site ${snapshot.facts.site}`
+    if (snapshot.facts.site !== site) return `it belongs to the site ${snapshot.facts.site}`
+    return snapshot.textVersion === textVersion ? snapshot : markOutdated(snapshot)
   } catch {
     return 'it was written by a newer Node.js'
   }

@@ -9,12 +9,12 @@
 
 import type { SearchPost } from '../index/search-index.ts'
 import { bm25, fieldWeights } from '../query/weights.ts'
-import { readableText, prepareMarkdown } from '../text/readable-text.ts'
+import { readableText } from '../text/readable-text.ts'
 import { listStems, primaryLanguage } from '../text/stems.ts'
 import { tokens, type Token } from '../text/tokens.ts'
 
-/** Increment this whenever queries no longer match the terms of an old index. Every index is then rebuilt. */
-export const indexFormat = 1
+/** Increment this whenever an old index would give wrong results. Every index is then rebuilt. */
+export const indexFormat = 2
 
 /** What the index knows about any post. One that is not listed has nothing else, which blocks late updates. */
 export interface PostMarker {
@@ -98,7 +98,7 @@ export async function toDocument(post: SearchPost, options: DocumentOptions): Pr
   if (shownFromMs === undefined) return { changedMs, version }
   if (shownFromMs > options.nowMs) return { changedMs, version, dueMs: shownFromMs }
   const language = primaryLanguage(post.language || options.siteLanguage)
-  const text = readableText(prepareMarkdown(post.text, post.hasMath))
+  const text = readableText(post.text, post.hasMath)
   const fields = {
     id,
     language,

@@ -9,7 +9,7 @@
 import { limits } from '../../common/limits.ts'
 import type { PreparedQuery } from './passages.ts'
 import type { PreparedPassage, PreparedText, HighlightTerms, ReadablePassage } from './passages.ts'
-import { readableText } from '../text/readable-text.ts'
+import { removeFormatting } from '../text/readable-text.ts'
 import { listTerms, tokens, type Token } from '../text/tokens.ts'
 
 /** How many candidate passages are compared. */
@@ -151,10 +151,10 @@ function windowIn({ shown }: PreparedPassage, query: PreparedQuery): PassageWind
 function leadingWindow(markdown: string): PassageWindow {
   const enough = limits.searchExcerptChars * 1.5
   let chars: number = limits.searchPassageChars
-  let text = readableText(markdown.slice(0, chars))
+  let text = removeFormatting(markdown.slice(0, chars))
   while (text.length < enough && chars < markdown.length) {
     chars *= 4
-    text = readableText(markdown.slice(0, chars))
+    text = removeFormatting(markdown.slice(0, chars))
   }
   const isCut = chars < markdown.length
   return { text, matches: [], hasTextBefore: false, isCut, ...chooseWindow(text, []) }

@@ -4,12 +4,12 @@
  *     Markdown ─▶ passages of about 1,000 characters ─▶ those that contain the terms as substrings
  *
  * Tokenising is forty times slower than a substring search. This prefilter can give false positives, such as a match
- * inside a URL or another word, but no false negatives.
+ * inside another word, but no false negatives.
  */
 
 import { limits } from '../../common/limits.ts'
 import { fold } from '../../common/text.ts'
-import { readableText, softBreaks } from '../text/readable-text.ts'
+import { prepareMarkdown, removeFormatting, softBreaks } from '../text/readable-text.ts'
 import { isDense, toHiragana, tokens, type Token } from '../text/tokens.ts'
 import { groupBy } from '../../common/group-by.ts'
 
@@ -36,7 +36,9 @@ export class PreparedText {
   readonly markdown: string
   readonly passages: readonly PreparedPassage[]
 
-  constructor(markdown: string) {
+  /** @param hasMath - the post's `math` setting. */
+  constructor(source: string, hasMath = false) {
+    const markdown = prepareMarkdown(source, hasMath)
     this.markdown = markdown
     this.passages = Array.from(passages(markdown), (each) => new PreparedPassage(markdown, each))
   }
@@ -71,7 +73,7 @@ export class PreparedPassage {
   get shown(): ReadablePassage {
     if (this.#shown !== undefined) return this.#shown
     const { from, to } = withSurroundings(this.#markdown, this.#at)
-    const text = readableText(this.#markdown.slice(from, to))
+    const text = removeFormatting(this.#markdown.slice(from, to))
     return (this.#shown = { text, hasTextBefore: from > 0, isCut: to < this.#markdown.length })
   }
 }
@@ -98,12 +100,12 @@ function findSplitOffset(part: string): number {
   return part.length
 }
 
-/** The passage with some lines around it, so that it does not begin or end within a link. */
+/** The passage with some lines around it, as context for a match at its edge. */
 function withSurroundings(text: string, { from, to }: Passage): Passage {
   const chars = limits.searchExcerptChars
   const lineBefore = from <= chars ? 0 : text.indexOf('\n', from - chars) + 1
   const start = lineBefore > from || (lineBefore === 0 && from > chars) ? from : lineBefore
-  // Take twice as much, because URLs fill over half of many lines.
+  // Take twice as much, because it is cut at the end of a line.
   const after = text.slice(to, to + chars * 2)
   if (to + after.length === text.length) return { from: start, to: text.length }
   const lineEnd = after.lastIndexOf('\n')

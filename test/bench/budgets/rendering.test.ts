@@ -76,6 +76,9 @@ test.each([
   '# a {:',
   '\n# {',
   '<sup>[',
+  '[^a]: b\n',
+  '[a](b "',
+  '<a b="',
 ])('extracts search text from a post that repeats %j', (piece) => {
   const startMs = cpuMs()
   readableText(piece.repeat(65_536 / piece.length))

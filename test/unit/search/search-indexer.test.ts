@@ -1,6 +1,11 @@
+import { deserialize, serialize } from 'node:v8'
+import { crc32 } from 'node:zlib'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { OperationError } from '../../../src/common/errors.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { snapshotHeaderBytes } from '../../../src/search/index/snapshot.ts'
+import { toSearchPost } from '../../../src/search/search-post.ts'
+import { createTestEngine } from '../../support/search-posts.ts'
 import type { Search } from '../../../src/search/search.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
@@ -424,4 +429,29 @@ test('the search indexer rescans after a burst of writes overflows its queue', a
     Array.from({ length: count }, (_, n) => write(running.blog, `Post ${n}`, 'otter')),
   )
   await until('all are found', 15_000, () => running.search.state().posts === count)
+})
+
+test('loads a snapshot of 0.3.0, and indexes its posts again once to drop hidden text', async () => {
+  const riak = memoryRiak()
+  const blog = await blogOn(riak)
+  const id = await write(blog, 'Birds', 'A heron\n\n[^a]: An otter')
+  const post = toSearchPost((await blog.postScan.readMany([id])).get(id)!)
+  await blog.stop()
+  const facts = { markMs: post.changedMs + 86_400_000, isWhole: true }
+  const saved = createTestEngine({ ...post, text: 'A heron An otter' }).ask('save', facts)
+  const content = { ...deserialize(saved.subarray(snapshotHeaderBytes)), textVersion: undefined }
+  const bytes = Buffer.concat([saved.subarray(0, snapshotHeaderBytes), serialize(content)])
+  bytes.writeUInt32LE(6, 8)
+  bytes.writeUInt32LE(crc32(bytes.subarray(16)), 12)
+  expect(createTestEngine().ask('load', { bytes }).state.posts).toBe(1)
+
+  const file = { ...memoryFile(), bytes }
+  const running = await startServer(riak, { file })
+  await waitForResults(running, 'heron', ['Birds'])
+  await waitForResults(running, 'otter', [])
+  expect((await running.search.find('ottre', { offset: 0, limit: 1 })).meant).toBeUndefined()
+  await running.stop()
+  const restarted = createTestEngine()
+  expect(restarted.ask('load', { bytes: file.bytes }).state.posts).toBe(1)
+  expect(restarted.ask('unknown', { changes: [post] })).toEqual([])
 })

@@ -96,9 +96,9 @@ test('any text can be stemmed, parsed as a query and stripped of formulas', () =
           for (const part of token.parts)
             expect(listStems(part, [query.slice(token.at, token.end)], language)).not.toContain('')
         }
-        expect(fold(prepareMarkdown(query.replace(/[$\\`~<]/g, ''), true))).toBe(
-          fold(query.replace(/[$\\`~<]/g, '')),
-        )
+        const plain = query.replace(/[$\\`~<{[&\ufdd0]/g, '')
+        const listWords = (each: string) => fold(each).match(/\p{L}+/gu)
+        expect(listWords(prepareMarkdown(plain, true))).toEqual(listWords(plain))
       },
     ),
   )
