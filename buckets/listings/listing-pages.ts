@@ -2,14 +2,20 @@
  * Listing pagination. `planPage` selects the segments, the caller reads them, and `assemblePage` builds the page.
  *
  *     directory ──planPage──▶ segments to read ──(reads)──▶ assemblePage ──▶ entries, next
+ *                    ▲                              │
+ *                    └──────── measureSegment ──────┘
  *
- * Invariants: a page needs the directory and at most three segments, however long the listing is. Following `next`
- * returns every entry exactly once, unless the listing changes. A page may be short if its segments contain tombstones.
+ * Segments are never joined, so rejected spam and removed posts leave sparse and empty ones. A page therefore ends
+ * after three segments' worth of live entries, rather than after three segments.
+ *
+ * Invariants: a page's reads are bounded, however long the listing is. Following `next` returns every entry exactly
+ * once, unless the listing changes.
  */
 
+import { limits } from '../../src/common/limits.ts'
 import { compareText } from '../../src/common/text.ts'
 import type { Directory, Entry, Segment, SegmentRef } from './listing-schema.ts'
-import { compareFreshness, newestByKey, segmentFor } from './listing.ts'
+import { compareFreshness, covers, newestByKey, segmentFor } from './listing.ts'
 
 export interface PageRequest {
   /** Newest first, or oldest first (threads). */
@@ -24,11 +30,15 @@ export interface PageRequest {
   readonly below?: string | undefined
   /** Hides entries below this sort key, because they belong to an earlier month. */
   readonly from?: string | undefined
+  /** Segments that changed after this clock are read even if they are empty, because the caller needs their tombstones. */
+  readonly changedAfter?: number | undefined
 }
 
 export interface PagePlan {
   readonly request: PageRequest
-  /** Segments to read, at most three. */
+  /** The segments that the page spans, in the requested order. */
+  readonly range: readonly SegmentRef[]
+  /** Segments to read: the range without those that are counted as empty (see `findSegmentsToVerify`). */
   readonly segments: readonly SegmentRef[]
   /** Whether the directory's own entries are shown on this page. */
   readonly isDirectoryShown: boolean
@@ -44,11 +54,24 @@ export interface Page<D> {
   readonly entries: readonly Entry<D>[]
   /** Opaque to callers; null at the end. */
   readonly next: string | null
-  /** The number of entries on all pages, according to the directory's counts. */
+  /** The number of entries on all pages, according to the directory's counts, but at least those that were found. */
   readonly total: number
 }
 
-const segmentsMax = 3
+/** What a segment was found to contain. */
+export interface SegmentUsage {
+  /** The number of visible entries from the cursor onwards. */
+  readonly count: number
+  /** The size of its live entries, from 0 (empty) to 1 (full). */
+  readonly fill: number
+}
+
+/** Bounds the size of a page, whose `limit` may be large. */
+const fullSegmentsMax = 3
+/** Enough for the longest page of the API, even if each entry is in a segment of its own. */
+const segmentsMax = 104
+/** The number of empty segments that a page verifies. They hold the tombstones of about 5,000 comments. */
+const verifiedSegmentsMax = 24
 
 /** A segment, or the directory if there is no `ref`. */
 interface ListingPart {
@@ -84,38 +107,87 @@ export function countWithin(
   ).length
 }
 
-/** @param counted - segment id → result of `countWithin`. */
+/** @param segment - undefined if it is damaged. */
+export function measureSegment(
+  directory: Directory<unknown>,
+  segment: Segment<unknown> | undefined,
+  request: PageRequest,
+): SegmentUsage {
+  if (segment === undefined) return { count: 0, fill: 1 }
+  const live = segment.entries.filter(
+    ({ sort, present }) => present && covers(directory, segment, sort),
+  )
+  return {
+    count: live.filter(({ sort }) => isWithin(sort, request)).length,
+    // A split leaves segments of about half the maximum size.
+    fill: Math.min(1, JSON.stringify(live).length / (limits.segmentBytesMax / 2)),
+  }
+}
+
+/**
+ * @param counted - segment id → result of `countWithin`.
+ * @param measured - segment id → result of `measureSegment`. Other segments are assumed to be full.
+ */
 export function planPage(
   directory: Directory<unknown>,
   request: PageRequest,
   counted: ReadonlyMap<string, number> = new Map(),
+  measured: ReadonlyMap<string, SegmentUsage> = new Map(),
 ): PagePlan {
   const within = partsWithinBounds(directory, request, counted)
   const parts = fromCursor(directory, request, within)
   let skip = 0
   let first = 0
-  if (request.cursor === undefined && request.page !== undefined) {
+  const isNumbered = request.cursor === undefined && request.page !== undefined
+  if (isNumbered) {
     skip = Math.max(0, request.page - 1) * request.limit
-    while (first < parts.length - 1 && skip >= (parts[first]?.count ?? 0)) {
+    while (skip > 0 && first < parts.length - 1 && skip >= (parts[first]?.count ?? 0)) {
       skip -= parts[first]?.count ?? 0
       first++
     }
   }
+  // A numbered page must not be short, because the next one does not continue where it ended.
+  const fillMax = isNumbered ? Infinity : fullSegmentsMax
+  const range: SegmentRef[] = []
   const segments: SegmentRef[] = []
   let isDirectoryShown = false
   let expected = -skip
+  let fill = 0
   let index = first
-  // Few of the first segment's entries may follow the cursor, so its count is unreliable.
-  for (; index < parts.length && (index === first || expected <= request.limit); index++) {
+  for (; index === first || expected <= request.limit; index++) {
     const part = parts[index]
-    if (part === undefined || (part.ref !== undefined && segments.length === segmentsMax)) break
-    if (part.ref === undefined) isDirectoryShown = true
-    else segments.push(part.ref)
-    const isCertain = part.ref === undefined || index > first || request.cursor === undefined
-    if (isCertain) expected += part.count
+    if (part === undefined) break
+    const { ref, count } = part
+    if (ref === undefined) {
+      isDirectoryShown = true
+      expected += count
+      continue
+    }
+    if (count > 0 || ref.clock > (request.changedAfter ?? Infinity)) {
+      if (Math.round(fill) >= fillMax || segments.length === segmentsMax) break
+      const usage = measured.get(ref.id)
+      // Few of the first segment's entries may follow the cursor, so its count is unreliable.
+      expected += usage?.count ?? (index === first && request.cursor !== undefined ? 0 : count)
+      fill += count === 0 ? 1 : (usage?.fill ?? 1)
+      segments.push(ref)
+    }
+    range.push(ref)
   }
   const total = within.reduce((sum, { count }) => sum + count, 0)
-  return { request, segments, isDirectoryShown, skip, hasMore: index < parts.length, total }
+  return { request, range, segments, isDirectoryShown, skip, hasMore: index < parts.length, total }
+}
+
+/**
+ * The segments of a page that are counted as empty, but must be read because the count may be stale. If there are too
+ * many, those emptied last are chosen: a count can overwrite that of a concurrent write only with a later clock, and
+ * the sweeper has corrected the older ones.
+ */
+export function findSegmentsToVerify({ range, segments }: PagePlan): readonly SegmentRef[] {
+  const planned = new Set(segments)
+  return range
+    .filter((ref) => !planned.has(ref))
+    .sort((a, b) => b.clock - a.clock)
+    .slice(0, verifiedSegmentsMax)
 }
 
 /** Builds the page. @param read - the readable segments, by id. */
@@ -125,8 +197,8 @@ export function assemblePage<D>(
   read: ReadonlyMap<string, Segment<D>>,
 ): Page<D> {
   const { request } = plan
-  const segments = plan.segments.flatMap((ref) => read.get(ref.id) ?? [])
-  const planned = new Set(plan.segments.map((ref) => ref.from))
+  const segments = plan.range.flatMap((ref) => read.get(ref.id) ?? [])
+  const planned = new Set(plan.range.map((ref) => ref.from))
   const isPlanned = (entry: Entry<D>): boolean => {
     const part = segmentFor(directory, entry.sort)
     return part === undefined ? plan.isDirectoryShown : planned.has(part.from)
@@ -145,7 +217,7 @@ export function assemblePage<D>(
       : plan.hasMore
         ? cursorAfterSegments(directory, plan)
         : null
-  return { entries, next, total: plan.total }
+  return { entries, next, total: Math.max(plan.total, shown.length) }
 }
 
 /** The newest entry for each id, excluding tombstones. Other segments may hold older versions. */
@@ -213,9 +285,10 @@ function fromCursor(
 ): readonly ListingPart[] {
   const { segments, floor } = directory
   const { order, cursor } = request
+  const indexes = new Map(segments.map((ref, index) => [ref, index]))
   const isFrom = ({ ref }: ListingPart): boolean => {
     if (cursor === undefined) return true
-    const index = ref === undefined ? segments.length : segments.indexOf(ref)
+    const index = (ref && indexes.get(ref)) ?? segments.length
     if (order === 'descending') {
       return (index === 0 ? '' : (segments[index]?.from ?? floor)) < cursor
     }
@@ -249,7 +322,7 @@ function cursorAfter(sort: string, request: PageRequest): string {
 
 /** The sort key between the segments that were read and the next one. */
 function cursorAfterSegments(directory: Directory<unknown>, plan: PagePlan): string | null {
-  const last = plan.segments.at(-1)
+  const last = plan.range.at(-1)
   if (plan.request.order === 'descending') return last === undefined ? directory.floor : last.from
   const { segments } = directory
   const index = segments.findIndex((ref) => ref.from === last?.from)

@@ -1,5 +1,5 @@
 /**
- * Reads listings. A page needs the directory and at most three segments, regardless of the listing's length.
+ * Reads listings. A page needs the directory and a bounded number of segments, regardless of the listing's length.
  *
  * A missing listing counts as empty only if its primaries confirm that (`../objects/replica-reader.ts`). Otherwise, or if it
  * is unreadable or partial, the read fails so that a cached page is served instead of an incomplete one.
@@ -9,11 +9,13 @@ import type { Bucket } from '../../../buckets/bucket.ts'
 import {
   countWithin,
   findBoundarySegments,
+  findSegmentsToVerify,
+  measureSegment,
   planPage,
   assemblePage,
   latestLiveEntries,
 } from '../../../buckets/listings/listing-pages.ts'
-import type { Page, PageRequest } from '../../../buckets/listings/listing-pages.ts'
+import type { Page, PageRequest, SegmentUsage } from '../../../buckets/listings/listing-pages.ts'
 import type {
   Directory,
   Entry,
@@ -116,10 +118,25 @@ export class ListingReader<D> {
     const counted = new Map(
       [...boundarySegments].map(([id, segment]) => [id, countWithin(directory, segment, request)]),
     )
-    const plan = planPage(directory, request, counted)
-    const others = plan.segments.filter(({ id }) => !boundarySegments.has(id))
-    const read = await this.segments(name, others, 'page', tuning)
-    const segments = new Map([...boundarySegments, ...read])
+    const segments = new Map(boundarySegments)
+    const load = async (refs: readonly SegmentRef[]): Promise<void> => {
+      const unread = refs.filter(({ id }) => !segments.has(id))
+      for (const [id, segment] of await this.segments(name, unread, 'page', tuning))
+        segments.set(id, segment)
+    }
+    const measured = new Map<string, SegmentUsage>()
+    let plan = planPage(directory, request, counted)
+    // The plan grows if its segments hold fewer entries than it assumed.
+    for (let added = plan.segments; added.length > 0;) {
+      await load(added)
+      if (!plan.hasMore) break
+      for (const { id } of added)
+        measured.set(id, measureSegment(directory, segments.get(id), request))
+      plan = planPage(directory, request, counted, measured)
+      added = plan.segments.filter(({ id }) => !measured.has(id))
+    }
+    const unverified = findSegmentsToVerify(plan)
+    if (unverified.length > 0) await load(unverified)
     return {
       page: assemblePage(directory, plan, segments),
       directory,

@@ -231,18 +231,29 @@ export class StoredListings<D> {
   async #relocate(
     name: string,
     start: ListingObject<D, Directory<D>>,
-    touched: readonly ListingObject<D, Segment<D>>[],
+    touched: readonly PutResult<D, Segment<D>>[],
   ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
     let directory = start.value
     const firstPage = this.#getFirstPage?.(name)
     const known: readonly ListingObject<D, Listing<D>>[] = [start, ...touched]
-    // Only oversized objects and those with misplaced entries need work.
+    // Pages may skip a segment that is counted as empty, so it is recounted after the directory was put or read. Of two
+    // servers that concurrently add an entry and remove the last other one, at least one then sees both writes.
+    const countedEmpty = new Set<Listing<D>>(
+      touched
+        .filter(
+          ({ value, isWritten }) => isWritten && segmentFor(directory, value.from)?.count === 0,
+        )
+        .map(({ value }) => value),
+    )
+    // Otherwise, only oversized objects and those with misplaced entries need work.
     const next = known
       .filter(({ value, byteLength }) => {
         const isLarge =
           byteLength > limits.segmentBytesMax ||
           (value.kind === 'directory' && countSurplus(value.entries, firstPage) > 0)
-        return isLarge || findMisplacedEntries(directory, value).length > 0
+        return (
+          isLarge || countedEmpty.has(value) || findMisplacedEntries(directory, value).length > 0
+        )
       })
       .map(({ value }) => segmentStart(value))
     let isWritten = false

@@ -78,7 +78,9 @@ export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<Inde
     return { found: [...found.values()], next, searched, unread }
   }
   for (;;) {
-    const batch = query.isSearch ? queueSearchBatch : limit - found.size
+    // Batches grow with the number of objects skipped, such as deleted files, so that each does not cost a query.
+    const skipped = Math.min(searched - found.size, queueSearchBatch, searchedMax - searched)
+    const batch = query.isSearch ? queueSearchBatch : Math.max(limit - found.size, skipped)
     const positions = await positionsAfter(query, at, batch + 1)
     const batchPositions = positions.slice(0, batch)
     const read = await mapConcurrent(batchPositions, limits.storeConcurrency, query.read)

@@ -64,7 +64,8 @@ export interface ListedSaves {
 }
 
 export interface Scan {
-  readonly read: (after: string | undefined) => Promise<ScanPage>
+  /** @param snapshotMs - the earliest time that will be passed to `ListedSaves.after`. */
+  readonly read: (after: string | undefined, snapshotMs?: number) => Promise<ScanPage>
   readonly locate: (post: PostView) => string
   /** Negative if position `a` comes first. */
   readonly compare: (a: string, b: string) => number
@@ -88,15 +89,16 @@ export function scanListing({ reader, clock, query, tuning }: QueryContext): Sca
   return {
     locate,
     compare: (a, b) => (isAscending ? compareText(a, b) : compareText(b, a)),
-    async read(cursor) {
+    async read(cursor, snapshotMs = Infinity) {
       assertCursor(isAscending ? cursor?.replace(/_$/, '') : cursor)
       const request = {
         order: isAscending ? 'ascending' : 'descending',
-        // The reader still stops after three segments.
+        // The reader still stops after three full segments.
         limit: isFiltered ? Infinity : limit,
         from: fromMs === undefined ? undefined : sortKey(fromMs, ''),
         below: sortKey(Math.min(clock.nowMs() + 1, beforeMs), ''),
         cursor,
+        changedAfter: snapshotMs + 1,
       } as const
       const key = listingKey(chooseListing(query))
       const read = await reader.page(key, request, tuning)

@@ -61,7 +61,7 @@ export async function readStablePage(context: QueryContext, scan: Scan): Promise
   // A cursor from an earlier release has no snapshot.
   const [, after = cursor, snapshot] = /^(.+)~(\d{1,15})$/.exec(cursor ?? '') ?? []
   const startedMs = context.clock.nowMs()
-  const { rows: scanned, saves, ...page } = await scan.read(after)
+  const { rows: scanned, saves, ...page } = await scan.read(after, Number(snapshot ?? startedMs))
   if (snapshot === undefined && page.next === null && scanned.length <= limit) {
     return { ...page, posts: scanned.map(({ post }) => post) }
   }
