@@ -13,7 +13,7 @@
 
 import { z } from 'zod'
 import { hashPattern, isHash, isId } from '../src/common/ids.ts'
-import { canonicalBytes, canonicalJson } from './canonical-json.ts'
+import { assertEncodable, canonicalBytes, canonicalJson } from './canonical-json.ts'
 import { timeMsMax } from './lattice.ts'
 
 /** A secondary index entry. Riak stores it together with its object. */
@@ -116,7 +116,7 @@ export function jsonCodec<T>(name: string, schema: z.ZodType<T>): JsonCodec<T> {
       try {
         const text = decoder.decode(bytes)
         json = JSON.parse(text)
-        if (suspicious.test(text)) canonicalJson(json)
+        if (suspicious.test(text)) assertEncodable(json)
       } catch (error) {
         return unreadable(`${name}: ${error instanceof Error ? error.message : 'invalid JSON'}`)
       }

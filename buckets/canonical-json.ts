@@ -5,6 +5,7 @@
 
 import { assert } from '../src/common/errors.ts'
 import { sha256 } from '../src/common/ids.ts'
+import { toWellFormedJson } from '../src/common/json.ts'
 
 const utf8 = new TextEncoder()
 
@@ -12,9 +13,26 @@ const utf8 = new TextEncoder()
  * Produces the same output as the `canonicalize` package (a test compares them) in a quarter of the time. Speed matters
  * because this runs on every write and every comparison.
  *
- * @throws on NaN, infinities and lone surrogates, which JSON cannot express. Parsed values have none.
+ * RFC 8785 forbids lone surrogates. Any input or truncated string can contain one, so they become U+FFFD, as in UTF-8.
+ *
+ * @throws on NaN and infinities, which JSON cannot express. Parsed values have none.
  */
 export function canonicalJson(value: unknown): string {
+  const json = encodeValue(value)
+  return hasLoneSurrogate(json) ? encodeValue(toWellFormedJson(value)) : json
+}
+
+/** @throws unless `canonicalJson` preserves the value. */
+export function assertEncodable(value: unknown): void {
+  assert(!hasLoneSurrogate(encodeValue(value)), 'strings must be well-formed Unicode')
+}
+
+/** `JSON.stringify` escapes a surrogate only if it is unpaired. */
+function hasLoneSurrogate(json: string): boolean {
+  return json.includes('\\ud') && json.replaceAll('\\\\', '').includes('\\ud')
+}
+
+function encodeValue(value: unknown): string {
   if (typeof value === 'string') return encodeString(value)
   if (typeof value === 'number') {
     assert(Number.isFinite(value), 'numbers must be finite')
@@ -27,14 +45,14 @@ export function canonicalJson(value: unknown): string {
   // Appending to a string is faster than joining a list.
   let json = ''
   if (Array.isArray(value)) {
-    for (const item of value) json += `${json === '' ? '' : ','}${canonicalJson(item)}`
+    for (const item of value) json += `${json === '' ? '' : ','}${encodeValue(item)}`
     return `[${json}]`
   }
   const object = value as Readonly<Record<string, unknown>>
   for (const name of sortedKeys(object)) {
     const member = object[name]
     if (member === undefined) continue
-    json += `${json === '' ? '' : ','}${encodeString(name)}:${canonicalJson(member)}`
+    json += `${json === '' ? '' : ','}${encodeString(name)}:${encodeValue(member)}`
   }
   return `{${json}}`
 }
@@ -51,15 +69,8 @@ function sortedKeys(object: object): readonly string[] {
  */
 const needsNoEscaping = /^[\w .:/-]*$/
 
-/** `JSON.stringify` follows RFC 8785, except that it escapes lone surrogates instead of rejecting them. */
 function encodeString(text: string): string {
-  if (needsNoEscaping.test(text)) return `"${text}"`
-  const json = JSON.stringify(text)
-  assert(
-    !json.includes('\\ud') || !/\p{Surrogate}/u.test(text),
-    'strings must be well-formed Unicode',
-  )
-  return json
+  return needsNoEscaping.test(text) ? `"${text}"` : JSON.stringify(text)
 }
 
 /** UTF-8 bytes of the canonical form. */

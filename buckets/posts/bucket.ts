@@ -318,7 +318,7 @@ export function adminListTerms(value: PostValue): readonly string[] {
 
 /** A name as it is used in index terms. */
 export function writerKey(name: string): string {
-  return encodeURIComponent(name.normalize('NFKC').trim().toLowerCase())
+  return encodeURIComponent(name.toWellFormed().normalize('NFKC').trim().toLowerCase())
 }
 
 function isWriter(key: string | undefined): key is string {

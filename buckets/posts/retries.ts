@@ -25,7 +25,7 @@ import type { Revision } from './schema.ts'
 /** A post stores one identity per ancestor, and they need to be unique only within it. */
 const identityChars = 16
 
-/** Computes `Revision.request`. Unlike `hashId`, it accepts input that is not normalised, such as lone surrogates. */
+/** Computes `Revision.request`. Unlike `hashId`, it accepts input that is not validated, such as NaN. */
 export function hashRequest(request: object): string {
   const sortKeys = (_name: string, value: unknown): unknown =>
     typeof value === 'object' && value !== null && !Array.isArray(value)

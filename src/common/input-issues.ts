@@ -6,8 +6,8 @@ import { limits } from './limits.ts'
 import { isBlank, oneLine, normaliseWebUrl, withPlainLineEnds } from './text.ts'
 
 const utf8 = new TextEncoder()
-/** Control characters, line separators and lone surrogates. */
-const notInPath = /[\p{Surrogate}\p{Cc}\u2028\u2029]/u
+/** Control characters and line separators. */
+const notInPath = /[\p{Cc}\u2028\u2029]/u
 
 /** Oversized input is rejected before normalisation, which takes a second for 6 MB. */
 const isFarTooLong = (text: string, limit: number): boolean =>
@@ -60,14 +60,14 @@ export class Issues {
   path(field: string, value: unknown, limit: { readonly charsMax: number }): string {
     const text = this.#text(field, value)
     if (text === undefined) return ''
-    const path = text.normalize('NFC').trim()
+    const path = text.toWellFormed().normalize('NFC').trim()
     if (charCount(path) > limit.charsMax)
       this.add(field, reason('tooLong', { count: limit.charsMax }))
     if (notInPath.test(path)) this.add(field, reason('path'))
     return path
   }
 
-  /** Reads multi-line text. It may contain code, so it is not NFC-normalised. */
+  /** Reads multi-line text, replacing lone surrogates. It may contain code, so it is not NFC-normalised. */
   block(
     field: string,
     value: unknown,
@@ -79,7 +79,7 @@ export class Issues {
       this.add(field, reason('bytes', { count: limit.bytesMax }))
       return ''
     }
-    const block = withPlainLineEnds(text)
+    const block = withPlainLineEnds(text).toWellFormed()
     if (limit.isRequired === true && isBlank(block)) this.add(field, reason('empty'))
     // A UTF-16 unit takes at most three bytes: short texts need not be encoded to be measured.
     if (block.length * 3 > limit.bytesMax && utf8.encode(block).length > limit.bytesMax) {

@@ -38,6 +38,14 @@ export function isSameData(a: unknown, b: unknown): boolean {
   )
 }
 
+/** Replaces lone surrogates with U+FFFD in all strings and property names of JSON data. */
+export function toWellFormedJson<T>(value: T): T {
+  if (typeof value === 'string') return value.toWellFormed() as T
+  if (Array.isArray(value)) return value.map(toWellFormedJson) as T
+  if (!isJsonObject(value)) return value
+  return Object.fromEntries(Object.entries(value).map(toWellFormedJson)) as T
+}
+
 function isPlain(value: unknown): value is JsonObject {
   return isJsonObject(value) && Object.getPrototypeOf(value) === Object.prototype
 }

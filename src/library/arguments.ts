@@ -3,6 +3,7 @@
 import { z } from 'zod'
 
 import { InvalidInputError, OperationError } from '../common/errors.ts'
+import { toWellFormedJson } from '../common/json.ts'
 import { limits } from '../common/limits.ts'
 import { isReservedName } from '../common/reserved-names.ts'
 
@@ -72,5 +73,5 @@ export function parseWriteOptions(options: unknown = {}): {
   readonly by?: string | undefined
   readonly idempotencyKey?: string | undefined
 } {
-  return parseArgument('options', writeOptions, options)
+  return toWellFormedJson(parseArgument('options', writeOptions, options))
 }

@@ -13,6 +13,7 @@ import {
 import type { ContentType, ContentTypeField } from '../../../buckets/sites/content-types.ts'
 import { reason, type Reason } from '../../common/faults.ts'
 import type { Issues } from '../../common/input-issues.ts'
+import { toWellFormedJson } from '../../common/json.ts'
 import { normaliseWebUrl, trimmedParts } from '../../common/text.ts'
 import { localTimeToUtc, wallMs } from '../../common/time-zone.ts'
 
@@ -87,7 +88,7 @@ export function checkData(
     issues.add('data', `must be an object of strings, numbers, booleans and string arrays${advice}`)
     return {}
   }
-  const data = parsed.data
+  const data = toWellFormedJson(parsed.data)
   if (utf8.encode(JSON.stringify(data)).length > postDataBytesMax) {
     issues.add('data', `at most ${postDataBytesMax} bytes as JSON`)
     return {}

@@ -13,7 +13,7 @@ export interface ResolvedQuery extends Omit<PostQuery, 'tag'> {
   readonly tag: TagFilter | undefined
 }
 
-export const toAuthorKey = (name: string): string => authorKey(name.normalize('NFC'))
+export const toAuthorKey = (name: string): string => authorKey(name.toWellFormed().normalize('NFC'))
 
 /** NaN for a draft without a date, which is in no date range. */
 export const getPublishedMs = (post: PostEntry | PostView): number =>

@@ -10,6 +10,7 @@ import {
 } from '../../../buckets/sites/theme.ts'
 import { reason } from '../../common/faults.ts'
 import { checkLanguage } from '../../common/languages.ts'
+import { toWellFormedJson } from '../../common/json.ts'
 import { limits } from '../../common/limits.ts'
 import { zoneName } from '../../common/time-zone.ts'
 import { normaliseLocalPath, normaliseUrlOrPath, parseUrl } from '../../common/text.ts'
@@ -77,7 +78,7 @@ export function checkSettings(change: SettingsChange, nowMs: number): SettingsCh
     },
   )
   issues.throwIfAny()
-  return Object.fromEntries(checked)
+  return toWellFormedJson(Object.fromEntries(checked))
 }
 
 /** @returns the origins as browsers send them in the `Origin` header. */
@@ -285,8 +286,10 @@ function checkTemplate(
   { properties }: ContentTypeSchema,
 ): Pick<ContentTypeSchema, 'x-template'> {
   const text = issues.block('kinds', template, { bytesMax: templateBytesMax })
+  // A longer template has been rejected, and searching it would take quadratic time.
+  if (text.length > templateBytesMax) return {}
   const others = text.split(bodyPlaceholderPattern).join('\n')
-  for (const [slot, name = ''] of others.matchAll(/\{\{\s*(.*?)\s*\}\}/g)) {
+  for (const [slot, name = ''] of others.matchAll(/\{\{\s*(?!\s)(|.*?\S)\s*\}\}/g)) {
     if (Object.hasOwn(properties, name)) continue
     const code = name === 'text' ? 'templateText' : 'templateField'
     issues.add('kinds', reason(code, { kind, gap: slot }))

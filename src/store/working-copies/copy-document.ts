@@ -285,7 +285,7 @@ export class CopyDocument {
     const patches = changed
       .filter(([name]) => isTextName(name))
       .map(([name, value]) => [name, wordPatches(current[name] ?? '', value)] as const)
-    // Unlike canonical JSON, this accepts lone surrogates.
+    // Unlike canonical JSON, this distinguishes lone surrogates.
     const client = this.#deriveClient(JSON.stringify([account, saved, changed, patches]))
     writeAs(doc, client, () => {
       for (const [name, each] of patches) applyPatches(doc.getText(name), each)

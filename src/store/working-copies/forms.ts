@@ -55,7 +55,7 @@ const submissionSchema = z.object({
 
 type Submission = z.infer<typeof submissionSchema> & { readonly client: number }
 
-/** Unlike canonical JSON, this accepts lone surrogates. */
+/** Unlike canonical JSON, this distinguishes lone surrogates. */
 const hash = (...inputs: readonly unknown[]): string => sha256(JSON.stringify(inputs)).slice(0, 16)
 
 const measure = (doc: Y.Doc): number => doc.getText('title').length + doc.getText('body').length

@@ -22,7 +22,13 @@ describe('canonical JSON', () => {
     for (const value of values) expect(canonicalJson(value)).toBe(canonicalize(value))
   })
 
-  test.each([NaN, Infinity, '\ud800', { '\udc00': 1 }, Symbol('x')])(
+  test('replaces lone surrogates before sorting names', () => {
+    expect(canonicalJson({ '\udc00': 1, '\ud800': ['\\\ud800'], '\ue000': 2 })).toBe(
+      canonicalize({ '\ufffd': ['\\\ufffd'], '\ue000': 2 }),
+    )
+  })
+
+  test.each([NaN, Infinity, Symbol('x')])(
     'rejects a value that JSON cannot represent (%s)',
     (value) => {
       expect(() => canonicalJson({ nested: [value] })).toThrow()

@@ -43,7 +43,7 @@ const recordSchema = z.object({
   accounts: strings,
 })
 
-/** Unlike canonical JSON, this accepts lone surrogates. */
+/** Unlike canonical JSON, this distinguishes lone surrogates. */
 export const createId = (...inputs: readonly unknown[]): string =>
   sha256(JSON.stringify(inputs)).slice(0, 24)
 
