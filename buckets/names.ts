@@ -40,7 +40,7 @@ function withDashes(text: string): string {
 }
 
 function trimSeparators(text: string): string {
-  return text.replace(/^[-.]+|[-.]+$/g, '')
+  return text.replace(/^[-.]+|(?<![-.])[-.]+$/g, '')
 }
 
 /** The slug of a title: letters and digits of any script, Latin ones without accents; the rest becomes `-`. */

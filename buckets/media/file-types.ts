@@ -128,7 +128,7 @@ export function sanitiseFileName(input: string, contentType: string): string {
     .normalize('NFC')
     .replace(invisibleChars, '')
     .replace(/\s+/g, ' ')
-    .replace(/^[. ]+|[. ]+$/g, '')
+    .replace(/^[. ]+|(?<![. ])[. ]+$/g, '')
   const declaredType = contentTypeFromName(plain)
   const dot = declaredType === undefined ? plain.length : plain.lastIndexOf('.')
   const extension =

@@ -101,7 +101,7 @@ export function findMediaUrls(
  * `https://old.example/img/Boat.jpg?w=3` give `boat.jpg`. Returns undefined if no letter or digit remains.
  */
 export function fileNameFromUrl(url: string): string | undefined {
-  const last = decodeUri(/([^/?#]*)(?:[?#].*)?$/.exec(url)?.[1] ?? '')
+  const last = decodeUri(/^(?:[^?#]*\/)?([^?#]*)/.exec(url)?.[1] ?? '')
   const isShort = parseMediaId(url)?.length === 12
   const [stem, end] = splitFileName(
     isShort ? last.replace(new RegExp(`-?${shortHash}(?=\\.)`), '') : last,

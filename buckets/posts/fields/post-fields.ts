@@ -393,7 +393,7 @@ function aliasKey(text: string): string {
   return wellFormed(text)
     .normalize('NFC')
     .trim()
-    .replace(/^\/+|\/+$/g, '')
+    .replace(/^\/+|(?<!\/)\/+$/g, '')
 }
 
 function toIsoTime(text: string): string {

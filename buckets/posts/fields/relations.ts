@@ -135,7 +135,7 @@ export function findPostLinks(body: string): readonly PostLink[] {
       host !== undefined && !linkOpening.test(body.slice(Math.max(0, index - 5), index))
     const rawSlug = isBare ? url.slice(-lastPart.length, findUrlEnd(url)) : lastPart
     // Trailing punctuation belongs to the sentence, not the URL.
-    const slug = decodeUri(rawSlug.replace(/[.,:;!*]+$/, ''))
+    const slug = decodeUri(rawSlug.replace(/(?<![.,:;!*])[.,:;!*]+$/, ''))
       .normalize('NFC')
       .toLowerCase()
     if (!isSlug(slug)) continue
@@ -225,8 +225,9 @@ export function formatRelation({ type, to, properties = {} }: Relation): string 
 
 /** The inverse of `formatRelation`. A missing type is returned as `""`, which the store rejects. */
 export function parseRelation(line: string): Relation {
-  const [, type = '', rest = line] = /^\s*([^:/]+):(?!\/\/)\s*(.*)$/s.exec(line) ?? []
-  const [, to = rest, propertyText = ''] = /^(.*?)\s+\((.*)\)\s*$/s.exec(rest) ?? []
+  const [, type = '', rest = line] = /^([^:/]+):(?!\/\/)\s*(.*)$/s.exec(line) ?? []
+  const [, to = rest, propertyText = ''] =
+    /^(?=.*\)\s*$)(.*?)(?<!\s)\s+\((.*)\)\s*$/s.exec(rest) ?? []
   const properties = parseProperties(propertyText, mainProperty(type))
   const relation = { type: type.trim(), to: to.trim() }
   return Object.keys(properties).length === 0 ? relation : { ...relation, properties }

@@ -9,7 +9,8 @@ const spanAttributes = /^\{(?::[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=)[^{}\n]
 /** kramdown also drops attribute lists after plain text. */
 const textAttributes =
   /^\{:[ \t]*(?:[.#][\w-]+|[\w-]+=(?:"[^"{}\n]*"|'[^'{}\n]*'))(?:[ \t][^{}\n]{0,500})?\}/
-export const headingAttributes: RegExp = /\s*\{(?::[^{}\n]{0,500}|[ \t]*[.#-][^{}\n]{0,500})\}\s*$/
+export const headingAttributes: RegExp =
+  /(?<!\s)\s*\{(?::[^{}\n]{0,500}|[ \t]*[.#-][^{}\n]{0,500})\}\s*$/
 const idPattern = /(?:^|[\s{:])#([^\s{}#.="'<>&]{1,200})/
 const spans = new Set(['link', 'image', 'strong', 'em', 'codespan', 'del'])
 

@@ -53,7 +53,7 @@ const infoCharsMax = 500
 const colonTitle =
   /^((?:diff +)?[\w+#.-]*):(?!(?:no-)?line-numbers|v-pre|(?:no-)?collapsed-lines)(?:title=)?("[^"]+"|[^\s{][^{]*)/
 const titleAttribute = /(?:^|[\s{,])(?:title|filename)=(?:"([^"]+)"|'([^']+)'|([^\s"'{},]+))/
-const bracketTitle = /[ \t]\[([^[\]]*\p{L}[^[\]]*)\]/u
+const bracketTitle = /[ \t]\[([^[\]\p{L}]*\p{L}[^[\]]*)\]/u
 
 /** Reads `js title="a.js"` (Docusaurus, MkDocs), `js:a.js` (Qiita, Zenn, Gatsby) or `js [a.js]` (VitePress). */
 function extractTitle(info: string): { readonly title: string; readonly rest: string } {

@@ -11,7 +11,8 @@ import { findEmbedCard } from './embeds.ts'
 const embedElement =
   /<(iframe|object|video|audio)(\s[^<>]*)?(?<!\/)>((?:(?!<\/?\1\b)[^]){1,4000})<\/\1\s*>/gi
 const sourceAttribute = /<source\b[^<>]*?(\ssrc=(?:"[^"<>]*"|'[^'<>]*'))/i
-const webLink = /<a\s[^<>]*?\bhref=["']?((?:https?:\/)?\/[^\s"'<>]*)[^<>]*>(?:(?!<a\s).)*?<\/a>/gis
+const webLink =
+  /<a\s[^<>]*?\bhref=["']?((?:https?:\/)?\/[^\s"'<>]*)(?:[\s"'][^<>]*)?>(?:(?!<a\s).)*?<\/a>/gis
 const homePage = /^(?:https?:)?\/\/[^/?]+\/?$/i
 /** A message about the reader's browser, or a placeholder such as "Loading…". */
 const browserNotice =

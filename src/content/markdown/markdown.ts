@@ -82,7 +82,9 @@ export function renderPost(
       heading(token) {
         const { tokens, depth } = token
         const html = this.parser.parseInline(tokens)
-        const text = formulas.restore(html).replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
+        const text = formulas
+          .restore(html)
+          .replace(/<sup class="fn">(?:(?!<sup ).)*?<\/sup>|<[^>]*>|(<[^]*)/g, '$1')
         // Published anchors spell out other entities (`#cafeacute`), and links depend on them.
         const label = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
         if (label.trim() === '' && !html.includes('<img')) return ''

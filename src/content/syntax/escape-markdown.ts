@@ -152,7 +152,7 @@ export function titlePart(title: string): string {
 
 /** A code span, with more backticks around it than any run within. */
 export function codeSpan(code: string): string {
-  const line = code.replace(/\s*\n\s*/g, ' ')
+  const line = code.replace(/(?<!\s)\s*\n\s*/g, ' ')
   if (line.trim() === '') return ''
   const runs = new Set([...line.matchAll(/`+/g)].map(([run]) => run.length))
   let length = 1

@@ -23,7 +23,7 @@ export function toScriptCharacters(name: string, text: string): string | undefin
 
 function convert(element: string, name: string, content: string, at: number, html: string): string {
   const { operator } = name === 'sup' ? scripts.sup : scripts.sub
-  const text = content.replace(/<[^>]*>/g, '')
+  const text = content.replace(/<[^<>]*>/g, '')
   const converted = toScriptCharacters(name, text)
   if (converted !== undefined) return converted
   // Without a base, the element is only small print.

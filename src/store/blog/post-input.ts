@@ -177,7 +177,7 @@ function checkAliases(issues: Issues, aliases: unknown): readonly string[] {
 
 /** Normalises an alias for storage and lookup, removing leading and trailing slashes. */
 export function aliasPath(path: string): string {
-  return path.normalize('NFC').replace(/^\/+|\/+$/g, '')
+  return path.normalize('NFC').replace(/^\/+|(?<!\/)\/+$/g, '')
 }
 
 /* Relations. */

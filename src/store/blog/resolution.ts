@@ -162,7 +162,7 @@ function chosenText(
 function withSurroundingWhitespace(text: string, old: string): string {
   if (text.trim() === '') return ''
   const [before = ''] = /^\s*\n/.exec(old) ?? []
-  const [after = ''] = /\s*$/.exec(old) ?? []
+  const after = old.slice(old.trimEnd().length)
   return before + trimBlankLines(text) + after
 }
 

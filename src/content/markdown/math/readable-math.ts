@@ -13,11 +13,14 @@ import { toScriptCharacters } from '../../syntax/superscripts.ts'
 type Node = DomHandler['root']['children'][number]
 
 const formula = /<math[\s>][\s\S]*?<\/math\s*>/gi
+/** Matching an unclosed formula too avoids searching the rest of the text again for each start tag. */
+const typedFormula = /<math[\s>][^]*?(<\/math\s*>|$)/gi
 const depthMax = 60
 
 export function withReadableMath(html: string): string {
   if (!/<math[\s>]/i.test(html)) return html
-  return html.replace(formula, (source) => {
+  return html.replace(typedFormula, (source, endTag: string) => {
+    if (endTag === '') return source
     const handler = new DomHandler()
     new Parser(handler, { decodeEntities: true }).end(source)
     return `<span>${renderMathNodes(handler.root.children, 0).trim()}</span>`

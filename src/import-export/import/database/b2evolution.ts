@@ -129,8 +129,9 @@ function linkedFiles(tables: Tables<typeof schema>): (item: string) => readonly 
     })
 }
 
-const fileTag = /\[(image|inline|thumbnail|video|audio|file):(\d+)(?::([^\]:]*))?[^\]]*\]/g
-const videoTag = /\[video:(youtube|vimeo|dailymotion):([\w-]+)[^\]]*\]/g
+const fileTag =
+  /\[(image|inline|thumbnail|video|audio|file):(?=[^\]]{1,2000}\])(\d+)(?::([^\]:]*))?[^\]]*\]/g
+const videoTag = /\[video:(youtube|vimeo|dailymotion):(?=[^\]]{1,2000}\])([\w-]+)[^\]]*\]/g
 
 function buildBody(content: string, files: readonly LinkedFile[], isMarkdown: boolean): string {
   const renderFile = (tag: string, file: LinkedFile, caption = ''): string => {

@@ -30,7 +30,8 @@ import type {
 /** Whitespace, zero-width characters and comments before the front matter. */
 const invisiblePrefix = /^(?:[\s\u200B\u2060\uFEFF]+|<!--[^>]{0,2000}-->(?=\s*(?:---|\+\+\+)))*/
 /** Word processors turn `---` into a long dash. */
-const opening = /^ {0,3}(-{3,}|\+{3,}|;{3,}|[—–][—–-]*)[ \t]*([a-z\d]*)[ \t]*(?:#[^\n]*)?(?:\n|$)/i
+const opening =
+  /^ {0,3}(-{3,}|\+{3,}|;{3,}|[—–][—–-]*)[ \t]*(?![ \t])([a-z\d]*)[ \t]*(?:#[^\n]*)?(?:\n|$)/i
 const languages: Readonly<Record<string, MetadataLanguage | undefined>> = {
   yaml: 'YAML',
   yml: 'YAML',
@@ -127,7 +128,7 @@ function readObject(text: string): FrontMatter {
 
 /** An unclosed opening delimiter is a thematic break, unless key-value pairs follow it. */
 function handleUnclosed(text: string, source: string, language: MetadataLanguage): FrontMatter {
-  const looksLikeMetadata = /^\s*\{?\s*["']?[\w.-]+["']?[ \t]*[:=]/.test(source)
+  const looksLikeMetadata = /^\s*(?:\{\s*)?["']?[\w.-]+["']?[ \t]*[:=]/.test(source)
   if (!looksLikeMetadata) return { kind: 'none', body: text }
   const reason = `the ${language} front matter has no closing line`
   return { kind: 'broken', reason, source, body: '', exceedsLimit: false }
@@ -150,12 +151,12 @@ const decisiveKey = /^(?:title|status|draft|published|slug|permalink|post_?statu
 const commonKey =
   /^(?:date|authors?|tags?|category|categories|keywords|layout|summary|description|modified|updated|lang|language|subtitle|template|url|save_as|email|type|link|has_math|excerpt|comments)$/i
 const nameLine = /^ {0,3}(?:\.\. )?([A-Za-z][\w-]*(?: [\w-]+){0,2}):(?:[ \t]+(.*)|)$/
-const continuationLine = /^(?: {2,}|\t)[ \t]*([^\s-].*)$/
+const continuationLine = /^(?: {2}|\t)[ \t]*([^\s-].*)$/
 const item = /^[ \t]*-[ \t]+(\S.*)$/
 
 /** @param text - has no leading blank lines. @returns undefined if there is no front matter. */
 function readUndelimited(text: string): FrontMatter | undefined {
-  const comment = /^<!--[ \t]*\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
+  const comment = /^<!--[ \t]*(?![ \t])\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
   const inner =
     comment === null ? text : (comment[1] ?? '').trimStart().replace(/^[ \t]+(?=\.\. )/gm, '')
   const { lines, end } = readMetadataLines(inner)

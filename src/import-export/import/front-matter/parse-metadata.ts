@@ -212,7 +212,7 @@ interface LenientEntry {
 
 /** `name: value`, `name = value`, or `draft true`. */
 const nameLine =
-  /^([ \t]*)(["']?)([\p{L}_][\p{L}\p{N}_.-]{0,60})\2[ \t]*(?::(?!\/\/)|=(?!=)|[ \t](?=[ \t]*(?:true|yes)[ \t]*$))[ \t]*(.*)$/iu
+  /^([ \t]*)(["']?)([\p{L}_][\p{L}\p{N}_.-]{0,60})\2[ \t]*(?::(?!\/\/)|=(?!=)|[ \t](?=(?:true|yes)[ \t]*$))[ \t]*(.*)$/iu
 
 /**
  * Reads front matter that is not valid YAML the way its author meant it:

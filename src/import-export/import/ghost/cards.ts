@@ -104,7 +104,7 @@ const cards = new Map(
       return `<blockquote><p>${lines.filter(Boolean).join('<br>')}</p>${paragraph(text('caption'))}</blockquote>`
     },
     embed(text, { metadata }) {
-      const [, frame] = /^\s*(<iframe\b[^>]*>)\s*(?:<\/iframe>)?\s*$/i.exec(text('html')) ?? []
+      const [, frame] = /^\s*(<iframe\b[^>]*>)\s*(?:<\/iframe>\s*)?$/i.exec(text('html')) ?? []
       const title = stringFields(metadata)('title')
       const link = linkHtml(text('url'), title)
       // Embedded posts contain their text; the script would only style it.

@@ -335,7 +335,7 @@ function readBodyParts(post: GhostPost, notes: Note[]): readonly BodyPart[] {
 }
 
 /** Removes comments such as `<!--kg-card-begin: html-->`. */
-const stripComments = (html: string): string => html.replace(/<!--[\s\S]*?-->/g, '')
+const stripComments = (html: string): string => html.replace(/<!--[^]*?-->|(<!--[^]*)/g, '$1')
 
 /** Returns the feature image, unless the body already contains it. */
 function renderFeatureImage(

@@ -69,9 +69,12 @@ function wrapParagraphs(text: string, isInLine: boolean): string {
   const wrapped = parts.map((item) => `<p>${withBreaks(item)}</p>`)
   if (hasSeveral) return wrapped.join('\n')
   if (isInLine) return withBreaks(text.trim())
-  return /^\s*\n|\n\s*$/.test(text) ? wrapped.join('\n') : withBreaks(text)
+  return /^\s*\n|\n[^\S\n]*$/.test(text) ? wrapped.join('\n') : withBreaks(text)
 }
 
 function withBreaks(text: string): string {
-  return text.replace(/(<br\s*\/?>)?[ \t]*\n[ \t]*/gi, (_line, tag?: string) => tag ?? '<br />')
+  return text.replace(
+    /(<br\s*\/?>)?(?:(?<![ \t])[ \t]+)?\n[ \t]*/gi,
+    (_line, tag?: string) => tag ?? '<br />',
+  )
 }

@@ -92,7 +92,7 @@ export function tidyMarks(line: string): string {
     before = current
     current = current
       .replace(/([\u0001\u0003\u0005])(\s+)/g, '$2$1')
-      .replace(/(\s+)([\u0002\u0004\u0006])/g, '$2$1')
+      .replace(/(?<!\s)(\s+)([\u0002\u0004\u0006])/g, '$2$1')
       .replace(/\u0001\u0002|\u0003\u0004|\u0005\u0006/g, '')
       .replace(/\u0002\u0001|\u0004\u0003|\u0006\u0005/g, '')
   }

@@ -190,7 +190,7 @@ function renderParagraph(nodes: readonly HtmlNode[], context: Context): string {
   const lines = renderLine(nodes, { ...context, isImageOnly })
     .trim()
     .split('\n')
-    .map((line) => line.replace(/^[ \t]+|[ \t]+$/g, ''))
+    .map((line) => line.replace(/^[ \t]+|(?<![ \t])[ \t]+$/g, ''))
     .join(context.flavour === 'post' ? '\\\n' : '\n')
   return /^[\s\u00a0]*$/.test(lines) ? '' : escapeLineStarts(lines)
 }
@@ -351,14 +351,14 @@ function renderHeading(node: HtmlElement, context: Context): string {
     .replace(/\s+/g, ' ')
     .trim()
   if (content === '') return ''
-  const text = renderAnchor(node, context) + content.replace(/(#+)$/, '\\$1')
+  const text = renderAnchor(node, context) + content.replace(/(?<!#)(#+)$/, '\\$1')
   return `${'#'.repeat(Number(node.name.slice(1)))} ${text}`
 }
 
 function preformatted(node: HtmlElement): string {
   const code = rawText(node.children)
     .replace(/^(?:[ \t]*\n)+/, '')
-    .replace(/\s+$/, '')
+    .trimEnd()
   return code.trim() === '' ? '' : codeBlock(code, detectLanguage(node))
 }
 
@@ -447,7 +447,7 @@ function renderTable(node: HtmlElement, context: Context): readonly string[] {
 function cellText(nodes: readonly HtmlNode[], context: Context): string {
   return renderLine(nodes, context)
     .trim()
-    .replace(/[^\S\n]*\n\s*/g, '<br>')
+    .replace(/(?<!\s)[^\S\n]*\n\s*/g, '<br>')
     .replace(/\s+/g, ' ')
     .replace(/\|/g, '\\|')
 }

@@ -184,7 +184,7 @@ export function openTag(element: HtmlElement): string {
       ([name, value]) =>
         booleanAttributes.has(name) || (allowedAttributes.has(name) && value !== ''),
     )
-    .map(([name, value]) => ` ${name}="${escapeAttribute(value.replace(/\s*\n\s*/g, ' '))}"`)
+    .map(([name, value]) => ` ${name}="${escapeAttribute(value.replace(/(?<!\s)\s*\n\s*/g, ' '))}"`)
   return `<${element.name}${attributes.join('')}>`
 }
 

@@ -80,5 +80,5 @@ export function commentBody(html: string, note: (note: Note) => void): string {
   if (bytes.length <= limits.commentBodyBytesMax) return body
   note({ kind: 'comments truncated', text: `${bytes.length} bytes` })
   const truncated = bytes.subarray(0, limits.commentBodyBytesMax - 8).toString('utf8')
-  return `${truncated.replace(/\uFFFD+$/, '')} …`
+  return `${truncated.replace(/(?<!\uFFFD)\uFFFD+$/, '')} …`
 }

@@ -67,7 +67,7 @@ function inferUtc(localTime: string, logTime: string): string {
 
 function convertLjTags(html: string): string {
   return html
-    .replace(/<lj (?:user|comm)="?([\w-]+)"?[^<>]*>/gi, (_, name: string) =>
+    .replace(/<lj (?:user|comm)="?([\w-]+)(?![\w-])[^<>]*>/gi, (_, name: string) =>
       linkHtml(`https://${name.replaceAll('_', '-')}.livejournal.com/`, name),
     )
     .replace(/<lj-cut\b[^<>]*>/i, '<!--more-->')

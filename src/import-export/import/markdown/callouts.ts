@@ -31,10 +31,10 @@ const alerts: readonly (readonly [names: RegExp, alert: string])[] = [
 const hidden = 'unseen'
 const foldable = /^(?:details|collapse|spoiler|toggle)$/
 
-const fencedBox = /^( *):{3,} *([^\s:].*?) *:*$/
-const boxEnd = /^ *:{3,} *:*$/
+const fencedBox = /^( *):{3,} *([^\s:].*?)(?:(?<! ) +:*|(?<!:):*)$/
+const boxEnd = /^ *:{3,}(?: +:*)?$/
 const indentedBox = /^( *)(!!!|\?\?\?\+?|===) +(\S.*)$/
-const obsidianCallout = /^((?: {0,3}> ?)+)\[!([\w-]{1,40})\]([+-]?)[ \t]*(.*)$/gm
+const obsidianCallout = /^( {0,3}>(?: {0,4}>)* ?)\[!([\w-]{1,40})\]([+-]?)[ \t]*(.*)$/gm
 const openMax = 16
 
 /** Quarto can restrict content to one output format. */
@@ -182,7 +182,9 @@ function renderCallout(
   // Quarto writes the title as a heading.
   const [first = '', ...rest] = dropLeadingBlanks(all)
   const [, heading] =
-    raw === '' && findAlertType(name) ? (/^#{1,6}[ \t]+(.+?)[ \t#]*$/.exec(first) ?? []) : []
+    raw === '' && findAlertType(name)
+      ? (/^#{1,6}[ \t]+(.|.+?[^ \t#\n])[ \t#]*$/.exec(first) ?? [])
+      : []
   const title = heading ?? raw
   const lines = heading === undefined ? all : rest
   if (isFolded) {

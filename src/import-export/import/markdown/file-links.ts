@@ -62,7 +62,7 @@ export function indexPostUrls(
 const toPageKey = (path: string): string =>
   decodeUri(path)
     .normalize('NFC')
-    .replace(/^\/+|(?:\/index)?\.html?$|\/+$/g, '')
+    .replace(/^\/+|(?:\/index)?\.html?$|(?<!\/)\/+$/g, '')
 
 /** A relative URL that ends in `.html`, a slash or no extension, and does not start with a host name. */
 const relativePage =
@@ -79,7 +79,7 @@ export function rewritePageLinks(
   { byOldUrl, byName }: PostUrlIndex,
 ): string {
   if (!/(?:\]\(|\]:[ \t]*|href=["'])(?!https?:|[/#\s])/.test(body)) return body
-  const page = `/${(oldUrl ?? '').replace(/^\/+|\/+$/g, '')}`
+  const page = `/${(oldUrl ?? '').replace(/^\/+|(?<!\/)\/+$/g, '')}`
   return replaceDestinations(body, (target) => {
     const [, path = '', fragment = ''] = relativePage.exec(target) ?? []
     if (path === '') return undefined
@@ -201,11 +201,11 @@ function convertWikiLink([
 }
 
 /** The size of an image: `|300`, `|300x200`. */
-const size = /(?:\|(?:\d*(?:x\d+)?|left|right|center))+$/
+const size = /(?:\|(?:\d*(?:x\d+)?|left|right|center)){1,20}$/
 const sizedImage = /(!\[[^[\]\n|]*)\|[\dx|]+(?=\]\()/g
-const obsidianUrl = /\]\(obsidian:\/\/open\?[^()\s]*?\bfile=([^()\s&]+)[^()\s]*\)/g
+const obsidianUrl = /\]\(obsidian:\/\/open\?(?=[^()\s]*\))[^()\s]*?\bfile=([^()\s&]+)[^()\s]*\)/g
 /** An Obsidian block id, which other notes can link to. */
-const paragraphId = /(?:^|[ \t]+)\^[a-zA-Z\d-]+[ \t]*$/gm
+const paragraphId = /(?:^|(?<![ \t])[ \t]+)\^[a-zA-Z\d-]+[ \t]*$/gm
 
 /** Removes Obsidian syntax that is invisible to readers. */
 export function stripObsidianSyntax(text: string): string {

@@ -88,7 +88,7 @@ async function includedText(
  */
 
 const includedCode =
-  /\{%-?\s*(?:include_code\s+([^%{}\n]{1,500}?)|notebook\s+([^%{}\n]{1,500}?))\s*-?%\}|^<<< *@\/(\S{1,500})[ \t]*$/gm
+  /\{%-?\s*(?:include_code\s+(?!\s)([^%{}\n]{1,500}?)|notebook\s+(?!\s)([^%{}\n]{1,500}?))\s*-?%\}|^<<< *@\/(\S{1,500})[ \t]*$/gm
 const codeFolders = ['source/downloads/code/', 'content/downloads/code/', 'downloads/code/']
 const notebookFolders = ['content/', 'content/notebooks/', 'notebooks/', '']
 const sourceFolders = ['', 'docs/', 'src/']

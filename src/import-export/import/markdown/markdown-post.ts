@@ -252,7 +252,7 @@ function splitMetadata(
   }
   notes.push({ kind: 'posts with unreadable front matter, imported as drafts', text: read.reason })
   const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
-  const title = line.replace(/[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
+  const title = line.replace(/(?<![,;\s])[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
   return {
     metadata: createMetadata({ title, draft: 'true' }),
     body: `${codeBlock(read.source.trim(), '')}\n\n${read.body}`,
@@ -385,7 +385,7 @@ export function idFromPath(path: string): string {
 function firstHeading(text: string): Titled | undefined {
   let literals: readonly Range[] | undefined
   const heading =
-    /^ {0,3}#[ \t]+(\S.*?)(?:[ \t]+#+)?[ \t]*$|^ {0,3}(\S[^\n]*)\n {0,3}=+[ \t]*$|<h1\b[^>\n]{0,300}>([^\n]{0,500}?)<\/h1>/gim
+    /^ {0,3}#[ \t]+(\S.*?)(?<![ \t])(?:[ \t]+#+)?[ \t]*$|^ {0,3}(\S[^\n]*)\n {0,3}=+[ \t]*$|<h1\b[^>\n]{0,300}>([^\n]{0,500}?)<\/h1>/gim
   for (const found of text.matchAll(heading)) {
     if (
       isInside(
@@ -415,9 +415,13 @@ function titleAt(found: RegExpExecArray, text: string): Titled | undefined {
   return { title, body: rest }
 }
 
+/** Far more than a title keeps. Removing unclosed markup takes quadratic time. */
+const headingCharsMax = 10_000
+
 /** Removes Markdown and tags from a heading; links and images become their text. */
 function withoutMarkup(markdown: string): string {
   return markdown
+    .slice(0, headingCharsMax)
     .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
     .replace(/!?\[([^\]]*)\]\[[^\]]*\]/g, '$1')
     .replace(/<\/?[a-z][^>]*>/gi, '')

@@ -26,7 +26,7 @@ import type { Edit } from '../../../content/syntax/fences.ts'
 import { playerTag, markdownLink } from '../text/links.ts'
 
 const moduleLine =
-  /^import\s+(?:[\w$*{}\s,]+\s+from\s+)?['"][^'"\n]+['"];?[ \t]*(?:\n|$)|^export\s+(?:const|let|var|function|default|async|\*|\{)[^\n]*(?:\n(?![ \t]*\n)[^\n]*)*(?:\n|$)/gm
+  /^import\s+(?!\s)(?:[\w$*{}\s,]{1,5000}\sfrom\s+)?['"][^'"\n]+['"];?[ \t]*(?:\n|$)|^export\s+(?:const|let|var|function|default|async|\*|\{)[^\n]*(?:\n(?![ \t]*\n)[^\n]*)*(?:\n|$)/gm
 const importedFile = /^import\s+([\w$]+)\s+from\s+['"]([^'"\n]+)['"]/
 
 const brokenTagsMax = 1_000
@@ -165,7 +165,10 @@ function closeUntil(name: string, open: OpenComponent[], output: string[]): void
 }
 
 function asQuotation(text: string): string {
-  return `${collapseBlankLines(text).trim().replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
+  return `${collapseBlankLines(text)
+    .trim()
+    .replace(/^/gm, '> ')
+    .replace(/(?<! ) +$/gm, '')}\n`
 }
 
 /** @returns the text to write before and after the content. Without `close`, the tag encloses nothing. */

@@ -21,7 +21,7 @@ import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
 import { pluralise } from '../../../common/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
-const cell = /^[`~]{3,}[ \t]*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
+const cell = /^[`~]{3,}[ \t]*\{(=?)\s*(\.?)([\w+#-]+)(?![\w+#-])([^{}\n]*)\}[^\n]*\n/
 const diagram = /^(?:mermaid|dot)$/
 
 /**

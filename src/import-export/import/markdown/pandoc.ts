@@ -52,8 +52,8 @@ export function fromPandoc(text: string, literals: Literals): string {
 }
 
 const dashes = /^ *-{3,}(?: +-{3,})+ *$/
-const caption = /^(?:Table)?:[ \t]+(\S.*?)(?:[ \t]*\{[^{}]*\})?[ \t]*$/
-const lineBlock = /^\|(?: +(.*[^|\s]))?[ \t]*$/
+const caption = /^(?:Table)?:[ \t]+(\S.*?)(?<![ \t])(?:[ \t]*\{[^{}]*\})?[ \t]*$/
+const lineBlock = /^\|(?: +(?! )(.*[^|\s]))?[ \t]*$/
 const autoNumber = /^( *)(?:\(@[\w-]*\)|#\.)(?=[ \t])/
 
 /** The maximum number of lines in a table. */
@@ -111,7 +111,7 @@ function parseTable(
 
 function toPipeTable({ rows, headRows }: TextTable): string {
   const row = (cells: readonly string[]): string =>
-    `| ${cells.map((cell) => cell.trim().replace(/\s*\n\s*/g, '<br>')).join(' | ')} |`
+    `| ${cells.map((cell) => cell.trim().replace(/(?<!\s)\s*\n\s*/g, '<br>')).join(' | ')} |`
   const [first = []] = rows
   const head = headRows === 0 ? first.map(() => '') : first
   const body = rows.slice(headRows === 0 ? 0 : 1)

@@ -51,7 +51,7 @@ export const anyTag: RegExp =
 // Escaped tags are displayed, not executed: `{{</* youtube x */>}}` in Hugo, `{{/* youtube(id="x") */}}` in Zola and
 // `{{{< youtube x >}}}` in Quarto.
 const escapedTag =
-  /(\{\{[<%]|\{%|\{\{(?=\/\*\s*\w+\())\/\*\s*((?:(?!\/\*)[^]){1,2000}?)\s*\*\/([<>%]?\}\}|%\})/g
+  /(\{\{[<%]|\{%|\{\{(?=\/\*\s*\w+\())\/\*\s*(?!\s)((?:(?!\/\*)[^]){1,2000}?)(?<!\s)\s*\*\/([<>%]?\}\}|%\})/g
 
 /** Control structures: whether their content was shown is not known. */
 const control =
@@ -109,7 +109,8 @@ export function convertTemplateTags(
 }
 
 /** Hexo themes put the title of a tab or timeline entry in a comment. */
-const tab = /^[ \t]*<!-- (?:end(?:tab|timeline)|(?:tab|timeline)\b *([^\n@]*?)(?:@[^\n]*?)?) *-->/gm
+const tab =
+  /^[ \t]*<!-- (?=[^\n]*-->)(?:end(?:tab|timeline)|(?:tab|timeline)\b *([^\n@]*?)(?:@[^\n]*?)?) *-->/gm
 
 function replaceTags(text: string, notes: Note[], options: TemplateOptions): string {
   const tags = parseTags(text)

@@ -130,7 +130,7 @@ export function quotation(name: string, rest: string, content: string): string {
   const linked = url === undefined ? '' : `[${titled.trim() || url}](<${url}>)`
   const parts = [author && `**${author}**`, source.join(', '), linked].filter((part) => part !== '')
   const quote = isQuoted && parts.length > 0 ? `${text}\n\n— ${parts.join(', ')}` : text
-  return `\n${quote.replace(/^/gm, '> ').replace(/ +$/gm, '')}\n`
+  return `\n${quote.replace(/^/gm, '> ').replace(/(?<! ) +$/gm, '')}\n`
 }
 
 /*

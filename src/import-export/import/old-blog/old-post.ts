@@ -148,7 +148,7 @@ export function withWordPressBreaks(html: string): string {
     .map((part, format) =>
       format % 2 === 1
         ? part
-        : part.replace(/\s*\n\s*/g, ' ').replace(/(?:<br\s*\/?>\s*){2,}/gi, '\n\n'),
+        : part.replace(/(?<!\s)\s*\n\s*/g, ' ').replace(/(?:<br\s*\/?>\s*){2,}/gi, '\n\n'),
     )
     .join('')
 }

@@ -28,7 +28,7 @@ const anyTag = new RegExp(tagSource, 'gi')
 /** Adjacent tags indicate a layout. */
 const runOfTags = new RegExp(String.raw`${tagSource}(?:\s{0,99}${tagSource})*`, 'gi')
 /** Matches attribute values that contain brackets, which can safely become character references. */
-const bracketsInside = /=(?:"[^"<>]*[[\]][^"<>]*"|'[^'<>]*[[\]][^'<>]*')/g
+const bracketsInside = /=(?:"[^"<>[\]]*[[\]][^"<>]*"|'[^'<>[\]]*[[\]][^'<>]*')/g
 const rawHtml = /\[vc_raw_html[^[\]]*\]([\w+/=\s]*)\[\/vc_raw_html\]/g
 
 /** `[woocommerce_cart]` as a whole paragraph. */
@@ -69,7 +69,7 @@ export function convertPluginShortcodes(html: string, findImages: FindImages): P
   const isShortcode = (outer: string, name: string, rest: string): boolean =>
     outer === '' &&
     (shortcodeNames.has(name) ||
-      /^[^<]*\s[\w-]+=["'“”″]|^(?:\s+[\w-]+=[^\s"']+)+[\s/]*$/.test(rest))
+      /^[^<]*\s[\w-]+=["'“”″]|^(?:\s+[\w-]+=[^\s"']+)+(?:\s[\s/]*)?$/.test(rest))
   const plain = html
     .replace(rawHtml, (_match, encoded: string) => decodeRawHtml(encoded))
     .replace(bracketsInside, (value) => value.replace(/\[/g, '&#91;').replace(/\]/g, '&#93;'))

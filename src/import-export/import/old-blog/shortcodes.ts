@@ -44,7 +44,7 @@ const videoShortcode =
 /** A shortcode that contains only a video id. */
 const videoIdShortcode =
   /\[(youtube|vimeo|dailymotion|wpvideo|videopress)\s{1,9}(?:(?:clip_)?id=)?["']?([\w-]{5,20})["']?(?:\s[^[\]]{0,2000})?\]/g
-const attributePattern = /([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s'"\]]+))/g
+const attributePattern = /(?<![\w-])([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s'"\]]+))/g
 
 /** Converts code shortcodes, before `autop` adds paragraphs. */
 export function convertCodeShortcodes(text: string): string {

@@ -113,7 +113,7 @@ function renderBackground(tag: string): string {
 function withFeatured(html: string, featured: OldImage | undefined): string {
   if (featured === undefined) return html
   // The body may contain the same image in another size.
-  const name = /([^/]+?)(?:-\d+x\d+)?\.\w+$/.exec(featured.url)?.[1]
+  const name = /(?<![^/])([^/]+?)(?:-\d+x\d+)?\.\w+$/.exec(featured.url)?.[1]
   if (name !== undefined && html.includes(name)) return html
   return `${captionedImage(imageTag(featured), escapeMinimal(featured.caption))}\n${html}`
 }

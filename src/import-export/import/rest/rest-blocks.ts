@@ -227,7 +227,7 @@ function paragraph(lines: Lines, at: number, context: BlockContext): HtmlBlock {
   const source = lines.slice(at, end).join('\n').trimEnd()
   if (!source.endsWith('::')) return { html: `<p>${inlineHtml(source, context)}</p>`, end }
   const code = indented(lines, end)
-  const inlineText = source.replace(/\s*::$/, (colons) =>
+  const inlineText = source.replace(/(?<!\s)\s*::$/, (colons) =>
     /^\s/.test(colons) || source === '::' ? '' : ':',
   )
   const content = inlineText === '' ? '' : `<p>${inlineHtml(inlineText, context)}</p>`
@@ -360,7 +360,10 @@ function figureHtml(source: string, options: ReadonlyMap<string, string>, below:
 }
 
 function codeHtml(lines: readonly string[], language: string): string {
-  const code = lines.join('\n').replace(/^(?:[ \t]*\n)+|\s+$/g, '')
+  const code = lines
+    .join('\n')
+    .replace(/^(?:[ \t]*\n)+/, '')
+    .trimEnd()
   const classAttribute = /^[\w+#.-]{1,40}$/.test(language) ? ` class="language-${language}"` : ''
   return `<pre><code${classAttribute}>${escapeText(code)}</code></pre>`
 }

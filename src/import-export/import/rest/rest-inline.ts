@@ -94,7 +94,7 @@ export function footnoteLabel(name: string, counter: { notes: number }): string 
 /** Converts `Text <https://a.example>`_, or a reference to a named target. */
 function phraseLink(content: string, mark: string, references: References): string {
   const phrase = content.replace(/\\(?:\s|(\S))/g, '$1')
-  const [, label = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(phrase) ?? []
+  const [, label = '', target = ''] = /^([^]*?)(?<!\s)\s*<([^<>]+)>$/.exec(phrase) ?? []
   const named = (label || phrase).replace(/\s+/g, ' ')
   const isName = target.endsWith('_') && !/[/:]/.test(target)
   if (target !== '' && !isName) return linkHtml(target.replace(/\s+/g, ''), named)
@@ -110,7 +110,7 @@ function roleHtml(role: string, content: string): string {
   if (role === 'math') return escapeText(`$${content}$`)
   const element = elements[role]
   if (element !== undefined) return `<${element}>${escapeText(content)}</${element}>`
-  const [, label = '', target = ''] = /^([^]*?)\s*<([^<>]+)>$/.exec(content) ?? []
+  const [, label = '', target = ''] = /^([^]*?)(?<!\s)\s*<([^<>]+)>$/.exec(content) ?? []
   if (target !== '' && /^(?:doc|download|slug)$/.test(role)) return linkHtml(target, label)
   return escapeText(label || content)
 }

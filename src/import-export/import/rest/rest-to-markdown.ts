@@ -51,13 +51,13 @@ export function restToMarkdown(source: string, notes: Note[] = []): string {
 /** Nikola stores metadata in comments, and Pelican in a field list below the title. */
 function extractMetadata(text: string): { head: readonly string[]; title: string; rest: string } {
   const [comments = ''] = /^\s*(?:\.\. [\w-]+:(?: [^\n]*)?\n)+/.exec(text) ?? []
-  const isNikola = /^\s*\.\. (?:title|slug|date):/m.test(comments)
+  const isNikola = /^[^\S\n]*\.\. (?:title|slug|date):/m.test(comments)
   if (isNikola) {
-    const [, title = ''] = /^\s*\.\. title: *(.*)$/m.exec(comments) ?? []
+    const [, title = ''] = /^[^\S\n]*\.\. title: *(.*)$/m.exec(comments) ?? []
     return { head: comments.trim().split('\n'), title, rest: text.slice(comments.length) }
   }
   const found =
-    /^\s*(?:([^\w\s])\1*[ ]*\n)?[ ]*([^\n]+)\n([^\w\s])\3*[ ]*\n\s*((?::[\w-]+:[^\n]*\n(?:[ ]+[^\n]+\n)*)+)/.exec(
+    /^\s*(?!\s)(?:([^\w\s])\1*[ ]*\n)?[ ]*(?! )([^\n]+)\n([^\w\s])\3*[ ]*\n\s*((?::[\w-]+:[^\n]*\n(?: [^\n]+\n)*)+)/.exec(
       text,
     )
   if (found === null) return { head: [], title: '', rest: text }

@@ -169,7 +169,7 @@ function parseFields(text: string, separator: RegExp): readonly Field[] {
 const names = 'link|image|file|email|tel|video|youtube|vimeo|gist|twitter'
 const attributes =
   'text|alt|title|caption|class|linkclass|imgclass|link|rel|target|popup|width|height|lang|size|poster'
-const tag = new RegExp(`\\((${names}):\\s*((?:[^()]|\\([^()]*\\))*)\\)`, 'g')
+const tag = new RegExp(`\\((${names}):\\s*(?!\\s)((?:[^()]|\\([^()]*\\))*)\\)`, 'g')
 
 function convertKirbyTags(text: string): string {
   return text.replace(tag, (_match, name: string, inner: string) => {

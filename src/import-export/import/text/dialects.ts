@@ -37,7 +37,8 @@ export interface Dialect {
 }
 
 /** A heading, also in quotations and lists. */
-const heading = /^((?: {0,3}(?:>|[-*+] ))* {0,3})(#{1,6})([ \t]*)([^#\s!].*?)(#*)[ \t]*$/gm
+const heading =
+  /^((?: {0,3}(?:>|[-*+] ))* {0,3})(#{1,6})([ \t]*)([^#\s!].*?)((?<!#)#+|(?<![ \t]))[ \t]*$/gm
 const tightHeading = /^(?: {0,3}(?:>|[-*+] ))* {0,3}#{2,6}[^#\s]/m
 const tagsOnly = /^(?:#[^\s#]+[ \t]+)+#[^\s#]+[ \t]*$/
 /**
@@ -48,7 +49,7 @@ const tocMarker =
   /^[ \t]*(?:\[\[?_?toc_?\]\]?|@\[toc\](?:\([^()\n]*\))?)[ \t]*$|^ {0,3}(?:[-*+]|\d+\.)[ \t][^\n]{0,200}\n[ \t]{0,9}\{:[^{}\n]{0,200}\btoc\b[^{}\n]{0,200}\}[ \t]*$/gim
 const highlight = /(?<![=\w])==(?=[^\s=])([^\n=]*[^\s=])==(?![=\w])/g
 const looseTarget =
-  /(\]\([ \t]*)((?:[^()<>"\n]|\([^()<>"\n]*\))+?)((?:[ \t]+(?:"[^"\n]*"|'[^'\n]*'|\([^()\n]*\)))?[ \t]*\))/g
+  /(\]\([ \t]*)(?![ \t])((?:[^()<>"\n]|\([^()<>"\n]*\))+?)(?<![ \t])((?:[ \t]+(?:"[^"\n]*"|'[^'\n]*'|\([^()\n]*\)))?[ \t]*\))/g
 
 /** Obsidian writes a video embed as an image, and Notion as a link whose text is its URL. */
 const embed = /^([ \t]*)(!?)\[([^[\]\n]*)\]\((https?:\/\/[^\s()]+)\)[ \t]*$/gm
@@ -196,7 +197,7 @@ function withLooseTargets(text: string): string {
 
 const paragraph = /(?:^[^\n]*\S[^\n]*(?:\n|$))+/gm
 /** Blocks that are not plain paragraphs. */
-const otherBlock = /^\s*<|^(?: {4}|\t)|^[ \t>]*\|?[ \t]*:?-+:?[ \t]*\||^[ \t]*\{[%{]/m
+const otherBlock = /^\s*<|^(?: {4}|\t)|^[ \t>]*(?:\|[ \t]*)?:?-+:?[ \t]*\||^[ \t]*\{[%{]/m
 const literalBlock = new RegExp(placeholderSource('fenced', 'indented', 'display'))
 const quoteMarks = /^(?: {0,3}> ?)*/
 const endsBlock =

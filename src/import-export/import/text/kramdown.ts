@@ -13,7 +13,7 @@ import { replaceMatches } from '../../../content/syntax/fences.ts'
 import { placeholderSource, type Literals } from './literals.ts'
 
 const tableRows = /(?:^ {0,3}\|[^\n]*(?:\n|$))+/gm
-const tableBorder = /^ *\|?(?=[^\n]*[-=]{2})[-=:+| ]+$/
+const tableBorder = /^(?=[^\n]*[-=]{2})[-=:+| ]+$/
 const blockBoundary = new RegExp(`^\\s*(?:$|[#<^]|\\{:|${placeholderSource('fenced', 'display')})`)
 const codeSpan = new RegExp(placeholderSource('code', 'raw'), 'g')
 const markers =
@@ -66,7 +66,7 @@ export function keepCodeInCells(text: string, literals: Literals): string {
 }
 
 const attributeList = /\{:(?![:/])([^{}]{1,500})\}/g
-const attribute = /[\w-]+=(?:"[^"]*"|'[^']*')|[.#][\w:-]+/g
+const attribute = /(?<![\w-])[\w-]+=(?:"[^"]*"|'[^']*')|[.#][\w:-]+/g
 
 /** kramdown allows line breaks in an attribute list, which the renderer hides only if it is on one line. */
 export function unwrapAttributeLists(text: string): string {

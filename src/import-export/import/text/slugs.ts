@@ -66,7 +66,7 @@ export function extractPath(url: string): string {
   return decodeUri(path)
     .normalize('NFC')
     .replace(/\/{2,}/g, '/')
-    .replace(/^\/+|\/+$/g, '')
+    .replace(/^\/+|(?<!\/)\/+$/g, '')
 }
 
 /** The `?p=42` of a WordPress URL; undefined if it has none. */

@@ -26,7 +26,7 @@ export function bareHost(url: URL): string {
 /** Normalises a URL for comparison, ignoring the scheme, fragment, trailing slash and percent-encoding. */
 function normaliseForComparison(href: string, base?: string): string | undefined {
   const url = parseUrl(href, base)
-  return url && bareHost(url) + decodeUri(url.pathname).replace(/\/+$/, '') + url.search
+  return url && bareHost(url) + decodeUri(url.pathname).replace(/(?<!\/)\/+$/, '') + url.search
 }
 
 /** Treats every element but the first title as empty. The parser's time grows with the square of the nesting depth. */

@@ -78,7 +78,7 @@ async function findImportedFile(web: AppContext, path: string): Promise<MediaFil
 
 /** Normalises leading and trailing slashes, and lower-cases built-in route names. */
 function normalisePath(path: string): string {
-  const bare = `/${path.replace(/^\/+|\/+$/g, '')}`
+  const bare = `/${path.replace(/^\/+|(?<!\/)\/+$/g, '')}`
   return bare.replace(
     /^\/(?:posts|pages|tags|archive|about|search|feed\.(?:atom|rss|json)|sitemap\.xml)(?=\/|$)/i,
     (prefix) => prefix.toLowerCase(),
@@ -88,7 +88,7 @@ function normalisePath(path: string): string {
 async function resolveUnmatchedPath(web: AppContext, path: string, number: number): Promise<Page> {
   const old = tryDecodeUri(path)?.slice(1)
   if (old === undefined || old.length > pathCharsMax) return missingPage(web, [])
-  const bare = old.replace(/^\/+|\/+$/g, '')
+  const bare = old.replace(/^\/+|(?<!\/)\/+$/g, '')
   const imported = await withFeedRedirect(
     web,
     path,

@@ -34,7 +34,7 @@ export async function isServed(
   localPath: string,
   isImported: (locator: PostLocator) => boolean = () => false,
 ): Promise<boolean> {
-  const path = localPath.replace(/^\/+|\/+$/g, '')
+  const path = localPath.replace(/^\/+|(?<!\/)\/+$/g, '')
   if (builtInPath.test(path) || parseMediaId(localPath) !== undefined) return true
   const locators = listLocators(path)
   if (resolveLegacyPath(path) !== undefined || locators.some(isImported)) return true

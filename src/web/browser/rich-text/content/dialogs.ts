@@ -20,7 +20,7 @@ import { readEmbed } from './media.ts'
 const labels = messages.editorScript
 
 export function splitFormula(source: string): { open: string; tex: string; close: string } {
-  const delimited = /^((?:\$[$`]?|\\+[([])\s*)([^]*?)(\s*(?:[$`]?\$|\\+[)\]]))$/
+  const delimited = /^((?:\$[$`]?|\\+[([])\s*(?!\s))(|[^]*?\S)(\s*(?:[$`]?\$|\\+[)\]]))$/
   const [, open = '', tex = source, close = ''] = delimited.exec(source) ?? []
   return { open, tex, close }
 }

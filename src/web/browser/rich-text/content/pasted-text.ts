@@ -11,7 +11,7 @@ import { expandTabs, parseCells, parsePlainText, splitParagraphs } from './plain
 /** Syntax that plain text is unlikely to have. Lists and dividers are common in both. */
 const markdownSigns = [
   /^ {0,3}(?:#{1,6} \S|> |```|~~~|: |\[\^[^\]\n]+\]:|={3,}$|[ :|]*-+[ :]*\|[ :|-]*$)/m,
-  /\]\([^\s)]+[ )]|(?<!\w)`[^`\n]+`|(?<!\w)(\*\*|~~)\S[^\n]*\1|\$\$[^$]+\$\$/,
+  /\]\([^\s)]{1,2000}[ )]|(?<!\w)`[^`\n]+`|(?<!\w)(\*\*|~~)\S[^\n]*\1|\$\$[^$]+\$\$/,
   /(?:^|\s)([*_])[^\s*_][^\n*_]*\1(?!\w)/,
   /^ {0,3}\[[^\]\n]+\]: +<?(?:https?:)?\//m,
   /^<(?:iframe|video|audio|figure|details|table|blockquote|img)\b[^]*>\s*$/,
@@ -37,7 +37,7 @@ function findVerbatim(text: string): (offset: number) => boolean {
 function escapeHiddenText(text: string): string {
   const isVerbatim = findVerbatim(text)
   const lowercase = text.toLowerCase()
-  const candidates = /<(?<![\\(]<|^ {4}.*)(?!br|hr|wbr)([a-z]\w*)>|^(\[[^\]\n]+\]):/gim
+  const candidates = /<(?=[a-z]\w*>)(?<![\\(]<|^ {4}.*)(?!br|hr|wbr)([a-z]\w*)>|^(\[[^\]\n]+\]):/gim
   return text.replace(candidates, (found, tag: string | undefined, label: string, at: number) => {
     const isUsed = tag
       ? lowercase.includes(`</${tag.toLowerCase()}>`)

@@ -18,7 +18,7 @@ function splitCells(block: Node): Fragment[] {
       : pipe,
   )
   if (!/^\|.*\| *$/.test(text)) return []
-  return Array.from(text.matchAll(/(\| *)([^|]*)(?=\|)/g), (match) => {
+  return Array.from(text.matchAll(/(\| *)(?! )([^|]*)(?=\|)/g), (match) => {
     const [, opening = '', content = ''] = match
     const from = match.index + opening.length
     return block.content.cut(from, from + content.trimEnd().length)

@@ -103,7 +103,7 @@ function readCode(scanner: Scanner, { raw, text, lang = '', codeBlockStyle }: To
       scanner,
       nodes.codeBlock,
       { spelling: codeIndentation },
-      text.replace(/\n+$/, ''),
+      text.replace(/(?<!\n)\n+$/, ''),
     )
   }
   if (hasMask(lang)) throw new UnsupportedSyntax()
@@ -113,7 +113,7 @@ function readCode(scanner: Scanner, { raw, text, lang = '', codeBlockStyle }: To
   scanner.read(restOfLine)
   if (lines.length > Number(isClosed)) scanner.skip('\n')
   // marked adds a newline to code that ends in a blank line.
-  const code = text.replace(isClosed ? /\n$/ : /\n\s*$/, '')
+  const code = text.replace(isClosed ? /\n$/ : /\n(?<!\n[^\S\n]*\n)\s*$/, '')
   const block = readVerbatim(scanner, nodes.codeBlock, { info: lang, spelling: fence }, code)
   if (isClosed && scanner.read(/\n[ \t>]*(?:```|~~~)[^\n]*/y) === '') throw new UnsupportedSyntax()
   return block

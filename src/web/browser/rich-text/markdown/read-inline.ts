@@ -121,7 +121,7 @@ class InlineReader {
       const tail = findLinkTail(token)
       const spelling = /^\](?:\[\])?$/.test(tail) ? `][${text}]` : tail
       this.#scanner.skip('[')
-      this.readTokens(token.tokens, addLink(spelling.replace(/\s*\n\s*/g, ' ')))
+      this.readTokens(token.tokens, addLink(spelling.replace(/(?<!\s)\s*\n\s*/g, ' ')))
       this.#scanner.skip(tail)
     }
   }

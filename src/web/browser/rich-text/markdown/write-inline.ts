@@ -132,7 +132,7 @@ class InlineWriter {
       if (this.#style === styles.references) return tags
       const code = this.#text.slice(from, to)
       const fence = chooseFence(code, '`')
-      const padding = /^`|`$|^ .*\S.* $/.test(code) ? ' ' : ''
+      const padding = /^`|`$|^ (?=.*\S).* $/.test(code) ? ' ' : ''
       return [fence + padding, padding + fence]
     }
     if (!isEmphasis(mark)) return tags

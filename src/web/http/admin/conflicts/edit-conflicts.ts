@@ -226,7 +226,7 @@ export async function readEditConflicts(
     [hidden, shown].some(
       ({ text }) =>
         text.trim() !== '' &&
-        `\n${copy.values[field]}\n`.includes(`\n${text.replace(/^\n+|\n+$/g, '')}\n`),
+        `\n${copy.values[field]}\n`.includes(`\n${text.replace(/^\n+|(?<!\n)\n+$/g, '')}\n`),
     )
   const open = conflicts?.filter(
     (conflict) =>

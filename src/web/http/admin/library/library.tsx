@@ -209,7 +209,7 @@ async function search(
   sites: readonly OtherSite[],
   query: string,
 ): Promise<readonly RemotePost[] | string> {
-  if (!/^\S*\/\S*$/.test(query)) return searchSites(context, sites, query)
+  if (!/^[^\s/]*\/\S*$/.test(query)) return searchSites(context, sites, query)
   const found = await findByUrl(context, query)
   return typeof found === 'string' ? found : [found]
 }
