@@ -5,6 +5,7 @@ import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import { createStore } from '../../../src/library/create-store.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
+import { createPost } from '../../support/save-post.ts'
 import { openTestApp } from '../../support/test-app.ts'
 
 const half = 'a\ud83d'
@@ -33,7 +34,8 @@ test('the library accepts lone surrogates in fields, field names and options', a
   const post = await store.posts.create(input, { by: half, idempotencyKey: half })
   expect(post).toMatchObject(stored)
   expect((await store.posts.update(post, input)).revision).toBe(post.revision)
-  expect((await store.posts.list({ author: half })).posts).toEqual([])
+  expect((await store.posts.list({ author: half })).posts).toMatchObject([{ id: post.id }])
+  expect((await createPost(blog, { aliases: [half] })).aliases).toEqual([replaced])
 
   const add = () =>
     store.comments.add(post.id, { author: half, body: half }, { idempotencyKey: half })
@@ -46,9 +48,9 @@ test('the library accepts lone surrogates in fields, field names and options', a
   await store.close()
 })
 
-test('the API accepts lone surrogates in custom fields and aliases', async () => {
-  const response = await openTestApp().send('POST', '/api/posts', { ...input, aliases: [half] })
-  expect(await response.json()).toMatchObject({ ...stored, aliases: [replaced] })
+test('the API accepts lone surrogates in custom fields', async () => {
+  const response = await openTestApp().send('POST', '/api/posts', input)
+  expect(await response.json()).toMatchObject(stored)
 })
 
 test('a choice with a lone surrogate matches the same choice in its content type', async () => {
