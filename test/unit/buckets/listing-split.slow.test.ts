@@ -2,7 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { storedBytes } from '../../../buckets/canonical-json.ts'
-import { planPage, assemblePage } from '../../../buckets/listings/listing-pages.ts'
+import {
+  findSegmentsToVerify,
+  planPage,
+  assemblePage,
+} from '../../../buckets/listings/listing-pages.ts'
 import {
   planRelocation,
   applyRelocation,
@@ -66,7 +70,12 @@ function walk(world: ListingModel): readonly Entry<Row>[] {
       ...(cursor === undefined ? {} : { cursor }),
     })
     expect(plan.segments.length).toBeLessThanOrEqual(3)
-    const read = new Map(plan.segments.map((ref) => [ref.id, segments.get(ref.id)!]))
+    const read = new Map(
+      [...plan.segments, ...findSegmentsToVerify(plan)].map((ref) => [
+        ref.id,
+        segments.get(ref.id)!,
+      ]),
+    )
     const page = assemblePage(directory, plan, read)
     collected.push(...page.entries)
     if (page.next === null) return collected
