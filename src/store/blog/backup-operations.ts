@@ -121,7 +121,7 @@ export interface ImportLog {
   /**
    * Call before the first write. @param id - the entry id, random by default. @returns a function that records the end.
    */
-  begin(name: string, sinceMs: number, id?: string, release?: string): Promise<() => Promise<void>>
+  begin(name: string, sinceMs: number, id?: string): Promise<() => Promise<void>>
   /** Records steps after `begin`. While nodes are down, no object is recorded as new, because it may exist on them. */
   readonly note: RecordImportSteps
   /** The steps recorded during an import, oldest first. */

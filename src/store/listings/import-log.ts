@@ -18,6 +18,7 @@ import {
 import { toBatches, mapConcurrent } from '../../common/async.ts'
 import { limits } from '../../common/limits.ts'
 import { freshId } from '../../common/ids.ts'
+import { packageVersion } from '../../common/package-version.ts'
 import type {
   ImportLog,
   ImportStep,
@@ -63,7 +64,7 @@ export function openImportLog(
     for (const entry of entries) if (entry.version === open) await end(entry, atMs)
   }
   return {
-    async begin(name, sinceMs, id = freshId(clock, random), release) {
+    async begin(name, sinceMs, id = freshId(clock, random)) {
       const entries = await newest()
       const [last] = entries
       // Importing the same file resumes the interrupted entry.
@@ -72,7 +73,7 @@ export function openImportLog(
       const oldest = entries[listedImportsMax - 1]
       if (oldest !== undefined) await removeSteps(0, oldest.clock)
       const sort = sortKey(sinceMs, id)
-      const data = { count: 0, name, ...(release && { release }) }
+      const data = { count: 0, name, release: packageVersion() }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }
       await writer.put(importLogKey, entry, 'fresh')
       return () => end(entry, clock.nowMs())

@@ -432,9 +432,7 @@ export function createLogEntry(
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () =>
-      importLog.begin(name, sinceMs, runId(path, sinceMs), release),
-    ))
+    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs))))
   return {
     sinceMs,
     begin,
