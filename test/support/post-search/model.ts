@@ -24,6 +24,7 @@ interface Action {
   readonly retracts?: readonly Retraction[]
   readonly reverses?: readonly Retraction[]
   readonly hasIdempotencyKey?: true
+  readonly yieldsInConflicts?: true
 }
 
 function editLine({ body }: Text, at: number, change: (line: string) => string): PostInput {
@@ -78,8 +79,21 @@ const retryActionTable = {
   'unpublish, with a key': { ...actionTable.unpublish, hasIdempotencyKey: true },
 } satisfies Record<string, Action>
 
-export type ActionName = keyof typeof actionTable | keyof typeof retryActionTable
-export const actions: Readonly<Record<ActionName, Action>> = { ...actionTable, ...retryActionTable }
+/** Saves of a repeated import, whose conflicts show the other side. */
+const importActionTable = {
+  'import first line': { ...actionTable['replace first line'], yieldsInConflicts: true },
+  'import title': { ...actionTable['set title'], yieldsInConflicts: true },
+} satisfies Record<string, Action>
+
+export type ActionName =
+  | keyof typeof actionTable
+  | keyof typeof retryActionTable
+  | keyof typeof importActionTable
+export const actions: Readonly<Record<ActionName, Action>> = {
+  ...actionTable,
+  ...retryActionTable,
+  ...importActionTable,
+}
 
 /** What a random history chooses from by default. Changing this list changes the history of every seed. */
 export const defaultActionNames = Object.keys(actionTable) as readonly ActionName[]

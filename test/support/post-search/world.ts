@@ -112,7 +112,9 @@ export async function runStep(world: World, step: Step): Promise<World> {
   if (step.kind === 'receive') return finish(await read(), other.writes)
   const send = async ({ input, ifMatch, action, word }: Write) => {
     const idempotencyKey = actions[action].hasIdempotencyKey && word
-    return (await server.save(id, input, { ifMatch, by, mode: 'change', idempotencyKey }))!.post
+    const { yieldsInConflicts = false } = actions[action]
+    const options = { ifMatch, by, mode: 'change', idempotencyKey, yieldsInConflicts } as const
+    return (await server.save(id, input, options))!.post
   }
   if (step.kind === 'retry') {
     const first = world.responses[step.step]!.write!

@@ -62,6 +62,17 @@ test('no random history of a post loses text or undoes a retraction', { timeout 
   expect(failure, failure).toBeUndefined()
 })
 
+test('no random history with repeated imports loses text', { timeout }, async () => {
+  const { failure } = await searchRandom(Number(firstSeed ?? 1), seeds, 6, [
+    'set title',
+    'import title',
+    'import first line',
+    'append to first line',
+    'unpublish',
+  ])
+  expect(failure, failure).toBeUndefined()
+})
+
 test('a post and its conflicts agree after retries of deferred saves are replayed', async () => {
   const { failure } = await searchRandom(6_851, 1, 14)
   expect(failure, failure).toBeUndefined()
