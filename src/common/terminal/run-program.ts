@@ -21,7 +21,7 @@ export async function runProgram(program: Program): Promise<void> {
   const terminal = systemTerminal()
   const print = (error: unknown): void => printError(error, terminal, program.doctor)
   guardProcess(print)
-  process.exitCode = await runCommand(() => program.create(terminal, packageVersion()), print)
+  process.exitCode = await runCommand(() => program.create(terminal, packageVersion), print)
   // Report leaked handles and exit instead of hanging.
   setTimeout(() => {
     terminal.printStderr(

@@ -73,7 +73,7 @@ export function openImportLog(
       const oldest = entries[listedImportsMax - 1]
       if (oldest !== undefined) await removeSteps(0, oldest.clock)
       const sort = sortKey(sinceMs, id)
-      const data = { count: 0, name, release: packageVersion() }
+      const data = { count: 0, name, release: packageVersion }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }
       await writer.put(importLogKey, entry, 'fresh')
       return () => end(entry, clock.nowMs())

@@ -49,7 +49,6 @@ import {
 import { keepGuesses } from './stored-guesses.ts'
 
 const by = systemActors.importer
-const release = packageVersion()
 /** The maximum number of unrelated posts that may share one key. */
 const collisionsMax = 1_000
 
@@ -223,7 +222,7 @@ export class ImportTarget {
     const history = await this.#readHistory(id)
     const versions = { ...compared, history }
     const isSameRelease = (await this.#findRuns(id, history)).every(
-      (runs) => runs.length > 0 && runs.every((run) => run.release === release),
+      (runs) => runs.length > 0 && runs.every((run) => run.release === packageVersion),
     )
     // Another release may have converted the same source differently.
     const yieldsInConflicts = !isSameRelease && history.some(isUserEdit)
