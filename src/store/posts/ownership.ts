@@ -81,6 +81,8 @@ export class PostOwnership {
     const known = classifyByNames(post, name)
     if (known !== undefined) return known
     const { defaultByline } = merged.value
+    // Changing `sam` back to the default "Sam" revokes the handover.
+    if (defaultByline === post.author && post.author !== name) return 'none'
     // A crosspost starts with the byline of another site, which has its own usernames.
     const isDefault = defaultByline === post.author || post.carries !== undefined
     // defence: default-byline

@@ -6,6 +6,7 @@ import { isoSeconds, useDates, useLocale, useAdminMessages } from '../../i18n/lo
 import type { BoundedCount } from '../../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { type PluralForms, fillWith } from '../../i18n/messages.ts'
+import { postsPath, withQuery } from './paths.ts'
 
 /** A banner above a page or form. It is styled as a success by default. */
 export function Notice(props: {
@@ -200,6 +201,15 @@ export function NoticeLine({
 /** Returns a renderer that turns a message placeholder into a link. */
 export function linkTo(path: string): (text: string) => Child {
   return (text) => <a href={path}>{text}</a>
+}
+
+/** Opens a new tab, because it is on the response to a form, which the Back button cannot show again. */
+export function OwnedPostsLink({ name, children }: { name: string; children: Child }): Child {
+  return (
+    <a href={withQuery(postsPath, { owner: name })} target="_blank">
+      {children}
+    </a>
+  )
 }
 
 /**

@@ -41,9 +41,9 @@ function statusesToQuery({ shelf, find, tag, month }: ListView): readonly PostSt
 /** The account whose posts the list is restricted to, or undefined for all posts. */
 export function getOwnerFilter(
   { signedIn }: AdminContext,
-  { isOwn }: ListView,
+  { isOwn, owner }: ListView,
 ): string | undefined {
-  return hasRole(signedIn.role, 'editor') && !isOwn ? undefined : signedIn.name
+  return hasRole(signedIn.role, 'editor') && !isOwn ? owner : signedIn.name
 }
 
 const toListEntry = (post: PostView): AdminPostEntry => ({
@@ -226,6 +226,8 @@ export interface ListView {
   readonly month: string | undefined
   /** Restricts the list to posts that this user owns. */
   readonly isOwn: boolean
+  /** For editors: restricts the list to the posts of this username. */
+  readonly owner: string | undefined
   readonly cursor: string | undefined
 }
 
@@ -249,13 +251,14 @@ export function readListView(get: (name: string) => string | undefined): ListVie
     author: text('author') || undefined,
     month: /^\d{4}-(?:0[1-9]|1[0-2])$/.exec(text('month'))?.[0],
     isOwn: get('own') !== undefined,
+    owner: text('owner').toLowerCase() || undefined,
     cursor: get('cursor') || undefined,
   }
 }
 
 /** Whether any filter other than the search terms is set. */
-export const hasFilters = ({ kind, tag, author, month, isOwn }: ListView): boolean =>
-  isOwn || [kind, tag, author, month].some((each) => each !== undefined)
+export const hasFilters = ({ kind, tag, author, month, isOwn, owner }: ListView): boolean =>
+  isOwn || [kind, tag, author, month, owner].some((each) => each !== undefined)
 
 /** @param done - the signed outcome of the preceding action. */
 export function listPath({ find, isOwn, ...view }: ListView, done?: string): string {

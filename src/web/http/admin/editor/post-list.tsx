@@ -171,6 +171,9 @@ function Filter({ context, view, months }: PostListProps): Child {
         <div>
           <Field name="tag" label={messages.tag} value={view.tag ?? ''} list="known-tags" />
           <Field name="author" label={editor.byline} value={view.author ?? ''} />
+          {view.owner === undefined ? null : (
+            <Field name="owner" label={messages.owner} value={view.owner} />
+          )}
           <Select
             name="month"
             label={messages.month}

@@ -34,7 +34,7 @@ import { readPostName } from '../common/post-name.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { Form } from '../../pages/form.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
-import { Notice, UnreadableRecords } from '../common/components.tsx'
+import { Notice, OwnedPostsLink, UnreadableRecords } from '../common/components.tsx'
 
 const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
 const commentLink = new RegExp(`(?:comment-|/comments/)${id}`, 'i')
@@ -143,6 +143,12 @@ function Confirm({
           </p>
         </Form>
       )}
+      {postsLeft + counts.posts > 0 &&
+        accounts.map((name) => (
+          <p>
+            <OwnedPostsLink name={name}>{fill(messages.reviewPosts, { name })}</OwnedPostsLink>
+          </p>
+        ))}
       {postsKept && (
         <>
           <p>{messages.postsKept}</p>

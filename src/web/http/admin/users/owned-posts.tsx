@@ -7,8 +7,7 @@ import { countOwnedPosts } from '../../../../store/blog/owned-posts.ts'
 import { formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { linkTo } from '../common/components.tsx'
-import { postsPath, withQuery } from '../common/paths.ts'
+import { OwnedPostsLink } from '../common/components.tsx'
 
 export async function describeOwnedPosts(
   { web, locale }: AdminContext,
@@ -23,7 +22,7 @@ export async function describeOwnedPosts(
     <>
       {counted ?? fill(messages.ownedPostsUnknown, { name })}{' '}
       {fillWith(messages.ownedPostsHint, {
-        review: linkTo(withQuery(postsPath, { author: name })),
+        review: (text) => <OwnedPostsLink name={name}>{text}</OwnedPostsLink>,
       })}
     </>
   )

@@ -136,7 +136,7 @@ describe.each<[string, (site: Awaited<ReturnType<typeof setUp>>) => Promise<stri
     for (const [author, status] of [
       ['sam', 200],
       ['"Sam"', 403],
-      ['Sam', 200],
+      ['SAM', 200],
     ] as const) {
       await site.edit({ author }, id)
       expect(await open(site.sam, id)).toBe(status)
@@ -151,6 +151,26 @@ describe.each<[string, (site: Awaited<ReturnType<typeof setUp>>) => Promise<stri
     await site.blog.erasures.reapply()
     expect(await site.blog.posts.read(id)).toMatchObject({ title })
   })
+})
+
+test('changing a byline back to the default one revokes the handover', async () => {
+  const { sam, edit } = await setUp()
+  const id = await edit({ author: 'sam' }, await edit({ title }))
+  await edit({ author: 'Sam' }, id)
+  expect(await open(sam, id)).toBe(403)
+})
+
+test('an editor can list exactly the posts that a user owns, and an author cannot', async () => {
+  const { owner, sam, create } = await setUp()
+  await create()
+  await create({ title: 'Handed over', author: 'sam' })
+  const preview = await owner.post('/admin/erasing', { do: 'find', who: 'sam' })
+  expect(await preview.text()).toContain('href="/admin/posts?owner=sam"')
+  for (const list of [owner.get('/admin/posts?owner=sam'), sam.get('/admin/posts?owner=owner')]) {
+    const text = await readText(list)
+    expect(text).toContain('Handed over')
+    expect(text).not.toContain(title)
+  }
 })
 
 test('a first byline that an editor, an import or the API chose grants access', async () => {
