@@ -105,6 +105,8 @@ function checkRoute(
   entry: AstroEntry,
   defaults: Values,
 ): readonly (string | undefined)[] {
+  if (route.tree === undefined && (route.text === '' || route.text.includes(entry.collection)))
+    return [checkSyntax(route)]
   const loaded: Values[] = []
   const resolver: Resolver = new Resolver({
     nowMs: findBuildTimes(entry).nowMs,

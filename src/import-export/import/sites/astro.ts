@@ -32,7 +32,7 @@ import {
   describeUnknown,
   inferContentType,
   normalizeFolder,
-  readFirstFile,
+  readConfigFile,
   relativeTo,
   scriptNames,
   skipReasons,
@@ -64,7 +64,7 @@ interface Route {
 }
 
 export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await readFirstFile(folder, scriptNames('astro.config'))
+  const found = await readConfigFile(folder, scriptNames('astro.config'))
   if (found === undefined) return undefined
   const script = await readScript(folder, found.path)
   const config = readExported(script, new Resolver({ usesDefaults: true }))
@@ -72,7 +72,7 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
   const inSource = (name: string): string => posix.join(source, name)
   const pages = inSource('pages')
   const defaultFolders = [inSource('content'), inSource('data'), pages]
-  const collections = await readFirstFile(
+  const collections = await readConfigFile(
     folder,
     ['content.config', 'content/config'].map(inSource).flatMap(scriptNames),
   )

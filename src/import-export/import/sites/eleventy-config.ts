@@ -37,10 +37,11 @@ import {
   describeUnknown,
   describeUnreadable,
   normalizeFolder,
-  readFirstFile,
+  readConfigFile,
   relativeTo,
   scriptNames,
   type Site,
+  type DataFile,
   type SiteFolder,
 } from './site.ts'
 import { isLayout } from './theme-pages.ts'
@@ -77,7 +78,7 @@ export async function readEleventyConfig(folder: SiteFolder): Promise<EleventyCo
   const commands = scripts.match(/(?<=[ "/])eleventy(?: [^"&|;]*|(?="[^:]))/g)?.join(' ')
   const readFlag = (name: string): string | undefined =>
     new RegExp(`--${name}[= ]'?([\\w.,/-]+)`).exec(commands ?? '')?.[1]
-  const found = await readFirstFile(folder, [
+  const found = await readConfigFile(folder, [
     normalizeFolder(readFlag('config') ?? '.eleventy.js'),
     ...scriptNames('eleventy.config'),
     '.eleventy.cjs',
@@ -129,14 +130,18 @@ export async function readEleventyConfig(folder: SiteFolder): Promise<EleventyCo
     readArguments('setDataFileBaseName'),
   ]
   const usesGitignore = isTruthy(readArguments('setUseGitIgnore')) !== false
-  const ignoreFiles = [
+  const ignorePaths = [
     '.eleventyignore',
     inInput('.eleventyignore'),
     ...(usesGitignore ? ['.gitignore'] : []),
   ]
+  const ignoreFiles = (
+    await Promise.all(unique(ignorePaths).map((path) => readConfigFile(folder, [path])))
+  ).filter((file) => file !== undefined)
   const data = readFolder('Data', '_data')
   const reasons = [
     ...script.unreadable.filter((path) => !path.endsWith('.json')).map(describeUnreadable),
+    ...ignoreFiles.flatMap((file) => file.hiddenReason ?? []),
     knownInput === undefined && describeUnknown('the input folder'),
     listUnknown([...suffixes, ...baseName]).length > 0 && describeUnknown('the name of data files'),
     data === undefined &&
@@ -146,7 +151,7 @@ export async function readEleventyConfig(folder: SiteFolder): Promise<EleventyCo
   return {
     hiddenReason: reasons.find((reason) => reason !== false),
     ignores: [
-      ...(await readIgnoreFiles(folder, ignoreFiles)),
+      ...parseIgnoreFiles(ignoreFiles),
       ...readArguments('ignores\\.add'),
       ...readAssignedIgnores(script),
     ],
@@ -188,10 +193,10 @@ async function readConfigScript(folder: SiteFolder, path: string): Promise<Scrip
   return { ...script, modules }
 }
 
-async function readIgnoreFiles(folder: SiteFolder, paths: readonly string[]): Promise<Values> {
+function parseIgnoreFiles(files: readonly DataFile[]): Values {
   const globs: string[] = []
-  for (const path of unique(paths))
-    for (const line of ((await folder.readData(path)) ?? '').split('\n'))
+  for (const { path, text } of files)
+    for (const line of text.split('\n'))
       if (/^[^#!]/.test(line.trim())) globs.push(posix.join(posix.dirname(path), line.trim()))
   return globs.flatMap(fromPrimitive)
 }

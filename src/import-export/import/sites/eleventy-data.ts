@@ -218,7 +218,8 @@ async function readLayouts(
 }
 
 async function readLayout(folder: SiteFolder, path: string): Promise<DataSource['read']> {
-  const text = ((await folder.readData(path)) ?? '').replaceAll('\r\n', '\n')
+  const text = (await folder.readData(path))?.replaceAll('\r\n', '\n')
+  if (text === undefined) return () => unknown
   const code = scriptName.test(path) ? text : scriptFrontMatter.exec(text)?.[1]
   if (code === undefined) {
     const parsed = text.startsWith('---') ? readFrontMatter(text) : undefined

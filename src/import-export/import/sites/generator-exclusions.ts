@@ -8,10 +8,13 @@ import {
   getStrings,
   getTable,
   isTrue,
+  withDefaults,
 } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
+import { createGatsbyCheck } from './gatsby-visibility.ts'
+import { defaultsFor } from './jekyll.ts'
 import { checkPublishFlag } from './obsidian.ts'
-import { findExclusion } from './patterns.ts'
+import { findExclusion, matchesGlob, matchesWildcard } from './patterns.ts'
 import { readScript, type Script } from './script-modules.ts'
 import { Resolver } from './script-resolver.ts'
 import {
@@ -40,14 +43,16 @@ import {
   describeUnreadable,
   normalizeFolder,
   readConfig,
+  readConfigFile,
   relativeTo,
   type DataFile,
+  type SiteFile,
   type SiteFolder,
 } from './site.ts'
 import { listAncestors } from './sections.ts'
 
 /** @param path - relative to the content folder. @returns the reason if the file may not have been built. */
-type CheckFile = (path: string, metadata: MetadataTable) => string | undefined
+type CheckFile = (path: string, metadata: MetadataTable, file: SiteFile) => string | undefined
 
 /** @param config - has a table if it is YAML. @param root - the content folder. */
 export type ReadExclusions = (
@@ -100,8 +105,12 @@ export const readGatsbyExclusions: ReadExclusions = async (config, folder) => {
       ),
     )
     .flatMap((plugin) => getProperty(getProperty([plugin], 'options'), 'ignore'))
-  return (path) =>
-    checkSyntax(script) ?? findExclusion(known, path) ?? checkExclusions('ignore', globs, path)
+  const checkPage = await createGatsbyCheck(folder)
+  return (path, metadata, file) =>
+    checkSyntax(script) ??
+    findExclusion(known, path) ??
+    checkExclusions('ignore', globs, path) ??
+    checkPage({ ...file, metadata })
 }
 
 export const readQuartzExclusions: ReadExclusions = async (config, folder) => {
@@ -145,38 +154,103 @@ export const readMkDocsExclusions: ReadExclusions = async ({ text, table }, fold
     parentPath && !parent
       ? describeUnreadable(parentPath)
       : (parent?.hiddenReason ?? (variable && describeUnknown(variable)))
-  const checkFolders = await readFolderDrafts(folder, root, '.meta.yml')
-  return (path, metadata) => findExclusion(globs, path) ?? reason ?? checkFolders(path, metadata)
+  const checkFolders = await readFolderDrafts(folder, root, ['.meta.yml'])
+  const pluginGlobs = flattenFields(table?.get('plugins') ?? []).filter(
+    ([name]) => name === 'exclude.glob',
+  )
+  return (path, metadata) =>
+    pluginGlobs.some(([, glob]) => matchesWildcard(glob, path))
+      ? 'it matches a glob of the exclude plugin'
+      : (findExclusion(globs, path) ?? reason ?? checkFolders(path, metadata))
 }
 
 export const readQuartoExclusions: ReadExclusions = async ({ table }, folder, root) => {
-  const drafts = getStrings(getTable(table, 'website'), 'drafts')
-  const checkFolders = await readFolderDrafts(folder, root, '_metadata.yml')
+  const profiles = ['production', ...getStrings(getTable(table, 'profile'), 'default')]
+  const paths = [
+    ...getStrings(table, 'metadata-files'),
+    ...profiles.map((name) => `_quarto-${name}.yml`),
+  ]
+  const included = await Promise.all(
+    paths.map((path) => readConfig(folder, [posix.normalize(path)])),
+  )
+  const drafts = [{ table }, ...included].flatMap((file) =>
+    getStrings(getTable(file?.table, 'website'), 'drafts'),
+  )
+  const reason = included.find((file) => file?.hiddenReason)?.hiddenReason
+  const checkFolders = await readFolderDrafts(folder, root, ['_metadata.yml', '_metadata.yaml'])
   return (path, metadata) =>
     /(?:^|\/)_/.test(path)
       ? 'Quarto ignores names that start with _'
-      : (findExclusion(drafts, path) ?? checkFolders(path, metadata))
+      : (findExclusion(drafts, path) ?? reason ?? checkFolders(path, metadata))
 }
 
-/** @param name - the file that has the front matter defaults of its folder. */
+export const readBridgetownExclusions: ReadExclusions = async (
+  { table = new Map() },
+  folder,
+  root,
+) => {
+  const checkFolders = await readFolderDrafts(
+    folder,
+    root,
+    ['_defaults.yml', '_defaults.yaml', '_defaults.json'],
+    'published',
+  )
+  return (path, metadata) => {
+    const [, collection = 'pages'] = /^_([^/]+)\//.exec(path) ?? []
+    const settings = getTable(getTable(table, 'collections'), collection)
+    if (settings && !/^(?:posts|pages)$/.test(collection) && !isTrue(settings.get('output')))
+      return `output is not true for the collection ${collection}`
+    if (isDraftByDefault(metadata, defaultsFor(path, collection, table)))
+      return 'defaults marks it as a draft'
+    return findExclusion(getStrings(table, 'exclude'), path) ?? checkFolders(path, metadata)
+  }
+}
+
+/** The first rule that matches a file applies. */
+export const readNanocExclusions: ReadExclusions = async (_config, folder) => {
+  const file = await readConfigFile(folder, ['Rules', 'rules', 'Rules.rb', 'rules.rb'])
+  const rules = [
+    ...(file?.text ?? '').matchAll(/^[ \t]*(ignore|compile)[ (]+(?:["']([^"'\n]+)["'])?/gm),
+  ]
+  return (path) => {
+    const [, action, pattern] =
+      rules.find(([, name, glob]) =>
+        glob === undefined ? name === 'compile' : matchesGlob(glob, `/${path}`),
+      ) ?? []
+    return action === 'ignore' ? `the site excludes ${pattern}` : file?.hiddenReason
+  }
+}
+
+function isDraftByDefault(metadata: MetadataTable, defaults: MetadataTable): boolean {
+  const merged = withDefaults(metadata, defaults)
+  return isTrue(merged.get('draft')) || getString(merged, 'published') === 'false'
+}
+
+/** @param names - of the file that has the front matter defaults of its folder. @param key - overrides them. */
 async function readFolderDrafts(
   folder: SiteFolder,
   root: string,
-  name: string,
-): Promise<CheckFile> {
+  names: readonly string[],
+  key = 'draft',
+): Promise<(path: string, metadata: MetadataTable) => string | undefined> {
   const reasons = new Map<string, string | undefined>()
   for (const above of new Set(
     folder.files.flatMap(({ path }) => listAncestors(relativeTo(root, path) ?? '')),
   )) {
-    const file = await readConfig(folder, [posix.join(root, above, name)])
+    const file = await readConfig(
+      folder,
+      names.map((name) => posix.join(root, above, name)),
+    )
     if (file !== undefined)
       reasons.set(
         above,
-        isTrue(file.table.get('draft')) ? `${file.path} marks it as a draft` : file.hiddenReason,
+        isDraftByDefault(new Map(), file.table)
+          ? `${file.path} marks it as a draft`
+          : file.hiddenReason,
       )
   }
   return (path, metadata) =>
-    metadata.has('draft')
+    metadata.has(key)
       ? undefined
       : listAncestors(path)
           .map((above) => reasons.get(above))
@@ -184,15 +258,17 @@ async function readFolderDrafts(
 }
 
 export const readMdBookExclusions: ReadExclusions = async (_config, folder, root) => {
-  const summary = await folder.readData(`${root}/SUMMARY.md`)
-  const links = summary
-    ?.replace(/<!--[^]*?(?:-->|$)/g, '')
+  const summary = await readConfigFile(folder, [`${root}/SUMMARY.md`])
+  const links = summary?.text
+    .replace(/<!--[^]*?(?:-->|$)/g, '')
     .matchAll(/\]\(<?([^\n[\]]{1,500}?\.md)\b/g)
   const chapters = new Set(
     Array.from(links ?? [], ([, path = '']) => posix.normalize(path.trim().replaceAll('%20', ' '))),
   )
   return (path) =>
-    summary === undefined || chapters.has(path) ? undefined : 'it is not in SUMMARY.md'
+    summary === undefined || chapters.has(path)
+      ? undefined
+      : (summary.hiddenReason ?? 'it is not in SUMMARY.md')
 }
 
 /** @returns a function of the plugin (`blog`, `docs` or `pages`) and the path within its folder. */

@@ -370,12 +370,12 @@ function isList(body: string): boolean {
 }
 
 /** Applies the configuration's `defaults:`. The longest path wins, and ties go to the later entry. */
-function defaultsFor(path: string, type: string, config: MetadataTable): MetadataTable {
+export function defaultsFor(path: string, type: string, config: MetadataTable): MetadataTable {
   const matching = getList(config, 'defaults').flatMap((item) => {
     if (!isTable(item)) return []
     const scope = getTable(item, 'scope')
     const within = (getString(scope, 'path') ?? '').replace(/^\/+|\/+$/g, '')
-    const scopeType = getString(scope, 'type') ?? type
+    const scopeType = getString(scope, 'type') ?? getString(scope, 'collection') ?? type
     const isMatch =
       (scopeType === type || `${scopeType}s` === type) &&
       (within === '' || path === within || compileScope(within).test(path))

@@ -8,18 +8,27 @@
 
 import type { FrontMatter, MetadataTable } from '../front-matter/parse-metadata.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
-import { skipReasons, type Site, type SiteFolder } from './site.ts'
+import { readListedStrings } from './patterns.ts'
+import { normalizeFolder, readConfigFile, skipReasons, type Site, type SiteFolder } from './site.ts'
 import { isTrue } from '../front-matter/accessors.ts'
+
+/** @returns the reason if the page was not public. */
+type CheckPage = (path: string, metadata: MetadataTable) => string | undefined
 
 const config = 'logseq/config.edn'
 
 export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> {
-  const settings = await folder.readData(config)
-  if (settings === undefined) return undefined
-  const areAllPublic = /^[^;\n]*:publishing\/all-pages-public\?\s+true\b/m.test(settings)
-  const isPublic = (metadata: MetadataTable): boolean =>
-    areAllPublic || isTrue(metadata.get('public'))
-  const blocks = await indexBlocks(folder, isPublic)
+  const file = await readConfigFile(folder, [config])
+  if (file === undefined) return undefined
+  const settings = file.text.replace(/;.*/g, '')
+  const areAllPublic = /:publishing\/all-pages-public\?\s+true\b/.test(settings)
+  const hidden = readListedStrings(settings, /:hidden\s*\[([^[\]]*)\]/g).map(normalizeFolder)
+  const checkPage: CheckPage = (path, metadata) => {
+    if (hidden.some((start) => path.startsWith(start))) return 'it matches :hidden'
+    const isPublic = metadata.has('public') ? isTrue(metadata.get('public')) : areAllPublic
+    return file.hiddenReason ?? (isPublic ? undefined : 'it is not marked "public:: true"')
+  }
+  const blocks = await indexBlocks(folder, checkPage)
   return {
     detection: {
       origin: config,
@@ -35,10 +44,7 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
       if (section === undefined) return skipReasons.outside
       if (!/[^\s-]/.test(body)) return skipReasons.lists
       return {
-        metadata: markUnpublished(
-          metadata,
-          isPublic(metadata) ? undefined : 'it is not marked "public:: true"',
-        ),
+        metadata: markUnpublished(metadata, checkPage(path, metadata)),
         kind: 'post',
         path: section === 'journals' ? name.replaceAll('_', '-') : name.replaceAll('___', ' '),
       }
@@ -51,12 +57,14 @@ const blockWithId = /^[ \t]*- (.*)\n(?:[ \t]+[\w.-]+:: .*\n)*?[ \t]+id:: ([\da-f
 /** Collects the blocks that `((680fb9ee-…))` references can embed, excluding those on private pages. */
 async function indexBlocks(
   { files, readData }: SiteFolder,
-  isPublic: (metadata: MetadataTable) => boolean,
+  checkPage: CheckPage,
 ): Promise<ReadonlyMap<string, string>> {
   const blocks = new Map<string, string>()
   for (const { path } of files) {
-    const { metadata, body } = splitProperties((await readData(path)) ?? '')
-    if (!isPublic(metadata)) continue
+    const { metadata, body } = splitProperties(
+      (await readData(path))?.replaceAll('\r\n', '\n') ?? '',
+    )
+    if (checkPage(path, metadata) !== undefined) continue
     for (const [, content = '', id = ''] of body.matchAll(blockWithId)) blocks.set(id, content)
   }
   return blocks

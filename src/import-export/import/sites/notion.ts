@@ -65,6 +65,8 @@ function readPage(html: string): FrontMatter | undefined {
   if (text === undefined) return undefined
   const title = htmlToLine(/<h1 class="page-title"[^>]*>([^]*?)<\/h1>/.exec(frame)?.[1] ?? '')
   const properties = [...frame.matchAll(property)].map(([, type = '', name = '', value = '']) => {
+    if (type === 'checkbox')
+      return [htmlToLine(name).toLowerCase(), String(value.includes('checkbox-on'))] as const
     const values = value
       .split(/(?<=<\/span>)(?=<span)/)
       .map((item) => htmlToLine(item).replace(/^@/, ''))

@@ -11,7 +11,7 @@ import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { normalizeKeys, markUnpublished } from '../front-matter/publication.ts'
 import { matchesOutsideCode } from '../../../content/syntax/fences.ts'
 import { stripExtension } from '../source/file-names.ts'
-import { isInFolders, readFirstFile, skipReasons } from './site.ts'
+import { isInFolders, readConfigFile, skipReasons } from './site.ts'
 import type { Site, SiteFolder, DataFile, OpenSite } from './site.ts'
 import { isTrue } from '../front-matter/accessors.ts'
 
@@ -23,7 +23,7 @@ const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(
 const sampledNotesMax = 200
 
 export const openVault: OpenSite = async (folder) =>
-  createVaultSite(folder, await readFirstFile(folder, configFiles))
+  createVaultSite(folder, await readConfigFile(folder, configFiles))
 
 /** A subfolder of a vault has no configuration, so it is recognised by its wiki links. */
 export const openPartOfVault: OpenSite = async (folder) =>

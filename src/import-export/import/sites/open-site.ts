@@ -138,6 +138,7 @@ function subfolder(folder: SiteFolder, start: string): SiteFolder {
     files: folder.files.flatMap((file) => inner(file.path).map((path) => ({ ...file, path }))),
     dataFiles: new Set([...folder.dataFiles].flatMap(inner)),
     readData: (path) => folder.readData(start + path),
+    find: (path) => folder.find(start + path),
     readText: (path) => folder.readText(start + path),
   }
 }

@@ -20,6 +20,7 @@ import {
   getString,
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
+import { createGravCheck, createLektorCheck } from './inherited-visibility.ts'
 import { splitLanguage, type Languages } from './sections.ts'
 import { readConfig, inferContentType, skipReasons } from './site.ts'
 import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
@@ -39,6 +40,7 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   const configured = getList(getTable(config?.table, 'languages'), 'supported').flatMap(readNames)
   const seen = folder.files.flatMap(({ path }) => /\.([a-z]{2})\.md$/.exec(path)?.[1] ?? [])
   const languages = configured.length === 0 ? seen : configured
+  const checkParents = await createGravCheck(folder, root)
   return {
     detection: { origin: root, text: `detected a Grav site${config?.problem ?? ''}` },
     feeds: await readGravFeeds(folder, root),
@@ -47,7 +49,7 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
       // Remove the summary delimiter.
       return { ...read, body: read.body.replace(/\n\s*\n===[ \t]*\n(?=\s*\n)/, '\n') }
     },
-    classify: createClassifier(root, toLanguages(languages), (metadata) => {
+    classify: createClassifier(root, toLanguages(languages), (metadata, path) => {
       // In Grav, `visible` only affects menus.
       const rendered = [...metadata].filter(([name]) => name !== 'visible')
       // PHP reads 03-04-2017 as 3 April, and 03/04/2017 as 4 March.
@@ -57,7 +59,7 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
       return new Map([
         ...markUnpublished(
           new Map(rendered),
-          isRestricted ? 'it is not routable, or requires a login' : undefined,
+          isRestricted ? 'it is not routable, or requires a login' : checkParents(path),
         ),
         ...createMetadata({ taxonomies: metadata.get('taxonomy') ?? '', date }),
       ])
@@ -210,6 +212,7 @@ const textFile = /^content\/(.+)\/contents(?:\+([\w-]+))?\.lr$/
 export async function openLektor(folder: SiteFolder): Promise<Site | undefined> {
   const found = folder.files.find(({ path }) => textFile.test(path))
   if (found === undefined) return undefined
+  const checkParents = await createLektorCheck(folder)
   return {
     detection: { origin: found.path, text: 'detected a Lektor site' },
     dialect: { hasBalancedHtmlBlocks: true },
@@ -223,7 +226,16 @@ export async function openLektor(folder: SiteFolder): Promise<Site | undefined> 
       const folders = url.split('/').slice(0, -1)
       const named = `${url}.md`
       const kind = inferContentType(folders, named, metadata)
-      return { metadata, kind, path: named, language, buildUrl: () => `${language ?? ''}/${url}` }
+      return {
+        metadata: markUnpublished(
+          metadata,
+          metadata.has('hidden') ? undefined : checkParents(path),
+        ),
+        kind,
+        path: named,
+        language,
+        buildUrl: () => `${language ?? ''}/${url}`,
+      }
     },
   }
 }

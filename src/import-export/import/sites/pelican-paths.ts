@@ -59,7 +59,10 @@ function findDepth(folders: readonly string[], path: string): number {
 }
 
 /** @returns a function of the path within the content folder. */
-export function createPathClassifier(config: string): (path: string) => PelicanPath {
+export function createPathClassifier(
+  config: string,
+  hiddenReason: string | undefined,
+): (path: string) => PelicanPath {
   const lists = readLists(config)
   return (path) => {
     const pageDepth = findDepth(lists.get('PAGE_PATHS') ?? /^pages(?=\/)/i.exec(path) ?? [], path)
@@ -80,6 +83,6 @@ export function createPathClassifier(config: string): (path: string) => PelicanP
       isIgnored === true && 'it matches IGNORE_FILES',
       computed !== undefined && describeUnknown(computed),
     ]
-    return { isPage, reason: reasons.find((reason) => reason !== false) }
+    return { isPage, reason: reasons.find((reason) => reason !== false) ?? hiddenReason }
   }
 }

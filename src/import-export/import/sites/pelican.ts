@@ -15,28 +15,31 @@ import { replaceDestinations } from '../text/links.ts'
 import {
   describeUnknown,
   describeUnreadable,
-  readFirstFile,
+  readConfigFile,
   normalizeFolder,
   skipReasons,
   relativeTo,
 } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { feedAt, guessFeedFormat, urlAsFeedId, type OldFeed } from './feeds.ts'
-import { replaceAllOrFail, strftime } from './patterns.ts'
+import { matchesGlob, replaceAllOrFail, strftime } from './patterns.ts'
+import { inlineImports, listStatements } from './python-modules.ts'
 import { createPathClassifier, type PelicanPath } from './pelican-paths.ts'
-import { getString, withDefaults } from '../front-matter/accessors.ts'
+import { getString, readTags, withDefaults } from '../front-matter/accessors.ts'
 
 export async function openPelican(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await readFirstFile(folder, ['pelicanconf.py'])
+  const found = await readConfigFile(folder, ['pelicanconf.py'])
   if (found === undefined) return undefined
-  const production = (await folder.readData('publishconf.py')) ?? ''
+  const overrides = await readConfigFile(folder, ['publishconf.py'])
+  const production = overrides?.text ?? ''
+  const program = await inlineImports(folder, overrides ? [found, overrides] : [found])
   const origin = found.path
   // The first assignment of a setting is read, and the production file overrides the other.
-  const config = `${production}\n${found.text}`
+  const config = `${production}\n${found.text}\n${program.text}`
   const named = normalizeFolder(readSetting(config, 'PATH'))
   const roots = [named, 'content'].filter((item) => item !== '')
   const root = roots.find((item) => folder.files.some(({ path }) => path.startsWith(`${item}/`)))
-  const classifyPath = createPathClassifier(`${found.text}\n${production}`)
+  const classifyPath = createPathClassifier(program.text, program.hiddenReason)
   return {
     detection: { origin, text: 'detected a Pelican site' },
     url: readSetting(production, 'SITEURL') || readSetting(found.text, 'SITEURL'),
@@ -193,18 +196,25 @@ function buildOldUrl(
 }
 
 export async function openNikola(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await readFirstFile(folder, ['conf.py'])
-  if (found === undefined || !/^(?:POSTS|BLOG_TITLE)\s*=/m.test(found.text)) return undefined
-  const { path: origin, text: config } = found
+  const found = await readConfigFile(folder, ['conf.py'])
+  if (found === undefined) return undefined
+  const { text: program, hiddenReason } = await inlineImports(folder, [found])
+  const [origin, config] = [found.path, `${found.text}\n${program}`]
+  // Sphinx's configuration has the same name.
+  const isNikola =
+    /^(?:POSTS|BLOG_TITLE)\s*=/m.test(config) ||
+    (hiddenReason !== undefined && folder.files.some(({ path }) => path.startsWith('posts/')))
+  if (!isNikola) return undefined
+  const hasStatusTags = !/^USE_TAG_METADATA\s*=\s*False/m.test(config)
   const metaFiles = new Map<string, MetadataTable>()
   for (const { path } of folder.files) {
-    const text = await folder.readData(`${stripExtension(path)}.meta`)
-    const read = text === undefined ? undefined : readFrontMatter(text)
+    const file = await readConfigFile(folder, [`${stripExtension(path)}.meta`])
+    const read = file && readFrontMatter(file.text)
     if (read?.kind === 'metadata') metaFiles.set(path, read.metadata)
-    else if (read?.kind === 'broken')
+    else if (read?.kind === 'broken' || file?.hiddenReason)
       metaFiles.set(path, markUnpublished(new Map(), describeUnreadable('its .meta file')))
   }
-  const sources = listNikolaSources(config)
+  const sources = listNikolaSources(program)
   const extension = /^PRETTY_URLS\s*=\s*False/m.test(config) ? '.html' : ''
   return {
     detection: { origin, text: 'detected a Nikola site' },
@@ -221,14 +231,19 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
       return isBare ? { kind: 'metadata', metadata: new Map(), body } : { ...parsed, body }
     },
     classify: ({ path, metadata = new Map(), body }) => {
-      const source = sources.find(({ from }) => path.startsWith(`${from}/`))
+      const candidates = sources.filter(({ from }) => path.startsWith(`${from}/`))
+      const matched = candidates.find(({ glob }) => matchesGlob(`**/${glob}`, path))
+      const source = matched ?? candidates[0]
       if (source === undefined) return skipReasons.outside
       const { from, to, isPost, reason } = source
       const folders = (to + path.slice(from.length)).split('/').slice(0, -1)
       const parsed = withDefaults(metadata, metaFiles.get(path) ?? new Map())
       if (!isPost && body.trim() === '') return skipReasons.lists
+      const unmatched = matched ? undefined : 'it matches no pattern in POSTS or PAGES'
+      const tagged =
+        hasStatusTags && readTags(parsed).includes('private') ? 'it has the tag private' : undefined
       return {
-        metadata: markUnpublished(parsed, reason),
+        metadata: markUnpublished(parsed, hiddenReason ?? reason ?? unmatched ?? tagged),
         kind: isPost ? 'post' : 'page',
         path,
         buildUrl: ({ slug }) => [...folders, slug || slugFromFile(path)].join('/') + extension,
@@ -240,17 +255,28 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
 /** Reads `POSTS = (("articles/*.md", "blog", "post.tmpl"),)` and `PAGES`: source folders and their paths in URLs. */
 function listNikolaSources(
   config: string,
-): readonly { from: string; to: string; isPost: boolean; reason: string | undefined }[] {
+): readonly {
+  from: string
+  glob: string
+  to: string
+  isPost: boolean
+  reason: string | undefined
+}[] {
   return Object.entries({ POSTS: ['posts'], PAGES: ['pages', 'stories'] }).flatMap(
     ([name, defaults]) => {
-      const [value = ''] = new RegExp(`^${name} ?=.*(?:\\r?\\n[ \\t(#].*)*`, 'm').exec(config) ?? []
+      const statements = listStatements(config, name)
+      const last = statements.findLastIndex(
+        (code) => /^\w+ *=/.test(code) && !code.includes(`${name} +`),
+      )
+      const value = statements.slice(Math.max(0, last)).join('\n')
       const entries = [
-        ...value.replace(/#.*/g, '').matchAll(/["']([^"'*]+)\/\*[^"']*["'],\s*["']([^"']*)/g),
+        ...value.replace(/#.*/g, '').matchAll(/["']([^"'*]+)\/(\*[^"']*)["'],\s*["']([^"']*)/g),
       ]
       const folders =
         entries.length > 0 ? entries.map((entry) => entry.slice(1)) : defaults.map((from) => [from])
-      return folders.map(([from = '', to = from]) => ({
+      return folders.map(([from = '', glob = '*', to = from]) => ({
         from: normalizeFolder(from),
+        glob,
         to,
         isPost: name === 'POSTS',
         reason:

@@ -450,6 +450,8 @@ export class Resolver {
     if (index < 0) return this.resolve(parent, frame)
     if (frame.has(parent)) return frame.get(parent)?.[index] ?? unset
     const method = outer.type === 'CallExpression' && index === 0 ? outer.callee : undefined
+    if (method?.type === 'MemberExpression' && getName(method) === 'then')
+      return this.resolve(method.object, frame)
     return method?.type === 'MemberExpression' && /^(?:forEach|map)$/.test(getName(method))
       ? readItems(method.object)
       : unknown

@@ -215,12 +215,13 @@ export async function readSectionMetadata(
   for (const { path } of files) {
     const at = locateInRoots(path, layout)
     if (at === undefined || !/^_index\.\w+$/i.test(posix.basename(at.path))) continue
-    const read = readFrontMatter((await readData(path)) ?? '')
+    const text = await readData(path)
+    const read = readFrontMatter(text?.replaceAll('\r\n', '\n') ?? '')
     sections.set(
       `${at.language ?? ''}:${parentFolder(at.path)}`,
       read.kind === 'metadata'
         ? read.metadata
-        : read.kind === 'broken'
+        : read.kind === 'broken' || text === undefined
           ? unreadableSection
           : new Map(),
     )

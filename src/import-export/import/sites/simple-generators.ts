@@ -27,7 +27,7 @@ import {
   isBlogFolder,
   normalizeFolder,
   readConfig,
-  readFirstFile,
+  readConfigFile,
   relativeTo,
   scriptNames,
   skipReasons,
@@ -42,10 +42,12 @@ import { hasOwnText, isLayout, toListingDraft } from './theme-pages.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import {
+  readBridgetownExclusions,
   readDocusaurusExclusions,
   readGatsbyExclusions,
   readMdBookExclusions,
   readMkDocsExclusions,
+  readNanocExclusions,
   readQuartoExclusions,
   readQuartzExclusions,
   readVitePressExclusions,
@@ -95,7 +97,7 @@ const generators: readonly SiteGenerator[] = [
   {
     name: 'VitePress',
     readExclusions: readVitePressExclusions,
-    configs: scriptNames('.vitepress/config'),
+    configs: ['.vitepress/config', '.vitepress/config/index'].flatMap(scriptNames),
     readFeeds: readVueFeeds,
   },
   {
@@ -128,6 +130,7 @@ const generators: readonly SiteGenerator[] = [
   },
   {
     name: 'Bridgetown',
+    readExclusions: readBridgetownExclusions,
     configs: ['bridgetown.config.yml'],
     folder: 'src',
     listTemplateFolders: (config, root) =>
@@ -136,7 +139,13 @@ const generators: readonly SiteGenerator[] = [
         .map((name) => posix.join(root, name)),
   },
   { name: 'mdBook', readExclusions: readMdBookExclusions, configs: ['book.toml'], folder: 'src' },
-  { name: 'nanoc', configs: ['nanoc.yaml'], folder: 'content', dialect: { isKramdown: true } },
+  {
+    name: 'nanoc',
+    readExclusions: readNanocExclusions,
+    configs: ['nanoc.yaml'],
+    folder: 'content',
+    dialect: { isKramdown: true },
+  },
 ]
 const customGenerator: SiteGenerator = { name: 'custom', configs: ['package.json'] }
 
@@ -154,7 +163,7 @@ async function openGenerator(
   generator: SiteGenerator,
   folder: SiteFolder,
 ): Promise<Site | undefined> {
-  const found = await readFirstFile(folder, generator.configs)
+  const found = await readConfigFile(folder, generator.configs)
   if (found === undefined) return undefined
   const yaml = /\.ya?ml$/.test(found.path) ? await readConfig(folder, [found.path]) : undefined
   const config = yaml?.table
@@ -187,7 +196,7 @@ async function openGenerator(
             ...classified,
             metadata: markUnpublished(
               withDefaults(classified.metadata, defaults),
-              yaml?.hiddenReason ?? checkFile?.(path, classified.metadata),
+              yaml?.hiddenReason ?? checkFile?.(path, classified.metadata, text),
             ),
           }
     },
@@ -271,7 +280,7 @@ const translated =
   /^i18n\/([\w-]+)\/docusaurus-plugin-content-(blog|docs|pages)(?:\/current)?\/(.+)$/
 
 export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefined> {
-  const found = await readFirstFile(
+  const found = await readConfigFile(
     folder,
     ['js', 'ts', 'mjs', 'cjs'].map((extension) => `docusaurus.config.${extension}`),
   )

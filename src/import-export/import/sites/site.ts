@@ -113,7 +113,7 @@ export interface Site {
 /** The subset of `SourceFolder` that site detection needs. */
 export type SiteFolder = Pick<
   SourceFolder,
-  'paths' | 'files' | 'dataFiles' | 'readData' | 'readText'
+  'paths' | 'files' | 'dataFiles' | 'readData' | 'readText' | 'find'
 >
 
 /** Returns undefined if the folder does not belong to this generator. */
@@ -228,9 +228,14 @@ export async function readConfig(
   folder: SiteFolder,
   paths: readonly string[],
 ): Promise<SiteConfig | undefined> {
-  const found = await readFirstFile(folder, paths)
+  const found = await readConfigFile(folder, paths)
   if (found === undefined) return undefined
   const { path, text } = found
+  if (found.hiddenReason !== undefined) {
+    const problem =
+      '; the configuration is unreadable and was ignored (check its encoding and size)'
+    return { path, table: new Map(), problem, hiddenReason: found.hiddenReason }
+  }
   const language = /\.toml$/i.test(path) ? 'TOML' : /\.json$/i.test(path) ? 'JSON' : 'YAML'
   const read = parseMetadata(text, language)
   if (read.kind === 'metadata') {
@@ -268,9 +273,24 @@ export function mergeConfig(base: MetadataTable, override: MetadataTable): Metad
 export interface DataFile {
   readonly path: string
   readonly text: string
+  /** Set if the file cannot be decoded or is too large. `text` is then empty. */
+  readonly hiddenReason?: string | undefined
 }
 
-/** The first of these files that exists. */
+/** The first of these files that exists, even if it is unreadable. Use it for any file that can hide pages. */
+export async function readConfigFile(
+  folder: SiteFolder,
+  paths: readonly string[],
+): Promise<DataFile | undefined> {
+  for (const path of paths) {
+    const text = await folder.readData(path)
+    if (text !== undefined) return { path, text: text.replaceAll('\r\n', '\n') }
+    if (await folder.find(path)) return { path, text: '', hiddenReason: describeUnreadable(path) }
+  }
+  return undefined
+}
+
+/** The first of these files that is readable. */
 export async function readFirstFile(
   folder: SiteFolder,
   paths: readonly string[],

@@ -4,20 +4,30 @@ import { describe, expect, test } from 'vitest'
 
 import { readMarkdownPost } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
 import { openSite } from '../../../../../src/import-export/import/sites/open-site.ts'
-import { createMemoryFolder } from '../../../../../src/import-export/import/source/source-folder.ts'
+import {
+  createMemoryFolder,
+  type FoundFile,
+} from '../../../../../src/import-export/import/source/source-folder.ts'
 
 type Files = Readonly<Record<string, string>>
+
+const undecodable = '<undecodable>'
 
 const page = (fields = '', date = '2020-01-01'): string =>
   `---\ntitle: Tides\ndate: ${date}\n${fields}\n---\nThe tide turns at noon.\n`
 
+const openTexts = (texts: ReadonlyMap<string, string>): ReturnType<typeof openSite> =>
+  openSite({
+    ...createMemoryFolder(texts),
+    readData: (path) =>
+      Promise.resolve(texts.get(path) === undecodable ? undefined : texts.get(path)),
+    find: (path) => Promise.resolve(texts.has(path) ? ({ name: path } as FoundFile) : undefined),
+  })
+
 /** @returns `published` or the notes of a draft, for each path. */
 async function readStatuses(files: Files, ...paths: readonly string[]): Promise<readonly string[]> {
   const texts = new Map([...paths.map((path) => [path, page()] as const), ...Object.entries(files)])
-  const site = await openSite({
-    ...createMemoryFolder(texts),
-    readData: (path) => Promise.resolve(texts.get(path)),
-  })
+  const site = await openTexts(texts)
   return paths.map((path) => {
     const read = readMarkdownPost(
       { path, text: texts.get(path) ?? '', nowMs: Date.parse('2025-01-01'), changedAtMs: 0 },
@@ -264,12 +274,168 @@ describe('other generators', () => {
         'content/b.md': page('status: published'),
       },
     ],
+    ['pages/01.blog', { 'pages/01.blog/x/a.md': page('routable: false') }],
+    ['blog', { '.vitepress/config/index.ts': 'export default { srcExclude: ["blog/x/**"] }' }],
+    ['content', { 'hugo.toml': '', 'content/x/_index.md': undecodable }],
+    [
+      'content',
+      { 'config.toml': 'base_url = "/"', 'content/x/_index.md': '+++\r\ndraft = true\r\n+++\r\n' },
+    ],
+    [
+      'content',
+      {
+        'quartz.config.yaml': 'plugins: [{source: explicit-publish}]',
+        'content/b.md': page('publish: true'),
+      },
+    ],
+    ['docs', { 'mkdocs.yml': 'plugins:\n  - exclude:\n      glob: [x/*]' }],
+    [
+      'posts',
+      {
+        '_quarto.yml': 'metadata-files: [more.yml]',
+        'more.yml': 'website: {drafts: [posts/x/a.md]}',
+      },
+    ],
+    ['posts', { '_quarto.yml': '', '_quarto-production.yml': 'website: {drafts: [posts/x/a.md]}' }],
+    [
+      'src/_posts',
+      { 'bridgetown.config.yml': '', 'src/_posts/x/_defaults.yml': 'published: false' },
+    ],
+    ['src/_posts', { 'bridgetown.config.yml': 'exclude: [_posts/x]' }],
+    [
+      'src/_posts',
+      {
+        'bridgetown.config.yml':
+          'defaults: [{scope: {path: _posts/x}, values: {published: false}}, {scope: {collection: notes}, values: {published: false}}]',
+      },
+    ],
+    [
+      'content',
+      { 'nanoc.yaml': '', Rules: "ignore '/x/**/*'\ncompile '/**/*.md' do\nend\nignore '/**/*'" },
+    ],
+    [
+      'pages',
+      {
+        'logseq/config.edn':
+          '{:publishing/all-pages-public? true\n;; :hidden ["/pages"]\n:hidden ["/pages/x"]}',
+      },
+    ],
+    ...[
+      'from base import *',
+      'from base import (\n  AUTHOR,\n  ARTICLE_EXCLUDES,\n)',
+      'from base import ARTICLE_EXCLUDES as IGNORE_FILES',
+      'try:\n  from base import *\nexcept ImportError:\n  pass',
+      'exec(open("base.py").read())',
+    ].map(
+      (code) =>
+        [
+          'content',
+          {
+            'pelicanconf.py': `from datetime import *\n${code}`,
+            'publishconf.py':
+              'from pelicanconf import *  # noqa\ntry:\n  from local import *\nexcept ImportError:\n  pass',
+            'base.py': 'from pelicanconf import *\nARTICLE_EXCLUDES = [\n  "x",\n]',
+          },
+        ] as const,
+    ),
+    [
+      'posts',
+      {
+        'conf.py': 'from base import *',
+        'base.py': 'POSTS = (("posts/*.rst", "", ""),)\nPOSTS += (("posts/*b.md", "", ""),)',
+      },
+    ],
+    ['posts', { 'conf.py': 'BLOG_TITLE = ""', 'posts/x/a.md': page('tags: sea, private') }],
+    ['posts', { 'conf.py': 'BLOG_TITLE = ""', 'posts/x/a.meta': undecodable }],
+    ['posts', { 'conf.py': 'BLOG_TITLE = ""', 'posts/x/a.meta': '+++\nstatus = {\n+++' }],
+    [
+      'posts',
+      {
+        'conf.py': 'BLOG_TITLE = ""',
+        'posts/x/a.meta': '.. title: Tides\r\n.. status: private\r\n',
+      },
+    ],
     ['pages/01.blog', { 'pages/01.blog/x/a.md': page('access: {site.login: true}') }],
   ])('only the unbuilt page in %s becomes a draft with %j', async (folder, files) => {
     expect(await readStatuses(files, `${folder}/x/a.md`, `${folder}/b.md`)).toEqual([
       draft,
       'published',
     ])
+  })
+
+  test.each<readonly [string, string, Files]>([
+    ['posts/a.md', 'pages/b.md', { 'conf.py': 'POSTS = list_posts()' }],
+    ['notes/a.md', 'blog/b.md', { '.vitepress/config.ts': 'export default { srcDir: "blog" }' }],
+    ['blog/a.md', 'docs/b.md', docusaurus('false')],
+    ['_notes/a.md', 'posts/b.md', { '_quarto.yml': '' }],
+    [
+      'src/_notes/a.md',
+      'src/_posts/b.md',
+      { 'bridgetown.config.yml': 'collections: {notes: {output: false}}' },
+    ],
+    [
+      'pages/01.club/a/item.md',
+      'pages/02.blog/b/item.md',
+      {
+        'config/plugins/login.yaml': 'parent_acl: true',
+        'pages/01.club/blog.md': page('access: {site.login: true}'),
+      },
+    ],
+    [
+      'content/_drafts/x/1_a/note.txt',
+      'content/1_b/note.txt',
+      {
+        'content/site.txt': '',
+        'content/_drafts/x/1_a/note.txt': 'Text: Low.',
+        'content/1_b/note.txt': 'Text: High.',
+      },
+    ],
+    ...[
+      { 'content/x/contents.lr': '_hidden: yes\r\n---\r\ntitle: X' },
+      { 'content/x/contents.lr': undecodable },
+      {
+        'content/x/contents.lr': '_model: list',
+        'models/list.ini': '[model]\ninherits = base',
+        'models/base.ini': '[children]\nhidden = yes',
+      },
+      {
+        'content/contents.lr': '_hidden: yes',
+        'models/y.ini': '[model]\nhidden = yes\n[children]\nhidden = no',
+      },
+    ].map(
+      (files: object) =>
+        [
+          'content/x/a/contents.lr',
+          'content/y/b/contents.lr',
+          {
+            ...files,
+            'content/x/a/contents.lr': 'body: Low.',
+            'content/y/b/contents.lr': 'body: High.',
+          },
+        ] as const,
+    ),
+  ])('%s becomes a draft and %s is published with %j', async (hidden, built, files) => {
+    expect(await readStatuses(files, hidden, built)).toEqual([draft, 'published'])
+  })
+
+  test.each([
+    ['off', draft],
+    ['on', 'published'],
+  ])('reads a Notion Published checkbox that is %s', async (state, status) => {
+    const path = `Tides ${'a'.repeat(32)}.html`
+    const html = `<tr class="property-row property-row-checkbox"><th>Published</th><td><div class="checkbox checkbox-${state}"></div></td></tr><div class="page-body">Low.</div></article>`
+    expect(await readStatuses({ [path]: html }, path)).toEqual([status])
+  })
+
+  test('Logseq does not embed a block from a private page of a public graph', async () => {
+    const id = 'a'.repeat(36)
+    const site = await openTexts(
+      new Map([
+        ['logseq/config.edn', '{:publishing/all-pages-public? true}'],
+        ['pages/a.md', `public:: false\n- Secret\n  id:: ${id}`],
+      ]),
+    )
+    expect(site?.readMetadata?.(`((${id}))`, 'pages/b.md')?.body).toBe(`((${id}))`)
   })
 
   test.each<readonly [string, Files]>([
@@ -285,7 +451,86 @@ describe('other generators', () => {
     ['content', { 'hugo.toml': 'ignoreFiles = [' }],
     ['_posts', { '_config.yml': 'defaults: [{values: {published: false}' }],
     ['content', { 'pelicanconf.py': 'DEFAULT_METADATA = {"status": pick()}' }],
+    ['content', { 'pelicanconf.py': 'from shared import *' }],
+    ['content', { 'pelicanconf.py': 'from shared import IGNORE_FILES' }],
+    ['posts', { 'conf.py': 'BLOG_TITLE = ""\nfrom shared import *' }],
+    ['content', { 'pelicanconf.py': '', 'publishconf.py': undecodable }],
+    ['posts', { '.eleventy.js': '', '.eleventyignore': undecodable }],
+    [
+      'posts',
+      { '.eleventy.js': '', 'posts/posts.json': '{"layout": "a"}', '_includes/a.njk': undecodable },
+    ],
+    ['src', { 'book.toml': '', 'src/SUMMARY.md': undecodable }],
+    ['blog', { 'gatsby-config.js': '', 'gatsby-node.js': undecodable }],
+    ['src/content/blog', { ...astro, 'src/content.config.ts': undecodable }],
+    ['src/content/blog', { ...astro, 'src/pages/[id].astro': undecodable }],
+    ...Object.entries({
+      'hugo.toml': 'content',
+      '_config.yml': '_posts',
+      '.eleventy.js': 'posts',
+      'pelicanconf.py': 'content',
+      'conf.py': 'posts',
+      'mkdocs.yml': 'docs',
+      'docusaurus.config.js': 'blog',
+      'logseq/config.edn': 'pages',
+    }).map(([name, folder]) => [folder, { [name]: undecodable }] as const),
   ])('a page in %s may be hidden by %j', async (folder, files) => {
     expect(await readStatuses(files, `${folder}/2020-01-01-a.md`)).toEqual([possiblyHidden])
+  })
+})
+
+describe('gatsby-node.js', () => {
+  const create = 'actions.createPage({ path: node.fields.slug })'
+  const each = `forEach(({ node }) => ${create})`
+  const read = (filter: string, code = `posts.${each}`): Promise<readonly string[]> =>
+    readStatuses(
+      {
+        'gatsby-config.js': '',
+        'gatsby-node.js': `exports.createPages = ({ graphql, actions }) => graphql(\`{
+          posts: allMdx(limit: 1000, filter: { ${filter} }) { edges { node { id } } }
+          tags: allMdx { group(field: frontmatter___tags) { fieldValue } }
+        }\`, { stages: ['final'] }).then(({ data }) => {
+          const posts = data.posts.edges
+          data.tags.group.forEach((tag) => actions.createPage({ path: tag.fieldValue }))
+          ${code}
+        })`,
+        'notes/a.md': page('stage: early\ntags: [sea, later]'),
+        'blog/b.md': page('stage: final\nisReady: true'),
+      },
+      'notes/a.md',
+      'blog/b.md',
+    )
+
+  test.each<[string, string?]>([
+    ['frontmatter: { isReady: { eq: true } }'],
+    ['frontmatter: { title: { ne: null } stage: { ne: "early" } }', 'build(posts)'],
+    ['frontmatter: { tags: { nin: ["later"] } }'],
+    ['frontmatter: { stage: { in: $stages } }'],
+    ['fileAbsolutePath: { regex: "/(blog)/" }'],
+    ['${process.env.PREVIEW ? "" : "frontmatter: { isReady: { eq: true } }"}'],
+    ['', `posts.filter(({ node }) => node.frontmatter.isReady).${each}`],
+    ['', `posts.filter(({ node }) => node.frontmatter.isReady || isPreview()).${each}`],
+    ['', `for (const { node } of posts) { if (!node.frontmatter.isReady) continue; ${create} }`],
+  ])('only the unbuilt page becomes a draft with %j and %j', async (...args) => {
+    expect(await read(...args)).toEqual([draft, 'published'])
+  })
+
+  test.each<[string, string?]>([
+    ['frontmatter: { draft: { ne: true } }'],
+    ['frontmatter: { date: { lte: "${new Date().toISOString()}" } }'],
+    ['frontmatter: { draft: { eq: false } }', `createFieldExtension(defaultFalse); posts.${each}`],
+    ['fields: { collection: { eq: "blog" } }'],
+    ['fileAbsolutePath: { regex: "/[/" }'],
+    ['', `posts.filter(({ node }) => node.frontmatter.title && node.fields.isPost).${each}`],
+    [
+      '',
+      `posts.forEach(({ node }) => { if (node.frontmatter.isReady) ${create}; else ${create} })`,
+    ],
+    [
+      '',
+      `posts.filter(({ node }) => node.frontmatter.isReady).${each}; _.each(posts, ({ node }) => ${create})`,
+    ],
+  ])('both pages are published with %j and %j', async (...args) => {
+    expect(await read(...args)).toEqual(['published', 'published'])
   })
 })
