@@ -365,8 +365,12 @@ function findExcludingPattern(path: string, { config, isHexo }: Jekyll): string 
 /** A page that is empty or only lists posts. */
 function isList(body: string): boolean {
   const lists =
-    /\bpaginator\.\w|\{%-?\s*(?:for\s+\w+\s+in\s+(?:site(?!\.data\b)|paginator|collections)\b|assign\s+\w+\s*=\s*site\.(?:posts|categories|tags)\b[^{}]*%\}[^]*\{%-?\s*for\s)/
-  return body.trim() === '' || (lists.test(body) && !hasOwnText(body))
+    /\bpaginator\.\w|\{%-?\s*for\s+\w+\s+in\s+(?:site(?!\.data\b)|paginator|collections)\b/
+  const assignedAt = body.search(
+    /\{%-?\s*assign\s+\w+\s*=\s*site\.(?:posts|categories|tags)\b[^{}]*%\}/,
+  )
+  const hasLoop = assignedAt >= 0 && /\{%-?\s*for\s/.test(body.slice(assignedAt))
+  return body.trim() === '' || ((hasLoop || lists.test(body)) && !hasOwnText(body))
 }
 
 /** Applies the configuration's `defaults:`. The longest path wins, and ties go to the later entry. */

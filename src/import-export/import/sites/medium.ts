@@ -12,7 +12,7 @@ import type { Site, SiteFolder } from './site.ts'
 import { createMetadata } from '../front-matter/accessors.ts'
 
 const postFile = /(?:^|\/)posts\/(?:\d{4}-\d\d-\d\d|draft)_[^/]*-[\da-f]{8,12}\.html$/
-const titleInText = /<h\d[^>]*\bgraf--title\b[^>]*>([^]*?)<\/h\d>/
+const titleInText = /<h\d(?=[^<>]*\bgraf--title\b)[^<>]*>((?:(?!<h\d)[^])*?)<\/h\d>/
 const id = /-([\da-f]{8,12})(?=\.html$)/
 /**
  * Matches `https://medium.com/@ann/two-ba9876543210`, the same on a custom domain, and
@@ -33,17 +33,17 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
   return {
     detection: { origin: found.path, text: 'detected a Medium export' },
     readMetadata(html, path) {
-      const body = /<section data-field="body" class="e-content">([^]*)<\/section>\s*<footer>/.exec(
-        html,
+      const body = /^([^]*)<\/section>\s*<footer>/.exec(
+        /<section data-field="body" class="e-content">([^]*)/.exec(html)?.[1] ?? '',
       )?.[1]
       if (body === undefined) return undefined
       const extract = (pattern: RegExp): string => htmlToLine(pattern.exec(html)?.[1] ?? '')
-      const name = extract(/<h1 class="p-name">([^]*?)<\/h1>/)
+      const name = extract(/<h1 class="p-name">((?:(?!<h1)[^])*?)<\/h1>/)
       const metadata = createMetadata({
         // Prefer the title in the body, because `p-name` may be shortened.
         title: extract(titleInText) || name,
-        summary: extract(/class="p-summary">([^]*?)<\/section>/),
-        author: extract(/class="p-author[^"]*">([^]*?)<\/a>/),
+        summary: extract(/class="p-summary">((?:(?!"p-summary)[^])*?)<\/section>/),
+        author: extract(/class="p-author[^"]*">((?:(?!"p-author)[^])*?)<\/a>/),
         date: extract(/class="dt-published" datetime="([^"]*)"/),
         tags: Array.from(html.matchAll(/class="p-tag">([^<]*)</g), ([, tag = '']) => tag),
         aliases: extract(/<a href="([^"]*)" class="p-canonical"/),
@@ -82,7 +82,7 @@ function cleanBody(body: string): string {
   )
 }
 
-const betweenCode = /<\/pre><pre\b[^>]*\bgraf-after--pre\b[^>]*>/
+const betweenCode = /<\/pre><pre\b(?=[^<>]*\bgraf-after--pre\b)[^<>]*>/
 
 /** Medium splits code into blocks at blank lines, or at every line if it was entered line by line. */
 function mergeCodeBlocks(html: string): string {
@@ -95,7 +95,7 @@ function mergeCodeBlocks(html: string): string {
     const first = parts[start] ?? ''
     const inner = parts.slice(start + 1, at)
     const blocks = [first.slice(first.lastIndexOf('<pre')), ...inner, part.slice(0, end)]
-    const lines = blocks.filter((block) => !/<br[^>]*>(?!$|<br)|\n./.test(block))
+    const lines = blocks.filter((block) => !/<br[^<>]*>(?!$|<br)|\n./.test(block))
     const gap = lines.length * 2 > blocks.length ? '\n' : '\n\n'
     output += [first, ...inner, ''].join(gap)
     start = at

@@ -57,13 +57,15 @@ const fieldsByType: Readonly<Record<string, string>> = {
   created_by: 'author',
 }
 const property =
-  /<tr class="property-row property-row-(\w+)">\s*<th>([^]*?)<\/th>\s*<td>([^]*?)<\/td>\s*<\/tr>/g
+  /<tr class="property-row property-row-(\w+)">\s*<th>((?:(?!<\/?t[hr]\b)[^])*?)<\/th>\s*<td>((?:(?!<tr\b)[^])*?)<\/td>\s*<\/tr>/g
 
 function readPage(html: string): FrontMatter | undefined {
-  const [, frame = '', text] =
-    /^([^]*?)<div class="page-body">([^]*)<\/div>\s*<\/article>/.exec(html) ?? []
+  const [, frame = '', rest = ''] = /^([^]*?)<div class="page-body">([^]*)/.exec(html) ?? []
+  const text = /^([^]*)<\/div>\s*<\/article>/.exec(rest)?.[1]
   if (text === undefined) return undefined
-  const title = htmlToLine(/<h1 class="page-title"[^>]*>([^]*?)<\/h1>/.exec(frame)?.[1] ?? '')
+  const title = htmlToLine(
+    /<h1 class="page-title"[^<>]*>((?:(?!<h1)[^])*?)<\/h1>/.exec(frame)?.[1] ?? '',
+  )
   const properties = [...frame.matchAll(property)].map(([, type = '', name = '', value = '']) => {
     if (type === 'checkbox')
       return [htmlToLine(name).toLowerCase(), String(value.includes('checkbox-on'))] as const
@@ -84,9 +86,9 @@ function readPage(html: string): FrontMatter | undefined {
   ])
   const body = text
     // Notion exports each list item as a separate list.
-    .replace(/<\/(ul|ol)>\s*<\1\b[^>]*class="(?:bulleted|numbered|to-do)-list"[^>]*>/g, '')
+    .replace(/<\/(ul|ol)>\s*<\1\b(?=[^<>]*class="(?:bulleted|numbered|to-do)-list")[^<>]*>/g, '')
     // Unwrap images that link to themselves.
-    .replace(/<a href="([^"]*)">(<img\b[^>]*\ssrc="\1"[^>]*>)<\/a>/g, '$2')
+    .replace(/<a href="([^"]*)">(<img\b(?=[^<>]*\ssrc="\1")[^<>]*>)<\/a>/g, '$2')
     // `file-links.ts` finds the post.
     .replace(/(?<=(?: |%20)[\da-f]{32}\.)html(?=["#])/g, 'md')
   return { kind: 'metadata', metadata, body }

@@ -47,7 +47,10 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
     readMetadata: (text) => {
       const read = readFrontMatter(text)
       // Remove the summary delimiter.
-      return { ...read, body: read.body.replace(/\n\s*\n===[ \t]*\n(?=\s*\n)/, '\n') }
+      return {
+        ...read,
+        body: read.body.replace(/(?<!\s)([^\S\n]*)\n\s*\n===[ \t]*\n(?=\s*\n)/, '$1\n'),
+      }
     },
     classify: createClassifier(root, toLanguages(languages), (metadata, path) => {
       // In Grav, `visible` only affects menus.
@@ -270,7 +273,7 @@ function joinBodyFields(fields: readonly Field[]): string {
 
 function fieldValue(name: string, value: string): MetadataValue {
   if (isFlow(value)) return parseFlowBlocks(value).flatMap(([first]) => first?.[1] ?? [])
-  return /^(?:tags|categories)$/.test(name) ? value.split(/\n(?:\s*- )?|^- /) : value
+  return /^(?:tags|categories)$/.test(name) ? value.split(/\n\s*(?:- )?|^- /) : value
 }
 
 /** Whether a value consists of flow blocks. `#### A part` is just a heading. */

@@ -253,9 +253,7 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
 }
 
 /** Reads `POSTS = (("articles/*.md", "blog", "post.tmpl"),)` and `PAGES`: source folders and their paths in URLs. */
-function listNikolaSources(
-  config: string,
-): readonly {
+function listNikolaSources(config: string): readonly {
   from: string
   glob: string
   to: string
