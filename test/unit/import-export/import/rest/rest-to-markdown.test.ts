@@ -71,7 +71,7 @@ test('imports a Pelican reStructuredText post with its date, tags and images', a
 
 test('imports Nikola .txt posts with inline or separate metadata', async () => {
   writeInto(root, {
-    'conf.py': 'BLOG_TITLE = "Trips"\nPOSTS = ()\n',
+    'conf.py': 'BLOG_TITLE = "Trips"\nPOSTS = (("posts/*.txt", "posts", "post.tmpl"),)\n',
     'posts/one.txt': '.. title: One\n.. date: 2019-03-05\n\nSee `it <https://a.example/>`_.\n',
     'posts/two.txt': 'See `it`__.\n\n__ https://a.example/\n',
     'posts/two.meta': '.. title: Two\n.. date: 2019-03-06\n',
