@@ -1,5 +1,5 @@
 /**
- * Lets a save with `If-Match: *` overwrite its author's deferred saves (`deferred.ts`), which the post leaves out. Pure.
+ * Lets a save overwrite its author's deferred saves (`deferred.ts`), which the post leaves out. Pure.
  *
  * A client adds a phone number in S, which waits for its base. It then sends the body without the number, as E. That is
  * applied to H, which never had the number, so an ordinary merge would find an addition and no removal.
@@ -15,12 +15,12 @@ import { groupBy } from '../../src/common/group-by.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { unionBy, type Lineage } from '../lattice.ts'
 import type { TextMerge } from '../text/merge-text.ts'
-import { listEditedFields } from './edit.ts'
+import { applyEdit, listEditedFields, type Content } from './edit.ts'
 import type { EditableFields } from './fields/post-fields.ts'
 import { collectAncestors, type Graph } from './graph.ts'
 import { mergeSides, type Side } from './merge-fields.ts'
 import { listOverwrittenConflicts } from './overwritten-conflicts.ts'
-import { retractedFields } from './retractions.ts'
+import { isEdited, retractedFields } from './retractions.ts'
 import type { Edit, Revision, RevisionFields } from './schema.ts'
 
 /** A provisional revision, and the deferred save that it is or descends from, if that is readable. */
@@ -29,11 +29,46 @@ export interface PendingSave {
   readonly deferred: Revision | undefined
 }
 
+type OverwriteRule = (pending: Revision, field: keyof EditableFields) => boolean
+
+/**
+ * The rule for a save that names its base. It overwrites only pending saves that are older than that base, because its
+ * author then read a version that wrongly lacked them.
+ *
+ * A PATCH that changes nothing can only be meant to undo them. Any other save may be an unrelated edit, so it
+ * overwrites only pure additions: overwriting a removal would keep the removed text public.
+ */
+export function createNamedBaseRule(
+  base: Content & Pick<Revision, 'clock'>,
+  edit: Edit,
+): OverwriteRule {
+  const isUndo =
+    edit.mode === 'change' && !applyEdit(base, edit, { author: '', savedAtMs: 0 }).isChanged
+  return ({ clock, fields }, field) =>
+    clock <= base.clock && (isUndo || isAddition(base.fields, fields, field))
+}
+
+/** Whether a field has new content, and all its former words in their order. */
+function isAddition(
+  before: RevisionFields,
+  after: RevisionFields,
+  field: keyof EditableFields,
+): boolean {
+  if (!isEdited(before, { ...before, [field]: after[field] })) return false
+  const listWords = (value: unknown = ''): readonly string[] =>
+    (typeof value === 'string' ? value : JSON.stringify(value)).match(/[\p{L}\p{N}]+/gu) ?? []
+  const former = listWords(before[field])
+  let found = 0
+  for (const word of listWords(after[field])) if (word === former[found]) found++
+  return found === former.length
+}
+
 /** @returns `Revision.overwrites` for a save, without what its ancestors have already overwritten. */
 export function listOverwrites(
   graph: Graph,
   edit: Edit,
   pending: readonly PendingSave[],
+  isOverwritten: OverwriteRule,
 ): Revision['overwrites'] {
   const earlier = listOverwritingSaves(graph, collectAncestors(graph, edit.base))
   const entries = listEditedFields(edit)
@@ -41,7 +76,7 @@ export function listOverwrites(
     .filter((field) => !retractedFields.has(field) || field === 'publishedAt')
     .map((field) => {
       const ids = pending
-        .filter((save) => setsField(save, field))
+        .filter((save) => setsField(save, field) && isOverwritten(save.revision, field))
         .map(({ revision }) => revision.id)
         .filter((id) => !earlier.some(({ overwrites }) => overwrites?.[field]?.includes(id)))
       return [field, ids] as const

@@ -94,9 +94,7 @@ export async function planSave(
     current.view.clock,
   ])
   const { request, edit } = chooseRequest(current.value, view, requested, described)
-  const overwrites = setsValues(current, edit, described, options)
-    ? await findOverwrites(context.history, current, edit, options.by)
-    : undefined
+  const overwrites = await findOverwrites(context.history, current, view, edit, options)
   const details = { ...described, request, ...(overwrites && { overwrites }) }
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     if (options.needsOpenConflicts) assertConflictsOpen(current, edit)
@@ -139,21 +137,6 @@ export async function planSave(
     ...(provisional && { provisional }),
   })
   return classifyRevision(current.value, saved.id) === undefined ? put(saved) : repeat(saved.id)
-}
-
-/**
- * Whether a save sets its fields whatever they held, instead of changing a version. A client that wants to undo a
- * pending save either sends `If-Match: *`, or reads the post and patches it with values that it already shows.
- */
-function setsValues(
-  { view }: MergedPost,
-  edit: Edit,
-  details: SaveDetails,
-  options: SaveOptions,
-): boolean {
-  if (options.ifMatch === '*') return true
-  if (view.waiting === undefined || edit.mode === 'replace' || options.isForm === true) return false
-  return edit.base.join() === view.heads.join() && !applyEdit(view, edit, details).isChanged
 }
 
 function descendsFrom({ value, bases, view }: MergedPost, ids: readonly string[]): boolean {

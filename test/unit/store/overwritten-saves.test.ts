@@ -1,4 +1,4 @@
-/** A client fails over to a server that lacks its base, and then corrects its pending save with `If-Match: *`. */
+/** A client fails over to a server that lacks its base, and then corrects its pending save. */
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 
@@ -157,10 +157,40 @@ describe('a save that overwrites a pending one', () => {
   })
 })
 
-test("an edit of the current revision merges cleanly with its author's pending save", async () => {
+describe('an edit of a version that was read after the pending save', () => {
+  test.each(['change', 'replace'] as const)(
+    'overwrites a pending addition, in %s mode',
+    async (mode) => {
+      const { b, post, unreadable, heal } = await failOver()
+      await savePost(b, unreadable, { body: withNumber(body), pinned: true })
+      const current = (await b.posts.read(post.id, { seen: [] }))!
+      await savePost(b, current, { title: 'By Ben' }, { by: 'ben' })
+      const edited = { body: `Zero.\n\n${body}`, status: 'published' } as const
+      await savePost(b, current, { ...edited, title: 'Post', pinned: false }, { mode })
+      expect(await heal()).toMatchObject({
+        ...edited,
+        title: 'By Ben',
+        pinned: true,
+        conflicts: [{ field: 'body' }],
+      })
+    },
+  )
+
+  test('merges cleanly with a pending removal', async () => {
+    const { b, post, unreadable, heal } = await failOver()
+    await savePost(b, unreadable, { body: 'One.\n\nTwo.\n\nRedacted.' })
+    await savePost(b, (await b.posts.read(post.id, { seen: [] }))!, { body: `Zero.\n\n${body}` })
+    expect(await heal()).toMatchObject({
+      body: 'Zero.\n\nOne.\n\nTwo.\n\nRedacted.',
+      conflicts: [],
+    })
+  })
+})
+
+test('an edit of an older version merges cleanly with a pending addition', async () => {
   const { b, post, unreadable, heal } = await failOver()
   await savePost(b, unreadable, { body: withNumber(body) })
-  await savePost(b, (await b.posts.read(post.id, { seen: [] }))!, { body: `Zero.\n\n${body}` })
+  await savePost(b, post, { body: `Zero.\n\n${body}` })
   expect(await heal()).toMatchObject({ body: withNumber(`Zero.\n\n${body}`), conflicts: [] })
 })
 
