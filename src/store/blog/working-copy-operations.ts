@@ -53,7 +53,7 @@ export interface WorkingCopyView {
   /** Who started a post that has never been saved. Otherwise empty. */
   readonly owner: string
   readonly values: PostFormValues
-  /** Whether it differs from `basedOn`, or has an open overlap. */
+  /** Whether it differs from `basedOn`, or has an open overlap. Unused footnotes that a published post lacks do not count. */
   readonly isChanged: boolean
   /** The accounts that made those changes. */
   readonly writers: readonly string[]
@@ -187,11 +187,8 @@ export interface WorkingCopies {
   ): Promise<void>
   /** Replaces the content, after taking a snapshot of it. */
   restore(postId: string, account: string, changes: FieldValues): Promise<void>
-  /**
-   * @internal Stores an outside edit as a snapshot, before a shortened version of it is saved. Idempotent.
-   * @param savedBody - replaces the working copy's body, if that equals the edit's.
-   */
-  archive(postId: string, account: string, edit: WorkingCopyEdit, savedBody: string): Promise<void>
+  /** @internal Stores an outside edit as a snapshot, before a shortened version of it is saved. Idempotent. */
+  archive(postId: string, account: string, edit: WorkingCopyEdit): Promise<void>
   /** Reverts to the saved post. Changes that `version` lacks can be recovered by their authors. Idempotent. */
   discard(postId: string, version: string): Promise<void>
   /**

@@ -7,6 +7,7 @@ import { formatVersion, readChangedFields } from '../../common/collaboration/doc
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
 import { oneLine } from '../../common/text.ts'
 import { hashBody, readBase, type Base } from './base.ts'
+import { removeOmittedFootnotes } from './omitted-footnotes.ts'
 import type { Texts } from './overlaps/merge-texts.ts'
 import { listOpenOverlaps, type OpenOverlap } from './overlaps/open-overlaps.ts'
 import { readRecords } from './overlaps/records.ts'
@@ -25,7 +26,9 @@ export interface InitialContent {
 
 export interface Content extends InitialContent {
   readonly version: string
+  /** Includes omitted footnotes, unlike `hasChangesToSave`. */
   readonly isChanged: boolean
+  readonly isOnlyBodyChanged: boolean
 }
 
 /** Unsaved content that a merge has changed, and that its authors are offered as a snapshot. */
@@ -47,18 +50,31 @@ export function readContent(epoch: string, doc: Y.Doc): Content {
   const base = readBase(doc)
   const [title, body] = [doc.getText('title').toJSON(), doc.getText('body').toJSON()]
   const [fields, records] = [readChangedFields(doc), readRecords(doc)]
-  const isChanged =
+  const hasOtherChanges =
     records.length > 0 ||
     Object.keys(fields).some((name) => name !== 'zone') ||
-    oneLine(title) !== base.fields.title ||
-    hashBody(body) !== base.bodyHash
+    oneLine(title) !== base.fields.title
+  const isChanged = hasOtherChanges || hashBody(body) !== base.bodyHash
   const writers = [...listWriters(doc), ...records.flatMap(({ accounts }) => accounts)]
   return {
     version: formatVersion(epoch, doc),
     base,
     changes: { ...fields, title, body },
     isChanged,
+    isOnlyBodyChanged: isChanged && !hasOtherChanges,
     writers: isChanged ? sortedUnique(writers) : [],
     overlaps: listOpenOverlaps(records, { title, body }),
   }
+}
+
+/**
+ * Ignores the omitted footnotes of a published post, because Update would leave them out.
+ *
+ * @param savedBody - the post's body, if it is available.
+ */
+export function hasChangesToSave(content: Content, savedBody = ''): boolean {
+  const { base, changes, isChanged, isOnlyBodyChanged } = content
+  if (!isOnlyBodyChanged || base.fields.status !== 'published') return isChanged
+  const body = removeOmittedFootnotes(changes.body, savedBody)
+  return body === changes.body || hashBody(body) !== base.bodyHash
 }

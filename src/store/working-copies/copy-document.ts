@@ -58,11 +58,10 @@ import {
   recordDeletedText,
 } from './deleted-text.ts'
 import { repeatsRetainedText } from './divergence.ts'
-import { findMergeBase, type AttributedText } from './merge-base.ts'
+import type { AttributedText } from './merge-base.ts'
 import { mergeEntries, type FieldMerge } from './merge-entries.ts'
-import { planOmissions } from './omitted-footnotes.ts'
+import { mergeAroundFootnotes } from './omitted-footnotes.ts'
 import { checkJoin, decodeSide, readSide, withSide } from './overlaps/check-join.ts'
-import { mergeTexts } from './overlaps/merge-texts.ts'
 import { planResolution } from './overlaps/open-overlaps.ts'
 import { addRecords, closeRecords, eraseRecords } from './overlaps/records.ts'
 import { listOverlappingFields, writeMergedFields } from './resolve-fields.ts'
@@ -314,12 +313,13 @@ export class CopyDocument {
   ): readonly ReplacedContent[] | undefined {
     const before = this.content
     const base = toBase(to, before.base.savedVersion)
-    const body = findMergeBase(from.fields.body, this.#attributeBody(), to.fields.body, hiddenLines)
-    const { texts, overlaps, needsReview } = mergeTexts({ ...from.fields, body }, before, {
-      changes: to.fields,
-      writers: [],
-      base,
-    })
+    const { texts, overlaps, needsReview } = mergeAroundFootnotes(
+      from.fields,
+      before,
+      { changes: to.fields, writers: [], base },
+      this.#attributeBody(),
+      hiddenLines,
+    )
     const edit = { from: from.fields.body, to: to.fields.body }
     const merge = { from: before.changes.body, to: texts.body }
     if (hiddenLines.length > 0 && repeatsRetainedText(this.savedBody, edit, merge)) return undefined
@@ -335,20 +335,12 @@ export class CopyDocument {
     const replaced = this.#applyMerges(before, merges)
     if (replaced.length > 0) return replaced
     if (isOverlap) return [{ ...before, isOverlap }]
-    // Retained text is matched by similarity, so its authors check the result.
-    return needsReview || body !== from.fields.body ? [before] : []
+    return needsReview ? [before] : []
   }
 
   /** Advances the base to include a revision that was saved from `version` of this document. */
   adoptSave(to: SavedContent, version: string): void {
     this.#step(toBase(to, version), {}, () => this.#forgetChanges(version))
-  }
-
-  /** Removes the unused footnotes that the save of this state has left out. @returns whether there were any. */
-  removeOmittedFootnotes(vector: Vector, savedBody: string): boolean {
-    const body = planOmissions(this.#doc.getText('body'), vector, savedBody)
-    if (body.length > 0) this.#step(this.content.base, { body })
-    return body.length > 0
   }
 
   /** The body without unsaved insertions. */

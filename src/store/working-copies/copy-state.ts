@@ -288,23 +288,21 @@ export class CopyState {
   }
 
   finishSave(version: string, revision: string): void {
-    const { document, post } = this
-    const saved = parseVersion(version)
-    if (document === undefined || document.epoch !== saved?.epoch) return
-    const { content } = document
-    if (formatHeads(content.base.heads) !== revision) return
-    document.markSaved(version)
-    if (post?.post.revision !== revision) return
-    if (document.removeOmittedFootnotes(saved.vector, post.view.fields.body)) this.#archive(content)
+    const { document } = this
+    if (document === undefined || document.epoch !== parseVersion(version)?.epoch) return
+    if (formatHeads(document.content.base.heads) === revision) document.markSaved(version)
   }
 
-  archive(account: string, edit: WorkingCopyEdit, savedBody: string): void {
-    const document = this.#ensureDocument(account)
-    const { content } = document
-    const changes = { title: '', body: '', ...edit.changes }
-    const base = { ...content.base, heads: edit.basedOn }
-    this.#archive({ ...content, base, changes, writers: [account], overlaps: [] })
-    if (content.changes.body === changes.body) document.edit(account, { body: savedBody })
+  archive(account: string, edit: WorkingCopyEdit): void {
+    const { content } = this.#ensureDocument(account)
+    this.snapshots.take('discard', {
+      ...content,
+      base: { ...content.base, heads: edit.basedOn },
+      changes: { title: '', body: '', ...edit.changes },
+      writers: [account],
+      overlaps: [],
+      isChanged: true,
+    })
   }
 
   eraseWriters(isErased: (account: string) => boolean): void {
@@ -324,14 +322,10 @@ export class CopyState {
     this.#snapshotBeforeEdits()
     document.resolveSteps()
     const report = (before: ReplacedContent): void => this.#offer(before)
-    const archive = (before: Content): void => this.#archive(before)
     // A missing post or a failed read only delays the merge.
     const canFollow =
       post === undefined ||
-      ((await followRevisions(this.#core, document, post, report, archive).catch(
-        ignoreStoreError,
-      )) ??
-        true)
+      ((await followRevisions(this.#core, document, post, report).catch(ignoreStoreError)) ?? true)
     document.resolveFields().forEach(report)
     if (!canFollow) {
       this.snapshots.retire(document)
@@ -459,10 +453,6 @@ export class CopyState {
     const trial = new CopyDocument(epoch, this.#core.random)
     for (const each of [current, update]) trial.apply({ update: each })
     requireFits(measure(trial.content.changes))
-  }
-
-  #archive(content: Content): void {
-    this.snapshots.take('discard', { ...content, isChanged: true })
   }
 
   #offer({ isOverlap, ...before }: ReplacedContent): void {

@@ -1,7 +1,7 @@
 /**
  * Advances a working copy to the post's heads.
  *
- *     a revision saved from this document   is already in its text, so the base moves, and omitted footnotes are removed
+ *     a revision saved from this document   is already in its text, so only the base moves
  *     any other revision                    is merged into the current text, three-way
  *
  * While something is unavailable, the base stays where it is. Saves are then stale, and are merged like any other.
@@ -25,9 +25,10 @@ import { lookUp } from '../../common/lookup.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { emptyContent, hashBody, type SavedContent } from './base.ts'
-import type { Content, ReplacedContent } from './content.ts'
+import type { ReplacedContent } from './content.ts'
 import type { CopyDocument } from './copy-document.ts'
 import { hasMisplacedText, lacksSavedText } from './divergence.ts'
+import { removeOmittedFootnotes } from './omitted-footnotes.ts'
 import { includesVector, parseVersion, type Version } from './versions.ts'
 
 /** Data that is still missing after this long, in a settled cluster, is considered lost. */
@@ -143,7 +144,6 @@ function findReplays(revisions: readonly Revision[], { provisional }: Revision):
 
 /**
  * @param onOverlap - receives the content from before an outside edit that overlapped it.
- * @param onOmission - receives the content from before unused footnotes were removed.
  * @returns false if the document can never catch up, because its base is lost or it has diverged (`divergence.ts`).
  * @throws StoreError if a read fails, which is no evidence of loss. The next call continues from the current base.
  */
@@ -152,7 +152,6 @@ export async function followRevisions(
   document: CopyDocument,
   post: MergedPost,
   onOverlap: (before: ReplacedContent) => void,
-  onOmission: (before: Content) => void,
 ): Promise<boolean> {
   const { view } = post
   const { base } = document.content
@@ -229,16 +228,16 @@ export async function followRevisions(
       return !(await isLost(view.clock))
     if (!(await importUpTo(before))) return false
     hasLosingSave ||= document.isOnLosingBranch(version.vector)
-    const unsaved = document.content
     document.adoptSave(after, mark)
-    if (document.removeOmittedFootnotes(version.vector, revision.fields.body)) onOmission(unsaved)
     current = after
     // The save may have edited characters that were since replaced, or show text that a conflict was hiding.
     const isDoubtful = hasLosingSave || hasNewConflict(parent, before)
     if (isDoubtful && lacksSavedText(document.savedBody, after.fields.body, before.fields.body))
       return false
   }
-  if (hasLosingSave && hasMisplacedText(document.savedBody, current.fields.body)) return false
+  const { body } = current.fields
+  if (hasLosingSave && hasMisplacedText(removeOmittedFootnotes(document.savedBody, body), body))
+    return false
   return importUpTo(view)
 }
 

@@ -1,30 +1,94 @@
-/** Finds the unused footnotes that a save from the working copy has left out of its revision. Pure. */
+/** Omitted footnotes are unused footnotes that the working copy has and the saved body lacks. Pure. */
 
-import type * as Y from 'yjs'
-
-import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
-import type { Patch } from '../../../buckets/text/patches.ts'
+import { normaliseText, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
+import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
 import { groupBy } from '../../common/group-by.ts'
-import { findFootnotes, planFootnoteRemoval } from '../../content/syntax/footnotes.ts'
-import type { Vector } from './versions.ts'
-import { listSources } from './yjs-items.ts'
+import { applyEdits } from '../../content/syntax/fences.ts'
+import {
+  findFootnotes,
+  planFootnoteRemoval,
+  removeUnusedFootnotes,
+  type Footnote,
+} from '../../content/syntax/footnotes.ts'
+import { findMergeBase, type AttributedText } from './merge-base.ts'
+import { mergeTexts, type MergedTexts, type Source } from './overlaps/merge-texts.ts'
+
+function findOmitted(text: string, saved: string): readonly Footnote[] {
+  const footnotes = findFootnotes(text)
+  if (footnotes.every(({ isUsed }) => isUsed)) return []
+  const savedLabels = groupBy(findFootnotes(saved), ({ label }) => label)
+  return footnotes.filter(
+    ({ label, isUsed }) => savedLabels.get(normaliseText(label))?.pop() === undefined && !isUsed,
+  )
+}
+
+export const removeOmittedFootnotes = (text: string, saved: string): string =>
+  applyEdits(text, planFootnoteRemoval(text, findOmitted(text, saved)))
+
+const readTexts = (text: string, footnotes: readonly Footnote[]): readonly string[] =>
+  footnotes.map(({ start, end }) => text.slice(start, end))
 
 /**
- * A footnote stays if somebody has since typed in it or referred to it.
+ * Adds the footnotes of `copy` to `merged`, if possible at the same position, because a caret may be in them.
  *
- * @param vector - the state that was saved.
- * @returns the patches that remove them from the working copy's body.
+ * @param shortened - `copy` without them.
+ * @returns undefined if they would change the page, for example because `merged` refers to them.
  */
-export function planOmissions(body: Y.Text, vector: Vector, saved: string): readonly Patch[] {
-  const text = body.toJSON()
-  if (text === saved || !text.includes('[^')) return []
-  const sources = listSources(body, (client) => vector.get(client) ?? 0)
-  const savedLabels = groupBy(findFootnotes(saved), ({ label }) => label)
-  const omitted = findFootnotes(text).filter(
-    ({ label, start, end, isUsed }) =>
-      savedLabels.get(normaliseText(label))?.pop() === undefined &&
-      !isUsed &&
-      !sources.slice(start, end).includes(undefined),
+function reinsert(
+  footnotes: readonly Footnote[],
+  { copy, shortened, merged }: Readonly<Record<'copy' | 'shortened' | 'merged', string>>,
+): string | undefined {
+  if (merged === shortened) return copy
+  const present = new Set(readTexts(merged, findFootnotes(merged)))
+  const missing = readTexts(copy, footnotes)
+    .filter((text) => !present.has(text))
+    .join('\n\n')
+  if (missing === '') return merged
+  const trimmed = merged.trimEnd()
+  const wereLast = copy.startsWith(shortened.trimEnd())
+  return [
+    ...(wereLast ? [] : [mergeKeepingBoth(shortened, copy, merged).text]),
+    `${trimmed}\n\n${missing}${merged.slice(trimmed.length)}`,
+    // The body may end in an unclosed code block.
+    `${missing}\n\n${merged}`,
+  ].find(
+    (text) =>
+      removeOmittedFootnotes(text, merged) === merged &&
+      readTexts(text, findOmitted(text, merged)).join('\n\n') === missing,
   )
-  return planFootnoteRemoval(text, omitted)
+}
+
+/**
+ * Merges an outside edit without the omitted footnotes, so that it cannot overlap them or mix them into other text.
+ *
+ * @param attributed - the body of `content`.
+ */
+export function mergeAroundFootnotes(
+  from: PostFields,
+  content: Source & { readonly version: string },
+  edit: Source & { readonly changes: PostFields },
+  attributed: AttributedText,
+  hiddenLines: readonly string[],
+): MergedTexts {
+  const [copy, to] = [content.changes.body, edit.changes]
+  // The post list publishes a saved draft without its working copy.
+  const isPublication = from.status !== 'published' && to.status === 'published'
+  const saved = isPublication && removeUnusedFootnotes(from.body) === to.body ? to.body : from.body
+  const omitted = findOmitted(copy, saved)
+  const sources = [...attributed.sources]
+  for (const { start, end } of omitted) sources.fill(undefined, start, end)
+  const base = {
+    ...from,
+    body: findMergeBase(saved, { text: copy, sources }, to.body, hiddenLines),
+  }
+  const merge = (body: string) => {
+    const result = mergeTexts(base, { ...content, changes: { ...content.changes, body } }, edit)
+    // Retained text is matched by similarity, so its authors check the result.
+    return { ...result, needsReview: result.needsReview || base.body !== saved }
+  }
+  if (omitted.length === 0) return merge(copy)
+  const shortened = applyEdits(copy, planFootnoteRemoval(copy, omitted))
+  const result = merge(shortened)
+  const body = reinsert(omitted, { copy, shortened, merged: result.texts.body })
+  return body === undefined ? merge(copy) : { ...result, texts: { ...result.texts, body } }
 }

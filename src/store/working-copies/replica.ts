@@ -21,6 +21,7 @@ import type { MergedObject } from '../objects/merged-object.ts'
 import { isConfirmed } from '../objects/replica-reader.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import type { SavedContent } from './base.ts'
+import { hasChangesToSave } from './content.ts'
 import { CopyDocument } from './copy-document.ts'
 import { CopyState, type Dependencies } from './copy-state.ts'
 import { parseEpoch } from './versions.ts'
@@ -94,14 +95,14 @@ export class Replica {
   }
 
   toView(document: CopyDocument, zone: string): WorkingCopyView {
-    const { version, base, isChanged, writers, overlaps } = document.content
+    const { version, base, writers, overlaps } = document.content
     return {
       postId: this.#postId,
       version,
       basedOn: base.heads,
       owner: this.#state.owner,
       values: document.values(zone),
-      isChanged,
+      isChanged: hasChangesToSave(document.content, this.#state.post?.view.fields.body),
       writers,
       overlaps,
       changedAtMs: this.#changedAtMs,

@@ -30,6 +30,7 @@ import type { CapturedSave, SaveComparison } from '../blog/blog.ts'
 import { toFormValues } from '../blog/form-values.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
+import { hasChangesToSave } from './content.ts'
 import type { CopyDocument } from './copy-document.ts'
 import type { CopyState } from './copy-state.ts'
 import { readSavedContent } from './follow-revisions.ts'
@@ -192,7 +193,10 @@ export async function compareSave(
       const text = merged?.conflicts.length === 0 ? merged.text : save.values[name]
       return hasRemovedWords(text, current[name])
     })
-  const isUndone = hasDeletedText && version.epoch === document.epoch && !document.content.isChanged
+  const isUndone =
+    hasDeletedText &&
+    version.epoch === document.epoch &&
+    !hasChangesToSave(document.content, post?.view.fields.body)
   return {
     ...ancestry,
     hasVersion: true,

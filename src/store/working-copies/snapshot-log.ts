@@ -12,6 +12,7 @@ import {
 } from '../../../buckets/collaboration/copies.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
+import { findFootnotes } from '../../content/syntax/footnotes.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
 import type { Content } from './content.ts'
@@ -92,7 +93,10 @@ export class SnapshotLog {
     })
     const offeredTo = document.writersAfter(known.map(({ vector }) => vector))
     const { content } = document
-    if (offeredTo.length === 0) return
+    // A save clears the writers of the footnotes that it omits.
+    const mayLoseFootnotes =
+      known.length === 0 && findFootnotes(content.changes.body).some(({ isUsed }) => !isUsed)
+    if (offeredTo.length === 0 && !mayLoseFootnotes) return
     this.take('superseded', content, { offeredTo, ends: content.version })
     // Restoring an earlier state of the same typing as well would repeat it.
     for (const { id, vector } of known) {

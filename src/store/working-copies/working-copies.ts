@@ -225,8 +225,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       update(postId, (state) => state.setTags(account, tags), isUnseeded),
     restore: (postId, account, changes) =>
       update(postId, (state) => state.restore(account, changes), isUnseeded),
-    archive: (postId, account, edit, savedBody) =>
-      update(postId, (state) => state.archive(account, edit, savedBody)),
+    archive: (postId, account, edit) => update(postId, (state) => state.archive(account, edit)),
     discard: (postId, version) => update(postId, (state) => state.discard(version)),
     prepareSave: (postId, account, version, unsynced) =>
       update(postId, (state) => state.prepareSave(account, version, unsynced)),

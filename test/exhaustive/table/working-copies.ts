@@ -209,13 +209,10 @@ const unusedFootnote = defineSubject<string>({
     const { posts, workingCopies } = server.blog
     const { body = '' } = (await posts.read(postId, { seen: [] })) ?? {}
     const copy = await workingCopies.read(postId, 'UTC')
-    const snapshots = await Promise.all(
-      (copy?.snapshots ?? []).map(({ id }) => workingCopies.readSnapshot(postId, id)),
-    )
     return {
       isMiddlePublic: post.readBodyFacts(body)['middle'] !== 0,
       isFootnotePublic: body.includes('Gossip'),
-      isFootnoteRecoverable: JSON.stringify([copy?.values, snapshots]).includes('Gossip'),
+      footnotesInWorkingCopy: copy?.values.body.match(/Gossip/g)?.length ?? 0,
       isChanged: copy?.isChanged === true,
     }
   },

@@ -15,7 +15,7 @@ import { collectOverlaps, createOverlap, type Authors } from './records.ts'
 
 export type Texts = Readonly<Record<TextName, string>>
 
-interface Source {
+export interface Source {
   readonly changes: Texts
   /** Empty if the text is that of the saved revisions. */
   readonly writers: readonly string[]
@@ -24,7 +24,7 @@ interface Source {
 
 const toAuthors = ({ writers, base }: Source): Authors => ({ writers, revisions: base.heads })
 
-interface MergedTexts {
+export interface MergedTexts {
   readonly texts: Texts
   readonly overlaps: readonly Overlap[]
   /** Can be true without overlaps, for example if a line has moved while somebody typed in it. */

@@ -85,5 +85,5 @@ export async function archiveCompleteBody(
   const title = input.title ?? post?.title ?? ''
   const basedOn = 'ifMatch' in options && options.ifMatch !== '*' ? options.ifMatch : []
   const complete = { changes: { title, body }, basedOn }
-  await web.blog.workingCopies.archive(id, signedIn.name, complete, input.body)
+  await web.blog.workingCopies.archive(id, signedIn.name, complete)
 }

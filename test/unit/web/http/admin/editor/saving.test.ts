@@ -321,71 +321,151 @@ describe('an unused footnote', () => {
     await send(await readForm(await send({ do: 'published', 'post[]': id }), 'publish-step'))
   }
 
-  async function expectOnlyInSnapshot(): Promise<void> {
+  const update = async (text = typed) =>
+    submit({ ...(await typeInTab({ body: text })), do: 'keep' })
+
+  async function expectOnlyInCopy(saved = published, text = typed): Promise<void> {
+    expect(await readPost()).toMatchObject({ status: 'published', body: saved, conflicts: [] })
+    expect(await readCopy()).toMatchObject({ isChanged: false, values: { body: text } })
+    expect(await app.blog.workingCopies.readChanged(id, 'UTC')).toBeUndefined()
+    expect((await openForm())['body']?.replaceAll('\r', '')).toBe(text)
+  }
+
+  async function expectOnlyInSnapshot(cause = 'discard'): Promise<void> {
     expect(await readPost()).toMatchObject({ status: 'published', body: published, conflicts: [] })
     const copy = await readCopy()
     expect(copy).toMatchObject({ isChanged: false, values: { body: published } })
-    const snapshots = copy.snapshots.filter(({ reason }) => reason === 'discard')
+    const snapshots = copy.snapshots.filter(({ reason }) => reason === cause)
     expect(snapshots).toHaveLength(1)
     await submit({ ...(await openForm()), revert: snapshots[0]!.id })
     expect((await readCopy()).values.body).toBe(typed)
   }
 
-  describe.each<[string, () => Promise<Fields>]>([
-    ['the editor', typeInTab],
-    ['a form without JavaScript', typeInForm],
-    ['a form of 0.2.0', async () => ({ ...(await typeInForm()), displayed: '' })],
+  describe.each<[string, () => Promise<Fields>, () => Promise<void>]>([
+    ['the editor', typeInTab, expectOnlyInCopy],
+    ['a form without JavaScript', typeInForm, expectOnlyInCopy],
+    [
+      'a form of 0.2.0',
+      async () => ({ ...(await typeInForm()), displayed: '' }),
+      expectOnlyInSnapshot,
+    ],
     [
       'a form of 0.1.0',
       async () => ({ title: 'Post', body: typed, was: (await readPost()).revision }),
+      expectOnlyInSnapshot,
     ],
-  ])('in %s', (_, type) => {
-    test('moves to a snapshot on Update, even if that is sent twice', async () => {
+  ])('in %s', (source, type, expectKept) => {
+    test('is kept unpublished on Update, even if that is sent twice', async () => {
       const form = { ...(await type()), do: 'keep' }
       for (const each of [form, form]) expect((await submit(each)).status).toBe(303)
-      await expectOnlyInSnapshot()
+      await expectKept()
     })
 
-    test('moves to a snapshot on Publish, even if that is confirmed twice', async () => {
+    test('is kept unpublished on Publish, even if that is confirmed twice', async () => {
       await editByApi({ status: 'draft' })
       const step = await readForm(
         await submit({ ...(await type()), do: 'publish' }),
         'publish-step',
       )
       for (const each of [step, step]) expect((await submit(each)).status).toBe(303)
-      await expectOnlyInSnapshot()
+      await (source === 'a form of 0.1.0' ? expectOnlyInSnapshot() : expectOnlyInCopy())
     })
   })
 
-  test('moves to a snapshot when the post is scheduled', async () => {
+  test('stays in the working copy when the post is scheduled', async () => {
     await editByApi({ status: 'draft' })
     await confirm(await submit({ ...(await typeInTab({ at: '2099-01-01T10:00' })), do: 'publish' }))
     expect((await readPost()).publishedAt).toMatch(/^2099/)
-    await expectOnlyInSnapshot()
+    await expectOnlyInCopy()
   })
 
-  test('moves to a snapshot when the post list publishes the draft', async () => {
+  test('stays in the working copy when the post list publishes the draft', async () => {
     await editByApi({ status: 'draft' })
     await typeInTab()
     await publishInList()
-    await expectOnlyInSnapshot()
+    await expectOnlyInCopy()
   })
 
-  test('moves to a snapshot if it is the only change', async () => {
+  test('stays in the working copy if it is the only change', async () => {
     await submit({ ...(await typeInTab({ body: published })), do: 'keep' })
     await submit({ ...(await typeInTab()), do: 'keep' })
-    await expectOnlyInSnapshot()
+    await expectOnlyInCopy()
   })
 
   test('stays in a saved draft, but not in the revision that the post list publishes', async () => {
     await submit({ ...(await typeInTab()), do: 'draft' })
     expect((await readPost()).body).toBe(typed)
     await publishInList()
-    expect(await readPost()).toMatchObject({ status: 'published', body: published })
-    expect((await readCopy()).isChanged).toBe(false)
+    await expectOnlyInCopy()
   })
 
-  test('needs no confirmation in an Update that was captured before its removal', async () => {
+  test.each([
+    ['restores the reference', `Gossip[^b] ${typed}`, `Gossip[^b] ${typed}`],
+    ['types in it', `${typed} Or not.`, published],
+  ])('is intact for a tab that %s, and has missed an Update', async (_, text, saved) => {
+    await update(`Gossip[^b] ${typed}`)
+    await typeInTab()
+    const type = await openTab('ben')
+    await update()
+    await type({ body: text })
+    await submit({ ...(await type({})), do: 'keep' }, 'ben')
+    await expectOnlyInCopy(saved, text)
+  })
+
+  // `@` stands for the footnote.
+  test.each([
+    ['appends a paragraph', 'One.\n\n@', 'One.\n\nTwo.', 'One.\n\nTwo.\n\n@'],
+    ['adds similar words', 'One.\n\n@', 'One.\n\nHe was hired.', 'One.\n\nHe was hired.\n\n@'],
+    ['replaces the body', 'One.\n\n@', 'Other text\n', 'Other text\n\n@\n'],
+    ['edits around it', 'One a.\n\n@\n\nTwo a.', 'One b.\n\nTwo b.', 'One b.\n\n@\n\nTwo b.'],
+    ['opens a code block', 'One.\n\n@', 'One.\n\n```\ncode', '@\n\nOne.\n\n```\ncode'],
+    ['reuses its label', 'One.\n\n@', 'One[^b]\n\n[^b]: New.', 'One[^b]\n\n[^b]: New.\n\n@'],
+    ['restores it', '@\n\nOne.', 'One.[^b]\n\n@', 'One.[^b]\n\n@'],
+  ])('is kept once after an outside edit that %s', async (_, before, edit, after) => {
+    const expand = (text: string) => text.replace('@', '[^b]: He was fired.')
+    await update(expand(before))
+    await editByApi({ body: expand(edit) })
+    await expectOnlyInCopy(expand(edit), expand(after))
+    expect((await submit({ ...(await openForm()), do: 'keep' })).status).toBe(303)
+    await expectOnlyInCopy(expand(edit), expand(after))
+  })
+
+  test('becomes an unpublished change if an outside edit refers to it', async () => {
+    await update()
+    await editByApi({ body: `Gossip[^b] ${published}` })
+    expect(await readCopy()).toMatchObject({
+      isChanged: true,
+      values: { body: `Gossip[^b] ${typed}` },
+    })
+  })
+
+  test('moves to a snapshot when the working copy is discarded', async () => {
+    await update()
+    await app.blog.workingCopies.discard(id, (await readCopy()).version)
+    await expectOnlyInSnapshot()
+  })
+
+  test('moves to a snapshot when another epoch replaces the working copy', async () => {
+    // The epoch that started from the older revision wins.
+    const { workingCopies } = app.blog
+    const { state } = await workingCopies.open(id, await readPost(), 'UTC')
+    await editByApi({ body: published })
+    await update()
+    const tab = new SyncClient({
+      state,
+      window: 'f'.repeat(16),
+      send: (request) =>
+        workingCopies.sync(id, request, { account: 'ben', zone: 'UTC', authorize() {} }),
+    })
+    for (const title of ['Other', 'Post']) {
+      tab.set('title', title)
+      app.clock.advance(20_000)
+      await tab.sync()
+    }
+    await expectOnlyInSnapshot('superseded')
+  })
+
+  test('needs no confirmation in an Update that was captured before the previous one was saved', async () => {
     const type = await openTab('ann')
     const forms = [await type({ body: typed }), await type({ body: `Hello. ${typed}` })]
     for (const form of forms) expect((await submit({ ...form, do: 'keep' })).status).toBe(303)
@@ -404,7 +484,7 @@ describe('an unused footnote', () => {
     expect((await readCopy()).values.body).toBe(later)
   })
 
-  test('is removed, unlike a similar line that the page shows as a heading', async () => {
+  test('is omitted, unlike a similar line that the page shows as a heading', async () => {
     const heading = 'Text\n[^c]: A heading\n---\n\nMore text'
     await submit({
       ...(await typeInTab({ body: `${heading}\n\n[^b]: He was fired.` })),
