@@ -56,10 +56,8 @@ test('validation errors are localised', async () => {
   })
 })
 
-test.each([
-  ['ana', 'Автор этого текста — ana; с ролью «автор» можно изменять только свои тексты.'],
-  ['', 'Это чужой текст; с ролью «автор» можно изменять только свои тексты.'],
-])('the permission error for a post by “%s” is localised', async (author, why) => {
+test.each(['ana', ''])('the permission error for a post by “%s” is localised', async (author) => {
+  const why = 'редактор должен указать ваше имя пользователя «ben» в поле «Подпись автора»'
   const { post } = await app.blog.posts.create({ title: 'Hers', author }, { by: 'ana' })
   app.blog.addAccount('ben', 'author')
   const headers = { ...(await app.blog.signIn('ben')), 'accept-language': 'ru' }
