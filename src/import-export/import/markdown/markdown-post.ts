@@ -59,7 +59,12 @@ import { isNavigationFile, skipReasons, type ClassifiedFile, type Site } from '.
 import { isErrorPage } from '../sites/theme-pages.ts'
 import { LiquidScope, type LiquidValues } from './liquid.ts'
 import { fromPandoc } from './pandoc.ts'
-import { convertTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
+import {
+  convertTemplateTags,
+  removeUnprintedBlocks,
+  anyTag,
+  type TemplateOptions,
+} from './template-tags.ts'
 import {
   readModifiedDate,
   resolvePostDate,
@@ -127,7 +132,14 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   if (isNavigationFile(path, body)) return { kind: 'skipped', reason: skipReasons.contents }
   if (isPluginData(ownMetadata ?? noMetadata))
     return { kind: 'skipped', reason: skipReasons.drawings }
-  const classified = site?.classify({ path, metadata: ownMetadata, body, nowMs: source.nowMs }) ?? {
+  const frontMatter = text.slice(0, text.length - body.length)
+  const classified = site?.classify({
+    path,
+    metadata: ownMetadata,
+    frontMatter,
+    body,
+    nowMs: source.nowMs,
+  }) ?? {
     metadata: ownMetadata ?? noMetadata,
     kind: 'post',
     path,
@@ -273,7 +285,8 @@ function evaluateSource(
   const text = stripTemplateComments(body, site?.isVault === true)
   if (isPandocFile(path, site) && !isHtmlName(path)) return convertCodeCells(text, metadata, notes)
   if (site?.isLiquid !== true || !/\{[{%]/.test(text)) return text
-  return new LiquidScope(toLiquidValues(metadata, site)).render(text)
+  const rendered = new LiquidScope(toLiquidValues(metadata, site)).render(text)
+  return removeUnprintedBlocks(rendered, site.hidingTags)
 }
 
 function toLiquidValues(page: MetadataTable, site: Site | undefined): LiquidValues {

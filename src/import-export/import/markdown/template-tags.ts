@@ -108,6 +108,44 @@ export function convertTemplateTags(
     .replace(/\{(\{\{<[^{}\n]{1,500}>\}\})\}/g, '$1')
 }
 
+/** Removes `set` and `capture` blocks whose variable is never printed, and the blocks of `hidingTags`. */
+export function removeUnprintedBlocks(text: string, hidingTags: readonly string[] = []): string {
+  if (!['set', 'capture', ...hidingTags].some((name) => text.includes(`end${name}`))) return text
+  const tags = parseTags(text)
+  const printed = new Set(text.match(printingTag)?.join().match(/\w+/g))
+  // An included file can print any variable.
+  const lastInclude = tags.findLast(({ name, isInCode }) => !isInCode && name.startsWith('include'))
+  const isUnprinted = ({ name, rest }: Tag, end: number): boolean =>
+    hidingTags.includes(name) ||
+    (/^(?:set|capture)$/.test(name) &&
+      end > (lastInclude?.start ?? 0) &&
+      !printed.has(/\w+/.exec(rest)?.[0] ?? ''))
+  const open = new Map<string, Tag[]>()
+  const removed: Range[] = []
+  let isRaw = false
+  for (const tag of tags) {
+    const { name, rest, end } = tag
+    if (/^(?:end)?(?:raw|verbatim)$/.test(name)) isRaw = !name.startsWith('end')
+    if (isRaw || tag.isInCode || (name === 'set' && rest.includes('='))) continue
+    const opening = open.get(name)?.pop()
+    if (opening === undefined) {
+      const stack = open.get(`end${name}`) ?? []
+      stack.push(tag)
+      open.set(`end${name}`, stack)
+    } else if (isUnprinted(opening, end)) {
+      while ((removed.at(-1)?.[0] ?? 0) > opening.start) removed.pop()
+      removed.push([opening.start, end])
+    }
+  }
+  return [0, ...removed.map(([, end]) => end)]
+    .map((start, at) => text.slice(start, removed[at]?.[0]))
+    .join('')
+}
+
+/** Any tag except a condition and the opening of a `set` or `capture` block. */
+const printingTag =
+  /\{[{%](?!-?\s*(?:(?:if|unless|els?if|capture)\s|set\s+\w+\s*-?%))(?:(?!\{[{%])[^])*?[%}]\}/g
+
 /** Hexo themes put the title of a tab or timeline entry in a comment. */
 const tab =
   /^[ \t]*<!-- (?=[^\n]*-->)(?:end(?:tab|timeline)|(?:tab|timeline)\b *([^\n@]*?)(?:@[^\n]*?)?) *-->/gm

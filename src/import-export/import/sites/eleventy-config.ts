@@ -25,6 +25,8 @@ import {
   asString,
   fromItems,
   fromPrimitive,
+  getClosure,
+  getOnly,
   getProperty,
   isNullish,
   isTruthy,
@@ -243,5 +245,20 @@ function listPassthroughCopies(script: Script): EleventyConfig['staticFolders'] 
         ? []
         : [[normalizeFolder(from.replace(/[*{].*/, '')), normalizeFolder(to)] as const]
     }),
+  )
+}
+
+/** The paired shortcodes whose function does not use its first parameter, which is the content. */
+export function listHidingShortcodes(script: Script): readonly string[] {
+  return findCalls(script, /\baddPaired\w*Shortcode$/).flatMap(
+    ({ arguments: [name, callback] }) => {
+      const node = getClosure(getOnly(resolveAll([callback])))?.node
+      if (node === undefined) return []
+      const [content] = node.params
+      if (content !== undefined && content.type !== 'Identifier') return []
+      const words = getSource(script, node.body).split(/[^\p{ID_Continue}$]+/u)
+      const isUsed = words.some((word) => word === 'arguments' || word === content?.name)
+      return isUsed ? [] : listStrings(resolveAll([name]))
+    },
   )
 }

@@ -10,6 +10,7 @@ import {
   type MetadataTable,
   type MetadataValue,
 } from '../front-matter/parse-metadata.ts'
+import { compileLayout, type LayoutTest } from './eleventy-conditions.ts'
 import type { EleventyConfig } from './eleventy-config.ts'
 import { parseScript, readScript } from './script-modules.ts'
 import { translatePermalink } from './script-permalinks.ts'
@@ -28,6 +29,7 @@ import {
   asString,
   createObject,
   fromMetadata,
+  fromPrimitive,
   fromRecord,
   getProperty,
   unknown,
@@ -50,13 +52,19 @@ export interface GlobalSource extends DataSource {
   readonly text: string
 }
 
+interface Layout {
+  readonly text: string | undefined
+  readonly read: DataSource['read']
+  readonly showsContent: LayoutTest
+}
+
 export interface EleventyData {
   readonly globals: readonly GlobalSource[]
   readonly fileCount: number
   /** A page's data files, outermost first. Later ones override earlier ones. */
   readonly listFiles: (path: string) => readonly DataSource[]
   /** By the names with which pages refer to them. */
-  readonly layouts: ReadonlyMap<string, DataSource['read']>
+  readonly layouts: ReadonlyMap<string, Layout>
 }
 
 /** Sites keep a few short files of settings in the data folder. The values of any further ones are unknown. */
@@ -111,7 +119,23 @@ function parseDataFile(path: string, text: string | undefined): DataSource {
   if (parsed.kind !== 'metadata') return unknownSource
   const { metadata } = parsed
   const isList = language === 'JSON' && text.trimStart().startsWith('[')
-  return { metadata, read: () => fromMetadata(isList ? [...metadata.values()] : metadata) }
+  const values = isList ? fromMetadata([...metadata.values()]) : restoreTypes(metadata, text)
+  return { metadata, read: () => values }
+}
+
+/** Parsed metadata does not distinguish `false` from the truthy string `"false"`, so the source decides. */
+export function restoreTypes(metadata: MetadataTable, source: string): Values {
+  const fields = source.matchAll(/(?:^|[{,]\s*)["']?([\w-]+)["']? *[:=] *["']false["']/gim)
+  const quoted = new Set([...fields].map(([, key = '']) => key.toLowerCase()))
+  return createObject(
+    (key) => {
+      const value = metadata.get(key.toLowerCase())
+      return typeof value === 'string' && quoted.has(key.toLowerCase())
+        ? fromPrimitive(value)
+        : fromMetadata(value)
+    },
+    [...metadata.keys()],
+  )
 }
 
 async function readGlobals(
@@ -196,7 +220,7 @@ async function readLayouts(
   folder: SiteFolder,
   { templateFolders, script }: EleventyConfig,
 ): Promise<EleventyData['layouts']> {
-  const layouts = new Map<string, DataSource['read']>()
+  const layouts = new Map<string, Layout>()
   for (const root of templateFolders) {
     for (const path of folder.paths) {
       const name = relativeTo(root, path)
@@ -205,20 +229,29 @@ async function readLayouts(
         !/\.(?:njk|liquid|html|md|webc|hbs|ejs|pug|vto|11ty\.[cm]?js)$/.test(name)
       )
         continue
-      const read = await readLayout(folder, path)
-      layouts.set(name, read).set(name.replace(/(?:\.11ty)?\.\w+$/, ''), read)
+      const text = (await folder.readData(path))?.replaceAll('\r\n', '\n')
+      let test: LayoutTest | undefined
+      const layout: Layout = {
+        text,
+        read: parseLayoutData(path, text),
+        showsContent(data, resolver) {
+          if (text === undefined || !/\.(?:njk|liquid|html|md)$/.test(name)) return true
+          test ??= compileLayout(text, (partial) => layouts.get(posix.normalize(partial))?.text)
+          return test(data, resolver)
+        },
+      }
+      layouts.set(name, layout).set(name.replace(/(?:\.11ty)?\.\w+$/, ''), layout)
     }
   }
   for (const call of findCalls(script, /\baddLayoutAlias$/)) {
     const [alias = '', name = ''] = call.arguments.map((node) => asString(resolveDefault(node)))
-    const read = layouts.get(posix.normalize(name))
-    if (read !== undefined) layouts.set(alias, read)
+    const layout = layouts.get(posix.normalize(name))
+    if (layout !== undefined) layouts.set(alias, layout)
   }
   return layouts
 }
 
-async function readLayout(folder: SiteFolder, path: string): Promise<DataSource['read']> {
-  const text = (await folder.readData(path))?.replaceAll('\r\n', '\n')
+function parseLayoutData(path: string, text: string | undefined): DataSource['read'] {
   if (text === undefined) return () => unknown
   const code = scriptName.test(path) ? text : scriptFrontMatter.exec(text)?.[1]
   if (code === undefined) {

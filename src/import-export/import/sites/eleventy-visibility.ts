@@ -6,7 +6,7 @@
 import { posix } from 'node:path'
 import { resolveTemplate } from './eleventy-conditions.ts'
 import type { EleventyConfig } from './eleventy-config.ts'
-import type { EleventyData } from './eleventy-data.ts'
+import { restoreTypes, type EleventyData } from './eleventy-data.ts'
 import { derivePageNames } from './eleventy-urls.ts'
 import { matchesGlob } from './patterns.ts'
 import { Resolver } from './script-resolver.ts'
@@ -16,7 +16,6 @@ import {
   concatLists,
   createObject,
   fromItems,
-  fromMetadata,
   fromPrimitive,
   fromRecord,
   fromTime,
@@ -106,7 +105,8 @@ function checkData(
     collections: unknown,
     pkg: unknown,
   })
-  let data = resolver.merge(readCascade(sources, file, resolver), supplied)
+  const cascade = readCascade(sources, file, resolver)
+  let data = resolver.merge(cascade.data, supplied)
   for (const {
     arguments: [, extensions, callback],
   } of config.preprocessors) {
@@ -136,6 +136,12 @@ function checkData(
     const isHidden = isExactly(getProperty(data, key), value)
     if (isHidden !== false) return isHidden ? `${key} is ${String(value)}` : describeUnknown(key)
   }
+  for (const name of cascade.layoutNames) {
+    const layout = sources.layouts.get(name)
+    const isShown = layout === undefined || layout.showsContent(data, resolver)
+    if (isShown === undefined) return describeUnknown(`a condition in the layout ${name}`)
+    if (!isShown) return `the layout ${name} does not show its content`
+  }
   return undefined
 }
 
@@ -161,7 +167,7 @@ function readCascade(
   { globals, layouts, listFiles }: EleventyData,
   file: SiteFile,
   resolver: Resolver,
-): Values {
+): { readonly data: Values; readonly layoutNames: readonly string[] } {
   const merge = (layers: readonly Values[]): Values =>
     layers.reduce((base, next) => mergeData(base, next, resolver), fromRecord({}))
   const global = createObject((key) =>
@@ -175,15 +181,17 @@ function readCascade(
   )
   const own = merge([
     ...listFiles(file.path).map(({ read }) => read(resolver)),
-    fromMetadata(file.metadata ?? new Map()),
+    restoreTypes(file.metadata ?? new Map(), file.frontMatter ?? ''),
   ])
+  const layoutNames: string[] = []
   const chain: Values[] = []
   for (let child = merge([global, own]); chain.length < layoutsMax; chain.unshift(child)) {
-    const names = listStrings(getProperty(child, 'layout'))
+    const names = listStrings(getProperty(child, 'layout')).map((name) => posix.normalize(name))
     if (names.length === 0) break
-    child = names.flatMap((name) => layouts.get(posix.normalize(name))?.(resolver) ?? unset)
+    layoutNames.push(...names)
+    child = names.flatMap((name) => layouts.get(name)?.read(resolver) ?? unset)
   }
-  return merge([global, ...chain, own])
+  return { data: merge([global, ...chain, own]), layoutNames }
 }
 
 /** Concatenates lists and merges objects recursively. */

@@ -11,7 +11,7 @@
 import { pluralise } from '../../../common/text.ts'
 import { isTable, type FrontMatter, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { readNames, getString, getList, getTable, withDefaults } from '../front-matter/accessors.ts'
-import { readEleventyConfig, type EleventyConfig } from './eleventy-config.ts'
+import { listHidingShortcodes, readEleventyConfig, type EleventyConfig } from './eleventy-config.ts'
 import {
   extractPermalink,
   parseTemplateData,
@@ -99,6 +99,7 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
       text: `detected an Eleventy site with ${pluralise(sources.fileCount, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
+    hidingTags: listHidingShortcodes(script),
     globals: eleventy.globalData,
     values: getTable(eleventy.globalData, 'site') ?? new Map(),
     readsPermalinks: true,

@@ -14,7 +14,7 @@ const rootFiles = ['hugo', 'config'].flatMap((name) =>
 const splitFile = /^config\/(?:_default|production)\/.+\.(?:toml|ya?ml|json)$/
 
 export async function readHugoConfig(folder: SiteFolder): Promise<SiteConfig | undefined> {
-  const paths = [...folder.dataFiles].filter((path) => splitFile.test(path)).sort()
+  const paths = folder.paths.filter((path) => splitFile.test(path)).sort()
   const files: SiteConfig[] = []
   for (const names of [rootFiles, ...paths.map((path) => [path])]) {
     const file = await readConfig(folder, names)

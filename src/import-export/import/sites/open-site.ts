@@ -139,6 +139,7 @@ function subfolder(folder: SiteFolder, start: string): SiteFolder {
     dataFiles: new Set([...folder.dataFiles].flatMap(inner)),
     readData: (path) => folder.readData(start + path),
     find: (path) => folder.find(start + path),
+    isLink: (path) => folder.isLink?.(start + path) === true,
     readText: (path) => folder.readText(start + path),
   }
 }

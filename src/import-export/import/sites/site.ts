@@ -26,6 +26,8 @@ export interface SiteFile {
   readonly path: string
   /** Undefined if the file has no front matter. */
   readonly metadata: MetadataTable | undefined
+  /** The source of `metadata`. */
+  readonly frontMatter?: string
   readonly body: string
   /** The time of the import, for rules that hide future or expired posts. */
   readonly nowMs?: number
@@ -77,6 +79,8 @@ export interface Site {
   readonly globals?: MetadataTable
   /** Whether the generator processes `{% … %}` in content. */
   readonly hasTags?: boolean
+  /** Paired shortcodes that never print their content. */
+  readonly hidingTags?: readonly string[]
   /** How the site's Markdown differs from CommonMark. */
   readonly dialect?: Dialect
   /** Whether the site uses pandoc's Markdown. */
@@ -113,7 +117,7 @@ export interface Site {
 /** The subset of `SourceFolder` that site detection needs. */
 export type SiteFolder = Pick<
   SourceFolder,
-  'paths' | 'files' | 'dataFiles' | 'readData' | 'readText' | 'find'
+  'paths' | 'files' | 'dataFiles' | 'readData' | 'readText' | 'find' | 'isLink'
 >
 
 /** Returns undefined if the folder does not belong to this generator. */
@@ -273,7 +277,7 @@ export function mergeConfig(base: MetadataTable, override: MetadataTable): Metad
 export interface DataFile {
   readonly path: string
   readonly text: string
-  /** Set if the file cannot be decoded or is too large. `text` is then empty. */
+  /** Set if the file cannot be decoded, is too large or is outside the folder. `text` is then empty. */
   readonly hiddenReason?: string | undefined
 }
 
@@ -285,7 +289,8 @@ export async function readConfigFile(
   for (const path of paths) {
     const text = await folder.readData(path)
     if (text !== undefined) return { path, text: text.replaceAll('\r\n', '\n') }
-    if (await folder.find(path)) return { path, text: '', hiddenReason: describeUnreadable(path) }
+    if ((await folder.find(path)) || folder.isLink?.(path))
+      return { path, text: '', hiddenReason: describeUnreadable(path) }
   }
   return undefined
 }

@@ -84,7 +84,7 @@ export interface SourceFile {
 }
 
 export interface FolderListing {
-  /** All regular files, sorted. */
+  /** All regular files, sorted, followed by symbolic links to scripts and data files. */
   readonly paths: readonly string[]
   /** Sorted by path. */
   readonly files: readonly SourceFile[]

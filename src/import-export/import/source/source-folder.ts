@@ -10,6 +10,7 @@ import {
   createReadStream,
   existsSync,
   fstatSync,
+  lstatSync,
   openSync,
   readSync,
 } from 'node:fs'
@@ -31,6 +32,8 @@ export interface SourceFolder extends FolderListing {
   getCommitTimes?(path: string): Promise<CommitTimes | undefined>
   /** Finds a media file. @returns undefined if it is not inside the folder. */
   find(path: string): Promise<FoundFile | undefined>
+  /** Whether the path is a symbolic link. Its target may be missing or outside the folder. */
+  isLink?(path: string): boolean
   /** Present only for a zip. */
   close?(): Promise<void>
 }
@@ -100,6 +103,13 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
       return { ...read, commits: await getCommitTimes(file) }
     },
     getCommitTimes,
+    isLink(file) {
+      try {
+        return lstatSync(join(root, file), { throwIfNoEntry: false })?.isSymbolicLink() === true
+      } catch {
+        return false
+      }
+    },
     async readData(file) {
       const found = await locate(root, file)
       if (found === undefined || found.byteLength > textBytesMax) return undefined
@@ -114,6 +124,8 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
 /** A folder named `x.md` is reported; the files in it are read all the same. */
 async function walk(root: string): Promise<FolderListing> {
   const names: string[] = []
+  /** These can hide pages, so they must not count as missing. `readData` checks their targets. */
+  const linkedSettings: string[] = []
   const unreadable: SourceFile[] = []
   const visit = async (folder: string): Promise<void> => {
     const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(
@@ -133,6 +145,7 @@ async function walk(root: string): Promise<FolderListing> {
       } else if (entry.isSymbolicLink()) {
         const problem = await checkSymlink(root, path)
         if (problem !== undefined) unreadable.push({ path, problem })
+        else if (/\.(?:json|ya?ml|toml|[cm]?[jt]s)$/.test(path)) linkedSettings.push(path)
       } else if (entry.isFile() || !isTextName(entry.name)) {
         names.push(path)
       } else {
@@ -141,7 +154,8 @@ async function walk(root: string): Promise<FolderListing> {
     }
   }
   await visit('')
-  return classifyFiles(names, unreadable)
+  const listing = classifyFiles(names, unreadable)
+  return { ...listing, paths: [...listing.paths, ...linkedSettings] }
 }
 
 /**

@@ -1,11 +1,15 @@
 /** A page that a site's settings hide, or may hide, becomes a draft with a note. Its other pages are published. */
 
-import { describe, expect, test } from 'vitest'
+import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { readMarkdownPost } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
 import { openSite } from '../../../../../src/import-export/import/sites/open-site.ts'
 import {
   createMemoryFolder,
+  openSourceFolder,
   type FoundFile,
 } from '../../../../../src/import-export/import/source/source-folder.ts'
 
@@ -61,6 +65,95 @@ describe('Eleventy', () => {
       'posts/x/a.md',
       'posts/b.md',
     )
+
+  const layout = (text: string): Files => ({
+    'posts/posts.json': '{"layout": "post"}',
+    '_includes/post.njk': '---\nlayout: base.njk\n---\n{{ content | safe }}',
+    '_includes/base.njk': text,
+    '_includes/head.njk': '<meta content="{{ title }}">',
+    '_includes/body.njk': '{{ content | safe }}',
+  })
+
+  test.each([
+    '{% if not stage %}{{ content | safe }}{% endif %}',
+    '{% include "head.njk" %}{%- unless stage -%}{{ content }}{%- endunless -%}',
+    '{% if stage == "early" %}{% include "head.njk" %}{% elif title %}{{ content }}{% endif %}',
+    '{% block content %}{% if content and ready %}{{ content }}{% endif %}{% endblock %}',
+  ])('only the page hidden by the layout %s becomes a draft', async (text) => {
+    expect(await read(layout(text))).toEqual([draft, 'published'])
+  })
+
+  test.each([
+    '{{ title }}: content follows {# {{ content }} #}',
+    '{% if stage | isPublic %}{{ content }}{% endif %}',
+  ])('all pages with the layout %s become drafts', async (text) => {
+    expect(await read(layout(text))).toEqual([draft, draft])
+  })
+
+  test.each([
+    '{% include "body.njk" %}',
+    '{% extends "body.njk" %}',
+    '{% if content %}{{ content }}{% endif %}',
+    '{% if content | trim | length > 0 %}{{ content }}{% endif %}',
+    '{% if content != blank %}{{ content }}{% endif %}',
+    '{% if title | isLong %}{{ content }}{% else %}{% include "body.njk" %}{% endif %}',
+    '{% if title %}{% for a in b %}{% else %}{% endfor %}{{ content }}{% endif %}',
+  ])('pages with the layout %s are published', async (text) => {
+    expect(await read(layout(text))).toEqual(['published', 'published'])
+  })
+
+  test.each<Files>([
+    { 'posts/x/a.md': page('draft: "false"') },
+    { 'posts/x/x.json': '{ "draft": "false" }' },
+  ])('a quoted "false" is truthy for a preprocessor in %j', async (files) => {
+    const drafts = config(
+      'config.addPreprocessor("a", "*", (data) => { if (data.draft) return false })',
+    )
+    expect(await read({ ...drafts, ...files, 'posts/b.md': page('draft: false') })).toEqual([
+      draft,
+      'published',
+    ])
+  })
+
+  test.each([
+    ['{% set a %}{% set b = 1 %}Neap{% endset %}', false],
+    ['{% capture a %}{% if b %}Neap{% endif %}{% endcapture %}', false],
+    ['{% memo %}{% memo %}a{% endmemo %}Neap{% endmemo %}', false],
+    ['{% set a %}Neap{% endset %}{{ a | safe }}', true],
+    ['{% set a %}Neap{% endset %}{% include "card.njk" %}', true],
+    ['{% loud %}Neap{% endloud %}', true],
+    ['`{% memo %}Neap{% endmemo %}`', true],
+    ['{% raw %}{% set a %}Neap{% endset %}{% endraw %}', true],
+  ])('the content of %s is imported: %s', async (block, isKept) => {
+    const files = config(
+      'config.addPairedShortcode("memo", (text) => ""); config.addPairedShortcode("loud", (text) => `<b>${text}</b>`)',
+    )
+    const result = readMarkdownPost(
+      { path: 'posts/a.md', text: `${page()}\n${block}\n\nEbb`, nowMs: 0, changedAtMs: 0 },
+      await openTexts(new Map(Object.entries(files))),
+    )
+    const body = result.kind === 'post' ? result.post.body : ''
+    expect(body).toMatch(/noon[^]*Ebb/)
+    expect(body.includes('Neap')).toBe(isKept)
+  })
+
+  test.each(['eleventy.config.js', '.eleventyignore', 'posts/posts.json'])(
+    '%s is unreadable if it is a symbolic link out of the folder',
+    async (name) => {
+      const root = await mkdtemp(join(tmpdir(), 'ringpost-site-'))
+      onTestFinished(() => rm(root, { recursive: true }))
+      await mkdir(join(root, 'site/posts'), { recursive: true })
+      await writeFile(join(root, 'shared'), '{}')
+      await writeFile(join(root, 'site/package.json'), '{"scripts": {"build": "eleventy"}}')
+      await writeFile(join(root, 'site/posts/a.md'), page())
+      await symlink(join(root, 'shared'), join(root, 'site', name))
+      const result = readMarkdownPost(
+        { path: 'posts/a.md', text: page(), nowMs: Date.parse('2025-01-01'), changedAtMs: 0 },
+        await openSite(await openSourceFolder(join(root, 'site'))),
+      )
+      expect(result).toMatchObject({ post: { status: 'draft', notes: [{ text: possiblyHidden }] } })
+    },
+  )
 
   test.each<Files>([
     ...[
