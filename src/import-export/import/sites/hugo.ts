@@ -69,7 +69,14 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     }),
   )
   const getConfig = (language = first): MetadataTable => configs.get(language) ?? table
-  const content = normalizeFolder(getString(table, 'contentdir') ?? 'content')
+  // An unreadable configuration may name any folder, so all files become drafts instead of being skipped.
+  const isFolderUnknown =
+    config.hiddenReason !== undefined &&
+    config.path.startsWith('hugo.') &&
+    !folder.files.some(({ path }) => path.startsWith('content/'))
+  const content = normalizeFolder(
+    getString(table, 'contentdir') ?? (isFolderUnknown ? '' : 'content'),
+  )
   const mounted = contentMounts(getTable(table, 'module'))
   const built = [...known].map((language): ContentRoot => {
     const own = normalizeFolder(getString(getConfig(language), 'contentdir') ?? content)

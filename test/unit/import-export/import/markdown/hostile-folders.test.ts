@@ -186,9 +186,15 @@ describe('special files', () => {
     symlinkSync(outside, join(root, 'out'))
     symlinkSync(join(outside, 'secret.md'), join(root, 'secret.md'))
     symlinkSync(join(outside, 'hugo.toml'), join(root, 'hugo.toml'))
-    const report = await runImport()
+    notes = []
+    const listener = { ...recordingListener(notes), noted: () => undefined }
+    const source = markdownSource(await openSourceFolder(root))
+    const report = await importFrom(source, blog, { listener })
     rmSync(outside, { recursive: true })
-    expect(report).toMatchObject({ created: 1, failed: 4, noted: [] })
+    expect(report).toMatchObject({ created: 1, failed: 4 })
+    // The unread configuration may hide the page.
+    expect(await blog.adminPosts.count('draft')).toMatchObject({ count: 1 })
+    expect(JSON.stringify(report.noted)).toContain('hugo.toml is unreadable, and may exclude it')
     expect(notes.sort()).toEqual([
       'a.md: a broken symbolic link (ELOOP)',
       'b.md: a broken symbolic link (ELOOP)',
