@@ -203,7 +203,8 @@ export async function readFeed(
 ): Promise<Feed> {
   const [layout, listing] = await Promise.all([
     web.layoutCache.load(),
-    web.blog.listings.page(name, { limit: feedPosts }),
+    // A feed has no next page, and only a numbered page is always filled.
+    web.blog.listings.page(name, { limit: feedPosts, page: 1 }),
   ])
   const { settings } = layout
   const { posts, unread } = await readFeedPosts(web, name, listing)
