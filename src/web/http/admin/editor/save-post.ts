@@ -9,11 +9,11 @@
 import { toVersion } from '../../../../../buckets/displayed-version.ts'
 import { OperationError } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
-import { foundObject, type Lookup } from '../../../../common/lookup.ts'
+import { foundObject, lookUp, type Lookup } from '../../../../common/lookup.ts'
 import type { InspectedSave, PostView, SaveResult } from '../../../../store/blog/blog.ts'
 import { fill } from '../../i18n/messages.ts'
 import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
-import { requireFound } from '../../request/problem.ts'
+import { logFailure, requireFound } from '../../request/problem.ts'
 import { editorPath } from '../common/paths.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
 import { attempt, attemptLookup } from '../common/best-effort.ts'
@@ -86,7 +86,12 @@ function inspect(context: AdminFormContext, save: ReceivedSave): Promise<Lookup<
     basedOn,
     status,
   }
-  return attemptLookup(context, web.blog.workingCopies.inspectSave(getPostId(context), captured))
+  const inspecting = web.blog.workingCopies.inspectSave(getPostId(context), captured)
+  // Giving up on a slow check could publish text that has since been deleted.
+  const mayPublish = (status ?? foundObject(save.post)?.status ?? 'published') === 'published'
+  return mayPublish
+    ? lookUp(inspecting, (error) => logFailure(web, context.c, error))
+    : attemptLookup(context, inspecting)
 }
 
 async function readFacts(context: AdminFormContext, save: ReceivedSave): Promise<SaveFacts> {
