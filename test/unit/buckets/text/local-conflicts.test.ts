@@ -159,13 +159,13 @@ test('a conflict hides no edit of another paragraph', () => {
   )
 })
 
-test('an edit within a deleted section restores only its own paragraph', () => {
+test('an edit within a deleted section conflicts only in its own paragraph', () => {
   const base = 'Hello.\n\nWe left early.\n\nIt rained all day.\n\nNobody came.\n\nGoodbye.\n'
   expect(
     mergeText(base, 'Hello.\n\nGoodbye.\n', base.replace('all day', 'all week')),
   ).toMatchObject({
-    text: 'Hello.\n\nIt rained all week.\n\nGoodbye.\n',
-    conflicts: [{ shown: 'later' }],
+    text: 'Hello.\n\nGoodbye.\n',
+    conflicts: [{ shown: 'earlier', later: [4, 6] }],
   })
 })
 

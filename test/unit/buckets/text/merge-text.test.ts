@@ -265,10 +265,13 @@ describe('6,000 half-blank lines, both sides changed', () => {
       const merged = mergeText(base.join('\n'), earlier.join('\n'), later.join('\n'))
       const perSide = (text: string, seed: number): number =>
         text.split('\n').filter((line) => line.startsWith(`${seed} `)).length
-      // All changes of the later side survive, as do the earlier side's non-conflicting ones.
-      expect(perSide(merged.text, 3)).toBe(perSide(later.join('\n'), 3))
-      const hidden = merged.conflicts.flatMap((conflict) => earlier.slice(...conflict.earlier))
-      expect(perSide([merged.text, ...hidden].join('\n'), 2)).toBe(perSide(earlier.join('\n'), 2))
+      // Every change is shown, or is on the hidden side of a conflict.
+      const hidden = merged.conflicts.flatMap((each) =>
+        each.shown === 'later' ? earlier.slice(...each.earlier) : later.slice(...each.later),
+      )
+      const all = [merged.text, ...hidden].join('\n')
+      expect(perSide(all, 2)).toBe(perSide(earlier.join('\n'), 2))
+      expect(perSide(all, 3)).toBe(perSide(later.join('\n'), 3))
       expect(perSide(merged.text, 2)).toBeGreaterThan(perSide(earlier.join('\n'), 2) / 5)
     },
   )
