@@ -14,8 +14,9 @@ export class EditorServers {
   readonly #servers: { readonly riak: MemoryRiakKv; readonly blog: Blog }[] = []
   #elapsedMs = 0
   #tabs = 0
+  #postId = postId
   /** Advances only with each request, so that runs are repeatable. */
-  readonly #clock: Clock = {
+  readonly clock: Clock = {
     ...realClock(),
     nowMs: () => Date.UTC(2030, 0) + this.#elapsedMs,
     monotonicMs: () => this.#elapsedMs,
@@ -24,12 +25,18 @@ export class EditorServers {
   async start(count: number, input: PostInput): Promise<PostView> {
     while (this.#servers.length < count) {
       const seed = this.#servers.length
-      const riak = memoryRiak(this.#clock)
-      this.#servers.push({ riak, blog: await blogOn(riak, { clock: this.#clock, seed }) })
+      const riak = memoryRiak(this.clock)
+      this.#servers.push({ riak, blog: await blogOn(riak, { clock: this.clock, seed }) })
     }
-    const { post } = await this.blog().posts.create(input, { by: 'ann', id: postId })
+    const post = await this.switchToNewPost(input, postId)
     for (let to = 1; to < count; to++) await this.replicate(0, to)
     return post
+  }
+
+  /** Creates a post on the first server. The other methods then apply to that post. */
+  async switchToNewPost(input: PostInput, id = this.blog().posts.freshId()): Promise<PostView> {
+    this.#postId = id
+    return (await this.blog().posts.create(input, { by: 'ann', id })).post
   }
 
   async stop(): Promise<void> {
@@ -43,17 +50,17 @@ export class EditorServers {
   }
 
   async readPost(server = 0): Promise<PostView> {
-    return (await this.blog(server).posts.read(postId))!
+    return (await this.blog(server).posts.read(this.#postId))!
   }
 
   async openTab(account: string, server = 0, zone = 'UTC'): Promise<SyncClient> {
     const post = await this.readPost(server)
-    const { state } = await this.blog(server).workingCopies.open(postId, post, zone)
+    const { state } = await this.blog(server).workingCopies.open(this.#postId, post, zone)
     const editor = { account, zone, authorize: () => undefined }
     const tab = new SyncClient({
       state,
       window: String(++this.#tabs).padStart(16, '0'),
-      send: (request) => this.blog(server).workingCopies.sync(postId, request, editor),
+      send: (request) => this.blog(server).workingCopies.sync(this.#postId, request, editor),
     })
     await tab.sync()
     return tab
@@ -61,40 +68,48 @@ export class EditorServers {
 
   async editByApi({ revision }: PostView, input: PostInput, server = 0): Promise<PostView> {
     const options = { ifMatch: revision.split('.'), mode: 'change', by: 'api' } as const
-    return (await this.blog(server).posts.save(postId, input, options))!.post
+    return (await this.blog(server).posts.save(this.#postId, input, options))!.post
   }
 
   /** Saves what the tab shows. The tab learns of the revision with its next sync. */
-  async save(tab: SyncClient, server = 0): Promise<void> {
+  async save(tab: SyncClient, server = 0, by = 'ann'): Promise<void> {
     const shown = tab.capture()
     await tab.sync()
     const { posts, workingCopies } = this.blog(server)
-    const { writers, resolves } = await workingCopies.prepareSave(postId, 'ann', shown.copy)
-    const saved = await posts.save(postId, toPostInput({ ...emptyFormValues, ...shown }, []), {
-      ifMatch: shown.was.split('.'),
-      together: { mark: shown.copy, writers },
-      resolves,
-      mode: 'change',
-      by: 'ann',
-    })
-    await workingCopies.finishSave(postId, shown.copy, saved!.post.revision)
+    const { writers, resolves } = await workingCopies.prepareSave(this.#postId, by, shown.copy)
+    const saved = await posts.save(
+      this.#postId,
+      toPostInput({ ...emptyFormValues, ...shown }, []),
+      {
+        ifMatch: shown.was.split('.'),
+        together: { mark: shown.copy, writers },
+        resolves,
+        mode: 'change',
+        by,
+      },
+    )
+    await workingCopies.finishSave(this.#postId, shown.copy, saved!.post.revision)
   }
 
   /** The content of the snapshots that the account is notified of. */
   async readOffers(account: string, server = 0, wanted = 'conflict') {
     const { workingCopies } = this.blog(server)
-    const { snapshots } = (await workingCopies.read(postId, 'UTC'))!
+    const { snapshots } = (await workingCopies.read(this.#postId, 'UTC'))!
     return Promise.all(
       snapshots
         .filter(({ reason, offeredTo }) => reason === wanted && offeredTo.includes(account))
         .filter(({ dismissedBy }) => !dismissedBy.includes(account))
-        .map(async ({ id }) => (await workingCopies.readSnapshot(postId, id))?.changes),
+        .map(async ({ id }) => (await workingCopies.readSnapshot(this.#postId, id))?.changes),
     )
   }
 
   /** Delivers the post, its revisions and its working copy. */
   async replicate(from: number, to: number): Promise<void> {
     const [source, target] = [this.#servers[from]!.riak, this.#servers[to]!.riak]
-    await source.replicateTo(target, ({ type }) => ['revisions', 'posts', 'sites'].includes(type))
+    await source.replicateTo(
+      target,
+      ({ type, key }) =>
+        ['revisions', 'posts', 'sites'].includes(type) && key.includes(this.#postId),
+    )
   }
 }
