@@ -12,7 +12,8 @@ import {
   type LabTexts,
   type LabCollaboration,
 } from '../../embedded/index.ts'
-import { canKeepBoth, isInPlace, applyResolutions } from '../../store/blog/resolution.ts'
+import { isInPlace, offersBoth } from '../../store/blog/resolution.ts'
+import { isAlreadyResolved, planResolutions } from '../../store/blog/resolve-conflicts.ts'
 import { limitConcurrency } from '../../common/async.ts'
 import { getHeads, parseHeads } from '../../common/heads.ts'
 import { utf8 } from '../../common/bytes.ts'
@@ -114,11 +115,16 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
       const { posts } = await blogAt(name)
       const post = requireText(await posts.read(textId, { seen: [] }))
       const choices = new Map([[conflictId, { resolution, customText: '' }]])
-      const { input, resolves } = applyResolutions(post, await readConflicts(posts, post), choices)
-      if (resolves.length === 0) return toLabText(posts, post, 'none')
       const ifMatch = getHeads(post)
-      const options = { ifMatch, mode: 'change', by: 'lab', resolves } as const
-      return toSavedText(posts, requireText(await posts.save(textId, input, options)))
+      const { input, options } = requireText(
+        await planResolutions(posts, textId, choices, { ifMatch }),
+      )
+      if (options.resolves.length === 0) return toLabText(posts, post, 'none')
+      const saving = posts.save(textId, input, { ...options, mode: 'change', by: 'lab' })
+      const saved = await saving.catch((error: unknown): undefined => {
+        if (!isAlreadyResolved(error)) throw error
+      })
+      return saved ? toSavedText(posts, saved) : requireText(await readText(posts))
     },
     close: async () => {
       await merging.catch(() => undefined)
@@ -175,20 +181,20 @@ async function readConflicts(
 
 async function toLabText(posts: Blog['posts'], post: PostText, merge: string): Promise<LabText> {
   const { body, revision } = post
-  return { body, revision, merge, clashes: (await readConflicts(posts, post)).map(toLabConflict) }
+  const clashes = (await readConflicts(posts, post)).map((each) => toLabConflict(each, body))
+  return { body, revision, merge, clashes }
 }
 
-function toLabConflict(conflict: ConflictView): LabConflict {
+function toLabConflict(conflict: ConflictView, body: string): LabConflict {
   const { id, shown, hidden } = conflict
-  const isApplicable = isInPlace(conflict)
   return {
     id,
     shown: { by: shown.by, text: shown.text },
     hidden: { by: hidden.by, text: hidden.text },
     choices: [
       'shown',
-      ...(isApplicable ? (['hidden'] as const) : []),
-      ...(isApplicable && canKeepBoth(conflict) ? (['both'] as const) : []),
+      ...(isInPlace(conflict) ? (['hidden'] as const) : []),
+      ...(offersBoth(conflict, body) ? (['both'] as const) : []),
     ],
   }
 }

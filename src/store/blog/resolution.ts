@@ -15,9 +15,8 @@ import {
 } from '../../../buckets/posts/field-parts.ts'
 import { isSameLines, sliceLines } from '../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../buckets/text/hunks.ts'
-import { isListItem } from '../../../buckets/text/lines.ts'
-import { findFence } from '../../../buckets/text/tokens.ts'
 import type { ConflictView, PostInput, PostView } from './blog.ts'
+import { keepBoth, type BothVersions } from './keep-both.ts'
 import { unavailableConflictPrefix } from './revision-views.ts'
 
 export const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
@@ -33,7 +32,7 @@ export interface Choice {
 export const getStoredId = ({ id }: ConflictView): string =>
   id.replace(unavailableConflictPrefix, '')
 
-/** Whether both versions can be kept by concatenating them. */
+/** Whether the choice `both` is accepted. */
 export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
   const isText = field === 'body' || isTextField(field)
   return isText && hidden.text.trim() !== '' && shown.text.trim() !== ''
@@ -42,38 +41,28 @@ export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
 /** Keeps the indentation of the first line, which nests a list item or makes a code block. */
 export const trimBlankLines = (text: string): string => text.replace(/^\s*\n/, '').trimEnd()
 
-const tableDelimiter = /^(?=.*\|)(?=.*-)[ \t>|:-]+$/m
-
-function endsInCodeBlock(text: string): boolean {
-  let openFence: string | undefined
-  for (const fence of text.split('\n').map(findFence)) {
-    if (openFence === undefined) openFence = fence
-    else if (fence?.startsWith(openFence)) openFence = undefined
-  }
-  return openFence !== undefined
-}
-
-/** Whether a blank line between these texts would end a table or loosen a list. */
-function continuesBlock(before: string, after: string): boolean {
-  const block = before.split('\n\n').at(-1) ?? ''
-  if (isListItem(after)) return block.split('\n').some(isListItem)
-  return tableDelimiter.test(block) && /^.*\|/.test(after) && !tableDelimiter.test(after)
-}
-
 /** @param body - the text that `at` refers to. */
-export function combineSides({ hidden, shown, at }: ConflictView, body: string): string {
-  const [first, second] = [trimBlankLines(hidden.text), trimBlankLines(shown.text)]
-  if (at === undefined) return `${first}\n\n${second}`
-  const before = sliceLines(body, [0, at[0]])
-  const throughFirst = before + hidden.text.trimEnd()
-  const [startsInCode, endsInCode] = [endsInCodeBlock(before), endsInCodeBlock(throughFirst)]
-  // If the sides include one fence of a code block, repeating it would turn the rest of the post into code.
-  const [upper, lower] = [first.split('\n'), second.split('\n')]
-  if (startsInCode && !endsInCode && findFence(upper.at(-1) ?? '')) upper.pop()
-  if (!startsInCode && endsInCode && findFence(lower[0] ?? '')) lower.shift()
-  const isOneBlock = startsInCode || endsInCode || continuesBlock(throughFirst, second)
-  return [...upper, ...(isOneBlock ? [] : ['']), ...lower].join('\n')
+export function combineSides(
+  { base, hidden, shown, at }: ConflictView,
+  body: string,
+): BothVersions {
+  const [before, after] = at
+    ? [sliceLines(body, [0, at[0]]), sliceLines(body, [at[1], Infinity])]
+    : ['', '']
+  // A side may have ended its own revision.
+  const endLine = (text: string): string =>
+    after === '' || /(^|\n)$/.test(text) ? text : `${text}\n`
+  return keepBoth({
+    versions: [hidden.text, shown.text].map(endLine),
+    base: base === null || base.isUnreadable ? undefined : endLine(base.text),
+    before,
+    after,
+  })
 }
+
+/** Whether an interface offers the choice `both`. */
+export const offersBoth = (conflict: ConflictView, body: string): boolean =>
+  isInPlace(conflict) && canKeepBoth(conflict) && combineSides(conflict, body).isOffered
 
 /** Whether the field accepts custom replacement text. */
 export function allowsCustomText({ field }: ConflictView): boolean {
@@ -93,6 +82,13 @@ export function findLaterText(
   if (field === 'body') return undefined
   const text = formatPart(post, part ?? field)
   return text === shown.text ? undefined : text
+}
+
+/** A choice replaces the field's current text, so the admin displays that as the shown side. */
+export function withLaterText(post: PostView, conflict: ConflictView): ConflictView {
+  const text = conflict.shown.isUnreadable ? undefined : findLaterText(post, conflict)
+  if (text === undefined) return conflict
+  return { ...conflict, shown: { ...conflict.shown, text, by: '', savedAt: post.updatedAt } }
 }
 
 export interface ResolvedChanges {
@@ -155,7 +151,7 @@ function chosenText(
   if (hidden.isUnreadable) return undefined
   if (resolution === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
-  return withSurroundingWhitespace(combineSides(conflict, body), shown.text)
+  return combineSides(conflict, body).text
 }
 
 /** Adds the blank lines around the old text, which separate paragraphs and are not in the form. */

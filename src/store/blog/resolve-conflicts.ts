@@ -1,8 +1,8 @@
 /**
- * Resolves conflicts for callers that have no publish step: the API and the library.
+ * Resolves conflicts between saves. The admin passes the plan to its publish step, and other callers save it directly.
  *
- * Invariants: the save depends only on the revision that the caller saw, so a repeated call is a retry, and later saves
- * are merged with it. Either every resolution applies or none does. It never makes the post more public.
+ * Invariant: the save depends only on the revision that the caller saw, so a repeated call is a retry, and later saves
+ * are merged with it.
  */
 
 import { z } from 'zod'
@@ -12,13 +12,22 @@ import { reversesRetraction } from '../../../buckets/posts/retractions.ts'
 import { InvalidInputError, OperationError } from '../../common/errors.ts'
 import type { Heads } from '../../common/heads.ts'
 import type { Clock } from '../../common/ports.ts'
-import type { ConflictView, PostInput, Posts, PostView, SaveResult, WriteTuning } from './blog.ts'
+import type {
+  ConflictView,
+  PostInput,
+  Posts,
+  PostView,
+  SaveOptions,
+  SaveResult,
+  WriteTuning,
+} from './blog.ts'
 import {
   allowsCustomText,
   applyResolutions,
   canKeepBoth,
   findLaterText,
   getStoredId,
+  withLaterText,
   type Choice,
 } from './resolution.ts'
 import { unavailableConflictPrefix, type ConflictResolution } from './revision-views.ts'
@@ -44,7 +53,71 @@ interface ResolveOptions extends WriteTuning {
   readonly by: string
 }
 
+interface ResolutionPlan {
+  /** The post and its conflicts as the user saw them. */
+  readonly post: PostView
+  readonly conflicts: readonly ConflictView[]
+  /** The save. It omits the choices that do not apply. */
+  readonly input: PostInput
+  readonly options: Omit<SaveOptions, 'by' | 'mode'> & { readonly resolves: readonly string[] }
+}
+
 /**
+ * @param seen.showsLaterText - the user saw the conflicts through `withLaterText`.
+ * @returns undefined if the post does not exist.
+ * @throws OperationError `BLOG_NOT_A_REVISION`, or `BLOG_UNSETTLED` if the revision is unavailable.
+ */
+export async function planResolutions(
+  posts: Pick<Posts, 'conflictsAt'>,
+  postId: string,
+  choices: ReadonlyMap<string, Choice>,
+  seen: { readonly ifMatch: Heads; readonly showsLaterText?: boolean },
+): Promise<ResolutionPlan | undefined> {
+  const { ifMatch, showsLaterText } = seen
+  const base = await posts.conflictsAt(postId, ifMatch)
+  if (base === undefined) return undefined
+  const { post } = base
+  const conflicts = base.conflicts.map((each) =>
+    showsLaterText ? withLaterText(post, each) : each,
+  )
+  const applicable = conflicts.filter((conflict) => {
+    const choice = choices.get(getStoredId(conflict))
+    return choice !== undefined && explainRejection(post, conflict, choice) === undefined
+  })
+  const { input, resolves } = applyResolutions(post, applicable, choices)
+  // The base and the conflicts identify the request. Without any key, each attempt at a deletion would be a new one.
+  const options = {
+    ifMatch,
+    resolves,
+    needsOpenConflicts: true,
+    idempotencyKey: 'resolve',
+  } as const
+  return { post, conflicts, input, options }
+}
+
+const changedSince =
+  'the shown text was changed by another edit or resolution; keep shown, and update the post'
+
+function explainRejection(
+  post: PostView,
+  conflict: ConflictView,
+  { resolution }: Choice,
+): string | undefined {
+  if (resolution === 'shown') return undefined
+  if (resolution === 'both' && !canKeepBoth(conflict))
+    return 'both sides can be kept only in the body or summary, and if neither is empty; keep shown or hidden'
+  if (resolution === 'own' && !allowsCustomText(conflict))
+    return `${conflict.part ?? conflict.field} accepts no text; keep shown or hidden`
+  return findLaterText(post, conflict) === undefined ? undefined : changedSince
+}
+
+/** Whether a plan's save failed because another save has resolved one of its conflicts. */
+export const isAlreadyResolved = (error: unknown): boolean =>
+  error instanceof InvalidInputError && error.issues.some(({ field }) => field === 'resolutions')
+
+/**
+ * Applies every resolution or none, and never makes the post more public.
+ *
  * @returns undefined if the post does not exist.
  * @throws InvalidInputError; OperationError `BLOG_NOT_A_REVISION`, or `BLOG_UNSETTLED` if a needed revision is unavailable.
  */
@@ -54,28 +127,22 @@ export async function resolveConflicts(
   resolutions: readonly ConflictResolution[],
   options: ResolveOptions,
 ): Promise<SaveResult | undefined> {
-  const base = await posts.conflictsAt(postId, options.ifMatch)
-  if (base === undefined) return undefined
-  const { post, conflicts } = base
   const choices = new Map(resolutions.map((each) => [each.id, toChoice(each)]))
-  const { input, resolves } = applyResolutions(post, conflicts, choices)
+  const plan = await planResolutions(posts, postId, choices, options)
+  if (plan === undefined) return undefined
+  const { post, conflicts } = plan
 
-  const findProblem = (id: string, { resolution }: Choice): string | undefined => {
+  const findProblem = (id: string, choice: Choice): string | undefined => {
     if (id.startsWith(unavailableConflictPrefix))
       return 'the hidden text was unavailable when you read this conflict; read the conflicts again'
     const conflict = conflicts.find((each) => getStoredId(each) === id)
     if (conflict === undefined)
       return 'this revision of the post has no such conflict; read the post and its conflicts again'
-    if (resolution === 'shown') return undefined
-    const isReplaceable = resolves.includes(id) && findLaterText(post, conflict) === undefined
-    if (!isReplaceable) assertReadable(conflict)
-    if (resolution === 'both' && !canKeepBoth(conflict))
-      return 'both sides can be kept only in the body or summary, and if neither is empty; keep shown or hidden'
-    if (resolution === 'own' && !allowsCustomText(conflict))
-      return `${conflict.part ?? conflict.field} accepts no text; keep shown or hidden`
-    if (!isReplaceable)
-      return 'the shown text was changed by another edit or resolution; keep shown, and update the post'
-    if (conflict.field === 'body') return undefined
+    if (!plan.options.resolves.includes(id)) {
+      assertReadable(conflict)
+      return explainRejection(post, conflict, choice) ?? changedSince
+    }
+    if (choice.resolution === 'shown' || conflict.field === 'body') return undefined
     return isMorePublic(post, applyResolutions(post, [conflict], choices).input, clock.nowMs())
       ? 'the hidden side would make the post more public; keep shown, and then update the post'
       : undefined
@@ -85,14 +152,7 @@ export async function resolveConflicts(
     return message === undefined ? [] : [{ field: `resolutions.${index}`, message }]
   })
   if (issues.length > 0) throw new InvalidInputError(issues)
-  // The base and the conflicts identify the request. Without any key, each attempt at a deletion would be a new one.
-  return posts.save(postId, input, {
-    ...options,
-    mode: 'change',
-    resolves,
-    needsOpenConflicts: true,
-    idempotencyKey: 'resolve',
-  })
+  return posts.save(postId, plan.input, { ...options, ...plan.options, mode: 'change' })
 }
 
 function toChoice(resolution: ConflictResolution): Choice {

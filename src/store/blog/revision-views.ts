@@ -71,7 +71,7 @@ export interface ConflictView extends ConflictField {
   readonly at?: readonly [from: number, to: number]
 }
 
-/** `both` puts the hidden text before the shown text. `text` replaces the shown text. */
+/** `both` puts the hidden lines before the shown ones, and keeps shared lines once. `text` replaces the shown text. */
 export type ConflictResolution =
   | { readonly id: string; readonly keep: 'shown' | 'hidden' | 'both' }
   | { readonly id: string; readonly text: string }

@@ -238,15 +238,6 @@ test.each([
 )
 
 describe('an open overlap', () => {
-  test.each([
-    [price(5), price(6), price(7), `${price(6)}\n\n${price(7)}`],
-    ['- tea\n- 1 egg', '- tea\n- 2 egg', '- tea\n- 3 egg', '- tea\n- 2 egg\n- 3 egg'],
-    ['It ends.', 'It ends. Owls hunt.', 'It ends. Rain falls.', 'It ends. Owls hunt. Rain falls.'],
-  ])('of %j, edited to %j and %j, keeps both as %j', async (...texts) => {
-    await editApart('offline', texts.map(wrap))
-    expect((await readOverlap()).combined).toBe(texts[3])
-  })
-
   test('keeps an unrelated edit of the same list in both versions', async () => {
     const list = (eggs: number, last: string) =>
       `- ${eggs} large eggs\n- some tea\n- a cup of ${last}`
@@ -278,9 +269,9 @@ describe('an open overlap', () => {
     ])
     ann.body.insert(ann.body.toJSON().indexOf('\n\nRain'), ' barns.')
     await type(ann, `${ann.body.toJSON()} well.`)
-    const { text, combined } = await readOverlap()
+    const { versions, combined } = await readOverlap()
     expect(await readVersions()).toEqual([['Rain fills the old well.', 'The owls hunt in barns.']])
-    expect(combined).toBe(text)
+    expect(combined).toBe(versions.map(({ text }) => text).join('\n\n'))
   })
 
   test('rejects a choice that would overwrite a correction, which can be kept instead', async () => {

@@ -25,7 +25,7 @@ import { SyncNotice, conflictName } from '../diff/diff-view.tsx'
 import { ConflictChoices, UnlistedConflicts } from './conflict-choices.tsx'
 import { readEditConflicts, type EditConflict, type EditConflicts } from './edit-conflicts.ts'
 import { resolutionFieldName, customTextFieldName } from './resolution-form.ts'
-import { resolveConflicts, type ResolveOutcome } from './resolve.ts'
+import { submitChoices, type ResolveOutcome } from './resolve.ts'
 
 const mayResolve = ({ versions, current }: EditConflict): boolean =>
   [...versions, current].some((option) => option?.action !== undefined)
@@ -166,7 +166,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const { c, form } = context
   const post = await requireEditablePost(context)
   if (form.get('step') === 'back') return c.redirect(conflictsPath(post.id), 303)
-  const outcome = await resolveConflicts(context, post)
+  const outcome = await submitChoices(context, post)
   if (outcome instanceof Response) return outcome
   if (outcome.status === 'failed') return show(context, outcome)
   const query = outcome.status === 'unpublished' ? 'unpublished' : `settled=${outcome.count}`

@@ -15,12 +15,12 @@ import type {
   WorkingCopyView,
 } from '../../../../store/blog/blog.ts'
 import {
-  canKeepBoth,
   combineSides,
-  findLaterText,
   getStoredId,
   isInPlace,
+  offersBoth,
   trimBlankLines,
+  withLaterText,
 } from '../../../../store/blog/resolution.ts'
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
@@ -64,17 +64,12 @@ export interface EditConflicts {
 }
 
 /** Reads the conflicts between saved revisions, in the order of the text. */
-export async function readSavedConflicts(
+async function readSavedConflicts(
   { web }: AdminContext,
   post: PostView,
 ): Promise<readonly ConflictView[]> {
   const stored = await web.blog.posts.conflicts(post.id, { seen: parseHeads(post.revision) })
-  // A choice replaces the field's current text, so the user must see that text.
-  const conflicts = (stored ?? []).map((conflict) => {
-    const text = conflict.shown.isUnreadable ? undefined : findLaterText(post, conflict)
-    if (text === undefined) return conflict
-    return { ...conflict, shown: { ...conflict.shown, text, by: '', savedAt: post.updatedAt } }
-  })
+  const conflicts = (stored ?? []).map((conflict) => withLaterText(post, conflict))
   const position = ({ field, at }: ConflictView): number =>
     field === 'body' ? (at?.[0] ?? Infinity) : -1
   return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
@@ -112,7 +107,7 @@ function formatHeading({ locale }: AdminContext, names: readonly string[], field
 async function describeOverlap(
   context: AdminContext,
   copy: WorkingCopyView,
-  { id, field, text: from, versions, combined }: Overlap,
+  { id, field, text: from, versions, combined, canCombine }: Overlap,
 ): Promise<EditConflict> {
   const { conflicts: messages, diff } = context.locale.admin
   const names = await Promise.all(
@@ -125,7 +120,6 @@ async function describeOverlap(
     action: to === undefined ? { id } : { id, edit: { from, to } },
   })
   const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
-  const canCombine = versions.filter(({ text }) => text.trim() !== '').length > 1
   const subject = field === 'body' ? messages.samePassage : diff.fields.title
   return {
     id,
@@ -161,7 +155,7 @@ async function describeSavedConflict(
   })
   const describeBoth = async () => ({
     title: messages.bothVersions,
-    passage: await renderPassage(context, copy, field, combineSides(saved, post.body)),
+    passage: await renderPassage(context, copy, field, combineSides(saved, post.body).text),
     label: messages.keepBoth,
     action: choose('both', true),
   })
@@ -192,7 +186,7 @@ async function describeSavedConflict(
         action: choose('shown', mayResolve),
       },
     ],
-    both: mayReplace && canKeepBoth(saved) ? await describeBoth() : undefined,
+    both: mayReplace && offersBoth(saved, post.body) ? await describeBoth() : undefined,
   }
 }
 

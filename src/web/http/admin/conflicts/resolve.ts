@@ -5,14 +5,15 @@
  * working copy. A choice that makes the post more public leads to the publish step.
  */
 
+import { ignoreUnsettled } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
-import { applyResolutions, type Choice } from '../../../../store/blog/resolution.ts'
+import type { Choice } from '../../../../store/blog/resolution.ts'
+import { isAlreadyResolved, planResolutions } from '../../../../store/blog/resolve-conflicts.ts'
 import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { getPostId, recordKnownRevision } from '../common/post-access.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
-import { readSavedConflicts } from './edit-conflicts.ts'
 import { parseResolveAction, readChoices } from './resolution-form.ts'
 
 export interface ResolveOutcome {
@@ -25,36 +26,54 @@ export interface ResolveOutcome {
 }
 
 /** @param displayed - the post as the user's page showed it. */
-async function resolveSavedConflicts(
+async function saveChoices(
   context: AdminFormContext,
   post: PostView,
   choices: ReadonlyMap<string, Choice>,
   displayed: { readonly was: Heads; readonly isLive: boolean },
 ): Promise<Response | ResolveOutcome> {
-  const conflicts = await readSavedConflicts(context, post)
-  const { input, resolves } = applyResolutions(post, conflicts, choices)
-  if (resolves.length > 0) {
-    const { was, isLive } = displayed
-    const options = { ifMatch: was.length === 0 ? getHeads(post) : was, resolves }
-    // The page showed both versions, but the post may have been published since.
-    const isUpdate = isLive || isSameHeads(was, getHeads(post))
-    const keepsFootnotes =
-      post.status === 'published' &&
-      post.conflicts.some(({ id, field }) => field === 'body' && !resolves.includes(id))
-    const save = { id: post.id, post, input, options, isUpdate, keepsFootnotes }
-    const result = await saveOrPublish(context, [save])
-    if (result instanceof Response) return result
-    const [saved] = result
-    if (saved !== undefined) recordKnownRevision(context, saved.post)
+  const { was, isLive } = displayed
+  const report = (resolved: readonly string[]): ResolveOutcome => {
+    const unapplied = new Map(
+      [...choices].filter(
+        ([id, { resolution }]) => resolution !== 'later' && !resolved.includes(id),
+      ),
+    )
+    return { count: resolved.length, status: unapplied.size > 0 ? 'failed' : 'done', unapplied }
   }
-  const unapplied = new Map(
-    [...choices].filter(([id, { resolution }]) => resolution !== 'later' && !resolves.includes(id)),
-  )
-  return { count: resolves.length, status: unapplied.size > 0 ? 'failed' : 'done', unapplied }
+  // One resolved conflict must not fail the form's other choices. If all are resolved, this may be a retry.
+  const open = new Map([...choices].filter(([id]) => post.conflicts.some((each) => each.id === id)))
+  const plan = await planResolutions(
+    context.web.blog.posts,
+    post.id,
+    open.size > 0 ? open : choices,
+    {
+      ifMatch: was.length === 0 ? getHeads(post) : was,
+      showsLaterText: true,
+    },
+  ).catch(ignoreUnsettled)
+  if (plan === undefined || plan.options.resolves.length === 0) return report([])
+  const { input, options } = plan
+  // The page showed both versions, but the post may have been published since.
+  const isUpdate = isLive || isSameHeads(was, getHeads(post))
+  const keepsFootnotes =
+    post.status === 'published' &&
+    post.conflicts.some(({ id, field }) => field === 'body' && !options.resolves.includes(id))
+  const save = { id: post.id, post, input, options, isUpdate, keepsFootnotes }
+  const result = await saveOrPublish(context, [save], {
+    onError(error) {
+      if (!isAlreadyResolved(error)) throw error
+    },
+  })
+  if (result instanceof Response) return result
+  const [saved] = result
+  if (saved === undefined) return report([])
+  recordKnownRevision(context, saved.post)
+  return report(options.resolves)
 }
 
 /** The caller checks that the user may edit the post. @returns the publish step, or else the outcome. */
-export async function resolveConflicts(
+export async function submitChoices(
   context: AdminFormContext,
   post: PostView | undefined,
 ): Promise<Response | ResolveOutcome> {
@@ -62,7 +81,7 @@ export async function resolveConflicts(
   const button = form.get('resolve')
   if (button === null) {
     const displayed = { was: parseHeads(context.field('was')), isLive: form.has('live') }
-    return resolveSavedConflicts(context, requireFound(post), readChoices(form), displayed)
+    return saveChoices(context, requireFound(post), readChoices(form), displayed)
   }
   const action = parseResolveAction(button)
   if (action === undefined) return { count: 0, status: 'failed' }
@@ -70,7 +89,7 @@ export async function resolveConflicts(
     const { id, resolution, was, isLive } = action
     const choices = new Map([[id, { resolution, customText: '' }]])
     const displayed = { was: parseHeads(was), isLive }
-    return resolveSavedConflicts(context, requireFound(post), choices, displayed)
+    return saveChoices(context, requireFound(post), choices, displayed)
   }
   const { id, edit } = action
   if (!(await web.blog.workingCopies.resolveOverlap(getPostId(context), signedIn.name, id, edit)))
