@@ -62,12 +62,13 @@ export function togglePrefix(prefix: string): MarkdownCommand {
         const [marker = ''] = (isQuote ? quotePrefix : linePrefix).exec(line.trimStart()) ?? []
         return { start: from + index + indent, marker }
       })
-    const isSet = lines.every(({ marker }) => marker.replace(/\d+/, '1') === prefix)
-    const changes = lines.map(({ start, marker }, index) => ({
-      from: start,
-      to: start + marker.length,
-      insert: isSet ? '' : prefix.replace('1', String(index + 1)),
-    }))
+    const isPrefix = (marker: string): boolean => marker.replace(/\d+/, '1') === prefix
+    const isSet = lines.every(({ marker }) => isPrefix(marker))
+    const changes = lines.flatMap(({ start, marker }, index) => {
+      if (!isSet && isPrefix(marker)) return []
+      const insert = isSet ? '' : prefix.replace('1', String(index + 1))
+      return { from: start, to: start + marker.length, insert }
+    })
     const mapOffset = (offset: number): number =>
       changes
         .filter((change) => change.from <= offset)

@@ -12,7 +12,15 @@ import type { Node } from 'prosemirror-model'
 import type { Mappable } from 'prosemirror-transform'
 
 import { findChange, type TextChange } from '../../shared/text-change.ts'
+import { countUnchanged } from './compare.ts'
 import { styles, type Style } from './escapes.ts'
+import {
+  carrySpellings,
+  findItems,
+  readSpellings,
+  type Items,
+  type ItemSpellings,
+} from './list-items.ts'
 import { serializeBlocks } from './serialize.ts'
 import { getUnitEnd, getUnitStart, listUnitPositions, type MappedText } from './units.ts'
 
@@ -39,7 +47,11 @@ const styleGroups = [
 ]
 
 /** Pairs the units that survive the edit. Their characters stay in the text, and so keep their Yjs identity. */
-function matchUnits({ oldNodes, newNodes, position, mapping }: NodeEdit) {
+function matchUnits(
+  { oldNodes, newNodes, position, mapping }: NodeEdit,
+  oldItems: Items,
+  newItems: Items,
+) {
   const newPositions = listUnitPositions(newNodes, position)
   const oldUnits: number[] = []
   const newUnits: number[] = []
@@ -49,6 +61,13 @@ function matchUnits({ oldNodes, newNodes, position, mapping }: NodeEdit) {
     if (deletedAfter) return
     while ((newPositions[next] ?? Infinity) < pos) next++
     if (newPositions[next] !== pos) return
+    // A marker belongs to the item's text, even if ProseMirror has moved that into a neighbouring item.
+    if (oldItems.has(unit - 1) && newItems.has(next - 1)) {
+      const at =
+        oldUnits.length - Number(oldUnits.at(-1) === unit - 1 || newUnits.at(-1) === next - 1)
+      oldUnits[at] = unit - 1
+      newUnits[at] = next - 1
+    }
     oldUnits.push(unit)
     newUnits.push(next++)
   })
@@ -68,6 +87,31 @@ function splitAtUnits({ text, spans }: MappedText, units: readonly number[]): st
   return segments
 }
 
+/** A segment reaches into the lines around an edit. They keep their source, such as a table row's padding. */
+function keepUnchangedLines(source: string, base: string, wanted: string): string {
+  const [lines = [], before = [], after = []] = [source, base, wanted].map((text) =>
+    text.split('\n'),
+  )
+  let [head, tail] = countUnchanged(before, after)
+  // Only the first and last lines are then known to correspond.
+  if (lines.length !== before.length) [head, tail] = [Math.min(head, 1), Math.min(tail, 1)]
+  if (head + tail > lines.length) return wanted
+  const changed = after.slice(head, after.length - tail)
+  return lines.toSpliced(head, lines.length - head - tail, ...changed).join('\n')
+}
+
+/** Adds or deletes whole lines with the newline before them, as Enter does, so that no item takes another's marker. */
+function findLineChange(old: string, segment: string): TextChange | undefined {
+  // The next line has no marker.
+  if (old.endsWith('\n')) return undefined
+  const [before = [], after = []] = [old, segment].map((text) => text.split(/(?=\n)/))
+  const [head, tail] = countUnchanged(before, after)
+  if (head + tail < Math.min(before.length, after.length)) return undefined
+  const from = before.slice(0, head).join('').length
+  const to = from + before.slice(head, before.length - tail).join('').length
+  return { from, to, insert: after.slice(head, after.length - tail).join('') }
+}
+
 /**
  * New blocks go between the two newlines of a blank line. At the start of the next block, they could separate it from
  * what a co-author is typing there.
@@ -76,7 +120,8 @@ function diffSegment(old: string, segment: string): TextChange {
   const at = old.indexOf('\n\n') + 1
   const insert = segment.slice(at, at + segment.length - old.length)
   const isBetweenBlocks = at > 0 && segment === old.slice(0, at) + insert + old.slice(at)
-  return isBetweenBlocks ? { from: at, to: at, insert } : findWordChange(old, segment)
+  if (isBetweenBlocks) return { from: at, to: at, insert }
+  return findLineChange(old, segment) ?? findWordChange(old, segment)
 }
 
 /** Typing "n" over "dawn" must not reuse the old "n", which a co-author may be deleting. */
@@ -90,13 +135,22 @@ function findWordChange(old: string, segment: string): TextChange {
 
 /** Yields alternatives, from the smallest and plainest to the most cautious. */
 export function* proposeChanges(edit: NodeEdit): Generator<TextChange[], undefined> {
-  const { oldUnits, newUnits } = matchUnits(edit)
+  const [oldItems, newItems] = [findItems(edit.oldNodes), findItems(edit.newNodes)]
+  const { oldUnits, newUnits } = matchUnits(edit, oldItems, newItems)
+  const oldSpellings = readSpellings(oldItems, edit.source)
+  const survivors = new Map(
+    oldUnits.flatMap((unit, at) =>
+      oldItems.has(unit) ? [[newUnits[at], oldItems.get(unit)]] : [],
+    ),
+  )
+  const newSpellings = carrySpellings(oldSpellings, newItems, (unit) => survivors.get(unit))
   const source = splitAtUnits(edit.source, oldUnits)
 
   function merge(style: Style, margin: number, copies: NodeEdit['copies']): TextChange[] {
-    const options = { style, copies, isEnd: edit.isEnd }
-    const base = splitAtUnits(serializeBlocks(edit.oldNodes, options), oldUnits)
-    const wanted = splitAtUnits(serializeBlocks(edit.newNodes, options), newUnits)
+    const serialize = (blocks: readonly Node[], spellings: ItemSpellings): MappedText =>
+      serializeBlocks(blocks, { style, copies, spellings, isEnd: edit.isEnd })
+    const base = splitAtUnits(serialize(edit.oldNodes, oldSpellings), oldUnits)
+    const wanted = splitAtUnits(serialize(edit.newNodes, newSpellings), newUnits)
     const differs = (segment: string, index: number): boolean => segment !== base[index]
     const [first, last] = [
       wanted.findIndex(differs) - margin,
@@ -105,8 +159,9 @@ export function* proposeChanges(edit: NodeEdit): Generator<TextChange[], undefin
     const changes: TextChange[] = []
     let { offset } = edit
     source.forEach((old, index) => {
-      const segment = wanted[index] ?? ''
+      let segment = wanted[index] ?? ''
       const isRewritten = margin === 0 ? differs(segment, index) : index >= first && index <= last
+      if (isRewritten && margin === 0) segment = keepUnchangedLines(old, base[index] ?? '', segment)
       if (isRewritten && segment !== old) {
         const { from, to, insert } = diffSegment(old, segment)
         changes.push({ from: offset + from, to: offset + to, insert })

@@ -40,3 +40,15 @@ export function isEquivalent(a: Node, b: Node): boolean {
 export function areEquivalent(a: readonly Node[], b: readonly Node[]): boolean {
   return a.length === b.length && a.every((node, index) => b[index] && isEquivalent(node, b[index]))
 }
+
+/** Counts the elements at each end that an edit leaves in place. */
+export function countUnchanged<T>(
+  before: readonly T[],
+  after: readonly T[],
+): [head: number, tail: number] {
+  const most = Math.min(before.length, after.length)
+  let [head, tail] = [0, 0]
+  while (head < most && before[head] === after[head]) head++
+  while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  return [head, tail]
+}

@@ -2,8 +2,9 @@
 
 import type { Node } from 'prosemirror-model'
 
-import { getAttributes, nodes } from '../schema.ts'
+import { getAttributes, nodes, type ListSpelling } from '../schema.ts'
 import { chooseFence, styles, type Style } from './escapes.ts'
+import type { ItemSpellings } from './list-items.ts'
 import { codeIndentation, emptyParagraph } from './read-blocks.ts'
 import { MappedTextBuilder, type MappedText } from './units.ts'
 import { writeInline } from './write-inline.ts'
@@ -14,15 +15,27 @@ interface Options {
   readonly isEnd: boolean
   /** The source of top-level blocks that are copied instead of written. */
   readonly copies?: ReadonlyMap<Node, MappedText> | undefined
+  /** The list items that are already in the source. */
+  readonly spellings?: ItemSpellings
 }
 
 const delimiterCells = { left: ':--', center: ':-:', right: '--:' }
 const otherMarkers: Partial<Record<string, string>> = { '.': ')', ')': '.', '-': '*' }
 
+/** A list is spelled like the first item that is already in the source. */
+function findSpelling(list: Node, spellings: Options['spellings']): ListSpelling | null {
+  const item = list.children.find((each) => spellings?.has(each))
+  return (item && spellings?.get(item)) ?? getAttributes(list).listSpelling
+}
+
 /** Adjacent lists stay apart only if their markers differ. @param taken - the previous list's marker. */
-function chooseMarker(list: Node, taken: string | undefined, style: Style): string {
-  const { start, listSpelling } = getAttributes(list)
-  let marker = listSpelling?.marker ?? ''
+function chooseMarker(
+  list: Node,
+  taken: string | undefined,
+  { style, spellings }: Options,
+): string {
+  const { start } = getAttributes(list)
+  let marker = findSpelling(list, spellings)?.marker ?? ''
   if (marker === '' || /\d/.test(marker) === (start === null))
     marker = start === null ? '- ' : '1. '
   if (style > styles.plain) marker = `${marker.trim()} `
@@ -36,12 +49,10 @@ const canInterrupt = (block: Node): boolean =>
 
 class BlockWriter {
   readonly output = new MappedTextBuilder()
-  readonly #style: Style
-  readonly #copies: Options['copies']
+  readonly #options: Options
 
-  constructor({ style, copies }: Options) {
-    this.#style = style
-    this.#copies = copies
+  constructor(options: Options) {
+    this.#options = options
   }
 
   /** @param mayEndBlank - whether an empty last paragraph can be written as nothing. */
@@ -53,9 +64,9 @@ class BlockWriter {
     let marker: string | undefined
     for (const [index, block] of blocks.entries()) {
       if (index > 0) this.#startLine(prefix, !isTight || !canInterrupt(block))
-      const copy = prefix === '' ? this.#copies?.get(block) : undefined
+      const copy = prefix === '' ? this.#options.copies?.get(block) : undefined
       if (block.type !== nodes.list) marker = undefined
-      else marker = copy ? /\S+/.exec(copy.text)?.[0] : chooseMarker(block, marker, this.#style)
+      else marker = copy ? /\S+/.exec(copy.text)?.[0] : chooseMarker(block, marker, this.#options)
       if (copy) this.output.addCopy(copy)
       else if (marker !== undefined) this.#writeList(block, prefix, marker)
       else if (block.type !== nodes.paragraph) this.#writeOther(block, prefix)
@@ -77,7 +88,7 @@ class BlockWriter {
     const { output } = this
     output.addUnit()
     if (block.childCount === 0) output.addSyntax(placeholder)
-    else if (!block.type.spec.code) writeInline(output, block, prefix, this.#style)
+    else if (!block.type.spec.code) writeInline(output, block, prefix, this.#options.style)
     else
       for (const each of block.textContent.split(''))
         output.addUnit(each === '\n' ? `\n${prefix}` : each)
@@ -120,7 +131,7 @@ class BlockWriter {
     const { info, spelling } = getAttributes(block)
     const code = block.textContent
     const canIndent =
-      info === '' && this.#style === styles.plain && !/^\s*(?:\n|$)|\n[ \t]*$/.test(code)
+      info === '' && this.#options.style === styles.plain && !/^\s*(?:\n|$)|\n[ \t]*$/.test(code)
     if (spelling === codeIndentation && canIndent) {
       this.output.addSyntax(codeIndentation)
       this.#writeText(block, prefix + codeIndentation)
@@ -135,16 +146,22 @@ class BlockWriter {
   }
 
   #writeList(list: Node, prefix: string, marker: string): void {
-    const { start, listSpelling } = getAttributes(list)
-    const isLoose = listSpelling?.isLoose === true
+    const { style, spellings } = this.#options
+    let isLoose = findSpelling(list, spellings)?.isLoose === true
+    let number = getAttributes(list).start ?? 1
     for (const [index, item] of list.children.entries()) {
-      if (index > 0) this.#startLine(prefix, isLoose)
-      const numbered = marker.replace(/\d+/, String((start ?? 1) + index))
+      const own = spellings?.get(item)
+      isLoose = own?.isLoose ?? isLoose
+      if (index > 0) {
+        this.#startLine(prefix, isLoose)
+        number = Number(own?.marker.match(/\d+/)?.[0] ?? number + 1)
+      }
+      const numbered = marker.replace(/\d+/, String(number))
       const { checked } = getAttributes(item)
       this.output.addSyntax(checked === null ? numbered : `${numbered}[${checked ? 'x' : ' '}] `)
       // A bare `-` below text would underline it as a heading, and a bare `[ ]` is text.
       const mayEndBlank =
-        index > 0 && checked === null && item.childCount === 1 && this.#style === styles.plain
+        index > 0 && checked === null && item.childCount === 1 && style === styles.plain
       this.writeBlocks(item.children, prefix + ' '.repeat(numbered.length), {
         isTight: !isLoose,
         mayEndBlank,

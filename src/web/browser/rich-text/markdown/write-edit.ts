@@ -6,7 +6,7 @@ import type { Mappable } from 'prosemirror-transform'
 import { nodes } from '../schema.ts'
 import { proposeChanges, type NodeEdit } from './candidates.ts'
 import { applyChanges, type Changes } from './changes.ts'
-import { areEquivalent } from './compare.ts'
+import { areEquivalent, countUnchanged } from './compare.ts'
 import { createSourceBlock, listNodes } from './parse.ts'
 import {
   createSourceMap,
@@ -33,25 +33,13 @@ export interface WrittenEdit {
   readonly isExact: boolean
 }
 
-/** Counts the children at each end that an edit leaves in place. */
-function countUnchanged(
-  { children: before }: Node,
-  { children: after }: Node,
-): [head: number, tail: number] {
-  const most = Math.min(before.length, after.length)
-  let [head, tail] = [0, 0]
-  while (head < most && before[head] === after[head]) head++
-  while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
-  return [head, tail]
-}
-
 /** Descends to the only text block that has changed. @param start - the position of the nodes' content. */
 function findEditedTextBlock(
   before: Node,
   after: Node,
   start = 0,
 ): { old: Node; edited: Node; position: number } | undefined {
-  const [head, tail] = countUnchanged(before, after)
+  const [head, tail] = countUnchanged(before.children, after.children)
   if (before.childCount !== after.childCount || head + tail + 1 !== before.childCount)
     return undefined
   const [old, edited] = [before.child(head), after.child(head)]
@@ -173,7 +161,7 @@ function containsSource({ type, children }: Node): boolean {
 
 function writeBlocks(current: SourceMap, documents: DocumentEdit): WrittenEdit | undefined {
   const { before, after } = documents
-  const [head, tail] = countUnchanged(before, after)
+  const [head, tail] = countUnchanged(before.children, after.children)
   const region = findRegion(current, head, before.childCount - tail)
   const edit = describeEdit(current, region, documents)
   const pinned = before.maybeChild(

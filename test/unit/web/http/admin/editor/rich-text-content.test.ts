@@ -97,6 +97,7 @@ describe('pasted text', () => {
     ['adds a list item for each line', '- x\n- ', 'a\nb', '- x\n- a\n- b'],
     ['adds a list item for each bullet', '- x\n- ', '• a\n\n• b\n', '- x\n- a\n- b'],
     ['adds tasks to a task list', '- [x] x', 'a\nb', '- [x] xa\n- [ ] b'],
+    ['renumbers no later item', '1. ‸x‸\n2. y', '- a\n- b', '1. a\n2. b\n2. y'],
     ['joins a list', '1. ‸x‸\n\nz', '- **a**\n  - b\n- c', '1. **a**\n   - b\n2. c\n\nz'],
     ['keeps its spaces in a list item', '- a‸c', ' - b ', '- a - b c'],
     ['splits a paragraph with a list', 'x‸y', '- a\n- b', 'x\n\n- a\n- b\n\ny'],

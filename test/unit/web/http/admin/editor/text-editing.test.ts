@@ -111,6 +111,7 @@ test.each([
   ['Paragraph', '#«»# a', '«»a', togglePrefix('')],
   ['List', '«»\na', '- «»\na', togglePrefix('- ')],
   ['Numbered list', '«a\n- b\n»c', '1. «a\n2. b\n»c', togglePrefix('1. ')],
+  ['Numbered list', '«a\n1. b\n2. c»', '1. «a\n1. b\n2. c»', togglePrefix('1. ')],
   ['Numbered list', '1. «a\n2. b»', '«a\nb»', togglePrefix('1. ')],
   ['Quote', '«a\n\n- b»', '> «a\n> \n> - b»', togglePrefix('> ')],
   ['Code', 'a «b»', 'a `«b»`', toggleCode],
