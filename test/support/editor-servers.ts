@@ -11,6 +11,8 @@ import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 export const postId = '01HZZZZZZZ0000000000000000'
 
 export class EditorServers {
+  /** Shifts the wall clock. */
+  offsetMs = 0
   readonly #servers: { readonly riak: MemoryRiakKv; readonly blog: Blog }[] = []
   #elapsedMs = 0
   #tabs = 0
@@ -18,7 +20,7 @@ export class EditorServers {
   /** Advances only with each request, so that runs are repeatable. */
   readonly clock: Clock = {
     ...realClock(),
-    nowMs: () => Date.UTC(2030, 0) + this.#elapsedMs,
+    nowMs: () => Date.UTC(2030, 0) + this.#elapsedMs + this.offsetMs,
     monotonicMs: () => this.#elapsedMs,
   }
 
@@ -41,12 +43,20 @@ export class EditorServers {
 
   async stop(): Promise<void> {
     await Promise.all(this.#servers.splice(0).map(({ blog }) => blog.stop()))
-    this.#elapsedMs = this.#tabs = 0
+    this.#elapsedMs = this.#tabs = this.offsetMs = 0
   }
 
   blog(server = 0): Blog {
     this.#elapsedMs += 2_000
     return this.#servers[server]!.blog
+  }
+
+  riak(server = 0): MemoryRiakKv {
+    return this.#servers[server]!.riak
+  }
+
+  wait(ms: number): void {
+    this.#elapsedMs += ms
   }
 
   async readPost(server = 0): Promise<PostView> {

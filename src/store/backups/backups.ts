@@ -71,6 +71,7 @@ import { mergeSettings, type StoredSite } from '../site/sites.ts'
 import { parseCounterRecord, parseQuarantineRecord, withKnownAddresses } from './export-records.ts'
 import { ExportScan } from './export-scan.ts'
 import { isByErasedPerson, isErasedAccount, mergeImportedSubscriber } from './erased-people.ts'
+import { withStoredLogs } from './exported-copies.ts'
 import {
   diffComment,
   diffFile,
@@ -207,7 +208,7 @@ const restorers: Readonly<Record<CustomExportName, Restorer>> = {
   'working-copy': {
     restore: restoreWorkingCopy,
     diff: diffParsed(copies, diffWorkingCopy),
-    compare: compareByMerge(copies),
+    compare: compareWorkingCopy,
   },
   snapshot: { restore: restoreSnapshot, compare: compareByMerge(snapshots) },
   subscriber: {
@@ -370,7 +371,19 @@ async function restoreWorkingCopy(
   const entries = []
   for (const entry of value.snapshots)
     if (!(await hasErasedAccount(options, entry.writers))) entries.push(entry)
-  return restoreByMerge(options, copies, record, { ...value, snapshots: entries })
+  const stored = (await options.objects.read(copies, record.key, 'edit'))?.value
+  const restored = await withStoredLogs({ ...value, snapshots: entries }, stored)
+  return restoreByMerge(options, copies, record, restored)
+}
+
+async function compareWorkingCopy(
+  { objects }: BackupOptions,
+  record: ExportRecord,
+): Promise<RestoreOutcome> {
+  const stored = (await objects.read(copies, record.key, 'edit'))?.value
+  const value = await withStoredLogs(parse(copies, record), stored)
+  if (stored === undefined) return 'created'
+  return toOutcome(false, !isSame(copies, stored, copies.merge(stored, value)))
 }
 
 async function restoreSnapshot(

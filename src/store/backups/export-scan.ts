@@ -52,6 +52,7 @@ import type { MergedObject } from '../objects/merged-object.ts'
 import { type PostSource } from '../posts/post-source.ts'
 import type { StoredSite } from '../site/sites.ts'
 import { toQuarantineRecord, withoutAddresses, withoutVisitor } from './export-records.ts'
+import { toExportedCopy } from './exported-copies.ts'
 
 export interface ExportScanOptions extends StoreCore {
   readonly source: PostSource
@@ -273,7 +274,8 @@ export class ExportScan {
         if (snapshot.found !== undefined || snapshot.failure !== undefined)
           yield* this.#object(snapshots, snapshot)
       }
-      yield* this.#object(copies, copy)
+      const found = copy.found && { ...copy.found, value: value && (await toExportedCopy(value)) }
+      yield* this.#object(copies, { ...copy, found })
     }
   }
 

@@ -102,6 +102,8 @@ export async function reapplyErasures(options: EraserOptions, pace: Pace): Promi
   let written = await resume(options, unverified, pace, () => erasureStages.applied)
   for (const record of verified) written += await pace(() => writeTombstones(options, record))
   written += await removeErasedAccounts(options, verified)
+  // Not counted, because expiry is routine.
+  await options.pruneDeletionLogs(pace)
   return written + (await removeErasedFiles(options, verified, pace))
 }
 

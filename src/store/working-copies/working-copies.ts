@@ -9,9 +9,18 @@ import {
   isSnapshotKey,
   snapshotKey,
   snapshots,
+  type CopyValue,
 } from '../../../buckets/collaboration/copies.ts'
-import { ErasedPostError, ignoreStoreError, OperationError } from '../../common/errors.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { mapPaced, type Pace } from '../../common/background-pace.ts'
+import {
+  ErasedPostError,
+  ignoreStoreError,
+  logStoreError,
+  OperationError,
+} from '../../common/errors.ts'
 import { getHeads } from '../../common/heads.ts'
+import { limits } from '../../common/limits.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
 import { foundObject, lookUp } from '../../common/lookup.ts'
 import type { WorkingCopies } from '../blog/blog.ts'
@@ -29,11 +38,17 @@ const replicasMax = 64
 /** The longest time between two puts during typing. Co-authors on other servers see only what is stored. */
 const deferMsMax = { alone: 3_000, together: 1_200 }
 
-type Options = Dependencies & RoomOptions & Pick<WorkingCopies, 'recoverLegacyText'>
+type Options = Dependencies &
+  RoomOptions &
+  Pick<WorkingCopies, 'recoverLegacyText'> & {
+    readonly isErasedAccount: (name: string) => Promise<boolean>
+  }
 
 interface InternalWorkingCopies extends WorkingCopies {
   /** Removes the names and unsaved input of erased accounts, and the snapshots that contain any. */
   eraseWriters(isErasedAccount: (account: string) => boolean): Promise<void>
+  /** Drops expired text, and that of erased accounts, from the deletion logs of working copies that nobody opens. */
+  pruneLogs(pace: Pace): Promise<void>
   stop(): Promise<void>
 }
 
@@ -61,9 +76,17 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     crosspost: null,
   })
 
+  /** A failed lookup must not stop anybody's typing. The next check repeats it. */
+  async function findErased(accounts: readonly string[]): Promise<readonly string[]> {
+    const results = await mapConcurrent(accounts, limits.storeConcurrency, (name) =>
+      options.isErasedAccount(name).catch(ignoreStoreError),
+    )
+    return accounts.filter((_, at) => results[at] === true)
+  }
+
   async function getReplica(postId: string): Promise<Replica> {
     const { Replica } = await import('./replica.ts')
-    const replica = replicas.get(postId) ?? new Replica(options, postId)
+    const replica = replicas.get(postId) ?? new Replica({ ...options, findErased }, postId)
     replicas.set(postId, replica)
     return replica
   }
@@ -108,6 +131,21 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       : objects.read(copies, copyKey(postId), 'merge'))
     const copy = found?.value?.isChanged === true ? await read(postId, zone) : undefined
     return copy?.isChanged === true ? copy : undefined
+  }
+
+  const summariseLog = async (value: CopyValue) =>
+    (await import('./stored-removals.ts')).summariseLog(value, clock.nowMs())
+
+  async function pruneLog(key: string): Promise<void> {
+    const value = (await objects.read(copies, key, 'edit'))?.value
+    if (value === undefined) return
+    const { accounts, hasExpired } = await summariseLog(value)
+    const erased = await findErased(accounts)
+    if ((!hasExpired && erased.length === 0) || (await source.isErased(value.postId))) return
+    await update(value.postId, ({ document }) => {
+      document?.eraseFromLog((account) => erased.includes(account))
+      document?.rewrite()
+    })
   }
 
   return {
@@ -170,6 +208,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         post: unlessBlank(found?.merged),
         change: () => undefined,
         needsConfirmation: true,
+        isOpening: true,
         respond: (_, state) => describe(state),
       })
       return (await opening.catch(ignoreStoreError)) ?? describe()
@@ -285,6 +324,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         const value = (await objects.read(copies, key, 'edit'))?.value
         if (value === undefined) continue
         const names = [value, ...value.snapshots].flatMap(({ writers }) => writers)
+        names.push(...(await summariseLog(value)).accounts)
         if ([value.owner, ...names].some(isAffected) && !(await source.isErased(value.postId)))
           await update(value.postId, (state) => state.eraseWriters(isAffected))
       }
@@ -293,6 +333,21 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         const value = (await objects.read(snapshots, key, 'edit'))?.value
         if (value?.writers.some(isAffected)) await removeObjects(options, snapshots.type, [key])
       }
+    },
+
+    async pruneLogs(pace) {
+      const keys = await pace(() => keysUnder(options, copies.type, 'together'))
+      await mapPaced(pace, keys.filter(isCopyKey), (key) =>
+        pruneLog(key).catch((error: unknown) =>
+          logStoreError(
+            options.log,
+            'warn',
+            'failed to prune a deletion log; the next nightly run will retry',
+            error,
+            { key },
+          ),
+        ),
+      )
     },
 
     stop: rooms.stop,
