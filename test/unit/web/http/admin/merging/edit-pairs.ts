@@ -117,22 +117,23 @@ export interface EditPair extends Record<Author, Draft> {
   readonly name: string
   readonly base: string
   readonly hasMove: boolean
-  /** The sample has every combination of two edits once, and rotates through the formats and the two orders. */
-  readonly isInSample: boolean
 }
 
-export const editPairs: readonly EditPair[] = Object.entries(formats).flatMap(
-  ([formatName, format], formatIndex, { length: formatCount }) =>
-    Object.entries(edits).flatMap(([hers, editAsAnn], row) =>
-      Object.entries(edits).map(([his, editAsBen], column) => ({
-        name: `in ${formatName}, Ann ${hers} and Ben ${his}`,
-        base: new Draft(format).text,
-        ann: editAsAnn(new Draft(format), 'ann').renumber(),
-        ben: editAsBen(new Draft(format), 'ben').renumber(),
-        hasMove: [hers, his].includes('moves'),
-        isInSample:
-          (row + column) % formatCount === formatIndex &&
-          ((row + column) % 2 === 0 ? row <= column : row > column),
-      })),
-    ),
+const combinations = Object.entries(edits).flatMap((one, at, all) =>
+  all.slice(at).map((other) => [one, other] as const),
+)
+
+/** Every combination of two edits in every format. Who makes which edit alternates. */
+export const editPairs: readonly EditPair[] = combinations.flatMap(([one, other], row) =>
+  Object.entries(formats).map(([formatName, format], column) => {
+    const [[hers, editAsAnn], [his, editAsBen]] =
+      (row + column) % 2 === 0 ? [one, other] : [other, one]
+    return {
+      name: `in ${formatName}, Ann ${hers} and Ben ${his}`,
+      base: new Draft(format).text,
+      ann: editAsAnn(new Draft(format), 'ann').renumber(),
+      ben: editAsBen(new Draft(format), 'ben').renumber(),
+      hasMove: [hers, his].includes('moves'),
+    }
+  }),
 )
