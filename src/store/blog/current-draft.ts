@@ -6,9 +6,26 @@ import {
   pickPostFields,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
-import { applyFormValues } from './form-values.ts'
+import { applyFormValues, type PostFormValues } from './form-values.ts'
 import type { PostView } from './post-view.ts'
 import type { WorkingCopyView } from './working-copy-operations.ts'
+
+/**
+ * The working copy's values with one version of each open overlap. Use them everywhere but in the editor, because
+ * nobody may have written the joined text.
+ *
+ * @param fallback - replaces a field if one of its overlaps has no versions, because any part of it may be joined text.
+ */
+export function getShownValues(
+  { values, overlaps }: WorkingCopyView,
+  fallback: Pick<PostView, 'title' | 'body'> = defaultFields,
+): PostFormValues {
+  const texts = { title: values.title, body: values.body }
+  for (const { field, range, shown = '' } of overlaps.toReversed())
+    texts[field] = texts[field].slice(0, range[0]) + shown + texts[field].slice(range[1])
+  for (const { field, shown } of overlaps) if (shown === undefined) texts[field] = fallback[field]
+  return { ...values, ...texts }
+}
 
 /**
  * The fields are not validated.
@@ -18,9 +35,10 @@ import type { WorkingCopyView } from './working-copy-operations.ts'
  */
 export function withWorkingCopy(
   post: PostView | undefined,
-  { postId: id, values, owner, changedAtMs }: WorkingCopyView,
+  copy: WorkingCopyView,
   kinds: readonly ContentType[] = [],
 ): PostView {
+  const { postId: id, owner, changedAtMs } = copy
   const at = new Date(changedAtMs).toISOString()
   const saved = post ?? {
     ...defaultFields,
@@ -32,7 +50,7 @@ export function withWorkingCopy(
     conflicts: [],
     isPending: false,
   }
-  const fields = applyFormValues(values, pickPostFields(saved), kinds)
+  const fields = applyFormValues(getShownValues(copy, saved), pickPostFields(saved), kinds)
   // Empty optional fields are absent from `fields`, so the saved ones must not be copied.
   const fieldNames: readonly string[] = allFieldNames
   const metadata = Object.entries(saved).filter(([name]) => !fieldNames.includes(name))

@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { pickEditableFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { OperationError } from '../../../common/errors.ts'
 import { formatHeads } from '../../../common/heads.ts'
+import { getShownValues } from '../../../store/blog/current-draft.ts'
 import { getTimeZone, previewFields } from '../queries/current-draft.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { savedFields } from './post-schemas.ts'
@@ -26,7 +27,11 @@ const workingCopySchema = defineResponse(
       .array(
         z.object({
           field: z.string().describe('The name of a field, such as `title` or `body`.'),
-          text: z.string().describe('The passage in `fields`. It may mix the versions.'),
+          text: z
+            .string()
+            .describe(
+              'The passage in `fields`. Without versions, it is empty and the field has its saved text.',
+            ),
           versions: z
             .array(z.object({ text: z.string() }))
             .describe('What each side wrote. Very long and erased versions are omitted.'),
@@ -55,15 +60,16 @@ export const workingCopyEndpoint: Endpoint = endpoint({
         'the working copy may be out of date: nodes are down or recovering; try again shortly',
       )
     }
-    const { isChanged, basedOn, values, overlaps } = copy
+    const { isChanged, basedOn, overlaps } = copy
+    const values = getShownValues(copy, post)
     return {
       value: {
         revision: (isChanged && formatHeads(basedOn)) || post.revision,
         isChanged,
         fields: pickEditableFields(isChanged ? previewFields(web, values, post) : post),
-        overlaps: overlaps.map(({ field, text, versions }) => ({
+        overlaps: overlaps.map(({ field, shown = '', versions }) => ({
           field,
-          text,
+          text: shown,
           versions: versions.map((version) => ({ text: version.text })),
         })),
       },

@@ -6,7 +6,7 @@ import {
   type PostFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { PostView, WorkingCopyView } from '../../../store/blog/blog.ts'
-import { withWorkingCopy } from '../../../store/blog/current-draft.ts'
+import { getShownValues, withWorkingCopy } from '../../../store/blog/current-draft.ts'
 import { applyFormValues, type PostFormValues } from '../../../store/blog/form-values.ts'
 import type { AppContext } from '../context/app-context.ts'
 
@@ -46,6 +46,12 @@ export async function readCurrentContent(
   return { current: { ...current, savedAt: new Date(copy.changedAtMs).toISOString() }, copy }
 }
 
+/** Replaces a body that may contain joined text. The saved one will not do: it may have text that was removed since. */
+export const describeMissingPreview = (web: AppContext): Pick<PostFields, 'title' | 'body'> => ({
+  title: '',
+  body: web.layoutCache.cached().locale.messages.post.previewConflict,
+})
+
 /** Renders a post for a preview. `fields` is `post` itself unless it is a draft with unsaved changes. */
 export async function renderCurrentDraft(
   web: AppContext,
@@ -56,6 +62,6 @@ export async function renderCurrentDraft(
   rendered: Awaited<ReturnType<AppContext['rendered']['render']>>
 }> {
   if (copy === undefined) return { fields: post, rendered: await web.rendered.render(post) }
-  const fields = previewFields(web, copy.values, post)
+  const fields = previewFields(web, getShownValues(copy, describeMissingPreview(web)), post)
   return { fields, rendered: await web.rendered.preview({ ...fields, id: post.id }) }
 }

@@ -18,6 +18,7 @@ import { getTimeZone } from '../../queries/current-draft.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { linkTo, Notice, NoticeLine } from '../common/components.tsx'
 import { allowsCustomText, isInPlace, trimBlankLines } from '../../../../store/blog/resolution.ts'
+import { getShownValues } from '../../../../store/blog/current-draft.ts'
 import { Button, Hidden, textAreaContent } from '../common/field.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { requireEditablePost } from '../common/post-access.ts'
@@ -135,7 +136,7 @@ export async function show(context: AdminContext, failure?: ResolveOutcome): Pro
   const editable = new Set(conflicts.listed.filter(offersCustomText).map(({ id }) => id))
   const progress = describeProgress(context, conflicts)
   const messages = locale.admin.conflicts
-  const title = post.title || copy.values.title
+  const title = post.title || getShownValues(copy).title
   return adminPage(context, {
     title: title === '' ? messages.title : fill(messages.titleIn, { post: title }),
     script: web.assets.unsavedTextScript.path,

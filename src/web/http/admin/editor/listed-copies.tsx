@@ -4,6 +4,7 @@ import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { AdminPostEntry, WorkingCopyView } from '../../../../store/blog/blog.ts'
+import { getShownValues } from '../../../../store/blog/current-draft.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { draftName } from '../common/post-name.ts'
@@ -26,7 +27,8 @@ export function withDraftChanges(
   copy: WorkingCopyView | undefined,
 ): AdminPostEntry {
   if (post.status === 'published') return post
-  const title = draftName(copy?.values ?? { title: post.title, body: '' }, locale.admin)
+  const saved = { title: post.title, body: '' }
+  const title = draftName(copy ? getShownValues(copy, saved) : saved, locale.admin)
   if (copy === undefined || post.status !== 'draft') return { ...post, title }
   return {
     ...post,

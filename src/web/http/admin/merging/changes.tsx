@@ -7,6 +7,7 @@ import type { Child } from 'hono/jsx'
 
 import { defaultFields, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import type { WorkingCopyView } from '../../../../store/blog/blog.ts'
+import { getShownValues } from '../../../../store/blog/current-draft.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { hasNoSavedText, previewFields } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
@@ -81,7 +82,8 @@ export async function showChanges(context: AdminContext): Promise<Response> {
     return render(messages.unpublished, <p class="empty">{messages.unchanged}</p>)
 
   const saved = post ?? { ...defaultFields, author: copy.values.author }
-  const current = previewFields(web, copy.values, saved)
+  // The page offers to discard the changes, so it shows joined text rather than no changes.
+  const current = previewFields(web, getShownValues(copy, copy.values), saved)
   if (snapshotId === undefined) {
     const displayNameOf = await loadDisplayNames(context, [{ by: '', with: copy.writers }])
     const button = { name: 'discard', value: 'yes', label: autosaves.discardChanges }

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { SharedWindow } from '../../../../../../src/testing/simulator/clients/shared-window.ts'
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
+import { overlapsMax } from '../../../../../../src/store/working-copies/overlaps/records.ts'
 import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
 import type {
   EditorSyncResponse,
@@ -114,6 +115,84 @@ describe('an edit conflict', () => {
     }
     for (const page of pages) expect(await findHtmlErrors(page)).toEqual([])
     expect(await show('/admin/posts')).toContain('>1 conflict<')
+  })
+
+  /** Ann changes 100 to 150 and Ben to 200, which joins to 250. @returns Ben's tab. */
+  async function typePrices(paragraphs = 1) {
+    const lines = Array.from(
+      { length: paragraphs },
+      (_, at) => `Box b${at} now costs 100 euros.\n\nSee s${at}.`,
+    )
+    await editByApi({ status: 'draft', title: 'Only 100 euros', body: lines.join('\n\n') })
+    const [anns, bens] = [await openTab(ann), await openTab(ben)]
+    for (const [tab, offset, digit] of [
+      [anns, 1, '5'],
+      [bens, 0, '2'],
+    ] as const) {
+      for (const text of [tab.body, tab.body.doc!.getText('title')])
+        for (const { index } of text.toJSON().matchAll(/100 euros/g)) {
+          text.delete(index + offset, 1)
+          text.insert(index + offset, digit)
+        }
+      await tab.sync()
+      app.clock.advance(60_000)
+    }
+    expect(await readBody()).toContain('250 euros')
+    return bens
+  }
+
+  const listPrices = (text: string) => [
+    ...new Set(text.replace(/<\/?(?:ins|mark)>|<del>.*?<\/del>/g, '').match(/\d+(?= euros)/g)),
+  ]
+  const readPreviewLink = async () => /\/preview\/[^"<]*key=[^"<]*/.exec(await show(path))![0]
+  const preview = (tab: SyncClient, as = ben) => app.form(`/admin/preview/${id}`, tab.capture(), as)
+
+  test('appears as one author’s version outside the editor', async () => {
+    await typePrices()
+    const duplicate = `/admin/posts/${app.blog.posts.freshId()}?new&like=${id}`
+    const pages = [
+      await readPreviewLink(),
+      `/admin/preview/${id}`,
+      '/admin',
+      '/admin/posts',
+      duplicate,
+      `${path}/changes`,
+    ]
+    for (const url of pages) expect.soft(listPrices(await show(url)), url).toEqual(['200'])
+    app.blog.addToken('A', 'write')
+    const response = await app.send('GET', `/api/posts/${id}/working-copy`, undefined, {
+      token: 'A',
+    })
+    expect(listPrices(await response.text())).toEqual(['200', '150'])
+  })
+
+  test('appears as one version in the editor’s preview, with unsent typing, only for those who may edit', async () => {
+    const tab = await typePrices()
+    tab.body.insert(tab.body.length, ' Unsent')
+    const html = await (await preview(tab)).text()
+    expect(listPrices(html)).toEqual(['200'])
+    expect(html).toMatch(/2 conflicts to resolve.*Unsent/s)
+    expect((await preview(tab, cho)).status).toBe(403)
+  })
+
+  test('whose versions were not recorded replaces the preview with a notice', async () => {
+    const tab = await typePrices(overlapsMax + 1)
+    for (const html of [await show(await readPreviewLink()), await (await preview(tab)).text()]) {
+      expect(html).not.toContain('costs')
+      expect(html).toContain('cannot be previewed')
+    }
+  })
+
+  test('between saves keeps an edit that was saved after its page was shown, once', async () => {
+    await saveConcurrently({ body: edited('flaw') }, { body: edited('slip') })
+    const html = await show(`${path}/conflicts`)
+    const choose = (label: string) => app.form(`${path}/conflicts`, buttonField(html, label), ann)
+    await editByApi({ body: edited('slip').replace('Here', 'Book early.\n\nHere') })
+    const expected = { body: edited('flaw').replace('Here', 'Book early.\n\nHere'), conflicts: [] }
+    for (let click = 0; click < 2; click++)
+      expect((await choose('Use Ann’s version')).status).toBe(303)
+    expect(await (await choose('Keep both')).text()).toContain('could not be applied')
+    expect(await readPost()).toMatchObject(expected)
   })
 
   test('is resolved once, keeps later typing, and publishes nothing', async () => {
