@@ -14,7 +14,7 @@ import * as Y from 'yjs'
 import { z } from 'zod'
 
 import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
-import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
 import {
   applyUpdate,
   encodeUpdate,
@@ -34,7 +34,7 @@ import type { CopyState } from './copy-state.ts'
 import { requireFieldsFit } from './field-limits.ts'
 import { mergeCleanly } from './overlaps/passages.ts'
 import { parseEpoch } from './versions.ts'
-import { applyPatches, deriveClient, isPlainUpdate, writeAs } from './yjs-items.ts'
+import { applyPatches, deriveClient, isPlainUpdate, patchText, writeAs } from './yjs-items.ts'
 
 const submissionSchema = z.object({
   /** A hash of the account and the rendered page. */
@@ -92,11 +92,6 @@ function hashEdits(shown: FieldValues, edits: FieldValues): string[] {
       : hashField(name, value),
   )
 }
-
-const patchText = (text: string, patches: readonly Patch[]): string =>
-  patches
-    .map(([from, , insert], at) => text.slice(patches[at - 1]?.[1] ?? 0, from) + insert)
-    .join('') + text.slice(patches.at(-1)?.[1] ?? 0)
 
 /** Where a form repeats an edit of its last submission, keeps only what others have left of that edit. */
 function omitDeletedText(

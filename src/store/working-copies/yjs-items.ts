@@ -37,6 +37,11 @@ export function writeAs<T>(doc: Y.Doc, client: number, write: () => T): T {
   }
 }
 
+export const patchText = (text: string, patches: readonly Patch[]): string =>
+  patches
+    .map(([from, , insert], at) => text.slice(patches[at - 1]?.[1] ?? 0, from) + insert)
+    .join('') + text.slice(patches.at(-1)?.[1] ?? 0)
+
 export function applyPatches(text: Y.Text, patches: readonly Patch[]): void {
   text.applyDelta(
     patches.flatMap(([from, to, insert], at) => [

@@ -74,10 +74,13 @@ describe.each(ways)('edits made apart (%s)', (way) => {
     await editApart(way, texts.map(wrap))
     expect(await readVersions()).toEqual([texts.slice(1)])
     const overlap = await readOverlap()
-    expect(overlap.versions.map(({ writers }) => writers)).toEqual([
-      ['ann'],
-      way.startsWith('API') ? [] : ['ben'],
-    ])
+    expect(overlap.base).toBe(texts[0])
+    expect(
+      Object.fromEntries(overlap.versions.map(({ text, writers }) => [text, writers])),
+    ).toEqual({
+      [texts[1]]: ['ann'],
+      [texts[2]]: way.startsWith('API') ? [] : ['ben'],
+    })
     expect(await choose(overlap, texts[1])).toBe(true)
     expect(await readCopy()).toMatchObject({ values: { body: wrap(texts[1]) }, overlaps: [] })
     expect(await servers.readOffers('ann')).toEqual([])
@@ -246,7 +249,7 @@ describe('an open overlap', () => {
   })
 
   test('keeps words that the other side has moved into the contested line', async () => {
-    const sides = ['Owls hunt mice. daily.', 'Owls hunt voles.\n\nTwice daily.']
+    const sides = ['Owls hunt mice. Twice daily.', 'Owls hunt voles.\n\nTwice daily.']
     await editApart('API', ['Owls hunt mice.\n\nTwice daily.', ...sides])
     expect(await readVersions()).toEqual([sides])
   })
@@ -327,7 +330,7 @@ describe('an open overlap', () => {
   test('restores a deleted passage as a paragraph', async () => {
     await type(await editApart('offline', prices), 'Start here.\n\nEnd there.')
     const overlap = await readOverlap()
-    await choose(overlap, overlap.versions[0]!.text)
+    await choose(overlap, overlap.versions[1]!.text)
     expect((await readCopy()).values.body).toBe(prices[1])
   })
 
@@ -346,7 +349,7 @@ describe('an open overlap', () => {
     await workingCopies.discard(postId, ann.capture().copy)
     const { snapshots, overlaps } = await readCopy()
     const snapshot = await workingCopies.readSnapshot(postId, snapshots[0]!.id)
-    expect([overlaps, snapshot?.changes['body']]).toEqual([[], `${price(150)}\n\n${price(200)}`])
+    expect([overlaps, snapshot?.changes['body']]).toEqual([[], `${price(200)}\n\n${price(150)}`])
   })
 
   test.each([
@@ -354,7 +357,7 @@ describe('an open overlap', () => {
     ['size', 1, ` ${'x'.repeat(overlapBytesMax / 3)}`],
   ])('beyond the limit on their %s has its versions in snapshots', async (_, length, padding) => {
     const write = (euros: number): string =>
-      Array.from({ length }, (_, at) => `Item ${at}: ${price(euros)}${padding}`).join('\n\n')
+      Array.from({ length }, (_, at) => `## Item ${at}\n\n${price(euros)}${padding}`).join('\n\n')
     await servers.start(1, { title: 'Bread', body: write(5) })
     const tabs = [await servers.openTab('ann'), await servers.openTab('ben')]
     for (const [at, tab] of tabs.entries()) {

@@ -16,9 +16,10 @@ import {
   type TextName,
 } from '../../../common/collaboration/document.ts'
 import { sha256 } from '../../../common/ids.ts'
-import { compareText } from '../../../common/text.ts'
 import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
-import { isSameText, mapSides, type Choices, type Pair } from './passages.ts'
+import { keepBoth } from '../../blog/keep-both.ts'
+import { unknownText } from './align-sides.ts'
+import { isSameText, mapSides, mergeCleanly, type Pair, type Passage } from './passages.ts'
 
 /** Far below the limit on a document's history, of which the records are a part. */
 export const overlapBytesMax = 400_000
@@ -40,6 +41,7 @@ const recordSchema = z.object({
   text: z.string(),
   versions: z.array(z.object({ text: z.string(), writers: strings, revisions: strings })),
   combined: z.string(),
+  base: z.string().optional(),
   accounts: strings,
 })
 
@@ -50,29 +52,27 @@ export const createId = (...inputs: readonly unknown[]): string =>
 /** @param cause - identifies the edits. Their text does not, because two different resolutions recreate it. */
 export function createOverlap(
   field: TextName,
-  { sides, ...choices }: Choices,
+  { range, text, base, sides, shown }: Passage,
   authors: Pair<Authors>,
   cause: unknown,
 ): Overlap {
-  const versions = mapSides((side) => ({ ...authors[side], text: sides[side] })).toSorted((a, b) =>
-    compareText(a.text, b.text),
-  )
-  return { ...choices, id: createId(field, cause, sides.toSorted()), field, versions }
+  const both = mapSides((side) => ({ ...authors[side], text: sides[side] }))
+  const versions = shown === 0 ? both.toReversed() : both
+  return {
+    id: createId(field, cause, sides.toSorted()),
+    field,
+    range,
+    text,
+    versions,
+    combined:
+      mergeCleanly(base, sides) ??
+      keepBoth({ base, versions: versions.map((each) => each.text) }).text,
+    ...(!base.includes(unknownText) && { base }),
+  }
 }
 
-/** Stops once the limit is exceeded, because one record then stands for all further passages. */
-export function collectOverlaps<T>(
-  passages: readonly T[],
-  check: (passage: T, at: number) => Overlap | undefined,
-): Overlap[] {
-  const overlaps = []
-  for (const [at, passage] of passages.entries()) {
-    const overlap = check(passage, at)
-    if (overlap !== undefined) overlaps.push(overlap)
-    if (overlaps.length > overlapsMax) break
-  }
-  return overlaps
-}
+/** Keeps one more than the limit, because one record then stands for all further passages. */
+export const limitOverlaps = <T>(all: readonly T[]): readonly T[] => all.slice(0, overlapsMax + 1)
 
 function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
   try {
@@ -97,18 +97,18 @@ export function readRecords(doc: Y.Doc): readonly OverlapRecord[] {
 }
 
 function encodeRecord(doc: Y.Doc, record: OverlapRecord): string {
-  const { field, range, text, versions, combined, accounts } = record
+  const { field, range, text, versions, combined, base, accounts } = record
   // Each anchor is attached to the character outside the passage, so typing at either end extends it.
   const anchors = range.map((index, at) => {
     const position = Y.createRelativePositionFromTypeIndex(doc.getText(field), index, at - 1)
     return toBase64(Y.encodeRelativePosition(position))
   })
-  return JSON.stringify({ field, anchors, text, versions, combined, accounts })
+  return JSON.stringify({ field, anchors, text, versions, combined, base, accounts })
 }
 
 /** The record still stops publishing, but holds no text and no names. */
 function storeWithoutVersions(doc: Y.Doc, overlap: Overlap): void {
-  const record = { ...overlap, text: '', versions: [], combined: '', accounts: [] }
+  const record = { ...overlap, text: '', versions: [], combined: '', base: undefined, accounts: [] }
   getOverlapRecords(doc).set(overlap.id, encodeRecord(doc, record))
 }
 
