@@ -17,6 +17,8 @@ export interface Line {
   readonly key: string
   /** The line that opens its code block. */
   readonly opener: string | undefined
+  /** The header of a row's table. */
+  readonly header: Line | undefined
   readonly isInList: boolean
   /** The whitespace before it, and its neighbours in its own version. */
   readonly gap: string
@@ -44,7 +46,7 @@ const isUnfinished = (line: string, next: string): boolean =>
   (line.lastIndexOf('[') > line.lastIndexOf(']') && /^[^[]*\][([]/.test(next)) ||
   (line.includes('|') ? tableDelimiter : headingUnderline).test(next)
 
-export const isInTable = (line: Line | undefined): boolean =>
+const isInTable = (line: Line | undefined): boolean =>
   line?.kind === 'header' || line?.kind === 'row'
 
 /** @param above - the previous line, unless a blank line lies between them. */
@@ -84,7 +86,8 @@ function listLines({ units, gaps }: SplitText): readonly Line[] {
     const kind = opener === undefined ? classify(text, above) : codeKind
     const key = `${kind} ${normalise(kind, text, opener)}`
     const isInList = kind === 'item' || above?.isInList === true
-    const line: Line = { kind, text, key, opener, isInList, gap, previous }
+    const header = kind === 'row' ? (above?.header ?? above) : undefined
+    const line: Line = { kind, text, key, opener, header, isInList, gap, previous }
     if (previous) previous.next = line
     lines.push(line)
   }
@@ -104,20 +107,24 @@ const isProse = (line: Line | undefined): boolean => line?.kind === 'text' || li
 const continuesParagraph = (line: Line | undefined): boolean =>
   line?.kind === 'text' && line.gap === '\n' && isProse(line.previous)
 
-/** What to put between two lines. It ends or reopens a code block if only one of them is in that block. */
+/** What to put between two lines. It ends or reopens a code block or table if only one of them is in it. */
 function separate(upper: Line, lower: Line): string {
   if (lower.previous?.key === upper.key) return lower.gap
   if (upper.next?.key === lower.key) return upper.next.gap
   const [open = '', needed = ''] = [getOpenerAfter(upper), getOpenerAfter(lower.previous)]
-  if (findFence(open) !== findFence(needed)) {
+  const start = needed || lower.header?.text
+  if (findFence(open) !== findFence(needed) || (lower.header && !isInTable(upper))) {
     const closing = /^[ \t>]*[`~$]+/.exec(open)?.[0]
-    return `${closing ? `\n${closing}` : ''}\n\n${needed && `${needed}\n`}`
+    return `${closing ? `\n${closing}` : ''}\n\n${start ? `${start}\n` : ''}`
   }
   const isOneBlock =
     open !== '' ||
-    (lower.kind === 'row' && isInTable(upper)) ||
+    lower.kind === 'row' ||
     (lower.kind === 'item' && upper.isInList) ||
-    (lower.kind === 'text' && isProse(upper) && [lower, upper.next].some(continuesParagraph))
+    (lower.kind === 'text' &&
+      isProse(upper) &&
+      upper.isInList === lower.isInList &&
+      (continuesParagraph(lower) || [upper.next, lower.next].every(continuesParagraph)))
   if (isOneBlock) return '\n'
   const isInQuote =
     [upper, lower].every(({ text }) => text.startsWith('>')) &&
