@@ -13,6 +13,8 @@ export const postId = '01HZZZZZZZ0000000000000000'
 export class EditorServers {
   /** Shifts the wall clock. */
   offsetMs = 0
+  /** The time that passes with each request. */
+  stepMs = 2_000
   readonly #servers: { readonly riak: MemoryRiakKv; readonly blog: Blog }[] = []
   #elapsedMs = 0
   #tabs = 0
@@ -47,7 +49,7 @@ export class EditorServers {
   }
 
   blog(server = 0): Blog {
-    this.#elapsedMs += 2_000
+    this.#elapsedMs += this.stepMs
     return this.#servers[server]!.blog
   }
 

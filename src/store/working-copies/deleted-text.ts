@@ -20,6 +20,17 @@ export type DeletedText = readonly [
   isImported: boolean,
 ]
 
+type Runs = readonly (readonly [client: number, clock: number, text: string, ...unknown[]])[]
+
+/** What a step or one request has deleted. */
+export interface Deletion {
+  /** The deleting clients, each with a clock that proves that a state has the deletion. */
+  readonly by: readonly (readonly [client: number, clock: number])[]
+  /** Their clocks before the request. Absent for a new client. */
+  readonly since?: readonly number[] | undefined
+  readonly runs: Runs
+}
+
 const recordSchema = z.array(z.tuple([z.int(), z.int(), z.string(), z.boolean()]))
 
 /** The limit on all records except the newest. The oldest are dropped first. */
@@ -81,41 +92,48 @@ export function markReverted(doc: Y.Doc): void {
 }
 
 /** The characters of each client, by clock. */
-function indexById(all: readonly DeletedText[]): ReadonlyMap<number, ReadonlyMap<number, string>> {
-  const toEntries = ([, clock, text]: DeletedText) =>
+function indexById(all: Runs): Map<number, Map<number, string>> {
+  const toEntries = ([, clock, text]: Runs[number]) =>
     text.split('').map((char, at) => [clock + at, char] as const)
   const groups = [...groupBy(all, ([client]) => client)]
   return new Map(groups.map(([client, runs]) => [client, new Map(runs.flatMap(toEntries))]))
 }
 
-/** The characters that these steps have deleted, as far as their records are kept. */
-export function indexDeletedText(
+/** What the matching steps have deleted, as far as their records are kept. */
+export function listStepDeletions(
   doc: Y.Doc,
-  steps: readonly string[] = [...getRecords(doc).keys()],
-): ReturnType<typeof indexById> {
-  return indexById(steps.flatMap((step) => readRecord(doc, step) ?? []))
+  matches: (step: number) => boolean = () => true,
+): readonly Deletion[] {
+  return [...getRecords(doc).keys()]
+    .filter((step) => matches(Number(step)))
+    .map((step) => ({ by: [[Number(step), 1]], runs: readRecord(doc, step) ?? [] }))
 }
+
+export const indexDeletions = (all: readonly Deletion[]): ReturnType<typeof indexById> =>
+  indexById(all.flatMap(({ runs }) => runs))
 
 /**
  * @param saved - the body of the winning base.
  * @param getSavedEnd - returns the clock at which a client's unsaved insertions begin.
+ * @param typed - the authors' deletions.
  * @returns the losers' deletions and the patches that revert them, or undefined if a record has been dropped.
  */
 export function planRevert(
   doc: Y.Doc,
   saved: string,
   getSavedEnd: (client: number) => number,
+  typed: readonly Deletion[],
 ): { readonly deleted: readonly DeletedText[]; readonly patches: readonly Patch[] } | undefined {
   const records = listUnrevertedSteps(doc).map((step) => readRecord(doc, step))
   if (records.includes(undefined)) return undefined
   const steps = doc.getMap('steps')
-  // What a loser inserted stays deleted, and so does what a winner deleted as well.
+  // What a loser inserted stays deleted, and so does what a winner or an author deleted as well.
   const deleted = records
     .flatMap((record) => record ?? [])
     .filter(([client, , , isImported]) => !isImported || steps.has(String(client)))
-  const winners = [...getRecords(doc).keys()].filter((step) => steps.has(step))
+  const winners = listStepDeletions(doc, (step) => steps.has(String(step)))
   const byLosers = indexById(deleted)
-  const byWinners = indexDeletedText(doc, winners)
+  const byOthers = indexDeletions([...winners, ...typed])
 
   const body = doc.getText('body').toJSON()
   /** `offset` is a position in `reverted`, which omits unsaved text. */
@@ -128,13 +146,13 @@ export function planRevert(
     const chars = isDeleted ? byLosers.get(id.client) : undefined
     for (let clock = id.clock; chars && clock < id.clock + length; clock++) {
       const char = chars.get(clock)
-      if (char === undefined || byWinners.get(id.client)?.has(clock)) continue
+      if (char === undefined || byOthers.get(id.client)?.has(clock)) continue
       restored.push({ index, char, offset: clock < savedEnd ? reverted.length : undefined })
       if (clock < savedEnd) reverted += char
     }
   }
 
-  // A save from the editor may have deleted the same text, and has no record.
+  // A save from the editor may have deleted the same text, and its record may have left the log.
   const isRemoved = new Uint8Array(reverted.length)
   for (const [from, to] of wordPatches(reverted, saved)) isRemoved.fill(1, from, to)
   const kept = restored.filter(({ offset }) => offset === undefined || isRemoved[offset] === 0)

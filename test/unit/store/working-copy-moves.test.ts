@@ -1,0 +1,304 @@
+/** Text that one author moves or retypes while another edits it. */
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+
+import type { SyncClient } from '../../../src/common/collaboration/client.ts'
+import type { PostView } from '../../../src/store/blog/blog.ts'
+import { EditorServers } from '../../support/editor-servers.ts'
+
+const servers = new EditorServers()
+beforeAll(() => servers.start(2, { title: 'Unused' }).then(() => undefined))
+afterAll(() => servers.stop())
+
+const line = 'Call Jo on 555 0100 for tickets.'
+const [opening, parking, dogs, coat] = [
+  'The fair opens on Saturday.',
+  'Parking is behind the hall.',
+  'Dogs are welcome.',
+  'Bring a coat.',
+]
+const write = (...paragraphs: string[]): string => paragraphs.join('\n\n')
+const original = write(opening, line, parking, dogs, coat)
+const moved = (text: string): string => write(opening, parking, dogs, coat, text)
+
+let post: PostView
+const readCopy = async (server = 0) =>
+  (await servers.blog(server).workingCopies.read(post.id, 'UTC'))!
+
+/** The body, or the body that each version of its only overlap would give. */
+async function readOutcomes(): Promise<string[]> {
+  const {
+    values: { body },
+    overlaps: [overlap, ...others],
+  } = await readCopy()
+  expect(others).toEqual([])
+  if (overlap === undefined) return [body]
+  const [from, to] = overlap.range
+  return overlap.versions.map(({ text }) => body.slice(0, from) + text + body.slice(to)).sort()
+}
+
+function type(tab: SyncClient, from: string, to: string, after = ''): void {
+  expect(tab.body.toJSON()).toContain(after + from)
+  const at = tab.body.toJSON().indexOf(after + from) + after.length
+  tab.body.delete(at, from.length)
+  tab.body.insert(at, to)
+}
+
+const cut = (tab: SyncClient, text = line): void => type(tab, `${text}\n\n`, '')
+const paste = (tab: SyncClient, text = line, after = coat): void =>
+  type(tab, '', `\n\n${text}`, after)
+
+function move(tab: SyncClient, after = coat): void {
+  cut(tab)
+  paste(tab, line, after)
+}
+
+async function sync(...tabs: SyncClient[]): Promise<void> {
+  for (const tab of tabs) await tab.sync()
+}
+
+async function openTabs({ body = original, server = 0, isLive = false, title = 'Fair' } = {}) {
+  servers.stepMs = 2_000
+  post = await servers.switchToNewPost({ title, body })
+  if (server > 0) await servers.replicate(0, server)
+  const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben', server)]
+  if (isLive) {
+    servers.stepMs = 200
+    for (const tab of [ann, ben]) {
+      tab.set('title', `${tab.fields()['title']}!`)
+      await sync(tab, tab === ann ? ben : ann)
+    }
+  }
+  return [ann, ben] as const
+}
+
+/** Makes an edit while a response is on its way. */
+async function editInFlight(tab: SyncClient, edit: () => void): Promise<void> {
+  const response = tab.sync()
+  // The request is built in a microtask.
+  await Promise.resolve()
+  edit()
+  await response
+}
+
+describe.each([
+  ['live', true],
+  ['offline', false],
+])('a move that crosses an edit (%s)', (_, isLive) => {
+  test.each(
+    ['edit', 'cut'].flatMap((first) =>
+      ['before its request', 'in flight'].flatMap((second) =>
+        ['the same', 'a later'].map((request) => [first, second, request]),
+      ),
+    ),
+  )(
+    'keeps the deletion if the %s arrives first, the other is made %s, and the paste is in %s request',
+    async (first, second, request) => {
+      const [ann, ben] = await openTabs({ isLive })
+      const [early, late] = first === 'edit' ? [ann, ben] : [ben, ann]
+      const edit = (tab: SyncClient): void =>
+        tab === ann ? type(ann, ' on 555 0100', '') : (request === 'a later' ? cut : move)(ben)
+      edit(early)
+      await early.sync()
+      if (second === 'in flight') await editInFlight(late, () => edit(late))
+      else edit(late)
+      await sync(late, early)
+      if (request === 'a later') paste(ben)
+      await ben.sync()
+      expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
+    },
+  )
+
+  test('applies corrections from several requests to a later paste', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    type(ann, '', ' Smith', 'Jo')
+    await ann.sync()
+    type(ann, '100', '234')
+    cut(ben)
+    await sync(ann, ben)
+    paste(ben)
+    await ben.sync()
+    expect(await readOutcomes()).toEqual([moved('Call Jo Smith on 555 0234 for tickets.')])
+  })
+
+  test('is an overlap if the later paste is a paragraph that was deleted', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    for (const tab of [ann, ben]) cut(tab)
+    await sync(ann, ben)
+    expect((await readCopy()).overlaps).toEqual([])
+    paste(ben)
+    await ben.sync()
+    expect(await readOutcomes()).toEqual([write(opening, parking, dogs, coat), moved(line)])
+  })
+
+  test('is one overlap if both moved the paragraph', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    move(ann, dogs)
+    move(ben)
+    await sync(ann, ben)
+    expect(await readOutcomes()).toEqual([moved(line), write(opening, parking, dogs, line, coat)])
+  })
+
+  test('is an overlap if the deleted words are retyped in later requests', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    type(ann, ' on 555 0100', '')
+    type(ben, line, 'Phone')
+    await sync(ann, ben)
+    type(ben, '', ' 555 0100.', 'Phone')
+    await ben.sync()
+    expect(await readOutcomes()).toEqual(
+      ['Call Jo for tickets.', 'Phone 555 0100.'].map((text) => original.replace(line, text)),
+    )
+  })
+
+  test('lets its author add the deleted words again', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    type(ann, ' on 555 0100', '')
+    move(ben)
+    await sync(ann, ben)
+    type(ben, '', ' on 555 0100', 'Jo')
+    await ben.sync()
+    expect(await readOutcomes()).toEqual([moved(line)])
+  })
+})
+
+test('live typists who delete the same words and type on get no overlap', async () => {
+  const [ann, ben] = await openTabs({ isLive: true })
+  type(ann, ' on 555 0100', '')
+  type(ben, line, 'Entry is free on Sunday.')
+  type(ann, '', ' So', coat)
+  type(ben, '', ' Do', coat)
+  await sync(ann, ben)
+  expect((await readCopy()).overlaps).toEqual([])
+})
+
+test('a deletion in a recovered backup applies to the moved paragraph', async () => {
+  const [closed, ben] = await openTabs()
+  type(closed, ' on 555 0100', '')
+  move(ben)
+  await ben.sync()
+  const ann = await servers.openTab('ann')
+  ann.recover(closed.backup())
+  await ann.sync()
+  expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
+})
+
+test('an offline deletion applies to a paragraph that an outside edit has moved', async () => {
+  const [ann, ben] = await openTabs()
+  await servers.editByApi(post, { body: moved(line) })
+  type(ann, ' on 555 0100', '')
+  await sync(ben, ann)
+  expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
+})
+
+test('a deletion by an outside edit applies to a later paste', async () => {
+  const [ann, ben] = await openTabs()
+  await servers.editByApi(post, { body: original.replace(' on 555 0100', '') })
+  cut(ben)
+  await sync(ann, ben)
+  paste(ben)
+  await ben.sync()
+  expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
+})
+
+test('a paragraph that an author and an outside edit move differently is one overlap', async () => {
+  const [ann] = await openTabs()
+  move(ann, dogs)
+  await servers.editByApi(post, { body: moved(line) })
+  await ann.sync()
+  expect(await readOutcomes()).toEqual([moved(line), write(opening, parking, dogs, line, coat)])
+})
+
+test('an overlap moves with its paragraph', async () => {
+  const [ann, ben] = await openTabs()
+  type(ann, '1', '2')
+  type(ben, '0', '3', '01')
+  await sync(ann, ben)
+  for (const edit of [cut, paste]) edit(ben, line.replace('0100', '0230'))
+  await ben.sync()
+  expect(await readOutcomes()).toEqual(
+    ['0130', '0200'].map((each) => moved(line.replace('0100', each))),
+  )
+})
+
+test('an author who types on without the response keeps one version', async () => {
+  const [ann, ben] = await openTabs()
+  type(ann, '1', '2')
+  type(ben, '0', '3', '01')
+  await ann.sync()
+  const editor = { account: 'ben', zone: 'UTC', authorize: () => undefined }
+  await servers.blog().workingCopies.sync(post.id, ben.closingRequest(), editor)
+  type(ben, '0', '4', '013')
+  servers.wait(11_000)
+  await ben.sync()
+  expect(await readOutcomes()).toEqual(
+    ['0134', '0200'].map((each) => original.replace('0100', each)),
+  )
+  expect((await readCopy()).overlaps[0]?.base).toBe(line)
+})
+
+describe('a repair', () => {
+  const erase = (account: string) =>
+    servers.blog().workingCopies.eraseWriters((each) => each === account)
+
+  test('credits each word to its author, although the moved text has the same words', async () => {
+    const [ann, ben] = await openTabs()
+    type(ann, '', ' for help or', 'Jo')
+    await ann.sync()
+    const cy = await servers.openTab('cy')
+    type(cy, '', ' tickets for', 'Jo for')
+    move(ben)
+    await sync(cy, ben)
+    expect(await readOutcomes()).toEqual([moved(line.replace('Jo', 'Jo for tickets for help or'))])
+    await erase('cy')
+    expect(await readOutcomes()).toEqual([moved(line.replace('Jo', 'Jo for help or'))])
+  })
+
+  test('is only offered if two authors could have written a word', async () => {
+    const refrain = 'la '.repeat(13)
+    const verses = (word: string) =>
+      write(...['Owls hunt', 'Rain falls'].map((each) => `${each} ${refrain}${word}${refrain}end.`))
+    const [ann, ben] = await openTabs({ body: write(opening, verses(''), parking, dogs, coat) })
+    type(ann, '', 'oh ', `hunt ${refrain}`)
+    await ann.sync()
+    const cy = await servers.openTab('cy')
+    type(cy, '', 'oh ', `falls ${refrain}`)
+    for (const edit of [cut, paste]) edit(ben, verses(''))
+    await sync(cy, ben)
+    expect((await readCopy()).overlaps).toMatchObject([
+      { combined: write(parking, dogs, coat, verses('oh ')) },
+    ])
+  })
+
+  test('of many words does not add a Yjs client for each', async () => {
+    const list = (end: string) =>
+      write(...Array.from({ length: 60 }, (_, at) => `Stall s${at} sells w${at}${end}.`))
+    const [ann, ben] = await openTabs({ body: list('') })
+    for (let at = 0; at < 60; at++) type(ann, '', ' today', `w${at}`)
+    type(ben, list(''), write(opening, list('')))
+    await sync(ann, ben)
+    expect(await readOutcomes()).toEqual([write(opening, list(' today'))])
+    expect(ben.doc.store.clients.size).toBeLessThan(15)
+  })
+
+  test.each([
+    ['inserts its words once', false],
+    ['does not silently undo the deletion of one copy', true],
+  ])('by two servers in different states %s', async (_, deletes) => {
+    const [ann, ben] = await openTabs({ server: 1 })
+    type(ann, '', 'Smith ', 'Jo ')
+    move(ben)
+    await sync(ann, ben)
+    await servers.replicate(1, 0)
+    type(ben, 'on', 'on', 'Jo ')
+    await ben.sync()
+    await servers.replicate(0, 1)
+    await sync(ann, ben)
+    if (deletes) type(ann, 'Smith ', '')
+    await ann.sync()
+    servers.wait(11_000)
+    await servers.replicate(1, 0)
+    const added = moved(line.replace('Jo', 'Jo Smith'))
+    expect(await readOutcomes()).toEqual(deletes ? [added, moved(line)] : [added])
+  })
+})
