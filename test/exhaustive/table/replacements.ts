@@ -1,4 +1,4 @@
-/** The rows in which two users replace the same word, and those that resolve the overlap. */
+/** The rows in which two users replace the same word or move it, and those that resolve the overlap. */
 
 import assert from 'node:assert/strict'
 
@@ -201,7 +201,50 @@ const openOverlap = defineSubject<unknown>({
   ],
 })
 
+/** Joining the two edits logs a deletion, and repairs the moved paragraph. */
+const movedParagraph = defineSubject<unknown>({
+  name: 'a moved paragraph',
+  isAlwaysWritable: true,
+  async setUp(user) {
+    const body = `${formatBody(formatPassage(digits.from))}\n\nParking is behind the hall.`
+    await post.createPost(user.server, { status: 'published', body })
+    await user.load(await typing(9, () => ({})).prepare(user, undefined))
+  },
+  async read({ server }) {
+    const copy = await server.blog.workingCopies.read(postId, 'UTC')
+    assert.ok(copy, 'the working copy is missing')
+    const { body } = copy.values
+    const counts = [digits.from, 'some', 'loaves'].map(
+      (word) => [word, post.countIn(body, word)] as const,
+    )
+    return {
+      ...Object.fromEntries(counts),
+      isMoved: body.endsWith('loaves'),
+      overlaps: copy.overlaps.length,
+    }
+  },
+  operations: [
+    {
+      name: 'replace its number',
+      ...typing(1, ({ body }) => ({ body: body.replace(digits.from, 'some') }), 'keystrokes'),
+      effect: { [digits.from]: 0, some: 1 },
+    },
+    {
+      name: 'cut and paste it',
+      ...syncing('keystrokes', async (user) => {
+        const client = await openTab(user, 2)
+        const found = /\n\nBring .*/.exec(client.body.toJSON())!
+        client.body.delete(found.index, found[0].length)
+        client.body.insert(client.body.length, found[0])
+        return client
+      }),
+      effect: { isMoved: true },
+    },
+  ],
+})
+
 export const replacementSubjects = [
   ...replacements.slice(0, isFullRun ? undefined : 2).map(defineReplacement),
   openOverlap,
+  movedParagraph,
 ]

@@ -293,6 +293,12 @@ const checks = {
     find: 'includesVector(theirs, ours)',
     replace: 'true',
   },
+  'deletions-are-not-logged': {
+    workloads: ['replacements'],
+    file: 'src/store/working-copies/bookkeeping.ts',
+    find: 'runs.length === 0',
+    replace: 'true',
+  },
   'resolution-only-deletes': {
     workloads: ['replacements'],
     file: 'src/store/working-copies/overlaps/open-overlaps.ts',

@@ -1,6 +1,7 @@
 /**
  * Two authors replace the same word of a published post, each in an editor, a form or the API, while others publish the
- * post and resolve its overlaps. Each post has one such pair, so no later edit excuses a wrong result.
+ * post and resolve its overlaps. Each post has one such pair, so no later edit excuses a wrong result. In some posts, one
+ * author moves the word's paragraph instead (`moves.ts`).
  */
 
 import * as Y from 'yjs'
@@ -18,6 +19,7 @@ import type { Client, HeaderMap } from '../clients/client.ts'
 import { EditorPage } from '../clients/editor-page.ts'
 import { asEdit, directly, type EditorTab, type Send } from '../clients/editor-tab.ts'
 import { Write } from '../model/history.ts'
+import { MoveRace } from './moves.ts'
 import {
   findPassage,
   formatBody,
@@ -45,6 +47,7 @@ const weights = {
   publish: 5,
   resolve: 5,
   publishDeletedText: 1,
+  moveOrRemove: 5,
 }
 const words: readonly Omit<Replacement, 'field'>[] = [
   { from: '5', to: ['6', '7'] },
@@ -123,6 +126,7 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
   const authors: Author[] = []
   /** By post id, a word that was deleted before anybody pressed Update. */
   const deletedWords = new Map<string, string>()
+  const moves: MoveRace[] = []
   let tabCount = 0
 
   const listModels = () => [...new Set(authors.map(({ model }) => model))]
@@ -255,15 +259,23 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
         deletedWords.set(post.id, actor.word)
         await page.update(send, actor.choose.oneIn(2) ? page.openTab(++tabCount) : undefined)
       },
+      // Two consecutive steps go to the same post.
+      async moveOrRemove(actor) {
+        const pair = moves.at(-1)?.needsAuthor === true ? undefined : unused.shift()
+        if (pair) moves.push(new MoveRace(pair[0].base, [pair[0].page, pair[1].page], token))
+        await moves.at(-1)?.edit(actor, ++tabCount)
+      },
     },
     async reconnect() {
       for (let round = 0; round < reconnectRounds; round++) {
         for (const { tab } of authors) await tab?.sync(directly(client))
+        for (const tab of moves.flatMap(({ tabs }) => tabs)) await tab.sync(directly(client))
         await world.scheduler.sleep(2_000)
       }
     },
     async check(observer) {
       for (const model of listModels()) await model.check(observer, token)
+      for (const move of moves) await move.check(observer)
       for (const [id, word] of deletedWords) {
         const published = await observer.store((blog) => readPublished(blog, id, 'body'))
         observer.report.require(
