@@ -84,8 +84,8 @@ export class EditorServers {
   }
 
   /** Saves what the tab shows. The tab learns of the revision with its next sync. */
-  async save(tab: SyncClient, server = 0, by = 'ann'): Promise<void> {
-    const shown = tab.capture()
+  async save(tab: SyncClient, server = 0, by = 'ann', body = tab.body.toJSON()): Promise<void> {
+    const shown = { ...tab.capture(), body }
     await tab.sync()
     const { posts, workingCopies } = this.blog(server)
     const { writers, resolves } = await workingCopies.prepareSave(this.#postId, by, shown.copy)

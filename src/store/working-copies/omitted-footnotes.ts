@@ -13,13 +13,32 @@ import {
 import { findMergeBase, type AttributedText } from './merge-base.ts'
 import { mergeTexts, type MergedTexts, type Source } from './overlaps/merge-texts.ts'
 
+function findUnsaved(footnotes: readonly Footnote[], saved: string): readonly Footnote[] {
+  const savedLabels = groupBy(findFootnotes(saved), ({ label }) => label)
+  return footnotes.filter(({ label }) => savedLabels.get(normaliseText(label))?.pop() === undefined)
+}
+
 function findOmitted(text: string, saved: string): readonly Footnote[] {
   const footnotes = findFootnotes(text)
   if (footnotes.every(({ isUsed }) => isUsed)) return []
-  const savedLabels = groupBy(findFootnotes(saved), ({ label }) => label)
-  return footnotes.filter(
-    ({ label, isUsed }) => savedLabels.get(normaliseText(label))?.pop() === undefined && !isUsed,
-  )
+  return findUnsaved(footnotes, saved).filter(({ isUsed }) => !isUsed)
+}
+
+/** 1 for each character of the footnotes that `saved` lacks, even if a reference has been typed since. */
+export function markUnsavedFootnotes(text: string, saved: string): Uint8Array {
+  const marks = new Uint8Array(text.length)
+  for (const [start, end, kept] of planFootnoteRemoval(
+    text,
+    findUnsaved(findFootnotes(text), saved),
+  )) {
+    marks.fill(1, start, end)
+    // The link definitions in a footnote are saved without it.
+    for (const line of kept.split('\n')) {
+      const at = text.slice(start, end).indexOf(line)
+      if (at >= 0) marks.fill(0, start + at, start + at + line.length)
+    }
+  }
+  return marks
 }
 
 export const removeOmittedFootnotes = (text: string, saved: string): string =>

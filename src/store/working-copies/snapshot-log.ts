@@ -10,6 +10,7 @@ import {
   type SnapshotEntry,
   type SnapshotValue,
 } from '../../../buckets/collaboration/copies.ts'
+import { sortedUnique } from '../../../buckets/lattice.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { findFootnotes } from '../../content/syntax/footnotes.ts'
@@ -61,10 +62,11 @@ export class SnapshotLog {
   /** Does nothing if the content is already saved as a revision. */
   take(
     reason: SnapshotEntry['reason'],
-    { changes: joined, base, writers, isChanged, overlaps }: Content,
+    { changes: joined, base, isChanged, overlaps, ...content }: Content,
     details: Partial<Pick<SnapshotEntry, 'offeredTo' | 'ends' | 'isOverlap'>> = {},
   ): void {
     if (!isChanged) return
+    const writers = sortedUnique([...content.writers, ...content.footnoteWriters])
     const changes = { ...joined, ...expandOverlaps(joined, overlaps) }
     const value = { schema: 1, changes, basedOn: base.heads, writers } as const
     // Servers that take the same snapshot choose the same id.

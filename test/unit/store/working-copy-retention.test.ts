@@ -6,6 +6,7 @@ import * as Y from 'yjs'
 import { copies, copyKey, type CopyValue } from '../../../buckets/collaboration/copies.ts'
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { encodeUpdate } from '../../../src/common/collaboration/document.ts'
+import { removeUnusedFootnotes } from '../../../src/content/syntax/footnotes.ts'
 import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
 import { listRemovals, recordRemoval } from '../../../src/store/working-copies/removals.ts'
 import { EditorServers, postId } from '../../support/editor-servers.ts'
@@ -210,5 +211,71 @@ describe('the deletion log', () => {
     add(2)
     expect(listRemovals(doc)).toMatchObject([{ hour: 1 }, { hour: 2 }])
     expect(listRemovals(doc)[0]).toBe(before[0])
+  })
+})
+
+describe('erasing a person after Update has omitted their footnote', () => {
+  const footnote = '\n\n[^z]: Secret source.'
+
+  async function update(account: string, change: (text: string) => string): Promise<void> {
+    const tab = await servers.openTab(account)
+    tab.set('body', change(tab.body.toJSON()))
+    await tab.sync()
+    await servers.save(tab, 0, account, removeUnusedFootnotes(tab.body.toJSON()))
+  }
+
+  test.each(['', ' And a hat.'])('removes it and keeps their published text %j', async (added) => {
+    await update('zelda', (text) => text + added + footnote)
+    expect(await readCopy()).toMatchObject({
+      values: { body: body + added + footnote },
+      writers: [],
+    })
+    await eraseZelda()
+    expect(await readCopy()).toMatchObject({ values: { body: body + added }, isChanged: false })
+    expect(await readStored()).not.toMatch(/Secret|zelda/)
+  })
+
+  test.each([
+    ['another Update', () => update('ann', (text) => `Hello. ${text}`)],
+    ['its deletion by a co-author', () => update('ann', () => body)],
+    [
+      'an outside edit',
+      async () =>
+        servers.editByApi(await servers.readPost(), {
+          body: `${body}\n\nSee you there, and bring your friends and family.`,
+        }),
+    ],
+    [
+      'a discard',
+      async () => servers.blog().workingCopies.discard(postId, (await readCopy()).version),
+    ],
+  ])('removes it from the working copy and snapshots after %s', async (_, act) => {
+    await update('zelda', (text) => text + footnote)
+    await act()
+    await eraseZelda()
+    expect((await readCopy()).values.body.trim()).toBe((await servers.readPost()).body)
+    expect((await readStored()) + JSON.stringify(await exportRecords())).not.toMatch(/Secret|zelda/)
+  })
+
+  test('removes it after an outside edit has shifted it past similar text', async () => {
+    await update('zelda', (text) => text + footnote)
+    const edited = `${body}\n\nOur Secret source.\n\nThe end.`
+    await servers.editByApi(await servers.readPost(), { body: edited })
+    await eraseZelda()
+    expect((await readCopy()).values.body).toBe(edited)
+  })
+
+  test('keeps the unused footnote of a co-author', async () => {
+    await update('zelda', (text) => text + footnote)
+    await update('ann', (text) => `${text}\n\n[^a]: Mine.`)
+    await eraseZelda()
+    expect((await readCopy()).values.body).toBe(`${body}\n\n[^a]: Mine.`)
+  })
+
+  test('keeps it once it has been published', async () => {
+    await update('zelda', (text) => text + footnote)
+    await update('ann', (text) => `Hello.[^z] ${text}`)
+    await eraseZelda()
+    expect((await readCopy()).values.body).toBe(`Hello.[^z] ${body}${footnote}`)
   })
 })
