@@ -227,7 +227,8 @@ test('an author who types on without the response keeps one version', async () =
   type(ben, '0', '3', '01')
   await ann.sync()
   const editor = { account: 'ben', zone: 'UTC', authorize: () => undefined }
-  await servers.blog().workingCopies.sync(post.id, ben.closingRequest(), editor)
+  const request = { ...ben.closingRequest(), ...ben.backup()[0], since: '' }
+  await servers.blog().workingCopies.sync(post.id, request, editor)
   type(ben, '0', '4', '013')
   servers.wait(11_000)
   await ben.sync()
@@ -235,6 +236,48 @@ test('an author who types on without the response keeps one version', async () =
     ['0134', '0200'].map((each) => original.replace('0100', each)),
   )
   expect((await readCopy()).overlaps[0]?.base).toBe(line)
+})
+
+test('a disagreement that two servers find at different times has one version per author', async () => {
+  const [ann, ben] = await openTabs({ server: 1 })
+  type(ann, '1', '2')
+  type(ben, '0', '3', '01')
+  await sync(ann, ben)
+  await servers.replicate(1, 0)
+  type(ben, '0', '4', '013')
+  await ben.sync()
+  await servers.replicate(0, 1)
+  await sync(ann, ben)
+  await servers.replicate(1, 0)
+  expect(await readOutcomes()).toEqual(
+    ['0134', '0200'].map((each) => original.replace('0100', each)),
+  )
+})
+
+test.each([
+  ['changes the same number', (tab: SyncClient) => type(tab, '0', '7', '010')],
+  [
+    'moves and rewords the paragraph',
+    (tab: SyncClient) => {
+      cut(tab)
+      paste(tab, line.replace('Call', 'Ring'))
+    },
+  ],
+])('no version has joined text after a third author %s', async (_, edit) => {
+  const [ann, ben] = await openTabs()
+  const cy = await servers.openTab('cy')
+  type(ann, '1', '2')
+  type(ben, '0', '3', '01')
+  await sync(ann, ben)
+  type(ben, '', ' Be quick.', 'tickets.')
+  edit(cy)
+  await sync(ben, cy)
+  const numbers = (await readOutcomes()).map((each) => each.match(/0\d+/g)?.join())
+  expect(numbers.sort()).toEqual([
+    cy.body.toJSON().includes('Ring') ? '0100' : '0107',
+    '0130',
+    '0200',
+  ])
 })
 
 describe('a repair', () => {
