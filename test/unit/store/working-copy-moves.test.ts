@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import type { PostView } from '../../../src/store/blog/blog.ts'
 import { EditorServers } from '../../support/editor-servers.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const servers = new EditorServers()
 beforeAll(() => servers.start(2, { title: 'Unused' }).then(() => undefined))
@@ -345,3 +346,41 @@ describe('a repair', () => {
     expect(await readOutcomes()).toEqual(deletes ? [added, moved(line)] : [added])
   })
 })
+
+const histories = [
+  ['API', 'Update, API'],
+  ['API', 'typing, API'],
+  ['API', 'Update'],
+  ['API', 'API, typing'],
+  ['API, typing', 'API, typing'],
+] as const
+
+test.each(
+  ['nobody', 'ann', 'ben'].flatMap((mover) =>
+    histories.flatMap((ways) =>
+      Array.from({ length: rounds(1, 8) }, (_, variant) => [...ways, mover, variant] as const),
+    ),
+  ),
+)(
+  'a partition with edits by (%s) and (%s), of which %s moves the paragraph, offers only written numbers (variant %i)',
+  async (hers, his, mover, variant) => {
+    // The title varies the step ids, which decide whose merge of an outside edit wins.
+    const tabs = await openTabs({ server: 1, title: `Fair ${variant}` })
+    const written: string[] = []
+    for (const [server, account] of ['ann', 'ben'].entries()) {
+      const numbers = server === 0 ? ['5100', '5300'] : ['0107', '0127']
+      if (account === mover) numbers[0] = '0100'
+      for (const [at, way] of (server === 0 ? hers : his).split(', ').entries()) {
+        const [tab, text] = [tabs[server]!, line.replace('0100', numbers[at]!)]
+        const body = account === mover ? moved(text) : original.replace(line, text)
+        if (text !== line) written.push(moved(text), original.replace(line, text))
+        if (way === 'API') await servers.editByApi(await servers.readPost(server), { body }, server)
+        else tab.set('body', body)
+        if (way === 'Update') await servers.save(tab, server, account)
+        await tab.sync()
+      }
+    }
+    await servers.replicate(1, 0)
+    expect(written).toEqual(expect.arrayContaining(await readOutcomes()))
+  },
+)

@@ -4,6 +4,7 @@
  * Invariant: no author is offered the joined text of one record as their version in another.
  */
 
+import { sortedUnique } from '../../../../buckets/lattice.ts'
 import { splitWords } from '../../../../buckets/text/hunks.ts'
 import type { OverlapVersion } from '../../blog/blog.ts'
 import { trimCommon } from './passages.ts'
@@ -26,6 +27,7 @@ const hasSameWriters = (a: OverlapVersion, b: OverlapVersion): boolean =>
 export function hasThirdSide(records: readonly OverlapRecord[]): boolean {
   const versions = records.flatMap((record) => record.versions)
   return (
+    records.some((record) => record.versions.length === 1) ||
     new Set(versions.map(({ writers }) => writers.join())).size > 2 ||
     versions.some(({ text }) => records.some((record) => isJoinedText(text, record)))
   )
@@ -101,4 +103,21 @@ export function replaceGarbled(
     const own = garbled.own.at(other.versions.findIndex((each) => hasSameWriters(each, version)))
     return parts.length === 2 ? { ...version, text: parts.join(own) } : version
   })
+}
+
+/** The text before and after a record's passage in one of the versions of a wider record, such as that of a move. */
+export function findSurroundings(
+  { text, versions }: OverlapRecord,
+  wider: readonly OverlapVersion[],
+): readonly string[] | undefined {
+  return [text, ...versions.map((each) => each.text)]
+    .filter((passage) => passage.trim() !== '')
+    .flatMap((passage) => wider.map((each) => each.text.split(passage)))
+    .find((parts) => parts.length === 2)
+}
+
+/** Of several lists of authors for one version, the longer ones include others from its side of a later join. */
+export function mergeAuthors(lists: readonly (readonly string[])[]): readonly string[] {
+  const lengthMin = Math.min(...lists.map(({ length }) => length || Infinity))
+  return sortedUnique(lists.filter(({ length }) => length === lengthMin).flat())
 }
