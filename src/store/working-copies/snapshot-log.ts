@@ -11,6 +11,7 @@ import {
   type SnapshotValue,
 } from '../../../buckets/collaboration/copies.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { findFootnotes } from '../../content/syntax/footnotes.ts'
@@ -27,6 +28,16 @@ export const snapshotsPerReasonMax = 10
 /** An open offer may be the only copy of acknowledged typing, so these are counted separately. */
 const openOffersPerReasonMax = 200
 export const snapshotIntervalMs = 300_000
+/** A snapshot precedes the deletion of this many characters, or of most of a shorter text. */
+const largeDeletionChars = 200
+const smallDeletionChars = 10
+
+/** @param deletions - an upper bound on the deleted characters, which spares ordinary typing the diff. */
+export function isLargeDeletion(before: string, after: string, deletions: number): boolean {
+  const threshold = Math.min(largeDeletionChars, Math.max(smallDeletionChars, before.length / 2))
+  if (deletions < threshold) return false
+  return wordPatches(before, after).reduce((sum, [from, to]) => sum + to - from, 0) >= threshold
+}
 
 const isOpenOffer = ({ offeredTo, dismissedBy }: SnapshotEntry): boolean =>
   offeredTo.some((account) => !dismissedBy.includes(account))

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 
 import { copies, copyKey, type CopyValue } from '../../../buckets/collaboration/copies.ts'
-import type { SyncClient } from '../../../src/common/collaboration/client.ts'
+import { SyncClient } from '../../../src/common/collaboration/client.ts'
 import { encodeUpdate } from '../../../src/common/collaboration/document.ts'
 import { removeUnusedFootnotes } from '../../../src/content/syntax/footnotes.ts'
 import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
@@ -211,6 +211,46 @@ describe('the deletion log', () => {
     add(2)
     expect(listRemovals(doc)).toMatchObject([{ hour: 1 }, { hour: 2 }])
     expect(listRemovals(doc)[0]).toBe(before[0])
+  })
+})
+
+describe('a deletion of text that its server has never received', () => {
+  /** Loads the editor from the first server, and syncs with the second. */
+  async function loadTab(account: string, number: number): Promise<SyncClient> {
+    const { state } = await servers
+      .blog()
+      .workingCopies.open(postId, await servers.readPost(), 'UTC')
+    const editor = { account, zone: 'UTC', authorize: () => undefined }
+    return new SyncClient({
+      state,
+      window: String(100 + number).padStart(16, '0'),
+      send: (request) => servers.blog(1).workingCopies.sync(postId, request, editor),
+    })
+  }
+
+  async function deleteWhileMoving(text: string, paragraph: string) {
+    const [ann, ben] = [await loadTab('ann', 1), await loadTab('ben', 0)]
+    remove(ann, text)
+    remove(ben, `${paragraph}\n\n`)
+    ben.body.insert(ben.body.length, `\n\n${paragraph}`)
+    for (const tab of [ann, ben]) await tab.sync()
+    return readCopy(1)
+  }
+
+  test('is merged with a move if the text is in the saved post', async () => {
+    const merged = `${body.replace(`${line}\n\n`, '')}\n\nCall Jo for tickets.`
+    expect(await deleteWhileMoving(' on 555 0100', line)).toMatchObject({
+      values: { body: merged },
+      overlaps: [],
+    })
+  })
+
+  test('overlaps a move if the text is unsaved', async () => {
+    const typist = await servers.openTab('cy')
+    typist.set('body', body.replace('Jo', 'Jo Secret'))
+    await typist.sync()
+    const { overlaps } = await deleteWhileMoving(' Secret', line.replace('Jo', 'Jo Secret'))
+    expect(overlaps).not.toEqual([])
   })
 })
 
