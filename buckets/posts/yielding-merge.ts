@@ -1,5 +1,6 @@
 /** Merges a save so that its conflicts show the other heads, although it is the latest. Pure. */
 
+import { mergeText, mergeTextShowingLater } from '../text/merge-text.ts'
 import type { PostValue, Revision } from './schema.ts'
 import { view, type View } from './view.ts'
 
@@ -22,6 +23,9 @@ export function mergeAsEarliest(
   const merged = view(
     { ...post.value, heads: post.value.heads.map(advance) },
     new Map([...post.bases].map(([id, base]) => [id, advance(base)])),
+    'authors',
+    (base, earlier, later) =>
+      (earlier === saved.fields.body ? mergeTextShowingLater : mergeText)(base, earlier, later),
   )
   return merged?.isPending === false ? { ...merged, clock: post.view.clock } : post.view
 }

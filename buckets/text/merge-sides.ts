@@ -7,6 +7,7 @@ import { mergeLine, showSide } from './merge-text.ts'
 import { laterWins, mergeUnits, type Conflict } from './merge-units.ts'
 import { joinPieces, type Piece } from './pieces.ts'
 import { createBudgets, mapThree, mergeTrivially, type Three } from './regions.ts'
+import { chooseShownSides } from './shown-sides.ts'
 
 /** A conflict, as characters [from, to) of each result. It spans all of its linked regions. */
 export type ConflictSpan = Three<Range> & Conflict
@@ -41,7 +42,8 @@ export function mergeSides(versions: Three<string>): MergedSides {
   const budgets = createBudgets()
   const alignment = align(versions, parseLines, createBudgets())
   if (alignment === undefined) return leaveUnmerged(versions)
-  const outcomes = mergeUnits(alignment, (line) => mergeLine(line, budgets))
+  const merged = mergeUnits(alignment, (line) => mergeLine(line, budgets))
+  const outcomes = chooseShownSides(alignment, merged)
   const pieces = mapThree((name) =>
     outcomes.map((outcome) =>
       'pieces' in outcome ? outcome.pieces : showSide(alignment, outcome.region, name),

@@ -178,14 +178,17 @@ function replaceLines(
 ): { readonly text: string; readonly done: readonly string[] } {
   const lines = [...splitLines(body)]
   const done: string[] = []
-  let above = Infinity
-  for (const { id, at, text } of replacements.toSorted((a, b) => b.at[0] - a.at[0])) {
+  let below: Replacement['at'] = [Infinity, Infinity]
+  for (const { id, at, text } of replacements.toSorted(
+    (a, b) => b.at[0] - a.at[0] || b.at[1] - a.at[1],
+  )) {
     const [from, to] = at
-    if (to > above || (to === above && from === to)) continue
-    above = from
+    if (to > below[0] || from === below[1]) continue
+    below = at
     const startsLine = text === '' || from === 0 || lines[from - 1]?.endsWith('\n') === true
     const endsLine = text === '' || text.endsWith('\n') || to >= lines.length
-    lines.splice(from, to - from, `${startsLine ? '' : '\n'}${text}${endsLine ? '' : '\n'}`)
+    if (!startsLine) lines[from - 1] = `${lines[from - 1] ?? ''}\n`
+    lines.splice(from, to - from, `${text}${endsLine ? '' : '\n'}`)
     done.push(id)
   }
   return { text: lines.join(''), done }

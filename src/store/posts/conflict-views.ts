@@ -10,8 +10,8 @@ import {
   type OpenConflict,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { rangeSize, splitLines, type Range } from '../../../buckets/text/hunks.ts'
-import { isSameLines, lineMap } from '../../../buckets/text/merge-text.ts'
+import { ConflictPlacement } from '../../../buckets/text/conflict-placement.ts'
+import type { Range } from '../../../buckets/text/hunks.ts'
 import { mapConcurrent } from '../../common/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
@@ -42,50 +42,17 @@ export function readConflictViews(
   history: History,
   merged: MergedPost,
 ): Promise<readonly ConflictView[]> {
-  const lines = new LineCache(merged.view.fields.body)
+  const lines = new ConflictPlacement(merged.view.fields.body)
   return mapConcurrent(merged.view.conflicts, limits.storeConcurrency, (conflict) =>
     readConflictView(history, merged, conflict, lines),
   )
-}
-
-/** Memoises line splitting and diffs against the current body across all conflicts. */
-class LineCache {
-  readonly #currentBody: string
-  readonly #lines = new Map<string, readonly string[]>()
-  readonly #maps = new Map<string, ReturnType<typeof lineMap>>()
-
-  constructor(currentBody: string) {
-    this.#currentBody = currentBody
-  }
-
-  slice(text: string, range: Range): string {
-    const lines = this.#lines.get(text) ?? splitLines(text)
-    this.#lines.set(text, lines)
-    return lines.slice(...range).join('')
-  }
-
-  /** Maps a revision's line range to the current body. @returns undefined if those lines have changed. */
-  mapToCurrent(saved: string, range: Range): Range | undefined {
-    if (!this.#maps.has(saved)) this.#maps.set(saved, lineMap(saved, this.#currentBody))
-    const at = this.#maps.get(saved)?.(range)
-    if (at === undefined) return undefined
-    // The mapped range also includes any lines that were inserted next to it.
-    const [wanted, around] = [this.slice(saved, range), this.slice(this.#currentBody, at)]
-    if (around === wanted) return at
-    const offset = wanted === '' ? -1 : `\n${around}`.indexOf(`\n${wanted}`)
-    const from = at[0] + splitLines(around.slice(0, offset)).length
-    const found: Range = [from, from + rangeSize(range)]
-    return offset >= 0 && isSameLines(this.slice(this.#currentBody, found), wanted)
-      ? found
-      : undefined
-  }
 }
 
 async function readConflictView(
   history: History,
   { value, view }: MergedPost,
   conflict: OpenConflict,
-  lines: LineCache,
+  lines: ConflictPlacement,
 ): Promise<ConflictView> {
   const { id, field, part, range } = conflict
   const fieldPath = part ?? field
@@ -117,7 +84,13 @@ async function readConflictView(
       ...(data === undefined ? {} : { value: data }),
     }
   }
-  const at = range && shown && lines.mapToCurrent(shown.fields.body, range.shown)
+  const at =
+    range &&
+    shown &&
+    lines.find(
+      { text: shown.fields.body, range: range.shown },
+      hidden && { text: hidden.fields.body, range: range.hidden },
+    )
   // Nobody may discard text that they could not see. The save cannot check this: the text may be available by then.
   const canResolve =
     hidden !== undefined || (await isLost(history, value, conflict.hidden).catch(ignoreStoreError))

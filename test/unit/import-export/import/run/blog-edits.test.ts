@@ -106,6 +106,17 @@ describe('after an import by an earlier release', () => {
     expect((await read()).body).toBe(moved)
   })
 
+  test('an edited paragraph that the source lacks stays, and other changes are applied', async () => {
+    await importWithEarlierRelease()
+    const edited = body.replace('May', 'June')
+    await edit({ body: edited })
+    await importFile({}, 'Scouts find a tree.\n\nThe old queen follows.\n')
+    expect(await read()).toMatchObject({
+      body: edited.replace('queen', 'old queen'),
+      conflicts: [{ field: 'body' }],
+    })
+  })
+
   test('an edited date is replaced only by a date in the future', async () => {
     await importWithEarlierRelease()
     const { publishedAt } = await edit({ publishedAt: '2019-06-01T00:00:00Z' })

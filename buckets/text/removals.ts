@@ -1,0 +1,95 @@
+/** Finds the text that one side of a conflict removed, and that showing the other side would restore. */
+
+import type { Unit } from './alignment.ts'
+import { mapBoth, mapThree, otherSide, sideNames, type Both, type Three } from './regions.ts'
+import { countShared, findOverlaps, subtract } from './similarity.ts'
+import { findWords, splitSentences } from './tokens.ts'
+
+/** The lines of each text in a conflict. */
+type Lines = Three<readonly Unit[]>
+
+/** Leaves out the marker, so that a renumbered item has the same sentences. */
+export const listSentences = (line = ''): readonly string[] =>
+  splitSentences(line, () => true).units.filter((each) => findWords(each).length > 0)
+
+const listVocabulary = (sentences: readonly string[]): string =>
+  [...new Set(sentences.flatMap(findWords))].join()
+
+/**
+ * Counts the removed words that each side would restore. Two rewordings of a sentence do not count, so that the size of
+ * an edit does not decide between them.
+ */
+export function countRestoredWords(lines: Lines): Both<number> {
+  const sentences = mapThree((name) =>
+    lines[name].flatMap(({ texts }) => listSentences(texts[name])),
+  )
+  const changed = mapBoth((side) => subtract(sentences.base, sentences[side]))
+  const before = mapBoth((side) => changed[side].flatMap(findWords))
+  const after = mapBoth((side) => subtract(sentences[side], sentences.base).flatMap(findWords))
+  const removed = mapBoth((side) => subtract(before[side], after[side]))
+  const written = mapBoth((side) => new Set(after[side]))
+  return mapBoth((side) => {
+    const other = otherSide(side)
+    const onlySplitsOrJoins =
+      before[side].length > 0 &&
+      lines[side].length !== lines.base.length &&
+      listVocabulary(sentences[side]) === listVocabulary(sentences.base)
+    if (onlySplitsOrJoins) return removed[other].length
+    const untouched = subtract(changed[other], changed[side])
+    // The other side deleted or replaced these sentences, and this side only reworded them.
+    const reworded = subtract(changed[other], untouched).flatMap((sentence) => {
+      const words = findWords(sentence)
+      const kept = mapBoth((name) => words.filter((word) => written[name].has(word)))
+      const isReplaced = 3 * kept[other].length < words.length
+      return isReplaced && 2 * kept[side].length > words.length ? kept[side] : []
+    })
+    const count = countShared([...untouched.flatMap(findWords), ...reworded], removed[other])
+    // Cutting a phrase, and writing nothing in its place, is a deletion too.
+    const onlyCuts = subtract(after[other], before[other]).length === 0
+    const uncut = subtract(removed[other], removed[side]).length
+    return onlyCuts && 2 * uncut >= removed[other].length ? Math.max(count, uncut) : count
+  })
+}
+
+/** Two sentences with this similarity are versions of one. */
+const similarityMin = 0.75
+/** A sentence of this many words may have been split from a longer one that contains them. */
+const partWordsMin = 3
+
+/**
+ * Finds the lines of which the other side has no sentence, not even in another line. Hiding such a line loses nothing
+ * that both sides kept, and showing it repeats nothing.
+ */
+export function findExclusiveLines(lines: Lines): ReadonlySet<Unit> {
+  const exclusive = new Set(
+    sideNames.flatMap((side) => lines[side].filter(({ at }) => at[otherSide(side)] === undefined)),
+  )
+  const { earlier, later } = mapBoth((side) =>
+    lines[side].flatMap((unit) => {
+      const sentences = mapThree((name) => listSentences(unit.texts[name]))
+      const old = new Set(sentences.base)
+      return subtract(sentences[side], sentences[otherSide(side)]).map((text) => {
+        return { unit, text, isOld: old.has(text) }
+      })
+    }),
+  )
+  for (const [ours, theirs] of [
+    [earlier, later],
+    [later, earlier],
+  ] as const) {
+    // `findOverlaps` ignores words that occur often.
+    const texts = new Set(theirs.map(({ text }) => text))
+    for (const { unit, text } of ours) if (texts.has(text)) exclusive.delete(unit)
+  }
+  const overlaps = findOverlaps(
+    earlier.map(({ text }) => findWords(text)),
+    later.map(({ text }) => findWords(text)),
+  )
+  for (const { from, to, similarity, containment, count } of overlaps) {
+    const [a, b] = [earlier[from], later[to]]
+    if (!a || !b || (a.isOld && b.isOld)) continue
+    if (similarity >= similarityMin || (containment === 1 && count >= partWordsMin))
+      for (const { unit } of [a, b]) exclusive.delete(unit)
+  }
+  return exclusive
+}
