@@ -222,6 +222,19 @@ test('an overlap moves with its paragraph', async () => {
   )
 })
 
+test('an overlap whose paragraph is deleted does not move to a similar one', async () => {
+  const other = line.replace('0100', '0999')
+  const [ann, ben] = await openTabs({ body: write(original, other) })
+  type(ann, '1', '2')
+  type(ben, '0', '3', '01')
+  await sync(ann, ben)
+  cut(ben, line.replace('0100', '0230'))
+  await ben.sync()
+  expect(await readOutcomes()).toEqual(
+    ['0130', '0200'].map((each) => write(original.replace('0100', each), other)),
+  )
+})
+
 test('an author who types on without the response keeps one version', async () => {
   const [ann, ben] = await openTabs()
   type(ann, '1', '2')

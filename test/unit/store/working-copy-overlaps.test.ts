@@ -249,7 +249,7 @@ describe('an open overlap', () => {
   })
 
   test('keeps words that the other side has moved into the contested line', async () => {
-    const sides = ['Owls hunt mice. Twice daily.', 'Owls hunt voles.\n\nTwice daily.']
+    const sides = ['Owls hunt rats. Twice daily.', 'Owls hunt voles.\n\nTwice daily.']
     await editApart('API', ['Owls hunt mice.\n\nTwice daily.', ...sides])
     expect(await readVersions()).toEqual([sides])
   })

@@ -2,7 +2,7 @@
  * Stores overlaps in the working copy's Yjs document, so that they always travel together with the joined text.
  *
  *     overlaps   Y.Map: id → the record as JSON, until it is resolved. Earlier releases preserve and ignore both maps.
- *     resolved   Y.Map: id → true, because another server may record the same overlap later.
+ *     resolved   Y.Map: id → true, because another server may record the same overlap later. Also marks checked pastes.
  */
 
 import { fromBase64, toBase64 } from 'lib0/buffer'
@@ -19,6 +19,7 @@ import { sha256 } from '../../../common/ids.ts'
 import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
 import { keepBoth } from '../../blog/keep-both.ts'
 import { unknownText } from './align-sides.ts'
+import { findPassage } from './find-passage.ts'
 import { isSameText, mapSides, mergeCleanly, type Pair, type Passage } from './passages.ts'
 
 /** Far below the limit on a document's history, of which the records are a part. */
@@ -42,6 +43,8 @@ const recordSchema = z.object({
   versions: z.array(z.object({ text: z.string(), writers: strings, revisions: strings })),
   combined: z.string(),
   base: z.string().optional(),
+  /** No other passage resembled it, so it can be found again after a move. */
+  isUnique: z.boolean().optional(),
   accounts: strings,
 })
 
@@ -74,16 +77,23 @@ export function createOverlap(
 /** Keeps one more than the limit, because one record then stands for all further passages. */
 export const limitOverlaps = <T>(all: readonly T[]): readonly T[] => all.slice(0, overlapsMax + 1)
 
-function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
+function readRecord(
+  doc: Y.Doc,
+  id: string,
+  texts: Readonly<Record<TextName, string>>,
+): OverlapRecord | undefined {
   try {
-    const { anchors, ...record } = recordSchema.parse(
+    const { anchors, isUnique, ...record } = recordSchema.parse(
       JSON.parse(String(getOverlapRecords(doc).get(id))),
     )
     const [from = 0, to = 0] = anchors.map((anchor) => {
       const position = Y.decodeRelativePosition(fromBase64(anchor))
       return Y.createAbsolutePositionFromRelativePosition(position, doc)?.index
     })
-    return { ...record, id, range: [from, Math.max(from, to)] }
+    const whole = texts[record.field]
+    const isCut = isUnique === true && whole.slice(from, to).trim() === ''
+    const moved = isCut ? findPassage(record, whole) : undefined
+    return { ...record, id, range: moved ?? [from, Math.max(from, to)] }
   } catch {
     // A faulty client has damaged the record.
     return undefined
@@ -93,7 +103,9 @@ function readRecord(doc: Y.Doc, id: string): OverlapRecord | undefined {
 /** The open records, with the ranges that their passages have now. */
 export function readRecords(doc: Y.Doc): readonly OverlapRecord[] {
   const ids = [...getOverlapRecords(doc).keys()].filter((id) => !getResolvedOverlaps(doc).has(id))
-  return ids.sort().flatMap((id) => readRecord(doc, id) ?? [])
+  if (ids.length === 0) return []
+  const texts = { title: doc.getText('title').toJSON(), body: doc.getText('body').toJSON() }
+  return ids.sort().flatMap((id) => readRecord(doc, id, texts) ?? [])
 }
 
 function encodeRecord(doc: Y.Doc, record: OverlapRecord): string {
@@ -103,7 +115,8 @@ function encodeRecord(doc: Y.Doc, record: OverlapRecord): string {
     const position = Y.createRelativePositionFromTypeIndex(doc.getText(field), index, at - 1)
     return toBase64(Y.encodeRelativePosition(position))
   })
-  return JSON.stringify({ field, anchors, text, versions, combined, base, accounts })
+  const isUnique = findPassage(record, doc.getText(field).toJSON())?.[0] === range[0]
+  return JSON.stringify({ field, anchors, text, versions, combined, base, isUnique, accounts })
 }
 
 /** The record still stops publishing, but holds no text and no names. */
