@@ -131,7 +131,7 @@ const regressions = {
   },
   'base-beyond-history': {
     workloads: ['fields'],
-    file: 'buckets/posts/view.ts',
+    file: 'buckets/posts/head-merger.ts',
     find: 'isStale ? mergeWithoutBase(merged(), side()) : mergeWithoutBase(side(), merged())',
     replace: 'side()',
   },

@@ -1,0 +1,31 @@
+/**
+ * Keeps a merge base the same when a release changes the text merge. Pure.
+ *
+ * Two heads conflict over a phone number, which one release shows and the next one hides. Ana removes the number, and Ben
+ * saves a page that still has it. If the base were merged anew, it would lack the number, and Ben would seem to have
+ * added it. The base must be the text that they saw.
+ */
+
+import { systemActors } from '../../src/common/reserved-names.ts'
+import { toSide, type Side } from './merge-fields.ts'
+import { hasValidHash, type Revision } from './schema.ts'
+
+/**
+ * Joined ids always stand for the legacy merge (`src/store/posts/stored-merge.ts`). A save from a working copy also has
+ * several parents if it includes other saves from it, but their text reached it without that merge.
+ */
+export function sawLegacyMerge(child: Revision, parents: readonly Revision[]): boolean {
+  const includesTyping = child.together !== undefined && parents.some(({ together }) => together)
+  return child.author !== systemActors.merge && !includesTyping
+}
+
+/** A stored merge with another body was made by another release, unless it is the substitute for a lost revision. */
+export function preferStoredMerge(merged: Side, children: readonly Revision[]): Side {
+  const stored = children.find(
+    (child) =>
+      child.author === systemActors.merge &&
+      child.fields.body !== merged.fields.body &&
+      hasValidHash(child),
+  )
+  return stored === undefined ? merged : toSide(stored)
+}
