@@ -17,6 +17,7 @@ import { librarySuite } from './library-suite.ts'
 import { loadSuite } from './load-suite.ts'
 import { describeMachine } from './machine.ts'
 import { mergeAccuracySuite, realMergeSuite } from './merge-accuracy-suite.ts'
+import { contentionSuite } from './contention-suite.ts'
 import { mergeSuite } from './merge-suite.ts'
 import { pagesSuite } from './pages-suite.ts'
 import { buildOther } from './other-build.ts'
@@ -44,6 +45,7 @@ import { wordpressSuite } from './wordpress-suite.ts'
 const suites: readonly Suite[] = [
   riakSuite,
   mergeSuite,
+  contentionSuite,
   mergeAccuracySuite,
   realMergeSuite,
   pagesSuite,
@@ -190,8 +192,10 @@ async function main(): Promise<number> {
   // Some suites do not start the CLI, so they cannot measure another revision.
   const wanted = suites.filter(
     (suite) =>
-      !(isComparisonChild() && [mergeSuite, mergeAccuracySuite, changesSuite].includes(suite)) &&
-      !(only.length === 0 && suite.isExtra),
+      !(
+        isComparisonChild() &&
+        [mergeSuite, contentionSuite, mergeAccuracySuite, changesSuite].includes(suite)
+      ) && !(only.length === 0 && suite.isExtra),
   )
   for (const suite of wanted.filter((suite) => suite.names.some(wants))) {
     const failure = await runSuite(suite, {

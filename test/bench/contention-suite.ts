@@ -1,0 +1,60 @@
+/** `store.contention`: the CPU time of a save while others edit the same post. The floor is the same saves in turn. */
+
+import type * as Testing from '../../src/testing/index.ts'
+import { makeText, seeded } from './blog-data.ts'
+import { importBuilt } from './built.ts'
+import { pairRounds } from './statistics.ts'
+import type { Suite } from './suite.ts'
+
+const name = 'store.contention'
+const writers = Array.from({ length: 20 }, (_, writer) => writer)
+const savesPerWriter = 3
+
+const report = (writer: number, version: number) => `Desk ${writer} reports v${version} today.`
+
+async function measureSave(isConcurrent: boolean): Promise<number> {
+  const { startCluster } = await importBuilt<typeof Testing>('src/testing/index')
+  const cluster = await startCluster({ nodes: 1, servers: 4 })
+  try {
+    const serverOf = (writer: number) => cluster.servers[writer % cluster.servers.length]!
+    const randomInt = seeded(1)
+    const paragraphs = writers.map((writer) => `${report(writer, 0)} ${makeText(220, randomInt)}`)
+    let post = await serverOf(0).createPost({ title: 'Desks', body: paragraphs.join('\n\n') })
+    const write = async (writer: number) => {
+      let base = post
+      for (let version = 0; version < savesPerWriter; version++) {
+        const body = base.body.replace(report(writer, version), report(writer, version + 1))
+        base = await serverOf(writer).editPost(base, { body })
+      }
+      return base
+    }
+    const start = process.cpuUsage()
+    if (isConcurrent) await Promise.all(writers.map(write))
+    else for (const writer of writers) post = await write(writer)
+    const { user, system } = process.cpuUsage(start)
+    const { body } = await serverOf(0).readPost(post.id)
+    const lost = writers.filter((writer) => !body.includes(report(writer, savesPerWriter)))
+    if (lost.length > 0) throw new Error(`The post lacks the edits of writers ${lost.join(', ')}`)
+    return (user + system) / 1_000 / writers.length / savesPerWriter
+  } finally {
+    await cluster.stop()
+  }
+}
+
+export const contentionSuite: Suite = {
+  names: [name],
+
+  async run({ turn, logProgress, addResult, rounds }) {
+    logProgress(name)
+    await measureSave(true)
+    const measured: number[] = []
+    const floors: number[] = []
+    for (let round = 0; round < rounds; round++) {
+      await turn()
+      measured.push(await measureSave(true))
+      floors.push(await measureSave(false))
+    }
+    const result = pairRounds(measured, floors)
+    addResult({ name, ...result, unit: 'ms', p50: result.value, p99: Math.max(...measured) })
+  },
+}
