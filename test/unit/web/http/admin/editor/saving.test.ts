@@ -303,6 +303,23 @@ describe('an open overlap', () => {
       expect((await submit(form)).headers.get('location')).toContain('?blocked')
   })
 
+  test.each([
+    ['a form', openForm],
+    ['an editor', async () => (await openTab('ann'))({})],
+  ])('is not saved from %s that missed its resolution', async (_, open) => {
+    await submit({ ...(await editPrice()), store: 'yes' })
+    const stale = await open()
+    const overlap = (await readCopy()).overlaps[0]!
+    // This choice deletes no word of the joined text.
+    const to = overlap.text.replace(/(\d) (\d)/, '$1 or $2')
+    await app.blog.workingCopies.resolveOverlap(id, 'ben', overlap.id, { from: overlap.text, to })
+
+    await confirm(await submit(stale))
+    expect((await readPost()).body).toMatch(/costs \d or \d euros/)
+    await submit({ ...stale, do: 'draft' })
+    expect(await readPost()).toMatchObject({ status: 'draft', conflicts: [] })
+  })
+
   test('does not stop unpublishing, which saves no text', async () => {
     await submit({ ...(await editPrice()), do: 'draft' })
     expect(await readPost()).toMatchObject({ body, status: 'draft' })
