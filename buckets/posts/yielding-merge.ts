@@ -24,8 +24,8 @@ export function mergeAsEarliest(
     { ...post.value, heads: post.value.heads.map(advance) },
     new Map([...post.bases].map(([id, base]) => [id, advance(base)])),
     'authors',
-    (base, earlier, later) =>
-      (earlier === saved.fields.body ? mergeTextShowingLater : mergeText)(base, earlier, later),
+    (base, earlier, ...rest) =>
+      (earlier === saved.fields.body ? mergeTextShowingLater : mergeText)(base, earlier, ...rest),
   )
   return merged?.isPending === false ? { ...merged, clock: post.view.clock } : post.view
 }

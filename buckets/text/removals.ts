@@ -28,13 +28,16 @@ export function countRestoredWords(lines: Lines): Both<number> {
   const after = mapBoth((side) => subtract(sentences[side], sentences.base).flatMap(findWords))
   const removed = mapBoth((side) => subtract(before[side], after[side]))
   const written = mapBoth((side) => new Set(after[side]))
+  const onlySplitsOrJoins = mapBoth(
+    (side) =>
+      after[side].length > 0 &&
+      lines[side].length !== lines.base.length &&
+      listVocabulary(sentences[side]) === listVocabulary(sentences.base),
+  )
   return mapBoth((side) => {
     const other = otherSide(side)
-    const onlySplitsOrJoins =
-      before[side].length > 0 &&
-      lines[side].length !== lines.base.length &&
-      listVocabulary(sentences[side]) === listVocabulary(sentences.base)
-    if (onlySplitsOrJoins) return removed[other].length
+    if (onlySplitsOrJoins[other]) return 0
+    if (onlySplitsOrJoins[side]) return removed[other].length
     const untouched = subtract(changed[other], changed[side])
     // The other side deleted or replaced these sentences, and this side only reworded them.
     const reworded = subtract(changed[other], untouched).flatMap((sentence) => {
@@ -52,7 +55,7 @@ export function countRestoredWords(lines: Lines): Both<number> {
 }
 
 /** Two sentences with this similarity are versions of one. */
-const similarityMin = 0.75
+const similarityMin = 0.8
 /** A sentence of this many words may have been split from a longer one that contains them. */
 const partWordsMin = 3
 
@@ -64,10 +67,10 @@ export function findExclusiveLines(lines: Lines): ReadonlySet<Unit> {
   const exclusive = new Set(
     sideNames.flatMap((side) => lines[side].filter(({ at }) => at[otherSide(side)] === undefined)),
   )
+  const old = new Set(lines.base.flatMap(({ texts }) => listSentences(texts.base)))
   const { earlier, later } = mapBoth((side) =>
     lines[side].flatMap((unit) => {
-      const sentences = mapThree((name) => listSentences(unit.texts[name]))
-      const old = new Set(sentences.base)
+      const sentences = mapBoth((name) => listSentences(unit.texts[name]))
       return subtract(sentences[side], sentences[otherSide(side)]).map((text) => {
         return { unit, text, isOld: old.has(text) }
       })

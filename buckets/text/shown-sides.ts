@@ -23,15 +23,18 @@ interface Removal extends Three<Range> {
   readonly isUndisputed: boolean
 }
 
+/** @param hidden - see `mergeText`. */
 export function chooseShownSides(
   alignment: Alignment,
   outcomes: readonly Outcome[],
+  hidden = '',
 ): readonly Outcome[] {
+  const hiddenLines = new Set(hidden.split('\n'))
   const conflicts = outcomes.filter((outcome) => 'shown' in outcome)
   const parts = new Map<Region, readonly Outcome[]>()
   for (const [links, group] of groupBy(conflicts, (each) => each.links)) {
     const regions = group.map(({ region }) => region)
-    const { shown, removals } = chooseSide(alignment, regions)
+    const { shown, removals } = chooseSide(alignment, regions, hiddenLines)
     for (const [at, region] of regions.entries())
       parts.set(region, splitConflict({ region, shown, links }, removals[at] ?? []))
   }
@@ -51,10 +54,16 @@ export function chooseWithoutAlignment({
 function chooseSide(
   alignment: Alignment,
   regions: readonly Region[],
+  hiddenLines: ReadonlySet<string>,
 ): { readonly shown: SideName; readonly removals: readonly (readonly Removal[])[] } {
   const listLines = (ranges: readonly Three<Range>[], name: SideName | 'base'): readonly Unit[] =>
     ranges.flatMap((each) => alignment.units[name].slice(...each[name]))
-  const lines = mapThree((name) => listLines(regions, name))
+  const isHidden = (unit: Unit): boolean =>
+    alignment
+      .source(unit, 'base')
+      ?.split('\n')
+      .every((line) => hiddenLines.has(line)) ?? false
+  const lines = mapThree((name) => listLines(regions, name).filter((unit) => !isHidden(unit)))
   const exclusive = findExclusiveLines(lines)
   const removals = mapBoth((side) =>
     regions.map((region) => findRemovals(alignment, region, side, exclusive)),
@@ -111,14 +120,18 @@ function findRemovals(
   const other = otherSide(side)
   const toBase = mapPositions(alignment, region, side, 'base', side)
   const toOther = mapPositions(alignment, region, 'base', other, other)
-  const isNew = (unit: Unit): boolean => unit.at.base === undefined && exclusive.has(unit)
+  // A doubtful line is unmatched, although its text is in the base.
+  const old = new Set(alignment.texts.base.contents.slice(...region.base))
+  const isNew = (unit: Unit): boolean =>
+    unit.at.base === undefined && exclusive.has(unit) && !old.has(unit.texts[other] ?? '')
   const isUntouched = ({ texts }: Unit): boolean =>
-    texts.base !== undefined &&
-    listSentences(texts[side]).join() === listSentences(texts.base).join()
+    texts.base === undefined
+      ? old.has(texts[side] ?? '')
+      : listSentences(texts[side]).join() === listSentences(texts.base).join()
   // If the other side wrote new lines here, one may be its version of a line that this side reworded.
   const hasNewLines = alignment.unitsIn(region, other).some(({ at }) => at.base === undefined)
   const isRemoved = (unit: Unit): boolean =>
-    unit.at.base !== undefined && exclusive.has(unit) && (isUntouched(unit) || !hasNewLines)
+    exclusive.has(unit) && (isUntouched(unit) || (unit.at.base !== undefined && !hasNewLines))
   return listRuns(alignment, region[side], side, { isRemoved, isNew }).map((run) => {
     const base = toBase(run)
     const [from, to] = toOther(base)

@@ -143,6 +143,12 @@ describe('if both sides removed lines', () => {
     })
   })
 
+  test('neither of two similar sections is shown', () => {
+    const [one, other] = ['## The piano in Brno\n- tune it', '## The piano in Lima\n- sell that']
+    for (const { text } of mergeInBothOrders(embed(`${one}\n\n${other}`), embed(one), embed(other)))
+      expect(text).toBe(embed(''))
+  })
+
   test('a new item is hidden with its deleted lead-in', () => {
     const long = 'This long paragraph has many more words than the list below it.'
     const [base, one, other] = [
