@@ -31,8 +31,10 @@ import { sha256 } from '../../common/ids.ts'
 import type { FormDocument, SubmittedForm } from '../blog/blog.ts'
 import { formatBase, readBase } from './base.ts'
 import type { CopyState } from './copy-state.ts'
+import { listStepDeletions } from './deleted-text.ts'
 import { requireFieldsFit } from './field-limits.ts'
 import { mergeCleanly } from './overlaps/passages.ts'
+import { listRemovals } from './removals.ts'
 import { parseEpoch } from './versions.ts'
 import { applyPatches, deriveClient, isPlainUpdate, patchText, writeAs } from './yjs-items.ts'
 
@@ -139,6 +141,26 @@ function replay(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc
   for (const { deletions } of submissions) Y.applyUpdate(target, fromBase64(deletions))
 }
 
+/**
+ * Gives the submissions' deleted characters their logged text again, for `replay`. Otherwise the form would appear to have
+ * deleted them, and its join would remove them from a paragraph that somebody has only moved.
+ */
+function refillDeletedText(submissions: readonly Submission[], source: Y.Doc): void {
+  const runs = [...listRemovals(source), ...listStepDeletions(source)].flatMap((each) => each.runs)
+  source.transact((transaction) => {
+    for (const [client, clock, text] of runs) {
+      if (!submissions.some((each) => each.client === client)) continue
+      const range = Y.createDeleteSet()
+      range.clients.set(client, [{ clock, len: text.length }])
+      Y.iterateDeletedStructs(transaction, range, (item) => {
+        const from = item.id.clock - clock
+        if (item instanceof Y.Item)
+          item.content = new Y.ContentString(text.slice(from, from + item.length))
+      })
+    }
+  })
+}
+
 function writeSubmission(
   doc: Y.Doc,
   record: Pick<Submission, 'page' | 'request' | 'index' | 'edits' | 'mayRestore'>,
@@ -164,11 +186,9 @@ function writeSubmission(
   )
 }
 
-function join(state: CopyState, account: string, epoch: string, doc: Y.Doc): FormDocument {
-  const update = encodeUpdate(doc)
+function join(state: CopyState, account: string, epoch: string, update: string): void {
   const sender = { window: '', count: 0, caret: '', isClosed: true, wasOffline: true, editedBy: [] }
   state.receive({ ...sender, epoch, update, since: '', vector: '' }, account)
-  return { version: formatVersion(epoch, doc), update }
 }
 
 /** Implements `WorkingCopies.receiveForm`. */
@@ -226,12 +246,18 @@ export async function receiveForm(
 
   const { index } = retried ?? record
   const included = earlier.filter((each) => each === retried || each.index < index)
-  if (included.length > 0) replay(included, current, doc)
-  // Deleted text cannot be replayed, so a form that has edited it further inserts it again.
+  const remaining = included.length > 0 ? decode(displayed.update) : doc
+  if (included.length > 0) {
+    replay(included, current, remaining)
+    refillDeletedText(included, current)
+    replay(included, current, doc)
+  }
+  // A form that has edited deleted text further can insert it again.
   const last = included.find((each) => each.index === index - 1)
   const mayRestore =
     retried?.mayRestore ??
-    (last !== undefined && (repeated.length > 0 || last.mayRestore || measure(doc) < last.length))
+    (last !== undefined &&
+      (repeated.length > 0 || last.mayRestore || measure(remaining) < last.length))
   const own = pickOwnFields(included, formatBase(readBase(current), zone))
   const saved = { ...formatBase(readBase(doc), zone), ...own }
   const replayed = readValues(doc, zone, saved)
@@ -241,6 +267,8 @@ export async function receiveForm(
     if (document && included.length > 0) state.snapshots.take('restore', document.content)
     writeSubmission(doc, { ...record, mayRestore }, { account, saved, changes })
   }
-  const joined = join(state, account, epoch, doc)
+  const joined = { version: formatVersion(epoch, doc), update: encodeUpdate(doc) }
+  // The working copy has all edits of a retry.
+  if (retried === undefined) join(state, account, epoch, joined.update)
   return mayRestore ? 'merged' : joined
 }

@@ -197,6 +197,24 @@ describe('a form without JavaScript', () => {
     expect((await readCopy()).values.body).toBe(`${body} Bake.`)
   })
 
+  test.each([
+    ['keeps what it added when it is retried', 'large brown loaf'],
+    ['removes a word that it added after Back', 'large loaf'],
+  ])('%s, although a co-author has moved the paragraph', async (_, words) => {
+    const [form, rest] = [await openForm(), 'Beat 2 eggs.']
+    const store = (loaf: string) =>
+      submit({ ...form, body: body.replace('loaf', loaf), store: 'yes' })
+    await store('large brown loaf')
+    const type = await openTab('ben')
+    await type({ body: rest })
+    await type({ body: `${rest}\n\nA large brown loaf costs 5 euros.` })
+    await store(words)
+    expect(await readCopy()).toMatchObject({
+      values: { body: `${rest}\n\nA ${words} costs 5 euros.` },
+      overlaps: [],
+    })
+  })
+
   test('of an earlier release is stored by the publish step, and publishes only its own text', async () => {
     await editByApi({ status: 'draft' })
     const { displayed: _displayed, ...form } = await openForm()
