@@ -8,6 +8,7 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { createToken, freeBasePort, freshFolder, run, until, type Run } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 import {
   auditPage,
   openPlainForm,
@@ -73,19 +74,23 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     return (await Promise.all(texts)).join('\n')
   }
 
-  test('edits to different lines are merged, with a notice that names the other author', async () => {
-    const id = await publishPost('Apart')
-    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
-    await replaceInBody(anaPage, 'The sky is blue.', 'The sky is red.')
-    await replaceInBody(benPage, 'Snow is white.', 'Snow is grey.')
-    await save(anaPage)
-    await save(benPage)
-    await benPage.locator('#said', { hasText: 'ana' }).waitFor()
-    await auditPage(benPage, 'two-authors-apart')
-    const both = 'The sky is red.\n\nGrass is green.\n\nSnow is grey.\n'
-    expect(await benPage.locator('#body').inputValue()).toBe(both)
-    for (const author of [ana, ben]) expect((await readPost(author, id)).body).toBe(both)
-  })
+  // In CI, `edit-pairs.test.ts` covers the merge, and `concurrent-editing.test.ts` the notice.
+  test.runIf(isFullRun)(
+    'edits to different lines are merged, with a notice that names the other author',
+    async () => {
+      const id = await publishPost('Apart')
+      const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
+      await replaceInBody(anaPage, 'The sky is blue.', 'The sky is red.')
+      await replaceInBody(benPage, 'Snow is white.', 'Snow is grey.')
+      await save(anaPage)
+      await save(benPage)
+      await benPage.locator('#said', { hasText: 'ana' }).waitFor()
+      await auditPage(benPage, 'two-authors-apart')
+      const both = 'The sky is red.\n\nGrass is green.\n\nSnow is grey.\n'
+      expect(await benPage.locator('#body').inputValue()).toBe(both)
+      for (const author of [ana, ben]) expect((await readPost(author, id)).body).toBe(both)
+    },
+  )
 
   test('conflicting edits are resolved side by side, and readers never see conflict markers', async () => {
     const id = await publishPost('Clash')

@@ -64,10 +64,9 @@ async function editApart(
 
 const prices = [5, 6, 7].map(price).map(wrap)
 
+// The table in `edit-pairs.ts` has the ordinary edits.
 describe.each(ways)('edits made apart (%s)', (way) => {
   test.each([
-    [price(5), price(6), price(7)],
-    [price(100), price(150), price(200)],
     ['面包五元。', '面包七元。', '面包六元。'],
     ['It is cold. Call Jo today.', 'It is cold.', 'It is cold. Call Joe today.'],
   ])('of %j to %j and %j are an overlap with both versions', async (...texts) => {
@@ -92,7 +91,6 @@ describe.each(ways)('edits made apart (%s)', (way) => {
   })
 
   test.each([
-    ['Beat 2 eggs.', 'Beat 3 eggs.', 'Beat 3 eggs.', 'Beat 3 eggs.'],
     ['Beat teh eggs.', 'Beat the eggs.', 'Beat the eggs.', 'Beat the eggs.'],
     [
       'Beat 2 eggs. Add milk.',
