@@ -2,10 +2,12 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { wordPatches } from '../../../buckets/text/patches.ts'
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import type { PostView } from '../../../src/store/blog/blog.ts'
+import { applyPatches } from '../../../src/store/working-copies/yjs-items.ts'
 import { EditorServers } from '../../support/editor-servers.ts'
-import { rounds } from '../../support/rounds.ts'
+import { isFullRun, rounds } from '../../support/rounds.ts'
 
 const servers = new EditorServers()
 beforeAll(() => servers.start(2, { title: 'Unused' }).then(() => undefined))
@@ -295,19 +297,22 @@ test.each([
 })
 
 describe('a repair', () => {
-  const erase = (account: string) =>
-    servers.blog().workingCopies.eraseWriters((each) => each === account)
-
   test('credits each word to its author, although the moved text has the same words', async () => {
     const [ann, ben] = await openTabs()
     type(ann, '', ' for help or', 'Jo')
     await ann.sync()
-    const cy = await servers.openTab('cy')
-    type(cy, '', ' tickets for', 'Jo for')
+    await servers
+      .blog()
+      .authors.add(
+        { name: 'zelda', role: 'editor', password: 'ferns under a granite bridge' },
+        'ann',
+      )
+    const zelda = await servers.openTab('zelda')
+    type(zelda, '', ' tickets for', 'Jo for')
     move(ben)
-    await sync(cy, ben)
+    await sync(zelda, ben)
     expect(await readOutcomes()).toEqual([moved(line.replace('Jo', 'Jo for tickets for help or'))])
-    await erase('cy')
+    await servers.blog().erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
     expect(await readOutcomes()).toEqual([moved(line.replace('Jo', 'Jo for help or'))])
   })
 
@@ -397,3 +402,44 @@ test.each(
     expect(written).toEqual(expect.arrayContaining(await readOutcomes()))
   },
 )
+
+const disputes: Record<string, readonly string[]> = {
+  'a number': ['0100', '6', '7'].map((each) => original.replace('0100', each)),
+  'new sentences': ['', ' Owls hunt at night.', ' Rain fills wells.'].map((each) =>
+    original.replace(line, line + each),
+  ),
+  'new paragraphs': [
+    write(opening, coat),
+    write(opening, parking, coat),
+    write(opening, dogs, coat),
+  ],
+  'new list items': ['', '- three eggs\n', '- rye flour\n'].map((each) => `- tea\n${each}- milk`),
+  'two moves': [original, moved(line), write(opening, parking, dogs, line, coat)],
+  'a moved and deleted paragraph': [original, moved(line), write(opening, parking, dogs, coat)],
+}
+const choices = ['hidden', 'shown', 'both', 'current']
+const choicePairs = choices.flatMap((one, at) => choices.slice(at).map((other) => [one, other]))
+
+test.each(
+  Object.keys(disputes).flatMap((name) =>
+    (isFullRun ? choicePairs : [['hidden', 'shown']]).map((pair) => [name, pair] as const),
+  ),
+)('concurrent resolutions of %s as %j give only what somebody chose', async (name, pair) => {
+  const [body, ...edits] = disputes[name]!
+  const tabs = await openTabs({ body })
+  for (const [at, tab] of tabs.entries()) applyPatches(tab.body, wordPatches(body!, edits[at]!))
+  await sync(...tabs)
+  await servers.replicate(0, 1)
+  const chosen = []
+  for (const [server, choice] of pair.entries()) {
+    const { id, text, versions, combined } = (await readCopy(server)).overlaps[0]!
+    const to = [...versions.map((each) => each.text), combined][choices.indexOf(choice)]
+    const edit = to === undefined ? undefined : { from: text, to }
+    await servers
+      .blog(server)
+      .workingCopies.resolveOverlap(post.id, server ? 'ben' : 'ann', id, edit)
+    chosen.push((await readCopy(server)).values.body)
+  }
+  await servers.replicate(1, 0)
+  for (const outcome of await readOutcomes()) expect(chosen).toContain(outcome)
+})
