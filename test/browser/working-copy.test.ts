@@ -130,6 +130,18 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await waitForSaveStatus(page, 'Saved with conflicts')
     await page.evaluate('scrollTo(0, 0)')
     await auditPage(page, 'edit-conflict')
+
+    await page.locator('#edit-conflicts > summary').focus()
+    await page.setViewportSize({ width: 390, height: 760 })
+    await page.evaluate('document.querySelector("#edit-conflicts").open = true')
+    const panel = (await page.locator('#unsaved').boundingBox())!
+    expect(panel.height).toBeLessThan(760 / 2)
+    for (const name of [/Ann’s version/, /Ben’s version/, /Keep both/]) {
+      const { y, height } = (await page.getByRole('button', { name }).boundingBox())!
+      expect(y + height).toBeLessThanOrEqual(panel.y + panel.height)
+    }
+    await page.locator('#title').focus()
+    expect(await page.locator('#edit-conflicts[open]').count()).toBe(0)
   })
 
   test('sends every Update that is pressed before the first response', async () => {

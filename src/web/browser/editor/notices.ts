@@ -14,6 +14,9 @@ const findConflicts = () => document.querySelector<HTMLDetailsElement>('#edit-co
 /** On a phone, the keyboard and the expanded conflicts would leave no room for the text. */
 const smallScreen = matchMedia('(width <= 34rem), (height <= 30rem)')
 
+const needsRoom = (): boolean =>
+  smallScreen.matches && document.activeElement?.matches('#panes *, :read-write') === true
+
 export const hasConflicts = (): boolean => findConflicts() !== null
 
 /** The status to show instead of "Saved", while a conflict is open or its resolution is unpublished. */
@@ -33,9 +36,11 @@ export function focusConflicts(): boolean {
 
 export function setUpNotices(): void {
   placeNotices()
-  requireElement('#panes', Element).addEventListener('focusin', () => {
-    if (smallScreen.matches) findConflicts()?.removeAttribute('open')
-  })
+  const collapse = (): void => {
+    if (needsRoom()) findConflicts()?.removeAttribute('open')
+  }
+  document.addEventListener('focusin', collapse)
+  smallScreen.addEventListener('change', collapse)
 }
 
 function placeNotices(): void {
@@ -52,10 +57,7 @@ function replaceParts(parts: Fields): void {
     if (!focusConflicts()) body.view.focus()
   }
   showParts(parts, previous?.contains(document.activeElement) ? restoreFocus : undefined)
-  findConflicts()?.toggleAttribute(
-    'open',
-    previous?.open ?? !(body.hasFocus && smallScreen.matches),
-  )
+  findConflicts()?.toggleAttribute('open', previous?.open ?? !needsRoom())
   placeNotices()
 }
 

@@ -23,7 +23,12 @@ import { Button, Hidden, textAreaContent } from '../common/field.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { requireEditablePost } from '../common/post-access.ts'
 import { SyncNotice, conflictName } from '../diff/diff-view.tsx'
-import { ConflictChoices, UnlistedConflicts } from './conflict-choices.tsx'
+import {
+  ConflictChoices,
+  layOutConflicts,
+  UnlistedConflicts,
+  type ConflictLayout,
+} from './conflict-choices.tsx'
 import { readEditConflicts, type EditConflict, type EditConflicts } from './edit-conflicts.ts'
 import { resolutionFieldName, customTextFieldName } from './resolution-form.ts'
 import { submitChoices, type ResolveOutcome } from './resolve.ts'
@@ -73,12 +78,15 @@ function CustomTextForm(props: {
 function Conflict(props: {
   readonly post: PostView
   readonly conflict: EditConflict
+  readonly layout: ConflictLayout
   readonly submitted: string | undefined
 }): Child {
   const { post, conflict } = props
   const { saved, heading } = conflict
   const messages = useAdminMessages().conflicts
-  const choices = <ConflictChoices postId={post.id} post={post} conflict={conflict} />
+  const choices = (
+    <ConflictChoices postId={post.id} post={post} conflict={conflict} layout={props.layout} />
+  )
   return (
     <article class="conflict">
       {mayResolve(conflict) ? <Form action={conflictsPath(post.id)}>{choices}</Form> : choices}
@@ -155,8 +163,8 @@ export async function show(context: AdminContext, failure?: ResolveOutcome): Pro
         )}
         {conflicts.count === 0 && progress === undefined && <p class="empty">{messages.none}</p>}
         <UnlistedConflicts {...conflicts} />
-        {conflicts.listed.map((conflict) => (
-          <Conflict post={post} conflict={conflict} submitted={customTexts.get(conflict.id)} />
+        {layOutConflicts(conflicts.listed).map((row) => (
+          <Conflict post={post} {...row} submitted={customTexts.get(row.conflict.id)} />
         ))}
       </>
     ),

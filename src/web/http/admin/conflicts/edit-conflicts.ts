@@ -7,6 +7,7 @@ import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { parseHeads } from '../../../../common/heads.ts'
 import { limits } from '../../../../common/limits.ts'
+import { compareText } from '../../../../common/text.ts'
 import type {
   ConflictSide,
   ConflictView,
@@ -27,6 +28,7 @@ import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { conflictName } from '../diff/diff-view.tsx'
+import { omitIdentical, omitOverlapped } from './duplicates.ts'
 import { parsePassage, type Passage } from './passages.ts'
 import type { ResolveAction } from './resolution-form.ts'
 import { readAuthorNames } from './version-authors.ts'
@@ -46,6 +48,8 @@ export interface ConflictOption {
 export interface EditConflict {
   readonly id: string
   readonly heading: string
+  /** The text before the edits, if it is known. */
+  readonly original: Passage | undefined
   /** What each author wrote. */
   readonly versions: readonly ConflictOption[]
   readonly both: ConflictOption | undefined
@@ -64,7 +68,7 @@ export interface EditConflicts {
 }
 
 /** Reads the conflicts between saved revisions, in the order of the text. */
-async function readSavedConflicts(
+export async function readSavedConflicts(
   { web }: AdminContext,
   post: PostView,
 ): Promise<readonly ConflictView[]> {
@@ -96,7 +100,7 @@ async function renderPassage(
 
 function formatHeading({ locale }: AdminContext, names: readonly string[], field: string): string {
   const { changedBy, changedTwice } = locale.admin.conflicts
-  const [name = locale.admin.actors.somebody, ...others] = new Set(names)
+  const [name = locale.admin.actors.somebody, ...others] = new Set(names.toSorted(compareText))
   return fill(others.length === 0 ? changedTwice : changedBy, {
     name,
     other: locale.list(others),
@@ -107,7 +111,7 @@ function formatHeading({ locale }: AdminContext, names: readonly string[], field
 async function describeOverlap(
   context: AdminContext,
   copy: WorkingCopyView,
-  { id, field, text: from, versions, combined, canCombine }: Overlap,
+  { id, field, text: from, base, versions, combined, canCombine }: Overlap,
 ): Promise<EditConflict> {
   const { conflicts: messages, diff } = context.locale.admin
   const names = await Promise.all(
@@ -124,6 +128,7 @@ async function describeOverlap(
   return {
     id,
     heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
+    original: base === undefined ? undefined : await renderPassage(context, copy, field, base),
     versions: await Promise.all(
       names.map((name, at) => offer(name, fill(useVersion, { name }), versions[at]?.text)),
     ),
@@ -140,7 +145,7 @@ async function describeSavedConflict(
 ): Promise<EditConflict> {
   const { web, signedIn, locale } = context
   const messages = locale.admin.conflicts
-  const { id, field, hidden, shown } = saved
+  const { id, field, base, hidden, shown } = saved
   const displayNameOf = await loadDisplayNames(context, [hidden, shown])
   const [name, other] = [displayNameOf(hidden.by), displayNameOf(shown.by)]
   const isLive = post.status === 'published'
@@ -174,6 +179,10 @@ async function describeSavedConflict(
     heading: isDeletion
       ? fill(messages.deletedBy, { name, other })
       : formatHeading(context, [name, other], subject),
+    original:
+      base?.isUnreadable === false
+        ? await renderPassage(context, copy, field, base.text)
+        : undefined,
     versions: [
       {
         ...(await describeSide(hidden, messages.otherVersion)),
@@ -222,11 +231,13 @@ export async function readEditConflicts(
         text.trim() !== '' &&
         `\n${copy.values[field]}\n`.includes(`\n${text.replace(/^\n+|(?<!\n)\n+$/g, '')}\n`),
     )
-  const open = conflicts?.filter(
-    (conflict) =>
-      !joined.includes(getStoredId(conflict)) ||
-      (listsJoined && overlaps.length === 0 && !isChosen(conflict)),
-  )
+  const open =
+    conflicts &&
+    omitOverlapped(omitIdentical(conflicts), post, copy).filter(
+      (conflict) =>
+        !joined.includes(getStoredId(conflict)) ||
+        (listsJoined && overlaps.length === 0 && !isChosen(conflict)),
+    )
   const saved = await mapConcurrent(
     open?.slice(0, limit - listed.length) ?? [],
     limits.storeConcurrency,

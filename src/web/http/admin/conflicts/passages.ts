@@ -18,10 +18,16 @@ export interface Passage {
   readonly invisible: string
 }
 
+/** A passage with more blocks is abridged. */
+const blocksMax = 6
+
 const keptElements = new Set(
   `p blockquote pre code ul ol li dl dt dd table thead tbody tr th td figure figcaption
    em i strong b del s sub sup kbd`.split(/\s+/),
 )
+
+/** List markers and table borders. The rendering shows what they mean. */
+const visibleSyntax = /^[ \t]*(?:[-*+]|\d+[.)]) |\|/gm
 
 /** A passage is shown inside a form, so it must not add links, controls, ids or headings to the page. */
 function tokenize(node: Node, html: string): readonly Token[] {
@@ -60,7 +66,8 @@ export function parsePassage(source: string, html?: string): Passage {
   const tokens = children.flatMap((node) => tokenize(node, html))
   const visible = tokens.map((token) => ('text' in token ? token.text : '')).join('')
   const urls = html.match(/ (?:href|src)="[^#"][^"]*/g) ?? []
-  return { source, tokens, visible, invisible: subtractCharacters(source, visible) + urls.join() }
+  const invisible = subtractCharacters(source.replace(visibleSyntax, ''), visible) + urls.join()
+  return { source, tokens, visible, invisible }
 }
 
 /** The parts of `text` that `other` lacks. */
@@ -96,6 +103,21 @@ function markWords({ tokens, visible }: Passage, others: readonly string[]): str
   return html
 }
 
+/** A move's passage includes all the text that it crossed. Only the blocks next to a difference or an end are needed. */
+function omitCommonBlocks(html: string, others: readonly string[]): string {
+  const { children } = parseDocument(html, { withStartIndices: true })
+  const blocks = children.filter(DomUtils.isTag)
+  if (blocks.length <= blocksMax || others.length === 0) return html
+  const parts = blocks.map(({ startIndex }, at) =>
+    html.slice(at === 0 ? 0 : (startIndex ?? 0), blocks[at + 1]?.startIndex ?? undefined),
+  )
+  const isCommon = (at: number): boolean => parts[at]?.includes('<mark>') === false
+  const isOmitted = (at: number): boolean => [at - 1, at, at + 1].every(isCommon)
+  return parts
+    .map((part, at) => (!isOmitted(at) ? part : isOmitted(at - 1) ? '' : '<p>[…]</p>'))
+    .join('')
+}
+
 const collapseWhitespace = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
 function hasInvisibleDifference(a: Passage, b: Passage): boolean {
@@ -111,7 +133,7 @@ export function markDifferences(
   others: readonly Passage[],
 ): { readonly html: string; readonly source?: string } {
   const [texts, sources] = [others.map((each) => each.visible), others.map((each) => each.source)]
-  const html = markWords(passage, texts)
+  const html = omitCommonBlocks(markWords(passage, texts), texts)
   const needsSource =
     passage.visible.trim() === '' || others.some((other) => hasInvisibleDifference(passage, other))
   return needsSource ? { html, source: markWords(parsePassage(passage.source), sources) } : { html }

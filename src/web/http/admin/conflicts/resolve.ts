@@ -5,7 +5,7 @@
  * working copy. A choice that makes the post more public leads to the publish step.
  */
 
-import { ignoreUnsettled } from '../../../../common/errors.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import type { Choice } from '../../../../store/blog/resolution.ts'
@@ -14,6 +14,8 @@ import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { getPostId, recordKnownRevision } from '../common/post-access.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
+import { addIdentical } from './duplicates.ts'
+import { readSavedConflicts } from './edit-conflicts.ts'
 import { parseResolveAction, readChoices } from './resolution-form.ts'
 
 export interface ResolveOutcome {
@@ -53,7 +55,13 @@ async function saveChoices(
     },
   ).catch(ignoreUnsettled)
   if (plan === undefined || plan.options.resolves.length === 0) return report([])
-  const { input, options } = plan
+  const { input } = plan
+  const chosen = plan.options.resolves
+  const listed =
+    post.conflicts.length > chosen.length
+      ? await readSavedConflicts(context, post).catch(ignoreStoreError)
+      : []
+  const options = { ...plan.options, resolves: addIdentical(chosen, listed ?? []) }
   // The page showed both versions, but the post may have been published since.
   const isUpdate = isLive || isSameHeads(was, getHeads(post))
   const keepsFootnotes =
@@ -69,7 +77,7 @@ async function saveChoices(
   const [saved] = result
   if (saved === undefined) return report([])
   recordKnownRevision(context, saved.post)
-  return report(options.resolves)
+  return report(chosen)
 }
 
 /** The caller checks that the user may edit the post. @returns the publish step, or else the outcome. */

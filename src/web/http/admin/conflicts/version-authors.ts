@@ -43,5 +43,5 @@ export async function readAuthorNames(
   const { writers } = version
   const accounts = writers.length > 0 ? writers : await findSavers(context, postId, field, version)
   const displayNameOf = await loadDisplayNames(context, [{ by: '', with: accounts }])
-  return context.locale.list([...new Set(accounts)].map(displayNameOf)) || displayNameOf('')
+  return context.locale.list([...new Set(accounts)].map(displayNameOf).sort()) || displayNameOf('')
 }

@@ -36,3 +36,15 @@ test('a passage adds no scripts, ids, links, headings or controls to the page', 
   const { html, source } = compare(text, 'Other')
   expect([html, source].join()).not.toMatch(/<(?:script|a|h\d|input|button)\b| id=/)
 })
+
+test('shows no Markdown for a list that only has another item', () => {
+  expect(compare('1. a\n2. x\n2. b', '1. a\n2. b').source).toBeUndefined()
+})
+
+test('abridges the unchanged paragraphs of a long passage', () => {
+  const { html } = compare(
+    'a b c d e f g h X'.replaceAll(' ', '\n\n'),
+    'a b c d e f g h'.replaceAll(' ', '\n\n'),
+  )
+  expect(html.replace(/<.*?>|\n/g, '')).toBe('a[…]hX')
+})

@@ -1,0 +1,120 @@
+/** How the editor and the Conflicts page present edit conflicts. */
+
+import { describe, expect, test } from 'vitest'
+
+import { classifyEdit } from '../../../../../../src/web/http/admin/conflicts/classify-edit.ts'
+import { assignColumns } from '../../../../../../src/web/http/admin/conflicts/columns.ts'
+import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
+import { createPost, savePost } from '../../../../../support/save-post.ts'
+import {
+  createBlogServer,
+  openEditorSession,
+  plainText,
+  writerAt,
+} from '../../../../../support/writers.ts'
+
+async function setUp(body: string) {
+  const { a, b, heal } = await partitionedBlogs()
+  const blogs = { ada: a, ben: b }
+  const writers = {
+    ada: await writerAt(createBlogServer(a), a, 'ada'),
+    ben: await writerAt(createBlogServer(b), b, 'ben'),
+  }
+  const post = await createPost(a, { body })
+  await heal()
+  const path = `/admin/posts/${post.id}`
+  const read = async (url: string) =>
+    (await (await writers.ada.get(url)).text()).split('class="conflict"').slice(1).map(plainText)
+  return {
+    saved: (by: 'ada' | 'ben', text: string) => savePost(blogs[by], post, { body: text }, { by }),
+    typed: async (by: 'ada' | 'ben', text: string) => {
+      const session = await openEditorSession(writers[by], post.id)
+      session.type('body', () => text)
+      await session.press('keep')
+    },
+    useHidden: async () => {
+      const { conflicts } = (await a.posts.read(post.id))!
+      await writers.ada.post(`${path}/conflicts`, {
+        [`answer-${conflicts[0]!.id}`]: 'hidden',
+        live: 'yes',
+      })
+      return a.posts.read(post.id)
+    },
+    /** Lets both servers find the conflicts, and then checks the text of each on both pages. */
+    expectConflicts: async (...patterns: RegExp[]) => {
+      await heal()
+      for (const writer of Object.values(writers)) await writer.get(path)
+      await heal()
+      for (const url of [path, `${path}/conflicts`])
+        expect(await read(url)).toEqual(
+          patterns.map((each): unknown => expect.stringMatching(each)),
+        )
+    },
+  }
+}
+
+describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) => {
+  test('show the original text, and the authors in one order', async () => {
+    const write = (price: number, hour: number) =>
+      `It costs ${price} today.\n\nCome by.\n\nOpen at ${hour} daily.`
+    const { [way]: edit, expectConflicts } = await setUp(write(5, 9))
+    await edit('ben', write(7, 10))
+    await edit('ada', write(6, 8))
+    await expectConflicts(
+      /ada and ben .*Original text It costs 5 today. ada .*costs 6 .* ben .*costs 7/,
+      /ada and ben .*Original text Open at 9 daily. ada .*at 8 .* ben .*at 10/,
+    )
+  })
+
+  test('label a move and a deletion', async () => {
+    const [start, call, rest] = [
+      'Welcome all.',
+      'Call me on 555 1234 tonight.',
+      'We bake daily.\n\nClosing words.',
+    ]
+    const { [way]: edit, expectConflicts } = await setUp([start, call, rest].join('\n\n'))
+    await edit('ada', [start, rest].join('\n\n'))
+    await edit('ben', [start, rest, call].join('\n\n'))
+    await expectConflicts(new RegExp(`ada .*Deleted “${call}”.* ben .*Moved “${call}”`))
+  })
+})
+
+test('a passage with both typed and saved conflicting edits is listed once', async () => {
+  const { saved, typed, expectConflicts } = await setUp('It costs 5 today.')
+  await typed('ada', 'It costs 6 today.')
+  await typed('ben', 'It costs 7 today.')
+  await saved('ben', 'It costs 8 today.')
+  await expectConflicts(/costs 6 today/)
+})
+
+test('a conflict that both sides of a partition have saved is listed and resolved once', async () => {
+  const { saved, useHidden, expectConflicts } = await setUp('It costs 5 today.')
+  for (const by of ['ada', 'ben'] as const)
+    for (const price of [6, 7]) await saved(by, `It costs ${price} today.`)
+  await expectConflicts(/costs 6 today/)
+  expect(await useHidden()).toMatchObject({ body: 'It costs 6 today.', conflicts: [] })
+})
+
+test.each([
+  ['ba ab', 'ab ab'],
+  ['ab cb', 'ab cb'],
+  ['ab bc ca', 'ab- -bc a-c'],
+  ['aa ba', 'aa ab'],
+])('conflicts between the authors "%s" get the columns "%s"', (authors, expected) => {
+  const rows = authors.split(' ')
+  const columns = assignColumns(
+    rows.map((row) => ({ versions: Array.from(row, (title) => ({ title })) })),
+  )
+  expect(
+    columns.map((row, at) => row.map((index) => rows[at]![index] ?? '-').join('')).join(' '),
+  ).toBe(expected)
+})
+
+test.each([
+  ['Bye.\nCall me now.', 'Bye.', { type: 'moved', parts: ['Call me now.'] }],
+  ['Bye.\nCall me now.', 'Call me now.', { type: 'moved', parts: ['Bye.'] }],
+  ['Call me.\nBye.', 'Bye.', { type: 'deleted', parts: ['now'] }],
+  ['Call us.\nBye.', 'Bye.', undefined],
+])('the version %j, in conflict with %j, is classified as %j', (version, other, expected) => {
+  expect(classifyEdit('Call me now.\nBye.', version, [other])).toEqual(expected)
+})
