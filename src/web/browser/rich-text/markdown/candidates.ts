@@ -87,12 +87,18 @@ function splitAtUnits({ text, spans }: MappedText, units: readonly number[]): st
   return segments
 }
 
+/** The last line starts the next block, even if a new line above it has the same marker. */
+function countUnchangedLines(before: string[], after: string[]): [head: number, tail: number] {
+  const [head, tail] = countUnchanged(before, after)
+  return head > 1 && tail === 0 && before.at(-1) === after.at(-1) ? [head - 1, 1] : [head, tail]
+}
+
 /** A segment reaches into the lines around an edit. They keep their source, such as a table row's padding. */
 function keepUnchangedLines(source: string, base: string, wanted: string): string {
   const [lines = [], before = [], after = []] = [source, base, wanted].map((text) =>
     text.split('\n'),
   )
-  let [head, tail] = countUnchanged(before, after)
+  let [head, tail] = countUnchangedLines(before, after)
   // Only the first and last lines are then known to correspond.
   if (lines.length !== before.length) [head, tail] = [Math.min(head, 1), Math.min(tail, 1)]
   if (head + tail > lines.length) return wanted
@@ -105,7 +111,7 @@ function findLineChange(old: string, segment: string): TextChange | undefined {
   // The next line has no marker.
   if (old.endsWith('\n')) return undefined
   const [before = [], after = []] = [old, segment].map((text) => text.split(/(?=\n)/))
-  const [head, tail] = countUnchanged(before, after)
+  const [tail, head] = countUnchanged(before.toReversed(), after.toReversed())
   if (head + tail < Math.min(before.length, after.length)) return undefined
   const from = before.slice(0, head).join('').length
   const to = from + before.slice(head, before.length - tail).join('').length

@@ -25,6 +25,8 @@ export type ItemSpellings = ReadonlyMap<Node, ListSpelling>
  */
 const formerSpellings = new WeakMap<Node, ListSpelling>()
 
+const markerPattern = /( {0,3})([-*+]|\d{1,9}[.)])( {1,4}|\t)?/g
+
 export function findItems(blocks: readonly Node[]): Items {
   const items = new Map<number, Item>()
   let unit = 0
@@ -43,11 +45,16 @@ export function findItems(blocks: readonly Node[]): Items {
 /** Reads the source, because attributes do not follow a change that affects only the spelling. */
 export function readSpellings(items: Items, { text, spans }: MappedText): ItemSpellings {
   const spellings = new Map<Node, ListSpelling>()
-  for (const [unit, { node, list }] of items) {
+  for (const [unit, { node, list, depth }] of items) {
     const syntax = text.slice(getUnitEnd(spans, unit - 1), getUnitStart(spans, unit))
-    const symbol = syntax.match(/[-*+]|\d{1,9}[.)]/g)?.at(-1)
+    const [, indent, symbol, spaces] = [...syntax.matchAll(markerPattern)].at(-1) ?? []
+    if (symbol === undefined) continue
     const { marker = '- ', isLoose = false } = getAttributes(list).listSpelling ?? {}
-    if (symbol) spellings.set(node, { marker: marker.replace(/\S+/, symbol), isLoose })
+    const [before = '', after = ''] = marker.split(/\S+/)
+    // A nested item's indentation includes its parent's, and an empty item's spaces are not all syntax.
+    const start = depth === 0 ? indent : undefined
+    const end = node.child(0).childCount > 0 ? spaces : undefined
+    spellings.set(node, { marker: (start ?? before) + symbol + (end ?? after), isLoose })
   }
   return spellings
 }

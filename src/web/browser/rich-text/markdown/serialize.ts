@@ -43,6 +43,19 @@ function chooseMarker(
   return symbol === undefined ? marker : marker.replace(symbol, otherMarkers[symbol] ?? '-')
 }
 
+function readNumber(marker = ''): number | undefined {
+  const digits = /\d+/.exec(marker)?.[0]
+  return digits === undefined ? undefined : Number(digits)
+}
+
+/** Keeps leading zeros. */
+const setNumber = (marker: string, number: number): string =>
+  marker.replace(/\d+/, (old) => String(number).padStart(old.startsWith('0') ? old.length : 0, '0'))
+
+/** A tab extends to the next multiple of four columns. */
+const toIndentation = (marker: string): string =>
+  ' '.repeat(marker.endsWith('\t') ? 4 * Math.ceil(marker.length / 4) : marker.length)
+
 /** Only some lists can start directly below a paragraph. */
 const canInterrupt = (block: Node): boolean =>
   block.type === nodes.list && (getAttributes(block).start ?? 1) === 1
@@ -154,15 +167,16 @@ class BlockWriter {
       isLoose = own?.isLoose ?? isLoose
       if (index > 0) {
         this.#startLine(prefix, isLoose)
-        number = Number(own?.marker.match(/\d+/)?.[0] ?? number + 1)
+        number = readNumber(own?.marker) ?? number + 1
       }
-      const numbered = marker.replace(/\d+/, String(number))
+      const fits = style === styles.plain && own?.marker.trim().at(-1) === marker.trim().at(-1)
+      const numbered = setNumber(own && fits ? own.marker : marker, number)
       const { checked } = getAttributes(item)
       this.output.addSyntax(checked === null ? numbered : `${numbered}[${checked ? 'x' : ' '}] `)
       // A bare `-` below text would underline it as a heading, and a bare `[ ]` is text.
       const mayEndBlank =
         index > 0 && checked === null && item.childCount === 1 && style === styles.plain
-      this.writeBlocks(item.children, prefix + ' '.repeat(numbered.length), {
+      this.writeBlocks(item.children, prefix + toIndentation(numbered), {
         isTight: !isLoose,
         mayEndBlank,
       })
