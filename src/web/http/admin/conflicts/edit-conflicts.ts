@@ -111,11 +111,12 @@ function formatHeading({ locale }: AdminContext, names: readonly string[], field
 async function describeOverlap(
   context: AdminContext,
   copy: WorkingCopyView,
-  { id, field, text: from, base, versions, combined, canCombine }: Overlap,
+  overlap: Overlap,
 ): Promise<EditConflict> {
+  const { id, field, text: from, base, versions, combined, canCombine } = overlap
   const { conflicts: messages, diff } = context.locale.admin
   const names = await Promise.all(
-    versions.map((version) => readAuthorNames(context, copy.postId, field, version)),
+    versions.map((version) => readAuthorNames(context, copy.postId, overlap, version)),
   )
   const offer = async (title: string, label: string, to?: string): Promise<ConflictOption> => ({
     title,

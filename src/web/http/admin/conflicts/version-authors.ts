@@ -8,24 +8,27 @@ import { loadDisplayNames } from '../common/display-names.ts'
 
 const generationsMax = 5
 
+const hasLines = (text: string, lines: string): boolean =>
+  lines.trim() !== '' && `\n${text}\n`.includes(`\n${lines.trim()}\n`)
+
 /** A version's revisions may have inherited its text, for example in a merge, so their ancestors are searched too. */
 async function findSavers(
   { web }: AdminContext,
   postId: string,
-  field: Overlap['field'],
+  { field, base = '' }: Overlap,
   { text, revisions }: OverlapVersion,
 ): Promise<readonly string[]> {
   const read = async (ids: readonly string[]) => {
     const reads = ids.map((id) => web.blog.posts.revisionAt(postId, id).catch(ignoreStoreError))
     return (await Promise.all(reads)).filter((revision) => revision !== undefined)
   }
-  const lines = text.trim()
+  // What a deletion has left is also in the revisions before it.
+  const hasVersion = (whole: string): boolean =>
+    hasLines(whole, text) && (hasLines(text, base) || !hasLines(whole, base))
   let saves = await read(revisions)
   for (let generation = 0; generation < generationsMax; generation++) {
     const parents = await read(saves.flatMap((save) => save.parents))
-    const source = parents.find(
-      ({ fields }) => lines !== '' && `\n${fields[field]}\n`.includes(`\n${lines}\n`),
-    )
+    const source = parents.find(({ fields }) => hasVersion(fields[field]))
     if (source !== undefined) saves = [source]
     else if (saves.length === 1 && saves[0]?.by === systemActors.merge) saves = parents
     else break
@@ -37,11 +40,12 @@ async function findSavers(
 export async function readAuthorNames(
   context: AdminContext,
   postId: string,
-  field: Overlap['field'],
+  overlap: Overlap,
   version: OverlapVersion,
 ): Promise<string> {
   const { writers } = version
-  const accounts = writers.length > 0 ? writers : await findSavers(context, postId, field, version)
+  const accounts =
+    writers.length > 0 ? writers : await findSavers(context, postId, overlap, version)
   const displayNameOf = await loadDisplayNames(context, [{ by: '', with: accounts }])
   return context.locale.list([...new Set(accounts)].map(displayNameOf).sort()) || displayNameOf('')
 }
