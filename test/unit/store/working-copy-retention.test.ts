@@ -26,7 +26,9 @@ const decode = ({ documents }: CopyValue): string =>
 async function readStored(server = 0): Promise<string> {
   const found = await servers.riak(server).get({ type: copies.type, bucket: 'blog', key })
   const values = found?.siblings.filter(({ isTombstone }) => !isTombstone) ?? []
-  return values.map(({ value }) => decode(JSON.parse(Buffer.from(value).toString()))).join()
+  return values
+    .map(({ value }) => decode(JSON.parse(Buffer.from(value).toString()) as CopyValue))
+    .join()
 }
 
 /** The document that the editor's page and its form start with. */
@@ -43,8 +45,9 @@ async function readSynced(tab: SyncClient): Promise<string> {
 const readCopy = async (server = 0) =>
   (await servers.blog(server).workingCopies.read(postId, 'UTC'))!
 
-const remove = (tab: SyncClient, text: string) =>
+function remove(tab: SyncClient, text: string): void {
   tab.body.delete(tab.body.toJSON().indexOf(text), text.length)
+}
 
 async function typeAndDelete(account: string, text = 'Secret '): Promise<SyncClient> {
   const tab = await servers.openTab(account)
@@ -125,8 +128,8 @@ describe('the deletion log', () => {
     expect(await readStored(1)).not.toContain('Secret')
   })
 
-  test.each([
-    ['expired', () => servers.wait(24 * hourMs)],
+  test.each<[string, () => unknown]>([
+    ['expired', (): void => servers.wait(24 * hourMs)],
     ['been erased', () => typeAndDelete('zelda').then(() => eraseZelda())],
     ['overflowed', () => typeAndDelete('ann', 'é'.repeat(17_000)).then(() => typeAndDelete('ann'))],
   ])('reports a move of deleted text as an overlap once it has %s', async (_, drop) => {
@@ -194,7 +197,7 @@ describe('the deletion log', () => {
     ann.body.insert(0, 'Hello. ')
     await ann.sync()
     const record = (await exportRecords()).find((each) => each.key === key)!
-    expect(decode(JSON.parse(record.json))).not.toContain('Secret')
+    expect(decode(JSON.parse(record.json) as CopyValue)).not.toContain('Secret')
     expect(await servers.blog().backups.restore(record)).toBe('unchanged')
     expect(await readOpened()).toContain('Secret')
     await servers.blog(1).backups.restore(record)
@@ -203,7 +206,7 @@ describe('the deletion log', () => {
 
   test('parses each record once', () => {
     const doc = new Y.Doc()
-    const add = (hour: number) => recordRemoval(doc, { by: [], runs: [], accounts: [], hour })
+    const add = (hour: number): void => recordRemoval(doc, { by: [], runs: [], accounts: [], hour })
     add(1)
     const before = listRemovals(doc)
     doc.getText('body').insert(0, 'Typing')
