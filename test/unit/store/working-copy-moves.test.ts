@@ -175,6 +175,15 @@ test('live typists who delete the same words and type on get no overlap', async 
   expect((await readCopy()).overlaps).toEqual([])
 })
 
+test('live typists who replace the same character while a response is on its way get no overlap', async () => {
+  const [ann, ben] = await openTabs({ isLive: true })
+  type(ann, '.', ' and', 'coat')
+  await ann.sync()
+  await editInFlight(ben, () => type(ben, '.', ' or', 'coat'))
+  await ben.sync()
+  expect((await readCopy()).overlaps).toEqual([])
+})
+
 test('a deletion in a recovered backup applies to the moved paragraph', async () => {
   const [closed, ben] = await openTabs()
   type(closed, ' on 555 0100', '')
