@@ -72,7 +72,7 @@ const emptyBase: Side = {
 
 /** Different sets of bases often start with the same revisions. */
 function memoise(merge: TextMerge): TextMerge {
-  const known: { readonly texts: readonly string[]; readonly merged: MergedText }[] = []
+  const known: { readonly texts: Parameters<TextMerge>; readonly merged: MergedText }[] = []
   return (...texts) => {
     const same = known.find((each) => each.texts.every((text, at) => text === texts[at]))
     if (same !== undefined) return same.merged
