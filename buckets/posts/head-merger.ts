@@ -123,7 +123,11 @@ export class HeadMerger {
   readonly #isLegacy: boolean
   #legacyMerger: HeadMerger | undefined
 
-  constructor(value: PostValue, bases: ReadonlyMap<string, Revision>, mergeBody = mergeText) {
+  constructor(
+    value: PostValue,
+    bases: ReadonlyMap<string, Revision>,
+    mergeBody: TextMerge = mergeText,
+  ) {
     this.#mergeBody = memoise(mergeBody)
     this.#isLegacy = mergeBody === mergeTextLegacy
     const graph = buildRevisionGraph(value, bases)
