@@ -141,13 +141,13 @@ function mergeAround(lines: Three<Lines>, choices: readonly Choice[], merge: Tex
 
 export function withResolvedLines(merge: TextMerge, resolved: ResolvedLines): TextMerge {
   if (resolved.size === 0) return merge
-  return (base, earlier, later) => {
+  return (base, earlier, later, hidden) => {
     const lines = mapThree((name) => splitLines({ base, earlier, later }[name]))
     const passages = [...resolved].flatMap(([body, ranges]) => {
       const toBase = lineMap(body, base) ?? ((): Range => [0, lines.base.length])
       return ranges.map((range) => includeBlankLines(lines.base, toBase(range)))
     })
     const choices = findChangedByBoth(lines, passages).map((each) => choose(lines, each, merge))
-    return mergeAround(lines, choices, merge)
+    return mergeAround(lines, choices, (old, ours, theirs) => merge(old, ours, theirs, hidden))
   }
 }

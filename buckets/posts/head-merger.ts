@@ -37,7 +37,7 @@ import {
 } from './schema.ts'
 import { toSide, type Side } from './merge-fields.ts'
 import { mergeWithoutBase } from './merge-without-base.ts'
-import { preferStoredMerge, sawLegacyMerge } from './stable-base.ts'
+import { sawLegacyMerge } from './stable-base.ts'
 
 export interface View {
   readonly fields: RevisionFields
@@ -73,7 +73,8 @@ const emptyBase: Side = {
 /** Different sets of bases often start with the same revisions. */
 function memoise(merge: TextMerge): TextMerge {
   const known: { readonly texts: Parameters<TextMerge>; readonly merged: MergedText }[] = []
-  return (...texts) => {
+  return (base, earlier, later, hidden = '') => {
+    const texts: Parameters<TextMerge> = [base, earlier, later, hidden]
     const same = known.find((each) => each.texts.every((text, at) => text === texts[at]))
     if (same !== undefined) return same.merged
     const merged = merge(...texts)
@@ -356,11 +357,9 @@ export class HeadMerger {
     }
     const children = [...collectAncestors(this.#graph, sides)]
       .filter((id) => !this.#attempts.has(id) && isChild(id))
-      .sort(compareText)
       .flatMap((id) => this.#require(id) ?? [])
     const parents = ids.flatMap((id) => this.#revision(id) ?? [])
-    if (!children.some((child) => sawLegacyMerge(child, parents)))
-      return () => preferStoredMerge(merge(), children)
+    if (!children.some((child) => sawLegacyMerge(child, parents))) return merge
     this.#legacyMerger ??= new HeadMerger(this.#value, this.#bases, mergeTextLegacy)
     const legacy = this.#legacyMerger.planMerge(ids)
     for (const id of this.#legacyMerger.missing) this.missing.add(id)

@@ -7,8 +7,7 @@
  */
 
 import { systemActors } from '../../src/common/reserved-names.ts'
-import { toSide, type Side } from './merge-fields.ts'
-import { hasValidHash, type Revision } from './schema.ts'
+import type { Revision } from './schema.ts'
 
 /**
  * Joined ids always stand for the legacy merge (`src/store/posts/stored-merge.ts`). A save from a working copy also has
@@ -17,15 +16,4 @@ import { hasValidHash, type Revision } from './schema.ts'
 export function sawLegacyMerge(child: Revision, parents: readonly Revision[]): boolean {
   const includesTyping = child.together !== undefined && parents.some(({ together }) => together)
   return child.author !== systemActors.merge && !includesTyping
-}
-
-/** A stored merge with another body was made by another release, unless it is the substitute for a lost revision. */
-export function preferStoredMerge(merged: Side, children: readonly Revision[]): Side {
-  const stored = children.find(
-    (child) =>
-      child.author === systemActors.merge &&
-      child.fields.body !== merged.fields.body &&
-      hasValidHash(child),
-  )
-  return stored === undefined ? merged : toSide(stored)
 }

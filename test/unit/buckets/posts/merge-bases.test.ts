@@ -59,12 +59,9 @@ describe('two heads whose conflict an earlier release showed with the deleted te
     })
   })
 
-  test.each([
-    ['such a page is saved', stale],
-    ['a server of that release stores its merge', mergeRevision(old)],
-  ])('keep the text hidden, in one conflict, when %s', (_, revision) => {
+  test('keep the text hidden, in one conflict, when such a page is saved', () => {
     const current = mergeRevision(merge(all))
-    const { fields, conflicts } = merge([...all, current, revision])
+    const { fields, conflicts } = merge([...all, current, stale])
     expect(fields.body).not.toContain('555')
     expect(conflicts).toEqual(current.conflicts)
   })
