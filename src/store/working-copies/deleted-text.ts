@@ -13,12 +13,7 @@ import { groupBy } from '../../common/group-by.ts'
 import { listWinningSteps } from './base.ts'
 
 /** Successive characters, with the Yjs id of the first one and whether a step had inserted them. */
-export type DeletedText = readonly [
-  client: number,
-  clock: number,
-  text: string,
-  isImported: boolean,
-]
+type DeletedText = readonly [client: number, clock: number, text: string, isImported: boolean]
 
 type Runs = readonly (readonly [client: number, clock: number, text: string, ...unknown[]])[]
 

@@ -221,6 +221,16 @@ test('a paragraph that an author and an outside edit move differently is one ove
   expect(await readOutcomes()).toEqual([moved(line), write(opening, parking, dogs, line, coat)])
 })
 
+test('an overlap shows neither paragraph if each author deleted the one that the other reworded', async () => {
+  const [ann, ben] = await openTabs()
+  cut(ann)
+  type(ann, 'hall', 'church')
+  type(ben, 'tickets', 'seats')
+  cut(ben, parking)
+  await sync(ann, ben)
+  expect((await readCopy()).overlaps).toMatchObject([{ shown: dogs }])
+})
+
 test('an overlap moves with its paragraph', async () => {
   const [ann, ben] = await openTabs()
   type(ann, '1', '2')
