@@ -9,7 +9,7 @@ export interface ClassifiedEdit {
   readonly parts: readonly string[]
 }
 
-const splitSentences = (text: string): readonly string[] =>
+export const splitSentences = (text: string): readonly string[] =>
   trimmedParts(text, /\n|(?<=[.!?])\s|(?<=[。！？])/)
 
 function findMoved(original: string, version: string, others: readonly string[]): string[] {

@@ -37,8 +37,9 @@ const mayResolve = ({ versions, current }: EditConflict): boolean =>
   [...versions, current].some((option) => option?.action !== undefined)
 
 function offersCustomText(conflict: EditConflict): boolean {
-  const { saved } = conflict
-  return saved !== undefined && mayResolve(conflict) && allowsCustomText(saved) && isInPlace(saved)
+  const { saved, isSplitMove } = conflict
+  if (saved === undefined || isSplitMove) return false
+  return mayResolve(conflict) && allowsCustomText(saved) && isInPlace(saved)
 }
 
 /** A separate form, so that Enter in its field does not choose a version. */

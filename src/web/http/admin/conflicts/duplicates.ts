@@ -2,6 +2,8 @@
 
 import { splitLines } from '../../../../../buckets/text/hunks.ts'
 import { lineMap } from '../../../../../buckets/text/merge-text.ts'
+import { subtract, type Words } from '../../../../../buckets/text/similarity.ts'
+import { findWords } from '../../../../../buckets/text/tokens.ts'
 import { groupBy } from '../../../../common/group-by.ts'
 import { isBlank } from '../../../../common/text.ts'
 import type {
@@ -10,49 +12,147 @@ import type {
   PostView,
   WorkingCopyView,
 } from '../../../../store/blog/blog.ts'
-import { isInPlace } from '../../../../store/blog/resolution.ts'
+import { findMoves } from '../../../../store/blog/find-moves.ts'
+import { isInPlace, trimBlankLines, type Choice } from '../../../../store/blog/resolution.ts'
+import { splitSentences } from './classify-edit.ts'
+
+/** One conflict, or the ends of a move. They are stored separately if a merged edit lies between them. */
+export type ConflictGroup = readonly [ConflictView, ...ConflictView[]]
+
+/** Fewer words can leave one sentence and enter another by chance. */
+const phraseWordsMin = 4
+
+function listExclusiveSentences(text: string, other: string): readonly Words[] {
+  const sentences = subtract(splitSentences(text), splitSentences(other))
+  const words = sentences.map((sentence) => findWords(sentence))
+  // A horizontal rule or an emoji has no words.
+  return words.some(({ length }) => length > 0) ? words : [sentences]
+}
+
+function listExclusivePhrases(text: string, other: string): readonly Words[] {
+  const words = subtract(findWords(text), findWords(other))
+  return words.length < phraseWordsMin ? [] : [words]
+}
+
+/** Pairs the conflicts in which one hides text that the other shows. */
+function pairMoveEnds(conflicts: readonly ConflictView[]) {
+  return [listExclusiveSentences, listExclusivePhrases].flatMap((listExclusive) => {
+    const list = (side: 'hidden' | 'shown', other: typeof side) =>
+      conflicts.flatMap((conflict, position) =>
+        listExclusive(conflict[side].text, conflict[other].text).map((words) => ({
+          conflict,
+          position,
+          words,
+        })),
+      )
+    return findMoves(list('hidden', 'shown'), list('shown', 'hidden'))
+  })
+}
+
+function groupMoves(conflicts: readonly ConflictView[]): readonly ConflictGroup[] {
+  const merges = groupBy(
+    conflicts.filter(({ field }) => field === 'body'),
+    ({ hidden, shown }) => `${hidden.revision} ${shown.revision}`,
+  )
+  const moves = new Map<ConflictView, readonly ConflictView[]>()
+  for (const pair of [...merges.values()]
+    .filter(({ length }) => length > 1)
+    .flatMap(pairMoveEnds)) {
+    const [from = [], to = []] = pair.map(({ conflict }) => moves.get(conflict) ?? [conflict])
+    if (from === to) continue
+    const ends = [...from, ...to]
+    for (const end of ends) moves.set(end, ends)
+  }
+  const groups = groupBy(conflicts, (conflict) => moves.get(conflict) ?? conflict)
+  return [...groups.values()].flatMap(([first, ...rest]) =>
+    first ? [[first, ...rest] as const] : [],
+  )
+}
 
 /** Different pairs of revisions can have the same two texts for one passage. */
-function groupIdentical(conflicts: readonly ConflictView[]): (readonly ConflictView[])[] {
-  const groups = groupBy(conflicts, (conflict) => {
+function groupIdentical(conflicts: readonly ConflictView[]): (readonly ConflictGroup[])[] {
+  const identify = (conflict: ConflictView): string => {
     const { id, field, part, at, hidden, shown } = conflict
     if (hidden.isUnreadable || shown.isUnreadable || !isInPlace(conflict)) return id
     return JSON.stringify([field, part, at, hidden.text, hidden.value, shown.text])
-  })
-  return [...groups.values()]
+  }
+  return [...groupBy(groupMoves(conflicts), (ends) => ends.map(identify).join()).values()]
 }
 
 /** A choice also closes the identical conflicts, which were not listed. */
 export function addIdentical(ids: readonly string[], conflicts: readonly ConflictView[]): string[] {
-  const chosen = groupIdentical(conflicts).filter((group) =>
-    group.some(({ id }) => ids.includes(id)),
+  const chosen = groupIdentical(conflicts).filter((groups) =>
+    groups.some((ends) => ends.every(({ id }) => ids.includes(id))),
   )
-  return [...new Set([...ids, ...chosen.flat().map(({ id }) => id)])]
+  return [...new Set([...ids, ...chosen.flat(2).map(({ id }) => id)])]
 }
 
-export const omitIdentical = (conflicts: readonly ConflictView[]): readonly ConflictView[] =>
-  groupIdentical(conflicts).flatMap((group) => group.slice(0, 1))
+/** @returns one group for each choice that the user has to make. */
+export const groupConflicts = (conflicts: readonly ConflictView[]): readonly ConflictGroup[] =>
+  groupIdentical(conflicts).flatMap((groups) => groups.slice(0, 1))
+
+/** @returns the choice for every end of each move for which a side was chosen at one end only. */
+export function listMoveChoices(
+  choices: ReadonlyMap<string, Choice>,
+  conflicts: readonly ConflictView[],
+): readonly (readonly [string, Choice])[] {
+  return groupMoves(conflicts).flatMap((ends) => {
+    const [choice, ...others] = ends
+      .flatMap(({ id }) => choices.get(id) ?? [])
+      .filter(({ resolution }) => resolution !== 'later')
+    const isSide = choice?.resolution === 'shown' || choice?.resolution === 'hidden'
+    return isSide && ends.length > 1 && others.length === 0
+      ? ends.map(({ id }) => [id, choice] as const)
+      : []
+  })
+}
+
+/** Presents a move as one conflict, with the current text between its ends. They must be in the order of the text. */
+export function joinEnds(ends: ConflictGroup, body: string): ConflictView {
+  if (ends.length === 1) return ends[0]
+  const { at: start, ...first } = ends[0]
+  const end = ends.every(isInPlace) ? ends.at(-1)?.at : undefined
+  const lines = splitLines(body)
+  const join = (side: 'base' | 'hidden' | 'shown'): string => {
+    const texts = ends.map((each) => each[side]?.text ?? '')
+    if (end === undefined) return texts.map(trimBlankLines).join('\n\n…\n\n')
+    const readGap = (index: number) =>
+      lines.slice(ends[index]?.at?.[1], ends[index + 1]?.at?.[0] ?? 0)
+    return texts
+      .flatMap((text, index) => [...splitLines(text), ...readGap(index)])
+      .map((line) => line.replace(/\n$/, ''))
+      .join('\n')
+  }
+  return {
+    ...first,
+    base: first.base && { ...first.base, text: join('base') },
+    hidden: { ...first.hidden, text: join('hidden') },
+    shown: { ...first.shown, text: join('shown') },
+    ...(start && end && { at: [start[0], end[1]] as const }),
+  }
+}
 
 /** Omits the saved conflicts whose passage also has an overlap. Two choices for one passage would undo each other. */
 export function omitOverlapped(
-  conflicts: readonly ConflictView[],
+  groups: readonly ConflictGroup[],
   post: PostView,
   { overlaps, values }: WorkingCopyView,
-): readonly ConflictView[] {
-  if (overlaps.length === 0) return conflicts
+): readonly ConflictGroup[] {
+  if (overlaps.length === 0) return groups
   const toCopyLines = lineMap(post.body, values.body)
   let length = 0
   const offsets = [0, ...splitLines(values.body).map((line) => (length += line.length))]
-  return conflicts.filter(({ field, part, at, hidden }) => {
+  const isOverlapped = ({ field, part, at, hidden }: ConflictView): boolean => {
     const [from = 0, to = 0] = (at && toCopyLines?.(at))?.map((line) => offsets[line]) ?? []
     const isSamePassage = ({ range, versions }: Overlap): boolean =>
       field === 'title' ||
       (from < to
         ? from <= range[1] && range[0] < to
         : !isBlank(hidden.text) && versions.some(({ text }) => text.includes(hidden.text.trim())))
-    return !overlaps.some(
+    return overlaps.some(
       (overlap) =>
         overlap.field === (part ?? field) && overlap.versions.length > 0 && isSamePassage(overlap),
     )
-  })
+  }
+  return groups.filter((ends) => !ends.some(isOverlapped))
 }

@@ -28,7 +28,7 @@ import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { conflictName } from '../diff/diff-view.tsx'
-import { omitIdentical, omitOverlapped } from './duplicates.ts'
+import { groupConflicts, joinEnds, omitOverlapped, type ConflictGroup } from './duplicates.ts'
 import { parsePassage, type Passage } from './passages.ts'
 import type { ResolveAction } from './resolution-form.ts'
 import { readAuthorNames } from './version-authors.ts'
@@ -57,6 +57,8 @@ export interface EditConflict {
   readonly current?: ConflictOption
   /** Absent for an overlap. */
   readonly saved?: ConflictView
+  /** `saved` joins several stored conflicts, so the user can only choose a side. */
+  readonly isSplitMove?: boolean
 }
 
 export interface EditConflicts {
@@ -76,7 +78,9 @@ export async function readSavedConflicts(
   const conflicts = (stored ?? []).map((conflict) => withLaterText(post, conflict))
   const position = ({ field, at }: ConflictView): number =>
     field === 'body' ? (at?.[0] ?? Infinity) : -1
-  return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
+  return conflicts.toSorted(
+    (a, b) => position(a) - position(b) || (a.at?.[1] ?? 0) - (b.at?.[1] ?? 0),
+  )
 }
 
 async function renderPassage(
@@ -142,8 +146,10 @@ async function describeSavedConflict(
   context: AdminContext,
   post: PostView,
   copy: WorkingCopyView,
-  saved: ConflictView,
+  ends: ConflictGroup,
 ): Promise<EditConflict> {
+  const saved = joinEnds(ends, post.body)
+  const isSplitMove = ends.length > 1
   const { web, signedIn, locale } = context
   const messages = locale.admin.conflicts
   const { id, field, base, hidden, shown } = saved
@@ -177,6 +183,7 @@ async function describeSavedConflict(
   return {
     id,
     saved,
+    isSplitMove,
     heading: isDeletion
       ? fill(messages.deletedBy, { name, other })
       : formatHeading(context, [name, other], subject),
@@ -196,7 +203,8 @@ async function describeSavedConflict(
         action: choose('shown', mayResolve),
       },
     ],
-    both: mayReplace && offersBoth(saved, post.body) ? await describeBoth() : undefined,
+    both:
+      mayReplace && !isSplitMove && offersBoth(saved, post.body) ? await describeBoth() : undefined,
   }
 }
 
@@ -234,15 +242,17 @@ export async function readEditConflicts(
     )
   const open =
     conflicts &&
-    omitOverlapped(omitIdentical(conflicts), post, copy).filter(
-      (conflict) =>
-        !joined.includes(getStoredId(conflict)) ||
-        (listsJoined && overlaps.length === 0 && !isChosen(conflict)),
+    omitOverlapped(groupConflicts(conflicts), post, copy).filter((ends) =>
+      ends.some(
+        (conflict) =>
+          !joined.includes(getStoredId(conflict)) ||
+          (listsJoined && overlaps.length === 0 && !isChosen(conflict)),
+      ),
     )
   const saved = await mapConcurrent(
     open?.slice(0, limit - listed.length) ?? [],
     limits.storeConcurrency,
-    (conflict) => describeSavedConflict(context, post, copy, conflict),
+    (ends) => describeSavedConflict(context, post, copy, ends),
   )
   return {
     listed: [...listed, ...saved],

@@ -14,7 +14,7 @@ import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { getPostId, recordKnownRevision } from '../common/post-access.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
-import { addIdentical } from './duplicates.ts'
+import { addIdentical, listMoveChoices } from './duplicates.ts'
 import { readSavedConflicts } from './edit-conflicts.ts'
 import { parseResolveAction, readChoices } from './resolution-form.ts'
 
@@ -25,6 +25,24 @@ export interface ResolveOutcome {
   readonly status: 'done' | 'unpublished' | 'failed'
   /** The choices for saved conflicts that could not be applied. */
   readonly unapplied?: ReadonlyMap<string, Choice>
+}
+
+/** @returns undefined if the revision is unavailable, or a choice does not apply to every end of its move. */
+async function planChoices(
+  { web }: AdminFormContext,
+  postId: string,
+  choices: ReadonlyMap<string, Choice>,
+  ifMatch: Heads,
+): ReturnType<typeof planResolutions> {
+  const plan = (all: typeof choices) =>
+    planResolutions(web.blog.posts, postId, all, { ifMatch, showsLaterText: true }).catch(
+      ignoreUnsettled,
+    )
+  const submitted = await plan(choices)
+  const ends = listMoveChoices(choices, submitted?.conflicts ?? [])
+  if (ends.length === 0) return submitted
+  const extended = await plan(new Map([...choices, ...ends]))
+  return ends.every(([id]) => extended?.options.resolves.includes(id)) ? extended : undefined
 }
 
 /** @param displayed - the post as the user's page showed it. */
@@ -45,15 +63,8 @@ async function saveChoices(
   }
   // One resolved conflict must not fail the form's other choices. If all are resolved, this may be a retry.
   const open = new Map([...choices].filter(([id]) => post.conflicts.some((each) => each.id === id)))
-  const plan = await planResolutions(
-    context.web.blog.posts,
-    post.id,
-    open.size > 0 ? open : choices,
-    {
-      ifMatch: was.length === 0 ? getHeads(post) : was,
-      showsLaterText: true,
-    },
-  ).catch(ignoreUnsettled)
+  const ifMatch = was.length === 0 ? getHeads(post) : was
+  const plan = await planChoices(context, post.id, open.size > 0 ? open : choices, ifMatch)
   if (plan === undefined || plan.options.resolves.length === 0) return report([])
   const { input } = plan
   const chosen = plan.options.resolves
@@ -77,7 +88,7 @@ async function saveChoices(
   const [saved] = result
   if (saved === undefined) return report([])
   recordKnownRevision(context, saved.post)
-  return report(chosen)
+  return report(chosen.filter((id) => choices.has(id)))
 }
 
 /** The caller checks that the user may edit the post. @returns the publish step, or else the outcome. */

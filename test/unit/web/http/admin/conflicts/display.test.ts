@@ -32,13 +32,15 @@ async function setUp(body: string) {
       session.type('body', () => text)
       await session.press('keep')
     },
-    useHidden: async () => {
-      const { conflicts } = (await a.posts.read(post.id))!
-      await writers.ada.post(`${path}/conflicts`, {
-        [`answer-${conflicts[0]!.id}`]: 'hidden',
-        live: 'yes',
-      })
-      return a.posts.read(post.id)
+    choose: async (resolution: string, index: number) => {
+      const { conflicts, revision: was } = (await a.posts.read(post.id))!
+      const resolve = JSON.stringify({ id: conflicts[index]!.id, resolution, was, isLive: true })
+      await writers.ada.post(`${path}/conflicts`, { resolve })
+      return (await a.posts.read(post.id))!
+    },
+    editMerged: async (from: string, to: string) => {
+      const merged = (await a.posts.read(post.id))!
+      await savePost(a, merged, { body: merged.body.replace(from, to) })
     },
     /** Lets both servers find the conflicts, and then checks the text of each on both pages. */
     expectConflicts: async (...patterns: RegExp[]) => {
@@ -88,11 +90,54 @@ test('a passage with both typed and saved conflicting edits is listed once', asy
 })
 
 test('a conflict that both sides of a partition have saved is listed and resolved once', async () => {
-  const { saved, useHidden, expectConflicts } = await setUp('It costs 5 today.')
+  const { saved, choose, expectConflicts } = await setUp('It costs 5 today.')
   for (const by of ['ada', 'ben'] as const)
     for (const price of [6, 7]) await saved(by, `It costs ${price} today.`)
   await expectConflicts(/costs 6 today/)
-  expect(await useHidden()).toMatchObject({ body: 'It costs 6 today.', conflicts: [] })
+  expect(await choose('hidden', 0)).toMatchObject({ body: 'It costs 6 today.', conflicts: [] })
+})
+
+describe('a saved move with a merged edit between its ends', () => {
+  const call = 'Call me on 555 1234 tonight.'
+  const write = (position: number, when: string) =>
+    [
+      'Welcome all.',
+      'Come by.',
+      'Bring a bag.',
+      `We bake ${when}.`,
+      'Cards work.',
+      'Park outside.',
+      'Goodbye.',
+    ]
+      .toSpliced(position, 0, call)
+      .join('\n\n')
+
+  async function setUpMove() {
+    const blog = await setUp(write(0, 'daily'))
+    await blog.saved('ada', write(2, 'weekly'))
+    await blog.saved('ben', write(6, 'daily'))
+    await blog.expectConflicts(/ada .*Moved .*Come by. Call me.* ben .*Moved .*outside. Call me/)
+    return blog
+  }
+
+  test.each([
+    ['hidden', 0, 2],
+    ['hidden', 1, 2],
+    ['shown', 0, 6],
+  ])('is resolved at both ends by choosing %s for end %i', async (resolution, end, position) => {
+    const { choose } = await setUpMove()
+    const body = write(position, 'weekly')
+    expect(await choose(resolution, end)).toMatchObject({ body, conflicts: [] })
+  })
+
+  test('accepts only the shown side after one end was edited', async () => {
+    const { choose, editMerged, expectConflicts } = await setUpMove()
+    await editMerged('tonight', 'tomorrow')
+    await expectConflicts(/Call me/)
+    for (const end of [0, 1]) expect((await choose('hidden', end)).conflicts).toHaveLength(2)
+    const body = write(6, 'weekly').replace('tonight', 'tomorrow')
+    expect(await choose('shown', 0)).toMatchObject({ body, conflicts: [] })
+  })
 })
 
 test.each([
