@@ -13,6 +13,7 @@ import {
   parsePart,
   splitFields,
 } from '../../../buckets/posts/field-parts.ts'
+import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import { isSameLines, sliceLines } from '../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../buckets/text/hunks.ts'
 import type { ConflictView, PostInput, PostView } from './blog.ts'
@@ -98,13 +99,15 @@ export interface ResolvedChanges {
 }
 
 export function applyResolutions(
-  post: Pick<PostView, 'body' | 'data' | 'relations' | 'tagNames'>,
+  post: Pick<PostView, 'body' | 'data' | 'relations' | 'tagNames'> &
+    Partial<Pick<PostView, 'conflicts'>>,
   conflicts: readonly ConflictView[],
   choices: ReadonlyMap<string, Choice>,
 ): ResolvedChanges {
   const resolves: string[] = []
   const parts = new Map<string, unknown>()
   const replacements: Replacement[] = []
+  const stored = new Map(post.conflicts?.map((each) => [each.id, each]))
   for (const conflict of conflicts) {
     const id = getStoredId(conflict)
     const choice = choices.get(id)
@@ -120,7 +123,7 @@ export function applyResolutions(
       parts.set(part, conflict.hidden.value ?? parsePart(text, part))
       resolves.push(id)
     } else if (conflict.at !== undefined && matchesBody(post.body, conflict)) {
-      replacements.push({ id, at: conflict.at, text })
+      replacements.push({ id, at: conflict.at, text, stored: stored.get(id) })
     }
   }
   const body = replaceLines(post.body, replacements)
@@ -166,11 +169,30 @@ interface Replacement {
   readonly id: string
   readonly at: readonly [from: number, to: number]
   readonly text: string
+  readonly stored: OpenConflict | undefined
+}
+
+/** @returns the number of lines between two conflicts in their base, or a negative number unless the first precedes the second. */
+function countBaseLinesBetween(
+  { stored: upper }: Replacement,
+  { stored: lower }: Replacement,
+): number {
+  if (!upper?.range || !lower?.range || upper.base !== lower.base) return -1
+  const [above, below] = [upper.range.base, lower.range.base]
+  return above[0] < below[1] ? below[0] - above[1] : -1
+}
+
+function compareLastFirst(a: Replacement, b: Replacement): number {
+  const [[aFrom, aTo], [bFrom, bTo]] = [
+    a.stored?.range?.base ?? a.at,
+    b.stored?.range?.base ?? b.at,
+  ]
+  return b.at[0] - a.at[0] || b.at[1] - a.at[1] || bFrom - aFrom || bTo - aTo
 }
 
 /**
  * Replaces from the last line to the first, so that line numbers stay valid. If two conflicts are about the same lines, one
- * stays open.
+ * stays open. Insertions at one position keep the order of their lines in the base.
  */
 function replaceLines(
   body: string,
@@ -178,13 +200,19 @@ function replaceLines(
 ): { readonly text: string; readonly done: readonly string[] } {
   const lines = [...splitLines(body)]
   const done: string[] = []
-  let below: Replacement['at'] = [Infinity, Infinity]
-  for (const { id, at, text } of replacements.toSorted(
-    (a, b) => b.at[0] - a.at[0] || b.at[1] - a.at[1],
-  )) {
+  let below: Replacement | undefined
+  for (const replacement of replacements.toSorted(compareLastFirst)) {
+    const { id, at, text } = replacement
     const [from, to] = at
-    if (to > below[0] || from === below[1]) continue
-    below = at
+    if (below && to > below.at[0]) continue
+    if (from === below?.at[1]) {
+      const distance = countBaseLinesBetween(replacement, below)
+      if (distance < 0) continue
+      // In an empty body, neither insertion includes a blank line to separate the paragraphs.
+      if (distance > 0 && body.trim() === '' && text !== '' && below.text !== '')
+        lines.splice(from, 0, '\n')
+    }
+    below = replacement
     const startsLine = text === '' || from === 0 || lines[from - 1]?.endsWith('\n') === true
     const endsLine = text === '' || text.endsWith('\n') || to >= lines.length
     if (!startsLine) lines[from - 1] = `${lines[from - 1] ?? ''}\n`

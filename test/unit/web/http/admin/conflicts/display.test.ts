@@ -38,6 +38,13 @@ async function setUp(body: string) {
       await writers.ada.post(`${path}/conflicts`, { resolve })
       return (await a.posts.read(post.id))!
     },
+    useAllHidden: async () => {
+      await heal()
+      const { conflicts } = (await a.posts.read(post.id))!
+      const choices = Object.fromEntries(conflicts.map(({ id }) => [`answer-${id}`, 'hidden']))
+      await writers.ada.post(`${path}/conflicts`, { ...choices, live: 'yes' })
+      return a.posts.read(post.id)
+    },
     editMerged: async (from: string, to: string) => {
       const merged = (await a.posts.read(post.id))!
       await savePost(a, merged, { body: merged.body.replace(from, to) })
@@ -139,6 +146,24 @@ describe('a saved move with a merged edit between its ends', () => {
     expect(await choose('shown', 0)).toMatchObject({ body, conflicts: [] })
   })
 })
+
+test.each([
+  ['Welcome.\n\n', '\n\n'],
+  ['- Welcome.\n- ', '\n- '],
+  ['', '\n\n'],
+])(
+  'one request restores two hidden passages after %j in their original order',
+  async (start, gap) => {
+    const [call, bake] = ['Call me at work tonight.', 'We bake rye bread daily.']
+    const body = start + call + gap + bake
+    const { saved, useAllHidden } = await setUp(
+      body.replace('work', 'home').replace('rye', 'fresh'),
+    )
+    await saved('ada', start + call)
+    await saved('ben', start + bake)
+    expect(await useAllHidden()).toMatchObject({ body, conflicts: [] })
+  },
+)
 
 test.each([
   ['ba ab', 'ab ab'],
