@@ -38,9 +38,13 @@ export class EditorServers {
   }
 
   /** Creates a post on the first server. The other methods then apply to that post. */
-  async switchToNewPost(input: PostInput, id = this.blog().posts.freshId()): Promise<PostView> {
+  async switchToNewPost(
+    input: PostInput,
+    id = this.blog().posts.freshId(),
+    by = 'ann',
+  ): Promise<PostView> {
     this.#postId = id
-    return (await this.blog().posts.create(input, { by: 'ann', id })).post
+    return (await this.blog().posts.create(input, { by, id })).post
   }
 
   async stop(): Promise<void> {
