@@ -9,7 +9,7 @@ interface Passage {
 }
 
 /** Text that moved may also have been reworded. */
-const movedSimilarityMin = 0.6
+export const movedSimilarityMin = 0.6
 
 /** Pairs the most similar passages of two versions. @returns the pairs whose positions differ. */
 export function findMoves<T extends Passage>(

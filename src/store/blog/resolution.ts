@@ -16,7 +16,10 @@ import {
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import { isSameLines, sliceLines } from '../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../buckets/text/hunks.ts'
+import { findOverlaps, sharesHalf, subtract } from '../../../buckets/text/similarity.ts'
+import { findWords } from '../../../buckets/text/tokens.ts'
 import type { ConflictView, PostInput, PostView } from './blog.ts'
+import { movedSimilarityMin } from './find-moves.ts'
 import { keepBoth, type BothVersions } from './keep-both.ts'
 import { unavailableConflictPrefix } from './revision-views.ts'
 
@@ -108,6 +111,10 @@ export function applyResolutions(
   const parts = new Map<string, unknown>()
   const replacements: Replacement[] = []
   const stored = new Map(post.conflicts?.map((each) => [each.id, each]))
+  const repeated = findRepeatedRestores(
+    conflicts.filter((each) => choices.get(getStoredId(each))?.resolution === 'hidden'),
+    stored,
+  )
   for (const conflict of conflicts) {
     const id = getStoredId(conflict)
     const choice = choices.get(id)
@@ -117,7 +124,7 @@ export function applyResolutions(
       continue
     }
     const text = chosenText(conflict, choice, post.body)
-    if (text === undefined) continue
+    if (text === undefined || repeated.has(conflict)) continue
     if (conflict.field !== 'body') {
       const part = conflict.part ?? conflict.field
       parts.set(part, conflict.hidden.value ?? parsePart(text, part))
@@ -134,6 +141,41 @@ export function applyResolutions(
   const changed = new Set([...parts.keys()].map(getFieldName))
   const input = Object.fromEntries(fields.filter(([name]) => changed.has(name)))
   return { input, resolves }
+}
+
+/**
+ * If one author deleted a paragraph, a second moved it and a third moved or reworded it, two conflicts hide it.
+ *
+ * @returns the conflicts whose hidden side would restore such text a second time.
+ */
+function findRepeatedRestores(
+  conflicts: readonly ConflictView[],
+  stored: ReadonlyMap<string, OpenConflict>,
+): ReadonlySet<ConflictView> {
+  const restores = conflicts.flatMap((conflict) => {
+    const { at, base, hidden, shown } = conflict
+    if (!at || splitLines(hidden.text).length <= splitLines(shown.text).length) return []
+    const words = subtract(findWords(hidden.text), findWords(shown.text))
+    const isInBase = sharesHalf(words, findWords(base?.text ?? ''))
+    return { conflict, words, isInBase, revision: hidden.revision, stored: stored.get(conflict.id) }
+  })
+  const passages = restores.map(({ words }) => words)
+  return new Set(
+    findOverlaps(passages, passages).flatMap(({ from, to, similarity }) => {
+      const [first, second] = [restores[from], restores[to]]
+      if (!first || !second || from >= to || similarity < movedSimilarityMin) return []
+      // Similar lines are distinct if one revision has both, or each has its own original in the base.
+      const isApart =
+        first.stored?.base !== second.stored?.base ||
+        Math.max(
+          countBaseLinesBetween(first.stored, second.stored),
+          countBaseLinesBetween(second.stored, first.stored),
+        ) >= 0
+      const isDistinct =
+        first.revision === second.revision || (first.isInBase && second.isInBase && isApart)
+      return isDistinct ? [] : second.conflict
+    }),
+  )
 }
 
 /**
@@ -173,10 +215,7 @@ interface Replacement {
 }
 
 /** @returns the number of lines between two conflicts in their base, or a negative number unless the first precedes the second. */
-function countBaseLinesBetween(
-  { stored: upper }: Replacement,
-  { stored: lower }: Replacement,
-): number {
+function countBaseLinesBetween(upper?: OpenConflict, lower?: OpenConflict): number {
   if (!upper?.range || !lower?.range || upper.base !== lower.base) return -1
   const [above, below] = [upper.range.base, lower.range.base]
   return above[0] < below[1] ? below[0] - above[1] : -1
@@ -206,7 +245,7 @@ function replaceLines(
     const [from, to] = at
     if (below && to > below.at[0]) continue
     if (from === below?.at[1]) {
-      const distance = countBaseLinesBetween(replacement, below)
+      const distance = countBaseLinesBetween(replacement.stored, below.stored)
       if (distance < 0) continue
       // In an empty body, neither insertion includes a blank line to separate the paragraphs.
       if (distance > 0 && body.trim() === '' && text !== '' && below.text !== '')

@@ -80,6 +80,40 @@ describe('applyResolutions', () => {
     expect(resolves).toHaveLength(1)
   })
 
+  test.each([
+    ['once if one is the end of a move', '', [6, 6], 1],
+    ['once if they share lines of the base', 'Call Maria for the keys.', [0, 6], 1],
+    ['separately if the base has both', 'Call Maria for keys.', [6, 7], 2],
+  ] as const)('restores similar hidden paragraphs %s', (_, original, lines, count) => {
+    const store = (id: string, base: readonly [number, number]) =>
+      ({
+        id,
+        field: 'body',
+        base: 'o',
+        hidden: id,
+        shown: 'r',
+        range: { base, hidden: base, shown: base },
+      }) as const
+    const hide = (id: string, line: number, base: string, text: string) =>
+      conflict(id, {
+        at: [line, line],
+        base: side(base),
+        shown: side(''),
+        hidden: { ...side(text), revision: id },
+      })
+    const conflicts = [
+      hide('a', 0, 'Call Maria for the keys.\n\n', 'Call Maria for the spare keys.\n\n'),
+      hide('b', 5, original, '\nCall Maria for the keys.'),
+    ]
+    const { input, resolves } = applyResolutions(
+      { body, conflicts: [store('a', [0, 2]), store('b', lines)] },
+      conflicts,
+      chosen({ a: 'hidden', b: 'hidden' }),
+    )
+    expect(resolves).toHaveLength(count)
+    expect(input.body?.match(/Maria/g)).toHaveLength(count)
+  })
+
   test('inserts a line break when a version lacks a trailing one', () => {
     const end = { at: [5, 5], shown: side(''), hidden: side('Three.') } as const
     expect(applyResolutions(post, [conflict('a', end)], chosen({ a: 'hidden' })).input.body).toBe(
