@@ -135,6 +135,20 @@ describe.for([...offered, ...omitted])('keeping both versions of %s', (each) => 
   })
 })
 
+test.for([
+  ['to a distant paragraph', `${owls} ${rain}\n\n${bread}\n\nBye.@`],
+  ['to the next paragraph', `${owls} ${rain}\n\n${bread}@\n\nBye.`],
+  ['within its paragraph', `${owls} ${rain}@\n\n${bread}\n\nBye.`],
+] as const)('keeping both is not offered for a sentence that moved %s', ([, moved]) => {
+  const call = ' Call Jo on 555 0100 for tickets.'
+  const base = `${owls}${call} ${rain}\n\n${bread}\n\nBye.`
+  for (const sentence of [call, call.replace('Call', 'Ring')]) {
+    const edits = [base.replace(' on 555 0100', ''), moved.replace('@', sentence)]
+    for (const versions of [edits, edits.toReversed()])
+      expect(keepBoth({ base, versions }).isOffered).toBe(false)
+  }
+})
+
 test('keeping three versions without a base has their shared lines once', () => {
   const versions = [2, 3, 4].map((count) => `- tea\n- ${count} eggs\n- milk`)
   expect(keepBoth({ versions }).text).toBe('- tea\n- 2 eggs\n- 3 eggs\n- 4 eggs\n- milk')
