@@ -124,6 +124,19 @@ describe.each([
     expect(await readOutcomes()).toEqual([moved('Call Jo Smith on 555 0234 for tickets.')])
   })
 
+  test('does not restore the empty paragraph that the cut left briefly', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    type(ann, ' on 555 0100', '')
+    // As in the editor, whose undo history retains deleted text.
+    ben.body.doc!.gc = false
+    type(ben, line, '&nbsp;')
+    type(ben, '\n\n&nbsp;', '')
+    await sync(ann, ben)
+    paste(ben)
+    await ben.sync()
+    expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
+  })
+
   test('is an overlap if the later paste is a paragraph that was deleted', async () => {
     const [ann, ben] = await openTabs({ isLive })
     for (const tab of [ann, ben]) cut(tab)
