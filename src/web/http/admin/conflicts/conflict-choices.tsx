@@ -50,7 +50,11 @@ function PassageText({ passage, others }: TextProps): Child {
   return (
     <>
       {raw(html)}
-      {source === undefined ? null : <div class="source">{raw(source)}</div>}
+      {source === undefined ? null : (
+        <>
+          <p class="source-label">Markdown</p> <div class="source">{raw(source)}</div>
+        </>
+      )}
     </>
   )
 }

@@ -4,7 +4,7 @@ import { DomUtils, parseDocument } from 'htmlparser2'
 
 import { diffTexts } from '../../../../../buckets/text/diff.ts'
 import type { Range } from '../../../../../buckets/text/hunks.ts'
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml, oneLine, trimmedParts } from '../../../../common/text.ts'
 
 type Node = ReturnType<typeof parseDocument>['children'][number]
 type Token = { readonly markup: string } | { readonly text: string }
@@ -118,13 +118,18 @@ function omitCommonBlocks(html: string, others: readonly string[]): string {
     .join('')
 }
 
-const collapseWhitespace = (text: string): string => text.replace(/\s+/g, ' ').trim()
+/** The visible text, with a line for each paragraph or list item and other whitespace collapsed. */
+function readBlocks({ tokens }: Passage): string {
+  const parts = tokens.map((token) => {
+    if ('text' in token) return token.text.replaceAll('\n', ' ')
+    return token.markup === '</p>' || token.markup === '</li>' ? '\n' : ''
+  })
+  return trimmedParts(parts.join(''), /\n/).map(oneLine).join('\n')
+}
 
 function hasInvisibleDifference(a: Passage, b: Passage): boolean {
   if (a.source === b.source || b.source.trim() === '') return false
-  return (
-    a.invisible !== b.invisible || collapseWhitespace(a.visible) === collapseWhitespace(b.visible)
-  )
+  return a.invisible !== b.invisible || readBlocks(a) === readBlocks(b)
 }
 
 /** @returns HTML. `source` is the Markdown, and is present only if the rendering hides a difference. */

@@ -41,6 +41,14 @@ test('shows no Markdown for a list that only has another item', () => {
   expect(compare('1. a\n2. x\n2. b', '1. a\n2. b').source).toBeUndefined()
 })
 
+test.each([
+  ['paragraph', 'Rye is \n\ndark.', 'Rye is dark.'],
+  ['list item', '- Rye is\n- dark.', '- Rye is dark.'],
+])('shows no Markdown for a split %s', (_, split, joined) => {
+  expect(compare(split, joined).source).toBeUndefined()
+  expect(compare(joined, split).source).toBeUndefined()
+})
+
 test('abridges the unchanged paragraphs of a long passage', () => {
   const { html } = compare(
     'a b c d e f g h X'.replaceAll(' ', '\n\n'),
