@@ -1,6 +1,7 @@
 /** Recognises a move or a deletion. Neither adds a word that could be marked, so they need a label. */
 
 import { diffTokens, splitWords, stepsMax } from '../../../../../buckets/text/hunks.ts'
+import { groupBy } from '../../../../common/group-by.ts'
 import { isBlank, trimmedParts } from '../../../../common/text.ts'
 
 export interface ClassifiedEdit {
@@ -12,28 +13,57 @@ export interface ClassifiedEdit {
 export const splitSentences = (text: string): readonly string[] =>
   trimmedParts(text, /\n|(?<=[.!?])\s|(?<=[。！？])/)
 
-function findMoved(original: string, version: string, others: readonly string[]): string[] {
-  const [before, after] = [splitSentences(original), splitSentences(version)]
-  const compare = (isIncluded: (sentence: string) => boolean): string[] => {
-    const [old, next] = [before.filter(isIncluded), after.filter(isIncluded)]
-    const hunks = diffTokens(old, next, { steps: stepsMax }) ?? []
-    const added = new Set(hunks.flatMap(({ side }) => next.slice(...side)))
-    return hunks.flatMap(({ base }) => old.slice(...base)).filter((each) => added.has(each))
-  }
-  const moved = compare(() => true)
-  if (moved.length === 0) return []
-  // When two parts change places, either can count as moved. The conflict is about the one that a co-author edited.
-  const [own, theirs] = [new Set(after), new Set(others.flatMap(splitSentences))]
-  const edited = new Set(
-    original
-      .split('\n')
-      .map(splitSentences)
-      .filter((line) => line.some((each) => !theirs.has(each)))
-      .flat(),
-  )
-  const isEditedPart =
-    edited.size < new Set(before).size && compare((each) => !edited.has(each)).length === 0
-  return isEditedPart ? [...edited].filter((each) => own.has(each)) : moved
+type Sentences = readonly string[]
+
+/** A repeated sentence has no certain position. */
+const listUnique = (text: string): Sentences =>
+  [...groupBy(splitSentences(text), (each) => each).values()]
+    .filter(({ length }) => length === 1)
+    .flat()
+
+/** The sentences that now follow one that they preceded. */
+function listMovedDown(before: Sentences, after: Sentences): Sentences {
+  const positions = new Map(before.map((each, at) => [each, at]))
+  let furthest = 0
+  return after.filter((each) => {
+    const at = positions.get(each) ?? furthest
+    furthest = Math.max(furthest, at)
+    return at < furthest
+  })
+}
+
+/** The two parts that have changed places. Moving either one gives the same text. */
+function listSwapped(original: string, version: string): readonly Sentences[] {
+  const [before, after] = [listUnique(original), listUnique(version)]
+  const down = listMovedDown(before, after)
+  const up = listMovedDown(before.toReversed(), after.toReversed()).toReversed()
+  const areDisjoint = new Set([...down, ...up]).size === down.length + up.length
+  return down.length > 0 && areDisjoint ? [down, up] : []
+}
+
+/** @returns nothing if it is unclear which part has moved. */
+function findMoved(original: string, version: string, others: readonly string[]): Sentences {
+  const swapped = listSwapped(original, version)
+  if (swapped.length === 0) return []
+  const lines = original.split('\n').map(splitSentences)
+  const [own, theirs] = [new Set(listUnique(version)), new Set(others.flatMap(splitSentences))]
+  const theirMoves = others.flatMap((other) => listSwapped(original, other))
+  const isEdited = (sentence: string): boolean => !theirs.has(sentence)
+  const evidence = swapped.map((part) => {
+    const members = new Set(part)
+    const sources = lines.filter((line) => line.some((each) => members.has(each)))
+    const context = sources.flat()
+    // Strongest first. People move whole blocks or part of one, and the conflict is about text that both have touched.
+    return [
+      sources.length === 1 || context.every((each) => members.has(each) || !own.has(each)),
+      theirMoves.some((other) => other.join('\n') === part.join('\n')),
+      part.some(isEdited),
+      context.some(isEdited),
+    ]
+  })
+  const [down = [], up = []] = evidence
+  const isDown = down.find((holds, at) => holds !== up[at])
+  return isDown === undefined ? [] : (swapped[isDown ? 0 : 1] ?? [])
 }
 
 /** @returns nothing if the version also adds text. */

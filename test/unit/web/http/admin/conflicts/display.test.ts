@@ -75,6 +75,12 @@ describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) =
     )
   })
 
+  test('label the Markdown of a hidden difference', async () => {
+    const { [way]: edit, expectConflicts } = await setUp('See the [mill](/old).')
+    for (const by of ['ada', 'ben'] as const) await edit(by, `See the [mill](/${by}).`)
+    await expectConflicts(/Markdown See the \[mill/)
+  })
+
   test('label a move and a deletion', async () => {
     const [start, call, rest] = [
       'Welcome all.',
@@ -188,3 +194,22 @@ test.each([
 ])('the version %j, in conflict with %j, is classified as %j', (version, other, expected) => {
   expect(classifyEdit('Call me now.\nBye.', version, [other])).toEqual(expected)
 })
+
+test.each([
+  ['AC/D/EB', 'AXC/D/E', 'B'],
+  ['BC/D/EA', 'AXC/D/E', 'A'],
+  ['D/E/ABC', 'AXC/D/E', 'ABC'],
+  ['D/E/AYC', 'AXC/D/E', 'AC'],
+  ['D/E/ABC', 'D/ABC/E', 'ABC'],
+  ['D/ABC/E', 'D/E/ABC', 'ABC'],
+  ['D/ABC/E', 'ABC/D/X', undefined],
+  ['E/D/ABC', 'AXC/D/E', undefined],
+])(
+  'reordering the sentences ABC/D/E to %s, against %s, labels %s as moved',
+  (own, other, moved) => {
+    const write = (letters: string) => letters.replace(/\w/g, '$&. ').replaceAll('/', '\n')
+    expect(classifyEdit(write('ABC/D/E'), write(own), [write(other)])).toEqual(
+      moved && { type: 'moved', parts: Array.from(moved, (letter) => `${letter}.`) },
+    )
+  },
+)
