@@ -29,6 +29,7 @@ import {
   UnlistedConflicts,
   type ConflictLayout,
 } from './conflict-choices.tsx'
+import { describeResolution, isUnapplied } from './conflict-notices.tsx'
 import { readEditConflicts, type EditConflict, type EditConflicts } from './edit-conflicts.ts'
 import { resolutionFieldName, customTextFieldName } from './resolution-form.ts'
 import { submitChoices, type ResolveOutcome } from './resolve.ts'
@@ -156,7 +157,7 @@ export async function show(context: AdminContext, failure?: ResolveOutcome): Pro
           <a href={historyPath(post.id)}>{messages.history}</a>
         </p>
         <NoticeLine>{progress}</NoticeLine>
-        <NoticeLine isBad>{failure && messages.notApplied}</NoticeLine>
+        <NoticeLine isBad>{failure && describeResolution(locale, failure.status)}</NoticeLine>
         <SyncNotice post={post} />
         {!isConfirmed && <Notice isNeutral>{locale.admin.workingCopy.unconfirmed}</Notice>}
         {[...customTexts].map(([id, text]) =>
@@ -178,7 +179,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (form.get('step') === 'back') return c.redirect(conflictsPath(post.id), 303)
   const outcome = await submitChoices(context, post)
   if (outcome instanceof Response) return outcome
-  if (outcome.status === 'failed') return show(context, outcome)
+  if (isUnapplied(outcome.status)) return show(context, outcome)
   const query = outcome.status === 'unpublished' ? 'unpublished' : `settled=${outcome.count}`
   return c.redirect(`${conflictsPath(post.id)}?${query}`, 303)
 }

@@ -21,8 +21,11 @@ import { parseResolveAction, readChoices } from './resolution-form.ts'
 export interface ResolveOutcome {
   /** The number of conflicts that were resolved. */
   readonly count: number
-  /** `unpublished`: readers do not see the result until somebody clicks Update. */
-  readonly status: 'done' | 'unpublished' | 'failed'
+  /**
+   * `unpublished`: readers do not see the result until somebody clicks Update.
+   * `superseded`: another choice has already resolved the conflict.
+   */
+  readonly status: 'done' | 'unpublished' | 'failed' | 'superseded'
   /** The choices for saved conflicts that could not be applied. */
   readonly unapplied?: ReadonlyMap<string, Choice>
 }
@@ -53,18 +56,22 @@ async function saveChoices(
   displayed: { readonly was: Heads; readonly isLive: boolean },
 ): Promise<Response | ResolveOutcome> {
   const { was, isLive } = displayed
+  const openIds = new Set(post.conflicts.map(({ id }) => id))
+  // One resolved conflict must not fail the form's other choices. If all are resolved, this may be a retry.
+  const open = new Map([...choices].filter(([id]) => openIds.has(id)))
+  const ifMatch = was.length === 0 ? getHeads(post) : was
+  const plan = await planChoices(context, post.id, open.size > 0 ? open : choices, ifMatch)
   const report = (resolved: readonly string[]): ResolveOutcome => {
     const unapplied = new Map(
       [...choices].filter(
         ([id, { resolution }]) => resolution !== 'later' && !resolved.includes(id),
       ),
     )
-    return { count: resolved.length, status: unapplied.size > 0 ? 'failed' : 'done', unapplied }
+    // Without a plan, this server may not have received the conflict yet.
+    const mayBeOpen = plan === undefined || [...unapplied.keys()].some((id) => openIds.has(id))
+    const failure = mayBeOpen ? 'failed' : 'superseded'
+    return { count: resolved.length, status: unapplied.size > 0 ? failure : 'done', unapplied }
   }
-  // One resolved conflict must not fail the form's other choices. If all are resolved, this may be a retry.
-  const open = new Map([...choices].filter(([id]) => post.conflicts.some((each) => each.id === id)))
-  const ifMatch = was.length === 0 ? getHeads(post) : was
-  const plan = await planChoices(context, post.id, open.size > 0 ? open : choices, ifMatch)
   if (plan === undefined || plan.options.resolves.length === 0) return report([])
   const { input } = plan
   const chosen = plan.options.resolves
@@ -86,9 +93,18 @@ async function saveChoices(
   })
   if (result instanceof Response) return result
   const [saved] = result
-  if (saved === undefined) return report([])
+  // Of several choices, the others may still apply.
+  if (saved === undefined)
+    return { ...report([]), ...(choices.size === 1 && { status: 'superseded' }) }
   recordKnownRevision(context, saved.post)
   return report(chosen.filter((id) => choices.has(id)))
+}
+
+async function isOverlapClosed(context: AdminFormContext, id: string): Promise<boolean> {
+  const { workingCopies } = context.web.blog
+  const copy = await workingCopies.read(getPostId(context), 'UTC').catch(ignoreStoreError)
+  // An overlap that gains a third version stays open under a new id.
+  return copy?.overlaps.every((each) => each.id !== id && each.versions.length <= 2) ?? false
 }
 
 /** The caller checks that the user may edit the post. @returns the publish step, or else the outcome. */
@@ -112,6 +128,6 @@ export async function submitChoices(
   }
   const { id, edit } = action
   if (!(await web.blog.workingCopies.resolveOverlap(getPostId(context), signedIn.name, id, edit)))
-    return { count: 0, status: 'failed' }
+    return { count: 0, status: (await isOverlapClosed(context, id)) ? 'superseded' : 'failed' }
   return { count: 1, status: post?.status === 'published' ? 'unpublished' : 'done' }
 }

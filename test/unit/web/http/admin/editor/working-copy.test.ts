@@ -191,7 +191,7 @@ describe('an edit conflict', () => {
     const expected = { body: edited('flaw').replace('Here', 'Book early.\n\nHere'), conflicts: [] }
     for (let click = 0; click < 2; click++)
       expect((await choose('Use Ann’s version')).status).toBe(303)
-    expect(await (await choose('Keep both')).text()).toContain('could not be applied')
+    expect(await (await choose('Keep both')).text()).toContain('already been resolved')
     expect(await readPost()).toMatchObject(expected)
   })
 
@@ -203,7 +203,10 @@ describe('an edit conflict', () => {
       'outcome.status',
       expect.stringContaining('Click “Update”'),
     )
-    expect(await choose('Use Ann’s version')).toHaveProperty('outcome.error')
+    expect(await choose('Use Ann’s version')).toHaveProperty(
+      'outcome.error',
+      expect.stringContaining('already been resolved'),
+    )
     expect((await anns.sync()).parts?.['unsaved']).toBe('')
     expect(await readBody()).toBe(edited('slip').replace('first', 'very first'))
     expect((await readPost()).body).toBe(body)
