@@ -89,12 +89,24 @@ export class ConflictPlacement {
     return at && [counts.indexOf(at[0]), counts.lastIndexOf(at[1])]
   }
 
+  /** How many of the two non-blank lines around an excerpt are also around a current range. */
+  #countNeighbours(excerpt: Excerpt, current: Range): number {
+    const read = ({ text, range }: Excerpt, end: 0 | 1): string | undefined => {
+      const { text: content, counts } = this.#compact(text)
+      return this.#split(content)[(counts[range[end]] ?? 0) + end - 1]
+    }
+    const found = { text: this.#current, range: current }
+    return ([0, 1] as const).filter((end) => read(excerpt, end) === read(found, end)).length
+  }
+
   /** Finds where hidden lines belong if nothing is shown in their place. Their neighbours may come from either side. */
   #findGap(shown: Excerpt, hidden: Excerpt): Range | undefined {
     const [a, b] = [this.#locateContent(shown), this.#locateContent(hidden)]
     if (!a || !b) return undefined
     const common: Range = [Math.max(a[0], b[0]), Math.min(a[1], b[1])]
-    const gap = [common, a].find(
+    // If the sides disagree, one of them moved the surrounding lines.
+    const hasMoved = this.#countNeighbours(hidden, b) > this.#countNeighbours(shown, a)
+    const gap = [common, ...(hasMoved ? [b] : []), a].find(
       (each) => rangeSize(each) >= 0 && isBlank(this.slice(this.#current, each)),
     )
     if (gap === undefined) return undefined

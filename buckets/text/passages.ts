@@ -22,6 +22,9 @@ export interface Change {
   readonly isRewording: boolean
 }
 
+export const listTerms = (words: Words): Words =>
+  words.concat(words.slice(1).map((word, at) => `${words[at] ?? ''} ${word}`))
+
 export function describeChange(alignment: Alignment, region: Region, side: SideName): Change {
   // A moved unit is compared with itself, at both of its positions.
   const all = new Set([...alignment.unitsIn(region, side), ...alignment.unitsIn(region, 'base')])
@@ -31,7 +34,7 @@ export function describeChange(alignment: Alignment, region: Region, side: SideN
   const growth = (term: string): number => counts.get(term) ?? 0
   const count = (text: string, sign: number): Passage => {
     const words = findWords(text)
-    const terms = words.concat(words.slice(1).map((word, at) => `${words[at] ?? ''} ${word}`))
+    const terms = listTerms(words)
     for (const term of terms) counts.set(term, growth(term) + sign)
     return { region, words, terms }
   }

@@ -34,7 +34,8 @@ export function chooseShownSides(
   const parts = new Map<Region, readonly Outcome[]>()
   for (const [links, group] of groupBy(conflicts, (each) => each.links)) {
     const regions = group.map(({ region }) => region)
-    const { shown, removals } = chooseSide(alignment, regions, hiddenLines)
+    const reused = new Set(links.flatMap(({ removedWords = [] }) => removedWords))
+    const { shown, removals } = chooseSide(alignment, regions, hiddenLines, reused)
     for (const [at, region] of regions.entries())
       parts.set(region, splitConflict({ region, shown, links }, removals[at] ?? []))
   }
@@ -50,11 +51,15 @@ export function chooseWithoutAlignment({
   return countShared(base, earlier) < countShared(base, later) ? 'earlier' : 'later'
 }
 
-/** @returns the side to show in linked regions, and what to leave out of each region. */
+/**
+ * @param reused - words that one side removed, and that the other moved or copied.
+ * @returns the side to show in linked regions, and what to leave out of each region.
+ */
 function chooseSide(
   alignment: Alignment,
   regions: readonly Region[],
   hiddenLines: ReadonlySet<string>,
+  reused: ReadonlySet<string>,
 ): { readonly shown: SideName; readonly removals: readonly (readonly Removal[])[] } {
   const listLines = (ranges: readonly Three<Range>[], name: SideName | 'base'): readonly Unit[] =>
     ranges.flatMap((each) => alignment.units[name].slice(...each[name]))
@@ -70,10 +75,14 @@ function chooseSide(
   )
   const omitted = mapBoth((side) => new Set(listLines(removals[side].flat(), side)))
   const restored = countRestoredWords(lines)
+  const removedWords = lines.base
+    .flatMap((unit) => alignment.words(unit, 'base'))
+    .filter((word) => reused.has(word))
   const unavoidable = mapBoth((side) => {
-    if (omitted[side].size === 0) return restored[side]
     const rest = mapThree((name) => lines[name].filter((unit) => !omitted[side].has(unit)))
-    return countRestoredWords(rest)[side]
+    const words = rest[side].flatMap((unit) => alignment.words(unit, side))
+    const counts = omitted[side].size === 0 ? restored : countRestoredWords(rest)
+    return Math.max(counts[side], countShared(removedWords, words))
   })
   const lead =
     unavoidable.later - unavoidable.earlier ||

@@ -17,6 +17,30 @@ const embed = (text: string): string =>
   ['Welcome.', text, 'Goodbye.\n'].filter(Boolean).join('\n\n')
 const phone = 'Call Ana on 555-0100 today.'
 
+/** The merged text, and for each conflict a function that applies its hidden side. */
+function listChoices(base: string, earlier: string, later: string) {
+  const texts = { earlier, later }
+  const { text, conflicts } = mergeText(base, earlier, later)
+  const choices = conflicts.map((conflict) => {
+    const [shown, hidden] = [conflict.shown, otherSide(conflict.shown)].map((side) => ({
+      text: texts[side],
+      range: conflict[side],
+    }))
+    const [from, to] = new ConflictPlacement(text).find(shown!, hidden)!
+    return (current: string): string =>
+      splitLines(current)
+        .toSpliced(from, to - from, sliceLines(hidden!.text, hidden!.range))
+        .join('')
+  })
+  return { text, choices }
+}
+
+/** The text after choosing the hidden side of each conflict on its own. */
+function chooseHidden(base: string, earlier: string, later: string): string[] {
+  const { text, choices } = listChoices(base, earlier, later)
+  return choices.map((choose) => choose(text))
+}
+
 describe('a deletion and a new line beside it', () => {
   test.each([
     ['a paragraph below', phone, '', `${phone}\n\nBring food.`, 'Bring food.'],
@@ -77,6 +101,83 @@ test('a paragraph disappears if each side deleted one of its two sentences', () 
     expect(merged).toEqual({ text: embed(''), conflicts: [] })
 })
 
+/** In both orders, readers see the deleting side, and one choice gives the other. */
+function expectOneConflict(base: string, deleted: string, other: string): void {
+  for (const { text } of mergeInBothOrders(base, deleted, other)) expect(text).toBe(deleted)
+  expect(chooseHidden(base, deleted, other)).toEqual([other])
+  expect(chooseHidden(base, other, deleted)).toEqual([other])
+}
+
+describe('removed words that the other side put elsewhere', () => {
+  const link = 'Read [our notes](https://example.com/private) first.'
+  const write = (line: string, end = ''): string =>
+    embed([line, 'It rained.', end].filter(Boolean).join('\n\n'))
+
+  describe.each([
+    ['a new line', phone, 'Call Ana today.', 'Phone: 555-0100'],
+    ['a footnote', phone, 'Call Ana[^1] today.', '[^1]: 555-0100'],
+    ['a link definition', link, 'Read [our notes][1] first.', '[1]: https://example.com/private'],
+    ['a sentence with the name', phone, 'Call us on 555-0100 today.', 'Your host will be Ana.'],
+    ['a rewrite', phone, 'Any questions?', 'Our office answers 555-0100 from Monday to Friday.'],
+    ['a quoted copy', phone, phone, `> ${phone}`],
+  ])('in %s', (_name, line, rest, end) => {
+    test.each([
+      ['deleted', ''],
+      ['replaced', 'Use the form.'],
+    ])('are hidden if their line was %s', (_edit, replacement) => {
+      expectOneConflict(write(line), write(replacement), write(rest, end))
+    })
+  })
+
+  test('are hidden in an existing sentence', () => {
+    const other = write('Call Ana tonight.', 'Ring us now on 555-0100.')
+    expectOneConflict(write(phone, 'Ring us now.'), write('', 'Ring us now.'), other)
+  })
+
+  test('are new text if the deleting side still uses them', () => {
+    const [base, other] = [write('Ana booked it.'), write('Ana booked.', 'Enjoy it.')]
+    for (const { text } of mergeInBothOrders(base, write(''), other))
+      expect(text).toBe(write('', 'Enjoy it.'))
+  })
+})
+
+describe('a line that was deleted from a block', () => {
+  const items = ['- Rye bread', '- Goat cheese', '- Plum jam']
+  const list = items.join('\n')
+  const table = '| Kind | Food |\n|---|---|\n| Rye | bread |\n| Goat | cheese |\n| Plum | jam |'
+  const fence = (lines: string): string => `\`\`\`\n${lines}\n\`\`\``
+  const code = fence('login(key)\nload()\nsave()')
+
+  describe.each([
+    ['reworded', items.map((item) => `${item} too`).join('\n')],
+    ['numbered', items.map((item, at) => item.replace('-', `${at + 1}.`)).join('\n')],
+    ['converted to a table', table],
+  ])('that the other side moved and %s', (_name, block) => {
+    test.each([0, 1, 2])('is restored at the new position, as line %i', (at) => {
+      const base = embed(`${list}\n\nIt rained.`)
+      const [one, other] = [base.replace(`${items[at]}\n`, ''), embed(`It rained.\n\n${block}`)]
+      for (const { text, choices } of [
+        listChoices(base, one, other),
+        listChoices(base, other, one),
+      ]) {
+        expect(text).not.toContain(items[at]!.split(' ')[1])
+        expect(choices.reduceRight((current, choose) => choose(current), text)).toBe(other)
+      }
+    })
+  })
+
+  test.each([
+    ['a table without its header', list, table],
+    ['a list that starts at 2', list, '1. Rye bread\n2. Goat cheese\n3. Plum jam'],
+    ['items without their parent', list, `- Food\n${list.replaceAll('-', '  -')}`],
+    ['an unmatched closing tag', list, `<details>\n\n${list}\n\n</details>`],
+    ['an unmatched brace', code, fence('try {\nlogin(key)\nload()\nsave()\n} catch {}')],
+    ['half of an indented block', code, fence('try:\n  login(key)\n  load()\n  save()\nexcept: 0')],
+  ])('does not leave %s', (_name, base, other) => {
+    expectOneConflict(embed(base), embed(base.replace(/.*(?:Rye|login).*\n/, '')), embed(other))
+  })
+})
+
 describe('a sentence that ends like an abbreviation', () => {
   const [short, first, second] = [
     'We met in Graz.',
@@ -115,22 +216,6 @@ describe('if both sides removed lines', () => {
   }
   const write = (layout: keyof typeof layouts, letters: string): string =>
     embed(layouts[layout](letters.split('').map(writeLine)))
-
-  /** The text after choosing the hidden side of each conflict on its own. */
-  function chooseHidden(base: string, earlier: string, later: string): string[] {
-    const texts = { earlier, later }
-    const { text, conflicts } = mergeText(base, earlier, later)
-    return conflicts.map((conflict) => {
-      const [shown, hidden] = [conflict.shown, otherSide(conflict.shown)].map((side) => ({
-        text: texts[side],
-        range: conflict[side],
-      }))
-      const [from, to] = new ConflictPlacement(text).find(shown!, hidden)!
-      return splitLines(text)
-        .toSpliced(from, to - from, sliceLines(hidden!.text, hidden!.range))
-        .join('')
-    })
-  }
 
   describe.each(['prose', 'table', 'code'] as const)('of %s', (layout) => {
     test.each([
