@@ -16,12 +16,14 @@ import { renderPostMarkdown } from '../../src/content/markdown/markdown.ts'
 import { containsTex } from '../../src/content/syntax/tex.ts'
 import { RichTextBinding } from '../../src/web/browser/rich-text/binding.ts'
 import { editingPlugins } from '../../src/web/browser/rich-text/editing/plugins.ts'
+import { DeduplicatingUndoManager } from '../../src/web/browser/working-copy/undo.ts'
 
 const isMac = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
 
 export class HeadlessEditor {
   readonly doc = new Y.Doc()
   readonly text = this.doc.getText('body')
+  readonly undoManager = new DeduplicatingUndoManager(this.text)
   readonly binding: RichTextBinding
   composing = false
   rejections = 0
@@ -37,12 +39,10 @@ export class HeadlessEditor {
     this.doc.clientID = typeof source === 'string' ? 1 : source.doc.clientID + 1
     if (typeof source === 'string') this.text.insert(0, source.replaceAll('‸', ''))
     else this.receive(source)
+    this.undoManager.captureTimeout = Infinity
     this.binding = new RichTextBinding({
       text: this.text,
-      undoManager: new Y.UndoManager(this.text, {
-        trackedOrigins: new Set(),
-        captureTimeout: Infinity,
-      }),
+      undoManager: this.undoManager,
       plugins: [...plugins, ...editingPlugins],
       getMath: () => 'auto',
       isComposing: () => this.composing,

@@ -1,0 +1,229 @@
+/**
+ * Finds the undo or redo steps that somebody else's deletion has superseded. To Yjs, a step only restores what this tab
+ * deleted. That text must stay deleted if they have since deleted from its pasted copy or its replacement, or have
+ * deleted the text around it.
+ */
+
+import * as Y from 'yjs'
+
+import { findOverlaps } from '../../../../buckets/text/similarity.ts'
+
+export type StackItem = Y.UndoManager['undoStack'][number]
+
+/** By character key. Times come from a counter that orders remote deletions and steps. */
+export type RemoteDeletions = Map<string, { readonly value: string; readonly time: number }>
+
+interface Step {
+  readonly item: StackItem
+  readonly time: number
+  readonly inserted: Character[]
+  readonly deleted: Character[]
+  /** The time of the remote deletion that has superseded it. */
+  supersededAt?: number
+}
+
+interface Character {
+  readonly index: number
+  value: string
+  readonly insertedBy: Step | undefined
+  readonly deletedBy: Step | undefined
+  readonly remoteTime: number | undefined
+}
+
+export const characterKey = ({ client, clock }: Y.ID, offset: number): string =>
+  `${client} ${clock + offset}`
+
+/** Omits the numbers of list items, which change in a move. */
+const findWords = (text: string): readonly string[] =>
+  text
+    .replace(/^[ >]*\d+[.)] /gm, '')
+    .match(/\p{Ideographic}|(?:(?!\p{Ideographic})[\p{L}\p{N}])+/gu) ?? []
+
+const join = (characters: readonly Character[]): string =>
+  characters.map(({ value }) => value).join('')
+
+function indexSteps(steps: readonly Step[], set: 'insertions' | 'deletions'): Map<string, Step> {
+  const index = new Map<string, Step>()
+  for (const step of steps)
+    for (const [client, ranges] of step.item[set].clients)
+      for (const { clock, len } of ranges)
+        for (let at = 0; at < len; at++) index.set(characterKey({ client, clock }, at), step)
+  return index
+}
+
+/** Lists the visible, restorable and remotely deleted characters, and adds them to their steps. */
+function readCharacters(text: Y.Text, steps: readonly Step[], remote: RemoteDeletions) {
+  const [insertions, deletions] = [indexSteps(steps, 'insertions'), indexSteps(steps, 'deletions')]
+  const items = Y.getTypeChildren(text)
+  // A restored copy precedes its original, and takes its place in the step that inserted it.
+  for (const { id, length, redone } of items.toReversed()) {
+    for (let at = 0; redone && at < length; at++) {
+      const step = insertions.get(characterKey(id, at))
+      if (step) insertions.set(characterKey(redone, at), step)
+    }
+  }
+  const characters: Character[] = []
+  for (const { id, length, deleted, content } of items) {
+    const stored = content instanceof Y.ContentString ? content.str : ''
+    for (let at = 0; at < length; at++) {
+      const key = characterKey(id, at)
+      const [insertedBy, deletedBy] = [insertions.get(key), deletions.get(key)]
+      const { value = stored[at] ?? ' ', time: remoteTime } = remote.get(key) ?? {}
+      if (deleted && !remoteTime && (!deletedBy || deletedBy === insertedBy)) continue
+      const character = { index: characters.length, value, insertedBy, deletedBy, remoteTime }
+      characters.push(character)
+      insertedBy?.inserted.push(character)
+      deletedBy?.deleted.push(character)
+    }
+  }
+  // The placeholder of an empty paragraph counts as whitespace.
+  for (const { 0: entity, index } of join(characters).matchAll(/&nbsp;/g))
+    for (const character of characters.slice(index, index + entity.length)) character.value = ' '
+  return characters
+}
+
+const existedAt = ({ time }: Step, { remoteTime, deletedBy }: Character): boolean =>
+  (remoteTime ?? deletedBy?.time ?? Infinity) > time
+
+/** When one of the characters was permanently deleted after `step`. A superseded step's deletions are permanent too. */
+function findDeletionTime(step: Step, characters: readonly Character[]): number | undefined {
+  return characters
+    .filter((each) => existedAt(step, each) && /\S/.test(each.value))
+    .map(({ remoteTime, deletedBy }) => remoteTime ?? deletedBy?.supersededAt)
+    .find(Boolean)
+}
+
+/** Pairs each inserted line with the most similar deleted one, preferably the last that was deleted before it. */
+function findMoves(steps: readonly Step[]) {
+  const listLines = (set: 'inserted' | 'deleted') =>
+    steps.flatMap((step) => {
+      let end = 0
+      return join(step[set])
+        .split('\n')
+        .map((line) => {
+          const characters = step[set].slice(end, (end += line.length + 1))
+          return { step, characters, words: findWords(line) }
+        })
+    })
+  const [cuts, pastes] = [listLines('deleted'), listLines('inserted')]
+  const moves = findOverlaps(
+    cuts.map(({ words }) => words),
+    pastes.map(({ words }) => words),
+  ).flatMap(({ from, to, count, similarity, containment }) => {
+    const [cut, paste] = [cuts[from]?.step, pastes[to]]
+    const isCopy = count < 3 ? similarity === 1 : similarity >= 0.5 || containment === 1
+    if (!cut || !paste || !isCopy) return []
+    if (paste.characters.some(({ deletedBy }) => deletedBy === cut)) return []
+    const rank = cut.time <= paste.step.time ? cut.time : -cut.time
+    return { cut, paste: paste.step, to, similarity, rank }
+  })
+  moves.sort(
+    (a, b) =>
+      Math.sign(a.rank) - Math.sign(b.rank) || a.similarity - b.similarity || a.rank - b.rank,
+  )
+  const best = new Map(moves.map((move) => [move.to, move]))
+  return [
+    ...new Map(
+      [...best.values()].map((move) => [`${move.rank} ${move.paste.time}`, move]),
+    ).values(),
+  ]
+}
+
+/** Reads outwards from each end of the passages that a step would restore. */
+function readSurroundings(step: Step, characters: readonly Character[]) {
+  const read = (edge: Character, direction: 1 | -1) => {
+    const replacement: Character[] = []
+    for (let at = edge.index + direction; ; at += direction) {
+      const next = characters[at]
+      if (!next || next.deletedBy === step) return { edge, replacement, next }
+      if (!existedAt(step, next)) continue
+      if ((next.insertedBy?.time ?? 0) < step.time) {
+        if (!/[^\S\n]/.test(next.value)) return { edge, replacement, next }
+        // Beyond the length of the deleted text, the author was writing something else.
+      } else if (replacement.length < step.deleted.length) replacement.push(next)
+    }
+  }
+  const [starts = [], ends = []] = ([-1, 1] as const).map((direction) =>
+    step.deleted
+      .filter(({ index }) => characters[index + direction]?.deletedBy !== step)
+      .map((edge) => read(edge, direction)),
+  )
+  const sides = [starts, ends].map((all) => all.filter(({ next }) => next?.deletedBy !== step))
+  const passages = (sides[0] ?? []).map(({ edge, next: before }, at) => {
+    const { edge: last = edge, next: after } = sides[1]?.[at] ?? {}
+    return { before, after, text: join(characters.slice(edge.index, last.index + 1)) }
+  })
+  return { passages, replacement: [...starts, ...ends].flatMap((side) => side.replacement) }
+}
+
+/** When the text on both sides of a passage was deleted, or the rest of the sentence that it starts or ends. */
+function findOrphanTime(
+  step: Step,
+  { before, text, after }: ReturnType<typeof readSurroundings>['passages'][number],
+): number | undefined {
+  const [left, right] = [before, after].map((each) => each && findDeletionTime(step, [each]))
+  const isStart = /^[\p{STerm}\n]|^.\n/u.test((before?.value ?? '\n') + text)
+  const isEnd = /[\p{STerm}\n]\s*.?$/u.test(text.slice(-3) + (after?.value ?? '\n'))
+  if (isStart === isEnd) return left && right
+  return isStart ? right : left
+}
+
+/** Whether a step changes only whitespace and markup, as Enter does before a paste. */
+const isStructural = ({ inserted, deleted }: Step): boolean =>
+  [inserted, deleted].every((all) => findWords(join(all)).length === 0)
+
+/** Groups those of the steps that have only whitespace between their changes. */
+function groupAdjacent(steps: ReadonlySet<Step>, characters: readonly Character[]) {
+  const groups = [new Set<Step>()]
+  for (const { value, insertedBy, deletedBy } of characters) {
+    const owners = [insertedBy, deletedBy].flatMap((step) => (step && steps.has(step) ? step : []))
+    for (const step of owners) groups.at(-1)?.add(step)
+    if (owners.length === 0 && /\S/.test(value) && groups.at(-1)?.size) groups.push(new Set())
+  }
+  return groups.map((group) => [...group])
+}
+
+/** Includes the other steps of the same move or replacement, because undoing only those would lose text. */
+export function findSupersededSteps(
+  text: Y.Text,
+  stack: readonly Pick<Step, 'item' | 'time'>[],
+  remote: RemoteDeletions,
+): ReadonlySet<StackItem> {
+  const steps = stack.map((step): Step => ({ ...step, inserted: [], deleted: [] })).reverse()
+  const characters = readCharacters(text, steps, remote)
+  const moves = findMoves(steps)
+  const edits = steps.map((step) => ({ step, ...readSurroundings(step, characters) }))
+  const structural = new Set(steps.filter(isStructural))
+  // Adjacent moves share line breaks, so undoing only one of them would join two paragraphs.
+  const groups = groupAdjacent(
+    new Set([...structural, ...moves.flatMap(({ cut, paste }) => [cut, paste])]),
+    characters,
+  )
+  const superseded = new Set<StackItem>()
+  const supersede = (step: Step, time: number | undefined): void => {
+    if (!time) return
+    step.supersededAt ??= time
+    superseded.add(step.item)
+  }
+  const supersedeEarlier = (partners: readonly (Step | undefined)[], time = 0): void => {
+    for (const step of partners) if (step && step.time < time) supersede(step, time)
+  }
+  for (let count = -1; count < superseded.size;) {
+    count = superseded.size
+    for (const { cut, paste } of moves) {
+      supersede(cut, paste.supersededAt ?? findDeletionTime(cut, paste.inserted))
+      supersede(paste, cut.supersededAt)
+    }
+    for (const { step, passages, replacement } of edits) {
+      if (!structural.has(step)) supersede(step, findDeletionTime(step, replacement))
+      for (const passage of passages) supersede(step, findOrphanTime(step, passage))
+      supersedeEarlier(
+        replacement.map(({ insertedBy }) => insertedBy),
+        step.supersededAt,
+      )
+    }
+    for (const group of groups)
+      supersedeEarlier(group, Math.max(...group.map(({ supersededAt = 0 }) => supersededAt)))
+  }
+  return superseded
+}

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest'
+
+import { writeChanges } from '../../../../../../src/web/browser/shared/text-change.ts'
+import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
+
+const sentence = ' Dial 555-0142 at the gate.'
+const paragraph = `The tour starts early.${sentence} Wear boots.`
+const original = `Welcome.\n\n${paragraph}\n\nLunch is free.\n\nGoodbye.`
+
+describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
+  type Edit = (editor: HeadlessEditor) => void
+
+  /** Makes one undo step, as Markdown mode does. */
+  function write(editor: HeadlessEditor, search: string, insert: string, keeps = false): void {
+    expect(editor.markdown).toContain(search)
+    const from = editor.markdown.indexOf(search)
+    const to = from + search.length
+    editor.undoManager.addTrackedOrigin(editor)
+    editor.undoManager.stopCapturing()
+    writeChanges(editor.text, [{ from: keeps ? to : from, to, insert }], editor)
+    editor.undoManager.stopCapturing()
+  }
+
+  const replace =
+    (search: string, insert = ''): Edit =>
+    (editor) => {
+      editor.undoManager.stopCapturing()
+      if (mode === 'Markdown') write(editor, search, insert)
+      else editor.select(search).type(insert || '⟨Backspace⟩')
+    }
+  const append =
+    (search: string, insert: string): Edit =>
+    (editor) =>
+      write(editor, search, insert, true)
+  const move =
+    (target = 'Goodbye.', pattern = /The tour.*/): Edit =>
+    (editor) => {
+      const [line] = pattern.exec(editor.markdown)!
+      if (mode === 'Markdown') {
+        write(editor, `\n\n${line}`, '')
+        write(editor, target, '\n\n', true)
+        write(editor, `${target}\n\n`, line, true)
+      } else {
+        const slice = editor.select(line).state.selection.content()
+        editor.type('⟨Backspace⟩⟨Backspace⟩').placeAfter(target).type('\n').paste(slice)
+      }
+    }
+  const undo: Edit = ({ binding }) => binding.undo()
+  const undoAll: Edit = ({ binding, undoManager }) => {
+    while (undoManager.canUndo()) binding.undo()
+  }
+  const redoAll: Edit = ({ binding, undoManager }) => {
+    while (undoManager.canRedo()) binding.redo()
+  }
+
+  /** A co-author receives the edits, and then makes the deletions one at a time. */
+  function collaborate(edits: readonly Edit[], ...deletions: string[]): HeadlessEditor {
+    const editor = new HeadlessEditor(original)
+    for (const edit of edits) edit(editor)
+    const coauthor = new HeadlessEditor(editor)
+    for (const deletion of deletions) {
+      write(coauthor, deletion, '')
+      editor.receive(coauthor)
+    }
+    return editor
+  }
+
+  const correct = replace('555-0142', '777-2288')
+  const corrected = sentence.replace('555-0142', '777-2288')
+
+  it.each<[string, Edit[], ...string[]]>([
+    ['a move', [move()], sentence],
+    ['a move of only the deleted text', [move()], paragraph],
+    ['adjacent moves', [move(), move('Welcome.', /Goodbye./)], sentence],
+    ['two moves', [move(), move('free.')], sentence],
+    [
+      'a move that pastes first',
+      [append('Welcome.', sentence), replace(`${sentence} Wear`)],
+      sentence,
+    ],
+    ['a move of one word', [replace(' 555-0142'), append('Goodbye.', ' 555-0142')], '555-0142'],
+    ['a redone move', [move(), undoAll, redoAll], sentence],
+    ['a move whose paste was deleted and restored', [move(), replace(paragraph), undo], sentence],
+    ['a correction', [correct], corrected],
+    ['a correction in two steps', [replace('555-0142'), append('Dial ', '777-2288')], '777-2288'],
+    ['a correction before a move', [correct, move()], corrected],
+    ['a correction after a move', [move(), correct], '777-2288'],
+    ['a deletion inside a sentence', [replace('555-0142 ')], 'at the gate.', ' Dial '],
+    ['a deletion in two steps', [replace('0142 '), replace('555-')], ' Dial at the gate.'],
+    ['a deletion at the start of a sentence', [replace('Dial 555-0142 ')], 'at the gate. '],
+    ['a deletion at the end of a sentence', [replace(' 555-0142 at the gate.')], ' Dial'],
+  ])('skips %s after a co-author deletes its text', (_name, edits, ...deletions) => {
+    const editor = collaborate(edits, ...deletions)
+    const expected = editor.markdown
+    editor.binding.undo()
+    expect(editor.markdown).toBe(expected)
+    undoAll(editor)
+    expect(editor.markdown).toBe(expected)
+  })
+
+  it.each<[string, Edit]>([
+    ['a move', move()],
+    ['a correction', correct],
+    ['an insertion', append('Dial', ' only')],
+  ])('does not redo %s after a co-author deletes its sentence', (_name, edit) => {
+    const editor = collaborate([edit, undoAll], sentence)
+    redoAll(editor)
+    expect(editor.markdown).toBe(original.replace(sentence, ''))
+  })
+
+  it.each<[string, Edit[], string]>([
+    ['a move', [move()], ' is free'],
+    ['a correction', [correct], ' at the gate'],
+    ['the deletion of a sentence', [replace(sentence)], ' Wear boots.'],
+    ['the deletion of a paragraph', [replace(`${paragraph}\n\n`)], 'Lunch is free.\n\n'],
+    ['typing', [append('Goodbye.', ' See you'), append('See you', ' very soon.')], ' very'],
+  ])('undoes and redoes %s beside a co-author’s deletion', (_name, edits, deletion) => {
+    const editor = collaborate(edits, deletion)
+    const edited = editor.markdown
+    undoAll(editor)
+    expect(editor.markdown).toBe(original.replace(deletion, ''))
+    redoAll(editor)
+    expect(editor.markdown).toBe(edited)
+  })
+
+  it('undoes the edits before and after a skipped move', () => {
+    const editor = collaborate(
+      [replace('Welcome', 'Hi'), move(), replace('Lunch', 'Tea')],
+      sentence,
+    )
+    move('free.')(editor)
+    replace('The tour starts early. Wear boots.')(editor)
+    undoAll(editor)
+    expect(editor.markdown).toBe(collaborate([move()], sentence).markdown)
+  })
+})
