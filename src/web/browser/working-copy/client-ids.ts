@@ -13,6 +13,9 @@ export const clientRanges = {
 
 export const findClientRange = (client: number): number => Math.floor(client / rangeSize)
 
+export const isOwnClient = (doc: Y.Doc, client: number): boolean =>
+  client % rangeSize === doc.clientID
+
 export function editInRange<T>(doc: Y.Doc, range: number, edit: () => T): T {
   doc.clientID += range * rangeSize
   try {

@@ -16,6 +16,8 @@ export type RemoteDeletions = Map<string, { readonly value: string; readonly tim
 interface Step {
   readonly item: StackItem
   readonly time: number
+  /** When it was found that somebody else had concurrently deleted part of the same text. */
+  readonly crossedAt: number | undefined
   readonly inserted: Character[]
   readonly deleted: Character[]
   /** The time of the remote deletion that has superseded it. */
@@ -186,7 +188,7 @@ function groupAdjacent(steps: ReadonlySet<Step>, characters: readonly Character[
 /** Includes the other steps of the same move or replacement, because undoing only those would lose text. */
 export function findSupersededSteps(
   text: Y.Text,
-  stack: readonly Pick<Step, 'item' | 'time'>[],
+  stack: readonly Pick<Step, 'item' | 'time' | 'crossedAt'>[],
   remote: RemoteDeletions,
 ): ReadonlySet<StackItem> {
   const steps = stack.map((step): Step => ({ ...step, inserted: [], deleted: [] })).reverse()
@@ -211,7 +213,7 @@ export function findSupersededSteps(
   for (let count = -1; count < superseded.size;) {
     count = superseded.size
     for (const { cut, paste } of moves) {
-      supersede(cut, paste.supersededAt ?? findDeletionTime(cut, paste.inserted))
+      supersede(cut, paste.supersededAt ?? cut.crossedAt ?? findDeletionTime(cut, paste.inserted))
       supersede(paste, cut.supersededAt)
     }
     for (const { step, passages, replacement } of edits) {

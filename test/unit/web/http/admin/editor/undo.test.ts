@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
+import {
+  recordRemoval,
+  watchDeletions,
+} from '../../../../../../src/store/working-copies/removals.ts'
 import { writeChanges } from '../../../../../../src/web/browser/shared/text-change.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
 
@@ -121,6 +125,20 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
     expect(editor.markdown).toBe(original.replace(deletion, ''))
     redoAll(editor)
     expect(editor.markdown).toBe(edited)
+  })
+
+  it('restores a paragraph without the sentence that a co-author deleted concurrently', () => {
+    const editor = new HeadlessEditor(original)
+    const coauthor = new HeadlessEditor(editor)
+    for (const [each, text] of [
+      [editor, paragraph],
+      [coauthor, sentence],
+    ] as const) {
+      const { runs } = watchDeletions(each.doc, () => replace(text)(each))
+      recordRemoval(each.doc, { by: [[each.doc.clientID, 1]], runs, accounts: [], hour: 0 })
+    }
+    undo(editor.receive(coauthor))
+    expect(editor.markdown).toBe(original.replace(sentence, ''))
   })
 
   it('undoes the edits before and after a skipped move', () => {
