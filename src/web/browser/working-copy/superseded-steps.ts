@@ -162,11 +162,18 @@ function readSurroundings(step: Step, characters: readonly Character[]) {
 function findOrphanTime(
   step: Step,
   { before, text, after }: ReturnType<typeof readSurroundings>['passages'][number],
+  characters: readonly Character[],
 ): number | undefined {
   const [left, right] = [before, after].map((each) => each && findDeletionTime(step, [each]))
   const isStart = /^[\p{STerm}\n]|^.\n/u.test((before?.value ?? '\n') + text)
   const isEnd = /[\p{STerm}\n]\s*.?$/u.test(text.slice(-3) + (after?.value ?? '\n'))
-  if (isStart === isEnd) return left && right
+  if (isStart === isEnd || (left && right)) return left && right
+  let next = isStart ? after : before
+  while (next && !/[\p{STerm}\n]/u.test(next.value)) {
+    const survives = existedAt(step, next) && !findDeletionTime(step, [next])
+    if (survives && findWords(next.value).length > 0) return undefined
+    next = characters[next.index + (isStart ? 1 : -1)]
+  }
   return isStart ? right : left
 }
 
@@ -218,7 +225,7 @@ export function findSupersededSteps(
     }
     for (const { step, passages, replacement } of edits) {
       if (!structural.has(step)) supersede(step, findDeletionTime(step, replacement))
-      for (const passage of passages) supersede(step, findOrphanTime(step, passage))
+      for (const passage of passages) supersede(step, findOrphanTime(step, passage, characters))
       supersedeEarlier(
         replacement.map(({ insertedBy }) => insertedBy),
         step.supersededAt,

@@ -115,6 +115,7 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
   it.each<[string, Edit[], string]>([
     ['a move', [move()], ' is free'],
     ['a correction', [correct], ' at the gate'],
+    ['the deletion of a last word', [replace(' gate')], ' the'],
     ['the deletion of a sentence', [replace(sentence)], ' Wear boots.'],
     ['the deletion of a paragraph', [replace(`${paragraph}\n\n`)], 'Lunch is free.\n\n'],
     ['typing', [append('Goodbye.', ' See you'), append('See you', ' very soon.')], ' very'],
