@@ -71,4 +71,16 @@ export const corrections: readonly Correction[] = [
     steps: ['post', 'config'],
     wrongResult: 'It threw for arguments of existing programs.',
   },
+  ...['18d9da53', 'd67d9d79', 'adce8297', '9b394100', '0.2.0', '0.3.0'].map((release) => ({
+    release,
+    scenario: 'merging a deleted paragraph with an edit of it',
+    steps: ['result'],
+    wrongResult: 'Correcting a typo published a paragraph that another author had deleted.',
+    expected: {
+      http: 200,
+      body: '# Brewing\n\nGreen tea needs cooler water than black tea. Let the kettle rest for a minute.\n\n- Warm the pot\n- Add the leaves\n- Pour the water\n\n| Tea | Minutes |\n| --- | --- |\n| Sencha | 1 |\n| Assam | 4 |\n\n```js\nconst grams = 5\nbrew(grams)\n```\n',
+      merge: 'conflict',
+      conflicts: ['body'],
+    },
+  })),
 ]
