@@ -8,6 +8,7 @@ import { findFence, findWords, splitSentences } from './tokens.ts'
 /** A sentence or fenced code block that one side removed, added or edited. */
 export interface Passage {
   readonly region: Region
+  readonly text: string
   readonly words: Words
   /** Its words and pairs of successive words, except those that the edit left in the region. */
   readonly terms: Words
@@ -36,7 +37,7 @@ export function describeChange(alignment: Alignment, region: Region, side: SideN
     const words = findWords(text)
     const terms = listTerms(words)
     for (const term of terms) counts.set(term, growth(term) + sign)
-    return { region, words, terms }
+    return { region, text, words, terms }
   }
   const old = subtract(before, after).map((text) => count(text, -1))
   const next = subtract(after, before).map((text) => count(text, 1))

@@ -49,8 +49,10 @@ export function countRestoredWords(lines: Lines): Both<number> {
     const count = countShared([...untouched.flatMap(findWords), ...reworded], removed[other])
     // Cutting a phrase, and writing nothing in its place, is a deletion too.
     const onlyCuts = subtract(after[other], before[other]).length === 0
-    const uncut = subtract(removed[other], removed[side]).length
-    return onlyCuts && 2 * uncut >= removed[other].length ? Math.max(count, uncut) : count
+    const uncut = subtract(removed[other], removed[side])
+    const isRestored =
+      2 * uncut.length >= removed[other].length || uncut.some((word) => /\d/.test(word))
+    return onlyCuts && isRestored ? Math.max(count, uncut.length) : count
   })
 }
 

@@ -134,6 +134,20 @@ describe('removed words that the other side put elsewhere', () => {
     expectOneConflict(write(phone, 'Ring us now.'), write('', 'Ring us now.'), other)
   })
 
+  test.each([
+    ['555-0100', ' '],
+    ['555-0100', '\n\n'],
+    ['AB12x', '\n\n'],
+    ['ana@example.com', '\n\n'],
+  ])('are hidden if a new sentence keeps only %s, after %j', (value, gap) => {
+    const [first, last] = ['We start from the station.', 'Pack light boots.']
+    expectOneConflict(
+      write(`${first} Ask our guide on ${value} for a map. ${last}`),
+      write(`${first} ${last}`),
+      write(`${first} ${last}${gap}Anybody who gets lost should try ${value} and then wait.`),
+    )
+  })
+
   test('are new text if the deleting side still uses them', () => {
     const [base, other] = [write('Ana booked it.'), write('Ana booked.', 'Enjoy it.')]
     for (const { text } of mergeInBothOrders(base, write(''), other))
