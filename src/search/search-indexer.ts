@@ -6,7 +6,7 @@
  *     a write          index the post from its event; other servers' writes have events while there is traffic
  *     every half hour  catch up from the checkpoint in case an event was missed, then save
  *     after a fault    catch up, which rereads the posts that may have late writes
- *     a cache reset    stop the thread and ignore the snapshot
+ *     a cache reset    stop the thread and ignore the snapshot; list all posts again once handoff has finished
  *     thread exit      start again
  *
  * An interrupted build resumes without rereading indexed posts.
@@ -104,6 +104,8 @@ export class SearchIndexer {
   #checkpoint: Checkpoint = { throughMs: 0 }
   /** The last cache reset before the index was built. Undefined while the index is empty. */
   #resetAtMs: number | undefined
+  /** When to list all posts again after a recent cache reset, epoch ms. The checkpoint waits until then. */
+  #rescanAtMs = Infinity
   /** The saved index predates a cache reset. */
   #isFileObsolete = false
   #savedAtMs = -Infinity
@@ -265,7 +267,10 @@ export class SearchIndexer {
       comparesEntries: true,
       checkpoint: {
         read: () => Promise.resolve(this.#checkpoint),
-        save: (checkpoint) => Promise.resolve(void (this.#checkpoint = checkpoint)),
+        save: (checkpoint) => {
+          if (this.#rescanAtMs === Infinity) this.#checkpoint = checkpoint
+          return Promise.resolve()
+        },
       },
       handle: (batch) => this.#indexBatch(thread, batch),
     })
@@ -312,6 +317,7 @@ export class SearchIndexer {
   }
 
   #mustCatchUp(): boolean {
+    if (this.#deps.clock.nowMs() >= this.#rescanAtMs) return true
     return this.#isBehind || this.#isSaveDue() || this.#started?.changes.isRecheckDue() === true
   }
 
@@ -334,10 +340,13 @@ export class SearchIndexer {
   }
 
   async #catchUp(thread: SearchThread, changes: ChangeSubscription): Promise<void> {
-    const { blog } = this.#deps
+    const { blog, clock } = this.#deps
     this.#isReadingMissed = this.#isBehind
     this.#isBehind = false
     if (await this.#wasReset()) return thread.end()
+    // A restored backup can hold posts on fallback nodes, which index queries miss until handoff. No fault shows that.
+    const handoffEndMs = this.#resetAtMs ? this.#resetAtMs + limits.unsettledMs : -Infinity
+    this.#rescanAtMs = clock.nowMs() < handoffEndMs ? handoffEndMs : Infinity
     if (!this.#isComplete)
       this.#totalPosts = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
     await changes.catchUp()
