@@ -6,6 +6,7 @@
  * their choices.
  */
 
+import { addPadding } from '../text/conflict-lines.ts'
 import {
   diffTokens,
   rangeSize,
@@ -16,7 +17,6 @@ import {
 } from '../text/hunks.ts'
 import { lineMap, type TextConflict, type TextMerge } from '../text/merge-text.ts'
 import { findRegions, mapBoth, mapThree, sideNames, type Three } from '../text/regions.ts'
-import { isBlank } from '../text/tokens.ts'
 import type { Side } from './merge-fields.ts'
 import type { OpenConflict } from './schema.ts'
 
@@ -53,15 +53,6 @@ export function findResolvedLines(
       resolved.set(body, [...(resolved.get(body) ?? []), range.shown])
   }
   return resolved
-}
-
-/** A diff can place an inserted paragraph on either side of a blank line. */
-function includeBlankLines(lines: Lines, [start, end]: Range): Range {
-  let from = start
-  let to = end
-  while (from > 0 && isBlank(lines[from - 1] ?? '')) from--
-  while (to < lines.length && isBlank(lines[to] ?? '')) to++
-  return [from, to]
 }
 
 function changes({ base }: Hunk, passage: Range): boolean {
@@ -110,7 +101,7 @@ function choose(lines: Three<Lines>, ranges: Three<Range>, merge: TextMerge): Ch
   return { ...ranges, shown: complete ?? shorter, isClean: complete !== undefined }
 }
 
-/** Merges everything else, by replacing each hidden passage with that of the base. */
+/** Merges the rest of the text. Each hidden choice is first reverted to the base, so that the shown choice applies. */
 function mergeAround(lines: Three<Lines>, choices: readonly Choice[], merge: TextMerge) {
   const hiddenIn = mapBoth((side) => choices.filter(({ shown }) => shown !== side))
   const reverted = mapBoth((side) =>
@@ -145,7 +136,8 @@ export function withResolvedLines(merge: TextMerge, resolved: ResolvedLines): Te
     const lines = mapThree((name) => splitLines({ base, earlier, later }[name]))
     const passages = [...resolved].flatMap(([body, ranges]) => {
       const toBase = lineMap(body, base) ?? ((): Range => [0, lines.base.length])
-      return ranges.map((range) => includeBlankLines(lines.base, toBase(range)))
+      // A diff can place an inserted paragraph on either side of a blank line.
+      return ranges.map((range) => addPadding(lines.base, toBase(range)))
     })
     const choices = findChangedByBoth(lines, passages).map((each) => choose(lines, each, merge))
     return mergeAround(lines, choices, (old, ours, theirs) => merge(old, ours, theirs, hidden))

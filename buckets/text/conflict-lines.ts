@@ -108,7 +108,8 @@ function trimPadding(lines: Lines, [from, to]: Range): Range {
   return [from, to]
 }
 
-function addPadding(lines: Lines, [from, to]: Range): Range {
+/** Extends a range over the blank lines around it. */
+export function addPadding(lines: Lines, [from, to]: Range): Range {
   while (from > 0 && isBlank(lines[from - 1] ?? '')) from--
   while (to < lines.length && isBlank(lines[to] ?? '')) to++
   return [from, to]
