@@ -44,7 +44,7 @@ export class Outline {
     return findFence(line) !== undefined || tableDelimiter.test(line) || tableDelimiter.test(next)
   }
 
-  /** Whether leaving lines out breaks no code block or table. */
+  /** Whether these lines can be omitted without breaking a code block or table. */
   canOmit([from, to]: Range): boolean {
     if (this.isInCode(from) !== this.isInCode(to)) return false
     return this.isBlockStart(to) || !listIndexes([from, to]).some((at) => this.isFrame(at))

@@ -30,7 +30,7 @@ export type Authors = Omit<OverlapVersion, 'text'>
 
 /** `text` is what the passage had when the overlap was found. */
 export interface OverlapRecord extends Overlap {
-  /** Everybody whose unsaved text it may contain. */
+  /** Everybody whose autosaved text it may contain. */
   readonly accounts: readonly string[]
 }
 

@@ -116,7 +116,7 @@ export function findSurroundings(
     .find((parts) => parts.length === 2)
 }
 
-/** Of several lists of authors for one version, the longer ones include others from its side of a later join. */
+/** Keeps the shortest lists of a version's authors, because a later join also names everybody else on that side. */
 export function mergeAuthors(lists: readonly (readonly string[])[]): readonly string[] {
   const lengthMin = Math.min(...lists.map(({ length }) => length || Infinity))
   return sortedUnique(lists.filter(({ length }) => length === lengthMin).flat())

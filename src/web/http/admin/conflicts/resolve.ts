@@ -93,7 +93,7 @@ async function saveChoices(
   })
   if (result instanceof Response) return result
   const [saved] = result
-  // Of several choices, the others may still apply.
+  // Another save has resolved a conflict. If the form had several choices, the user can still retry the others.
   if (saved === undefined)
     return { ...report([]), ...(choices.size === 1 && { status: 'superseded' }) }
   recordKnownRevision(context, saved.post)

@@ -75,7 +75,7 @@ describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) =
     )
   })
 
-  test('label the Markdown of a hidden difference', async () => {
+  test('label the Markdown source if the formatted text hides a difference', async () => {
     const { [way]: edit, expectConflicts } = await setUp('See the [mill](/old).')
     for (const by of ['ada', 'ben'] as const) await edit(by, `See the [mill](/${by}).`)
     await expectConflicts(/Markdown See the \[mill/)
