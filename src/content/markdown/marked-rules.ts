@@ -4,6 +4,7 @@ import type { MarkedExtension, Token, Tokens } from 'marked'
 
 import { upperFirst, escapeHtml, unescapeHtml } from '../../common/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
+import { isListNumbering } from '../syntax/list-numbers.ts'
 import { blockAttributes } from './attribute-lists.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
 import { alertMark, strikethrough } from './post-syntax.ts'
@@ -22,6 +23,9 @@ function matchUnescapedWord(source: string): string | undefined {
   if (word === undefined || !/\\[^\p{L}\p{N}]|_/u.test(word)) return undefined
   return /\\[\p{L}\p{N}]/u.test(word.replaceAll('\\\\', '')) ? word : undefined
 }
+
+/** Not a list marker: a year, a number with a leading zero, or the start of a date such as `3. 5. 2027`. */
+const numberAsText = /^ {0,3}(?:\d{4}|0\d|\d+\. \d+\. )/
 
 export const postRenderers: MarkedExtension = {
   gfm: true,
@@ -92,6 +96,7 @@ export function commentRules(): readonly MarkedExtension[] {
       ],
       tokenizer: {
         table: () => undefined,
+        list: (source) => (numberAsText.test(source) ? undefined : false),
         // Angle brackets are text, and what follows them is Markdown as usual.
         html: () => undefined,
         tag: () => undefined,
@@ -112,6 +117,16 @@ export function commentRules(): readonly MarkedExtension[] {
         html(token) {
           if (!('block' in token) || !token.block) return escapeHtml(token.text)
           return `<p>${escapeHtml(token.text.trim()).replaceAll('\n', '<br>')}</p>\n`
+        },
+        // Markdown would show the dates "3. Mai" and "17. Mai" as 3 and 4.
+        list({ ordered, items }) {
+          const numbers = items.map(({ raw }) => Number.parseInt(raw, 10))
+          if (!ordered || isListNumbering(numbers)) return false
+          const rendered = items.map(
+            ({ tokens }, index) =>
+              `<li value="${numbers[index]}">${this.parser.parse(tokens)}</li>\n`,
+          )
+          return `<ol>\n${rendered.join('')}</ol>\n`
         },
         // Comments have no galleries, because images become links.
         paragraph({ tokens }) {

@@ -291,7 +291,12 @@ export function sanitize(html: string, flavour: Flavour, onRemove?: RemovalListe
       : 'p br a em strong code pre blockquote ul ol li del hr span'.split(' '),
     allowedAttributes: isPost
       ? postAttributes
-      : { a: ['href', 'rel'], ol: ['start'], pre: [{ name: 'tabindex', values: ['0'] }] },
+      : {
+          a: ['href', 'rel'],
+          ol: ['start'],
+          li: ['value'],
+          pre: [{ name: 'tabindex', values: ['0'] }],
+        },
     allowedClasses: isPost ? postClasses : commentClasses,
     // defence: allowed-schemes
     allowedSchemes: ['http', 'https', 'mailto', 'tel', 'ftp', 'irc', 'ircs', 'xmpp', 'gemini'],

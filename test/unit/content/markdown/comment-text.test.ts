@@ -16,6 +16,10 @@ test.each([
   'Edit __init__.py and pkg/__main__.py',
   "if __name__ == '__main__': print(a.__dict__, __FILE__)",
   'Ignore src/*.js,lib/*.ts and src/**/*.css',
+  '1999. What a year',
+  '08. April',
+  '9. 4. 2027',
+  'A box of 40*25*3 cm, 2**3**2 or 1_000_000',
   '^_^ thanks ^_^ or -_- and >_<',
 ])('a comment shows %s as typed, and also after an import', (text) => {
   expect(render(text)).toBe(`<p>${text}</p>\n`)
@@ -29,4 +33,14 @@ test.each([
   [r`**C:\maps\_new**`, r`<strong>C:\maps\_new</strong>`],
 ])('a comment still applies the Markdown in %s', (source, html) => {
   expect(render(source)).toBe(`<p>${html}</p>\n`)
+})
+
+test.each([
+  ['9. a\n23. *b*', '<ol><li value="9">a</li><li value="23"><em>b</em></li></ol>'],
+  ['2) a\n\n1) b', '<ol><li value="2"><p>a</p></li><li value="1"><p>b</p></li></ol>'],
+  ['> 5. a\n> 5. b', '<blockquote><ol><li value="5">a</li><li value="5">b</li></ol></blockquote>'],
+  ['4. a\n5. b', '<ol start="4"><li>a</li><li>b</li></ol>'],
+  ['1. a\n1. b', '<ol><li>a</li><li>b</li></ol>'],
+])('a comment keeps the numbers in %j, unless all are ones', (source, html) => {
+  expect(render(source).replaceAll('\n', '')).toBe(html)
 })
