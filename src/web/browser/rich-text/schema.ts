@@ -117,7 +117,7 @@ export const schema = new Schema({
     item: {
       content: 'paragraph block*',
       defining: true,
-      attrs: withDefaults({ checked: null }),
+      attrs: withDefaults({ checked: null, spelling: null }),
       toDOM: (node) => ['li', { 'data-checked': getAttributes(node).checked }, 0],
       parseDOM: [
         {

@@ -12,6 +12,7 @@ import { goToFootnote, readLabel } from './footnotes.ts'
 import { applyListMarker, indentItem, isBesideMarker } from './lists.ts'
 import { convertBodyRow } from './pipe-tables.ts'
 import { createRule } from './rule.ts'
+import { applyNumber } from './typed-numbers.ts'
 
 /** The edit runs after the marker has been deleted. */
 function createMarkerRule(
@@ -55,10 +56,6 @@ function startAlert(tr: Transaction, [source]: RegExpMatchArray): boolean {
   return tr.insert($from.pos, nodes.inlineSource.create({ source })).split($from.pos + 1).docChanged
 }
 
-function startItem(tr: Transaction, [, indent = '', number]: RegExpMatchArray): boolean {
-  return applyListMarker(tr, indent.length, number === undefined ? null : Number(number))
-}
-
 /** The `[^1]` of a typed `[^1]: ` has already become a reference, and its footnote exists. */
 const footnoteRule = createRule(/^\ufffc: $/, (tr, _, from) => {
   const { $from } = tr.selection
@@ -70,7 +67,13 @@ const footnoteRule = createRule(/^\ufffc: $/, (tr, _, from) => {
 
 export const blockRules: readonly InputRule[] = [
   createMarkerRule(/^(#{1,6})\s$/, startHeading, [nodes.paragraph, nodes.heading]),
-  createMarkerRule(/^(\s*)(?:[-*+]|(\d{1,9})[.)])\s$/, startItem),
+  createMarkerRule(/^(\s*)[-*+]\s$/, (tr, [, indent = '']) =>
+    applyListMarker(tr, indent.length, null),
+  ),
+  // A list would drop a leading zero, and has no room for a year.
+  createMarkerRule(/^(\s*)(?!0\d)(\d{1,3}[.)])\s$/, (tr, [, indent = '', marker = '']) =>
+    applyNumber(tr, indent.length, `${marker} `),
+  ),
   createMarkerRule(/^\[[ xX]?\]\s$/, startTask),
   createMarkerRule(/^>\s$/, startQuote),
   createMarkerRule(/^\[!(?:note|tip|important|warning|caution)\]$/i, startAlert),

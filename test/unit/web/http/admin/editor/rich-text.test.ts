@@ -170,6 +170,25 @@ describe('lists and quotes', () => {
   ])('%s', expectMarkdown)
 })
 
+describe('typed numbers', () => {
+  test.each([
+    ['dates stay text', '', '9. a\n23. b\n1. c', '9\\. a\n\n23\\. b\n\n1\\. c'],
+    ['a countdown stays text', '', '3) *a*\n\n2) b', '3\\) *a*\n\n2\\) b'],
+    ['a restart keeps its number', '', '1. a\n2. b\n1. c', '1\\. a\n\n2\\. b\n\n1\\. c'],
+    ['ones count up', '', '1. a\n1. b\n1. c', '1. a\n2. b\n3. c'],
+    ['ones return before another number', '', '1. a\n1. b\n8. c', '1\\. a\n\n1\\. b\n\n8\\. c'],
+    ['a list can start at any number', '', '7. a\n8. b\nc', '7. a\n8. b\n9. c'],
+    ['a month does not replace the day', '', '1. 1. 2027', '1\\. 1. 2027'],
+    ['a year and a leading zero stay text', '', '1999. a\n08. b', '1999\\. a\n\n08\\. b'],
+    ['dates stay in their bullets', '', '- 9. a\n1. b', '- 9\\. a\n- 1\\. b'],
+    ['an existing list ends above a date', '1. a\n2. b', '\n9. c', '1. a\n2. b\n\n9\\. c'],
+    ['a date inside a list is its item', '1. a‸\n2. b', '\n9. c', '1. a\n2. 9\\. c\n2. b'],
+    ['a date does not renumber the list below', '‸a\n\n1. b', '9. ', '9\\. a\n\n1. b'],
+    ['a number before the first item sets the start', '1. ‸a', '5. ', '5. a'],
+    ['dates stay in their quote', '', '> 9. a\n2. b', '> 9\\. a\n>\n> 2\\. b'],
+  ])('%s', expectMarkdown)
+})
+
 describe('code blocks', () => {
   test.each([
     ['Backspace removes an empty block', '', '⟨Mod-e⟩⟨Backspace⟩a', 'a'],
