@@ -28,6 +28,7 @@ import { joinStanzas, markIndentation, restoreIndentation } from './pasted-lines
 
 /** HTML from API clients needs no normalisation. */
 export { htmlToMarkdown } from './html-to-markdown.ts'
+export { createPastedPattern } from './pasted-pattern.ts'
 
 /**
  * @returns undefined if the HTML has no formatting or comes from a code editor. An image without a public URL gets

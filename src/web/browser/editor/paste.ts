@@ -12,6 +12,7 @@ import { ignoreRequestError, postForm } from '../admin/post-form.ts'
 import { completeUrl, isUrl } from '../shared/urls.ts'
 import { clearSelection, isOwnHtml, isUnformatted } from '../rich-text/content/clipboard.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
+import { keepsText } from '../rich-text/content/paste-check.ts'
 import { isMarkdown, parsePastedText } from '../rich-text/content/pasted-text.ts'
 import { parseCells, parsePlainText } from '../rich-text/content/plain-text.ts'
 import { parseMarkdown } from '../rich-text/markdown/parse.ts'
@@ -97,9 +98,10 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
   const original = readText(inserted)
 
   async function convert(): Promise<void> {
-    const response = await postForm<{ markdown?: string }>('/admin/pasted', { html }).catch(
-      ignoreRequestError,
-    )
+    const response = await postForm<{ markdown?: string; pattern?: string }>('/admin/pasted', {
+      html,
+      text,
+    }).catch(ignoreRequestError)
     const range = readRange()
     const isIntact = readText(range) === original
     // The paste has been undone.
@@ -112,7 +114,7 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
     } else if (markdown === undefined) {
       if (isIntact) formatText(range, text)
       if (files.length > 0) showFailure(labels.imagesNotPasted, labels.done)
-    } else if (isIntact) {
+    } else if (isIntact && keepsText(response.pattern ?? text, parseMarkdown(markdown).children)) {
       const source = readMarkdownSource(markdown)
       if (source === undefined) insertWithImages(range, extractTitle(markdown, range), files)
       else if (body.view.richText)

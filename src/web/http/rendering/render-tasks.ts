@@ -3,7 +3,7 @@
 import type { Rendering } from '../../../content/syntax/render-result.ts'
 import { renderPost } from '../../../content/markdown/markdown.ts'
 
-export type HtmlTask = 'htmlToMarkdown' | 'pastedToMarkdown'
+export type HtmlTask = 'htmlToMarkdown' | 'pastedToMarkdown' | 'pastedToPattern'
 export type RenderTask = 'markdownToHtml' | 'mathMarkdownToHtml' | HtmlTask
 
 export async function runTask(task: RenderTask, source: string): Promise<Rendering | string> {
@@ -12,10 +12,15 @@ export async function runTask(task: RenderTask, source: string): Promise<Renderi
   return convertHtml(source, task)
 }
 
-/** @returns for `pastedToMarkdown`, an empty string if the plain text should be used. */
+/**
+ * @param html - for `pastedToPattern`, a JSON array of the clipboard's HTML and plain text.
+ * @returns for `pastedToMarkdown`, an empty string if the plain text should be used.
+ */
 export async function convertHtml(html: string, task: HtmlTask): Promise<string> {
-  const { htmlToMarkdown, pastedToMarkdown } =
+  const { createPastedPattern, htmlToMarkdown, pastedToMarkdown } =
     await import('../../../import-export/import/html/pasted.ts')
+  if (task === 'pastedToPattern')
+    return createPastedPattern(...(JSON.parse(html) as [string, string]))
   if (task === 'pastedToMarkdown') return pastedToMarkdown(html) ?? ''
   const markdown = htmlToMarkdown(html)
   if (markdown === undefined) throw new Error('it is nested too deeply')

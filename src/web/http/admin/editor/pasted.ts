@@ -9,9 +9,15 @@ import { toMediaJson, storeUpload } from '../../files/uploads.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 
+/** Given the clipboard's plain `text`, it also returns the pattern with which the editor checks the Markdown. */
 export async function convert({ web, c, form }: AdminFormContext): Promise<Response> {
-  const markdown = await web.rendered.convert(form.get('html') ?? '', 'pastedToMarkdown')
-  return c.json(markdown === '' ? {} : { markdown })
+  const html = form.get('html') ?? ''
+  const text = form.get('text')
+  const markdown = await web.rendered.convert(html, 'pastedToMarkdown')
+  if (markdown === '') return c.json({})
+  if (typeof text !== 'string') return c.json({ markdown })
+  const pattern = await web.rendered.convert(JSON.stringify([html, text]), 'pastedToPattern')
+  return c.json({ markdown, pattern })
 }
 
 export function copyImage({ web, c, form, signedIn }: AdminFormContext): Promise<Response> {

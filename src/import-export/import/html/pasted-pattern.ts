@@ -1,0 +1,166 @@
+/**
+ * Describes the text that pasted HTML must show, so that the editor can check the conversion. It deliberately reads
+ * the HTML without the converter's rules.
+ */
+
+import { alignPattern, wildcard } from '../../../content/syntax/text-pattern.ts'
+import {
+  asElement,
+  attribute,
+  blockNames,
+  flattenElements,
+  invisibleElements,
+  isElement,
+  isText,
+  parseHtml,
+  rawText,
+  type HtmlElement,
+  type HtmlNode,
+} from './html-tree.ts'
+
+interface Part {
+  /** The pattern for the converted text. */
+  readonly shown: string
+  /** The pattern for the clipboard's plain text, if it differs. */
+  readonly plain?: string
+  /** Whether this is an inline tag, at which a stylesheet may have separated two words. */
+  readonly isTag?: boolean
+}
+
+/** Enough for a list marker, a footnote label, a language name or the delimiters of a formula. */
+const markup = wildcard.repeat(16)
+
+const optionalElement =
+  /^(?:button|input|img|svg|math|mjx-container|iframe|video|audio|embed|object|canvas|rp)$/
+const optionalAttributes = Object.entries({
+  role: /^(?:button|math)$/,
+  class:
+    /katex|mathjax|mwe-math|line-?n(?:o|um)|gutter|\blnt?\b|blob-num|msoDel|MsoComment|msocom/i,
+  style: /user-select:\s*none|mso-(?:element|special-character):\s*comment/i,
+  // Word's tracked deletions, and the footnote marks of Word and LibreOffice.
+  cite: /^mailto:/,
+  href: /#(?:_ftn|_edn|sd(?:foot|end)note)/,
+})
+const spacingStyle = /display:(?!\s*inline\b(?!-))|float:\s*[lr]|position:\s*absolute/i
+
+function isLineNumbers(element: HtmlElement): boolean {
+  if (element.name !== 'td' || !/^[\d\s]+$/.test(rawText([element]))) return false
+  const next = element.next && (isElement(element.next) ? element.next : element.next.next)
+  return next !== null && flattenElements([next]).some(({ name }) => name === 'pre')
+}
+
+function isOptional(element: HtmlElement): boolean {
+  const { name } = element
+  if (optionalElement.test(name) || invisibleElements.has(name) || isLineNumbers(element))
+    return true
+  if (name === 'a' && /^\s*[#¶§🔗]\s*$/u.test(rawText([element]))) return true
+  if (name === 'ins' || name === 'pre') return false
+  return optionalAttributes.some(([key, pattern]) => pattern.test(attribute(element, key)))
+}
+
+/** An attribute may become text, as the URL of a frame and the TeX of a formula do. */
+function maskElement(element: HtmlElement): string {
+  const texts = flattenElements([element]).flatMap(({ name, attribs }) =>
+    Object.entries(attribs)
+      .filter(([key]) => /alt|title|label|tex|value/.test(key) || (key === 'src' && name !== 'img'))
+      .map(([, value]) => value)
+      .concat(name.startsWith('m') ? markup : ''),
+  )
+  return markup + wildcard.repeat(2 * (rawText([element]) + texts.join('')).length)
+}
+
+/** Markdown has only decimal numbers, so other markers may change. */
+function readMarker(marker: string): Part {
+  const number = /^\s*(\d+)[.)]\s*$/.exec(marker)?.[1]
+  return { shown: number === undefined ? markup : ` ${number}${wildcard} `, plain: markup }
+}
+
+function numberItems(list: HtmlElement, markers: Map<HtmlNode, string>): void {
+  const items = list.children.flatMap((child) => asElement(child, 'li') ?? [])
+  const step = 'reversed' in list.attribs ? -1 : 1
+  const isDecimal = (element: HtmlElement): boolean =>
+    !/[ai]/i.test(attribute(element, 'type')) &&
+    !/list-style(?:-type)?:(?![^;]*decimal(?!-))|display:(?!\s*list-item)/.test(
+      attribute(element, 'style'),
+    )
+  const hasNumbers = isDecimal(list)
+  let number = Number(attribute(list, 'start') || (step < 0 ? items.length : 1))
+  for (const item of items) {
+    number = Number(attribute(item, 'value') || number)
+    const isShown = hasNumbers && isDecimal(item) && rawText([item]).trim() !== ''
+    markers.set(item, isShown ? `${number}.` : '')
+    number += step
+  }
+}
+
+function readParts(nodes: readonly HtmlNode[]): Part[] {
+  const parts: Part[] = []
+  const markers = new Map<HtmlNode, string>()
+  function visit(node: HtmlNode, parentStyle: string): void {
+    if (isText(node)) parts.push({ shown: node.data })
+    if (!isElement(node) || node.name === 'style' || node.name === 'title') return
+    const { name } = node
+    const style = attribute(node, 'style')
+    const isBlock = name === 'br' || blockNames.has(name) || /display:\s*block/.test(style)
+    const isSpaced = spacingStyle.test(style) || /display:[^;]*(?:flex|grid)/.test(parentStyle)
+    const edge = isBlock ? { shown: ' ' } : { shown: isSpaced ? wildcard : '', isTag: true }
+    if (name === 'ol') numberItems(node, markers)
+    if (isOptional(node)) parts.push({ shown: maskElement(node) })
+    else if (/mso-list:\s*Ignore/i.test(style)) parts.push(readMarker(rawText([node])))
+    else {
+      parts.push(edge)
+      const marker = markers.get(node)
+      if (marker !== undefined) parts.push(readMarker(marker))
+      // The plain text may be Markdown, or have list markers and URLs.
+      else if (name === 'li' || name === 'pre') parts.push({ shown: '', plain: markup })
+      for (const child of node.children) visit(child, style)
+      const target = attribute(node, 'href') + attribute(node, 'title')
+      parts.push({ shown: '', plain: wildcard.repeat(target.length) }, edge)
+    }
+  }
+  for (const node of nodes) visit(node, '')
+  return parts
+}
+
+/** Case may differ, because of CSS. */
+const keepLetters = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .toUpperCase()
+    .replace(/[^\p{L}\p{N}\ufdd3]/gu, '')
+
+/** Adds the word boundaries that only the plain text has. @returns undefined if that has other words. */
+function addBoundaries(parts: readonly Part[], text: string): string | undefined {
+  const words = text.split(/\s+/).map(keepLetters)
+  const letters = parts.map(({ shown, plain }) => keepLetters(plain ?? shown))
+  const offsets = alignPattern(letters.join(''), words.join(''))?.values()
+  if (offsets === undefined) return undefined
+  let length = 0
+  const wordEnds = new Set(words.map((word) => (length += word.length)))
+  const shown = parts.map((part) => part.shown)
+  let offset: number | undefined
+  /** What lies between the previous letter and the next. */
+  let gap = { start: -1, text: '', tag: -1 }
+  for (const [index, part] of parts.entries()) {
+    const own = letters[index] ?? ''
+    if (own.includes(wildcard)) offset = undefined
+    if (part.isTag) gap.tag = index
+    else if (own === '' || own.includes(wildcard)) gap.text += part.shown
+    else {
+      offset ??= offsets.next().value ?? 0
+      const edges = part.shown.split(/[\p{L}\p{N}]+/u)
+      const isJoined = gap.start === offset && !/\s/.test(gap.text + (edges[0] ?? ''))
+      if (isJoined && gap.tag >= 0 && wordEnds.has(offset)) shown[gap.tag] = ' '
+      offset += own.length
+      gap = { start: offset, text: edges.at(-1) ?? '', tag: -1 }
+    }
+  }
+  return shown.join('')
+}
+
+/** @param text - the clipboard's plain text, if any. Where it disagrees with the HTML, it is the pattern. */
+export function createPastedPattern(html: string, text: string): string {
+  const parts = readParts(parseHtml(html) ?? [])
+  if (text.trim() === '') return parts.map(({ shown }) => shown).join('')
+  return addBoundaries(parts, text) ?? text
+}
