@@ -9,6 +9,7 @@ import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { linkTo, SavedAt } from '../common/components.tsx'
 import { editorPath, historyPath } from '../common/paths.ts'
+import { MarkdownSource } from '../diff/diff-view.tsx'
 import { classifyEdit, type ClassifiedEdit } from './classify-edit.ts'
 import { assignColumns } from './columns.ts'
 import type { ConflictOption, EditConflict, EditConflicts } from './edit-conflicts.ts'
@@ -50,11 +51,7 @@ function PassageText({ passage, others }: TextProps): Child {
   return (
     <>
       {raw(html)}
-      {source === undefined ? null : (
-        <>
-          <p class="source-label">Markdown</p> <div class="source">{raw(source)}</div>
-        </>
-      )}
+      {source === undefined ? null : <MarkdownSource html={source} />}
     </>
   )
 }

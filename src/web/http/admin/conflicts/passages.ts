@@ -5,8 +5,8 @@ import { DomUtils, parseDocument } from 'htmlparser2'
 import { diffTexts } from '../../../../../buckets/text/diff.ts'
 import type { Range } from '../../../../../buckets/text/hunks.ts'
 import { escapeHtml, oneLine, trimmedParts } from '../../../../common/text.ts'
+import { parseFormattedText, type FormattedNode } from '../diff/formatted-text.ts'
 
-type Node = ReturnType<typeof parseDocument>['children'][number]
 type Token = { readonly markup: string } | { readonly text: string }
 
 export interface Passage {
@@ -21,32 +21,18 @@ export interface Passage {
 /** A passage with more blocks is abridged. */
 const blocksMax = 6
 
-const keptElements = new Set(
-  `p blockquote pre code ul ol li dl dt dd table thead tbody tr th td figure figcaption
-   em i strong b del s sub sup kbd`.split(/\s+/),
-)
-
 /** List markers and table borders. The rendering shows what they mean. */
 const visibleSyntax = /^[ \t]*(?:[-*+]|\d+[.)]) |\|/gm
 
-/** A passage is shown inside a form, so it must not add links, controls, ids or headings to the page. */
-function tokenize(node: Node, html: string): readonly Token[] {
-  if (DomUtils.isText(node)) return [{ text: node.data }]
-  if (!DomUtils.isTag(node) || node.attribs['aria-hidden'] === 'true') return []
-  const { name, attribs } = node
-  const copy = (attribute: string) => `${attribute}="${escapeHtml(attribs[attribute] ?? '')}"`
-  if (name === 'math')
-    return [{ markup: html.slice(node.startIndex ?? 0, (node.endIndex ?? -1) + 1) }]
-  if (name === 'img') return [{ markup: `<img ${copy('src')} ${copy('alt')}>` }]
-  if (name === 'br' || name === 'hr') return [{ markup: `<${name}>` }]
-  const children = node.children.flatMap((child) => tokenize(child, html))
-  const wrap = (open: string, close: string) => [{ markup: open }, ...children, { markup: close }]
-  if (/^h\d$/.test(name)) return wrap('<p class="heading">', '</p>')
+function tokenize(node: FormattedNode): readonly Token[] {
+  if (node.type === 'text') return [node]
+  if (node.type === 'object') return [{ markup: node.html }]
+  if (node.type === 'attribute') return []
+  const { name, attributes } = node
+  const children = node.children.flatMap(tokenize)
   // Otherwise, the cells of a row would be compared as one word.
   if (name === 'td' || name === 'th') children.push({ text: ' ' })
-  if (name === 'a') return wrap('<u>', '</u>')
-  if (name === 'ol' && 'start' in attribs) return wrap(`<ol ${copy('start')}>`, '</ol>')
-  return keptElements.has(name) ? wrap(`<${name}>`, `</${name}>`) : children
+  return [{ markup: `<${name}${attributes}>` }, ...children, { markup: `</${name}>` }]
 }
 
 /** The characters of `source` that `visible` lacks, sorted and without whitespace. */
@@ -62,8 +48,7 @@ function subtractCharacters(source: string, visible: string): string {
 export function parsePassage(source: string, html?: string): Passage {
   if (html === undefined)
     return { source, tokens: [{ text: source }], visible: source, invisible: '' }
-  const { children } = parseDocument(html, { withStartIndices: true, withEndIndices: true })
-  const tokens = children.flatMap((node) => tokenize(node, html))
+  const tokens = parseFormattedText(html).flatMap(tokenize)
   const visible = tokens.map((token) => ('text' in token ? token.text : '')).join('')
   const urls = html.match(/ (?:href|src)="[^#"][^"]*/g) ?? []
   const invisible = subtractCharacters(source.replace(visibleSyntax, ''), visible) + urls.join()

@@ -1,9 +1,8 @@
 /** Renders diffs of post bodies and other fields with `<del>` and `<ins>`, and provides the fields' labels. */
 
+import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
-import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../../buckets/text/diff.ts'
-import { splitLines } from '../../../../../buckets/text/hunks.ts'
 import {
   useAdminMessages,
   formatPlural,
@@ -20,161 +19,77 @@ import type { ConflictField } from '../../../../../buckets/posts/changed-fields.
 import { customFieldName, getFieldName } from '../../../../../buckets/posts/field-parts.ts'
 import type { ContentType } from '../../../../../buckets/sites/content-types.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
+import type { ComparisonRow } from './compare-bodies.ts'
+import { diffPlainText, type DiffView } from './text-diff.ts'
 
-/** Lines shown before and after a change. */
-const contextLines = 3
-/** The maximum number of changed blocks to display. */
-const changedBlocksMax = 400
-
-/** Adds a visible marker to whitespace-only changes. */
-function markWhitespace(text: string): Child {
-  if (/[^\s]/.test(text)) return text
-  const marks = text.replace(/[^\n]/g, '').length
+/** @param html - a passage's Markdown, escaped and with its changes marked. */
+export function MarkdownSource({ html }: { html: string }): Child {
   return (
     <>
-      <span aria-hidden="true" class="mark">
-        {marks === 0 ? '␣' : '¶'}
-      </span>
-      {text}
+      <p class="source-label">Markdown</p> <div class="source">{raw(html)}</div>
     </>
   )
 }
 
-/** @param side - renders only that version. By default both are shown inline, deletions first. */
-export function Pieces(props: {
-  readonly pieces: readonly DiffPiece[]
-  readonly side?: 'before' | 'after'
-}): Child {
-  const hidden = props.side === undefined ? undefined : props.side === 'before' ? 'new' : 'gone'
-  return (
-    <>
-      {props.pieces
-        .filter(({ kind }) => kind !== hidden)
-        .map(({ kind, text }) => {
-          if (kind === 'same') return text
-          return kind === 'gone' ? (
-            <del>{markWhitespace(text)}</del>
-          ) : (
-            <ins>{markWhitespace(text)}</ins>
-          )
-        })}
-    </>
-  )
-}
-
-/** The differences of two short texts. */
-function InlineDiff({ before, after }: { before: string; after: string }): Child {
-  return <Pieces pieces={diffTexts(before, after).flatMap(({ pieces }) => pieces)} />
-}
-
-interface Part {
-  readonly block: DiffBlock
-  /** The first and last lines of an unchanged block, and the number of lines omitted between them. */
-  readonly head: string
-  readonly skipped: number
-  readonly tail: string
-}
-
-/** Collapses long unchanged blocks to the context lines around each change. */
-function collapseUnchanged(blocks: readonly DiffBlock[]): readonly Part[] {
-  return blocks.map((block, at) => {
-    if (block.isChanged) return { block, head: '', skipped: 0, tail: '' }
-    const lines = splitLines(block.pieces.map(({ text }) => text).join(''))
-    const head = at === 0 ? 0 : contextLines
-    const tail = at === blocks.length - 1 ? 0 : contextLines
-    const skipped = lines.length - head - tail
-    // A note about two omitted lines would take as much space as the lines.
-    if (skipped < 3) return { block, head: lines.join(''), skipped: 0, tail: '' }
-    return {
-      block,
-      head: lines.slice(0, head).join(''),
-      skipped,
-      tail: lines.slice(lines.length - tail).join(''),
-    }
-  })
-}
-
-function UnchangedLines({ head, skipped, tail }: Part): Child {
-  const locale = useLocale()
-  const { unchangedLines } = useAdminMessages().diff
-  return (
-    <>
-      {head === '' ? null : <div class="source">{head}</div>}
-      {skipped === 0 ? null : (
-        <p class="skipped">{formatPlural(locale, unchangedLines, skipped)}</p>
-      )}
-      {tail === '' ? null : <div class="source">{tail}</div>}
-    </>
-  )
-}
-
-interface TextDifferencesProps {
-  readonly before: string
-  readonly after: string
-  /** `one` is an inline diff; `two` is side by side. */
-  readonly view: 'one' | 'two'
-  readonly names: readonly [before: string, after: string]
-}
-
-export function TextDifferences({ before, after, view, names }: TextDifferencesProps): Child {
-  const all = collapseUnchanged(diffTexts(before, after))
-  const changed = all.filter(({ block }) => block.isChanged)
-  const last = changed.length > changedBlocksMax ? changed[changedBlocksMax] : undefined
-  const shown = last === undefined ? all : all.slice(0, all.indexOf(last))
-  const locale = useLocale()
-  const { more } = useAdminMessages().diff
-  const rest =
-    last === undefined ? null : (
-      <p class="notice ask">{formatPlural(locale, more, changed.length - changedBlocksMax)}</p>
-    )
-  if (view === 'one') {
-    return (
-      <div class="compared">
-        {shown.map((part) =>
-          part.block.isChanged ? (
-            <div class="source changed">
-              <Pieces pieces={part.block.pieces} />
-            </div>
-          ) : (
-            <UnchangedLines {...part} />
-          ),
-        )}
-        {rest}
-      </div>
-    )
+function Row({ row, view }: { row: ComparisonRow; view: DiffView }): Child {
+  if (row.type === 'omitted') {
+    const { unchangedLines } = useAdminMessages().diff
+    return <p class="skipped">{formatPlural(useLocale(), unchangedLines, row.lines)}</p>
   }
+  const [html, source] =
+    row.type === 'context' ? [row.html] : [row.formatted?.[view], row.source?.[view]]
   return (
-    <>
-      <table class="compared">
-        <thead>
+    <div class={`passage ${row.type}`} dir="auto">
+      {raw(html ?? '')}
+      {source ? <MarkdownSource html={source} /> : null}
+    </div>
+  )
+}
+
+interface BodyProps {
+  /** The result of `compareBodies`. */
+  readonly rows: readonly ComparisonRow[]
+}
+
+export function InlineComparison({ rows }: BodyProps): Child {
+  if (rows.length === 0) return null
+  return (
+    <div class="compared">
+      {rows.map((row) => (
+        <Row row={row} view="inline" />
+      ))}
+    </div>
+  )
+}
+
+export function SideBySideComparison({ rows }: BodyProps): Child {
+  const { from, to } = useAdminMessages().compare
+  return (
+    <table class="compared">
+      <thead>
+        <tr>
+          <th scope="col">{from}</th>
+          <th scope="col">{to}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
           <tr>
-            {names.map((name) => (
-              <th scope="col">{name}</th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map((part) =>
-            part.block.isChanged ? (
-              <tr class="changed">
-                {(['before', 'after'] as const).map((side) => (
-                  <td class="source">
-                    <Pieces pieces={part.block.pieces} side={side} />
-                  </td>
-                ))}
-              </tr>
-            ) : (
-              <tr>
-                <td colspan={2}>
-                  <UnchangedLines {...part} />
+            {row.type === 'changed' ? (
+              (['before', 'after'] as const).map((view) => (
+                <td>
+                  <Row row={row} view={view} />
                 </td>
-              </tr>
-            ),
-          )}
-        </tbody>
-      </table>
-      {rest}
-    </>
+              ))
+            ) : (
+              <td colspan={2}>
+                <Row row={row} view="inline" />
+              </td>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   )
 }
 
@@ -226,22 +141,6 @@ function Field(props: { name: ChangedName; children: Child }): Child {
   )
 }
 
-/** The changed fields of a post, followed by the changes to its body in one column. */
-export function PostDifferences({
-  before,
-  after,
-  names,
-}: Record<'before' | 'after', PostFields> & Pick<TextDifferencesProps, 'names'>): Child {
-  return (
-    <>
-      <FieldDifferences before={before} after={after} />
-      {before.body === after.body ? null : (
-        <TextDifferences before={before.body} after={after.body} view="one" names={names} />
-      )}
-    </>
-  )
-}
-
 export function FieldDifferences({ before, after }: Record<'before' | 'after', PostFields>): Child {
   const changed = scalarFields.filter((name) => before[name] !== after[name])
   const changedSets = listFields
@@ -252,17 +151,17 @@ export function FieldDifferences({ before, after }: Record<'before' | 'after', P
     <dl class="fields">
       {changed.map((name) => (
         <Field name={name}>
-          <InlineDiff before={fieldText(before, name)} after={fieldText(after, name)} />
+          <bdi>{raw(diffPlainText(fieldText(before, name), fieldText(after, name)).inline)}</bdi>
         </Field>
       ))}
       {changedSets.map(({ name, old, now }) => (
         <Field name={name}>
           {[...new Set([...old, ...now])].sort().map((each) => {
-            if (!now.includes(each)) return <del class="tag">{each}</del>
-            return old.includes(each) ? (
-              <span class="tag">{each}</span>
-            ) : (
-              <ins class="tag">{each}</ins>
+            const Tag = !now.includes(each) ? 'del' : old.includes(each) ? 'span' : 'ins'
+            return (
+              <>
+                <Tag class="tag">{each}</Tag>{' '}
+              </>
             )
           })}
         </Field>

@@ -23,7 +23,7 @@ import {
 import { type SaveResponse, IncomingChangesNotice, describeSaves } from './save-notice.tsx'
 import { computePatches } from './text-patches.ts'
 import { storeAutosave, readVersions } from './store-autosave.ts'
-import { readArchivedAutosaves, readAutosaves, AutosaveNotice } from './autosave-notices.tsx'
+import { readArchivedAutosaves, readAutosaves, renderAutosaveNotice } from './autosave-notices.tsx'
 import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
 
 /** The number of recent revisions that are searched for the authors of merged changes. */
@@ -146,5 +146,6 @@ export async function autosave(context: AdminFormContext): Promise<Response> {
 
     hasOlder: older.length > 0,
   }
-  return c.json({ parts: { unsaved: renderToText(<AutosaveNotice {...props} />, context.locale) } })
+  const notice = await renderAutosaveNotice(context, props)
+  return c.json({ parts: { unsaved: renderToText(notice, context.locale) } })
 }

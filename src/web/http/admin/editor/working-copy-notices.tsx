@@ -11,7 +11,7 @@ import { loadDisplayNames } from '../common/display-names.ts'
 import { Button } from '../common/field.tsx'
 import { changesPath } from '../common/paths.ts'
 import { readConflictNotices } from '../conflicts/conflict-notices.tsx'
-import { AutosaveNotice, readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
+import { renderAutosaveNotice, readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 
 /** Newest first. */
 export function listOffers(
@@ -80,7 +80,7 @@ export async function readCopyNotices(
   if (offer !== undefined) notices.push(<Offer postId={postId} offer={offer} />)
   if (versions.length > 0) {
     const hasOlder = (await readArchivedAutosaves(context)).length > 0
-    notices.push(<AutosaveNotice {...{ postId, versions, post, hasOlder }} />)
+    notices.push(await renderAutosaveNotice(context, { postId, versions, post, hasOlder }))
   }
   return notices
 }

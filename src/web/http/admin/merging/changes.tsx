@@ -18,7 +18,8 @@ import { loadDisplayNames } from '../common/display-names.ts'
 import { Button, Hidden } from '../common/field.tsx'
 import { changesPath, editorPath, historyPath } from '../common/paths.ts'
 import { getPostId, readEditablePost } from '../common/post-access.ts'
-import { FieldDifferences, TextDifferences } from '../diff/diff-view.tsx'
+import { compareBodies, type ComparisonRow } from '../diff/compare-bodies.ts'
+import { FieldDifferences, InlineComparison } from '../diff/diff-view.tsx'
 import { toFormValues } from '../editor/post-form.ts'
 import {
   listVisibleSnapshots,
@@ -31,11 +32,12 @@ function Comparison(props: {
   readonly copy: WorkingCopyView
   readonly before: PostFields
   readonly after: PostFields
+  readonly rows: readonly ComparisonRow[]
   readonly button: Record<'name' | 'value' | 'label', string> | undefined
   readonly hint: string
 }): Child {
   const { copy, before, after } = props
-  const { sameContent, from, to } = useAdminMessages().compare
+  const { sameContent } = useAdminMessages().compare
   return (
     <>
       {props.button && (
@@ -51,7 +53,7 @@ function Comparison(props: {
       {before.body === after.body ? (
         <p class="empty">{sameContent}</p>
       ) : (
-        <TextDifferences before={before.body} after={after.body} view="one" names={[from, to]} />
+        <InlineComparison rows={props.rows} />
       )}
     </>
   )
@@ -93,6 +95,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
         copy={copy}
         before={saved}
         after={current}
+        rows={await compareBodies(context, saved, current)}
         // Discarding would leave an empty draft.
         button={post && hasNoSavedText(post) ? undefined : button}
         hint={messages.discardHint}
@@ -108,6 +111,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
       copy={copy}
       before={current}
       after={restored}
+      rows={await compareBodies(context, current, restored)}
       button={button}
       hint={messages.restoreHint}
     />,

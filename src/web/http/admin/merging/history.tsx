@@ -31,7 +31,8 @@ import {
 } from '../common/post-access.ts'
 import { Tabs, SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
-import { TextDifferences, FieldDifferences } from '../diff/diff-view.tsx'
+import { compareBodies } from '../diff/compare-bodies.ts'
+import { FieldDifferences, InlineComparison, SideBySideComparison } from '../diff/diff-view.tsx'
 import {
   getTimeZone,
   hasNoSavedText,
@@ -41,7 +42,12 @@ import {
 } from '../../queries/current-draft.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { readBaseRevisions, toFormValues } from '../editor/post-form.ts'
-import { readArchivedAutosaves, readAutosaves, AutosaveDiff } from '../editor/autosave-notices.tsx'
+import {
+  readArchivedAutosaves,
+  readAutosaves,
+  AutosaveDiff,
+  compareAutosave,
+} from '../editor/autosave-notices.tsx'
 import { HistoryPage } from './history-page.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { ignoreStoreError } from '../../../../common/errors.ts'
@@ -56,7 +62,6 @@ const historyPageRevisions = 50
 /** @param texts - this user's autosaves of the post, newest first. */
 function AutosaveHistory({
   postId,
-  post,
   texts,
 }: Awaited<ReturnType<typeof readAutosaveHistory>>): Child {
   if (texts.length === 0) return null
@@ -66,12 +71,12 @@ function AutosaveHistory({
       <h2 id="typed-title">{messages.autosaves}</h2>
       <p>{messages.autosavesHint}</p>
       <ul class="typed">
-        {texts.map((version) => (
+        {texts.map(({ version, post, rows }) => (
           <li>
             <h3>
               <SavedAt at={version.savedAt} />
             </h3>
-            <AutosaveDiff version={version} post={post} />
+            <AutosaveDiff version={version} post={post} rows={rows} />
             <Form action={historyPath(postId)} class="acts">
               <Button
                 name="take"
@@ -145,7 +150,10 @@ async function readAutosaveHistory(context: AdminContext, post: PostView | undef
     readAutosaves(context, post),
     readArchivedAutosaves(context),
   ])
-  return { postId: getPostId(context), post, texts: [...unsaved, ...older] }
+  const texts = await Promise.all(
+    [...unsaved, ...older].map((version) => compareAutosave(context, version, post)),
+  )
+  return { postId: getPostId(context), texts }
 }
 
 /** The history of a post that has never been saved. */
@@ -277,6 +285,7 @@ export async function compare(context: AdminContext): Promise<Response> {
   const view = c.req.query('view') === 'two' ? 'two' : 'one'
   const buildPath = (layout: 'one' | 'two'): string =>
     comparePath(post.id, before.id, after.id, layout === 'two' ? layout : undefined)
+  const Comparison = view === 'two' ? SideBySideComparison : InlineComparison
   const isTextSame = before.fields.body === after.fields.body
   const isSame = isDeepStrictEqual(before.fields, after.fields)
   const isRestorable =
@@ -313,12 +322,7 @@ export async function compare(context: AdminContext): Promise<Response> {
                 { path: buildPath('two'), label: messages.sideBySide, isCurrent: view === 'two' },
               ]}
             />
-            <TextDifferences
-              before={before.fields.body}
-              after={after.fields.body}
-              view={view}
-              names={[messages.from, messages.to]}
-            />
+            <Comparison rows={await compareBodies(context, before.fields, after.fields)} />
           </>
         )}
       </>

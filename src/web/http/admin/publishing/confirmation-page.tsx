@@ -15,7 +15,8 @@ import { attempt } from '../common/best-effort.ts'
 import { Notice, SavedAt } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { accountPath } from '../common/paths.ts'
-import { PostDifferences } from '../diff/diff-view.tsx'
+import { compareBodies } from '../diff/compare-bodies.ts'
+import { FieldDifferences, InlineComparison } from '../diff/diff-view.tsx'
 import { previewWarnings } from '../common/preview-warnings.tsx'
 import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
@@ -62,10 +63,10 @@ function DatePicker({ context: { form, locale } }: Pick<Props, 'context'>): Chil
   )
 }
 
-function Changes({ context, post }: { context: AdminFormContext; post: Consequences }): Child {
+async function renderChanges(context: AdminFormContext, post: Consequences): Promise<Child> {
   const { base, next } = post
   if (base === undefined) return null
-  const { autosaves, compare } = context.locale.admin
+  const { autosaves } = context.locale.admin
   // The summary shows the status and the date, but not that the date has changed since the user saw it.
   const { publishedAt } = post.save.reviewed ?? next
   const before = { ...base, status: next.status, publishedAt }
@@ -73,7 +74,8 @@ function Changes({ context, post }: { context: AdminFormContext; post: Consequen
   return (
     <details class="changes" open={base.title + base.body !== ''}>
       <summary>{autosaves.viewChanges}</summary>
-      <PostDifferences before={before} after={next} names={[compare.from, compare.to]} />
+      <FieldDifferences before={before} after={next} />
+      <InlineComparison rows={await compareBodies(context, before, next)} />
     </details>
   )
 }
@@ -220,6 +222,7 @@ export async function confirmationPage(
       context.web.rendered.preview(next).then((rendered) => previewWarnings(context, rendered)),
     ),
   )
+  const changes = posts.length === 1 && posts[0] ? await renderChanges(context, posts[0]) : null
   return adminPage(context, {
     title: messages.titles[action],
     script: context.web.assets.publishStepScript.path,
@@ -247,7 +250,7 @@ export async function confirmationPage(
                 {warnings[at]}
               </>
             ))}
-            {posts.length === 1 && posts.map((post) => <Changes context={context} post={post} />)}
+            {changes}
             {context.form.has('at') && <DatePicker context={context} />}
             {emails.length === 0 ? (
               <Hidden lastAudience={props.lastAudience} />

@@ -262,11 +262,11 @@ describe('the revision history', () => {
     ))!
     const at = `${path(post, 'compare')}?a=${post.revision}&b=${now.revision}`
     const html = await page(ana, at)
-    expect(html).toContain('The sky is <del>blue</del><ins>red</ins>.')
+    expect(html).toContain('The sky is <del>blue</del> <ins>red</ins>.')
     expect(html).toContain('<ins class="tag">sky</ins>')
     const two = await page(ana, `${at}&view=two`)
-    expect(two).toMatch(/<td class="source">The sky is <del>blue<\/del>\.\n<\/td>/)
-    expect(two).toMatch(/<td class="source">The sky is <ins>red<\/ins>\.\n<\/td>/)
+    expect(two).toMatch(/<p>The sky is <del>blue<\/del>\.<\/p>/)
+    expect(two).toMatch(/<p>The sky is <ins>red<\/ins>\.<\/p>/)
   })
 
   test('restores the content of an old revision into the working copy, and saves no revision', async () => {
