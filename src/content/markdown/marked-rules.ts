@@ -1,12 +1,13 @@
 /** Our renderers for marked. Their HTML is not safe yet: it must pass `sanitize.ts`. */
 
-import type { MarkedExtension, Token, Tokens } from 'marked'
+import type { MarkedExtension, Tokens } from 'marked'
 
 import { upperFirst, escapeHtml, unescapeHtml } from '../../common/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
 import { isListNumbering } from '../syntax/list-numbers.ts'
 import { blockAttributes } from './attribute-lists.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
+import { collectImages, type LinkedImage } from './linked-images.ts'
 import { alertMark, strikethrough } from './post-syntax.ts'
 
 /** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
@@ -144,11 +145,6 @@ export function commentRules(): readonly MarkedExtension[] {
   ]
 }
 
-interface LinkedImage {
-  readonly image: Tokens.Image
-  readonly link: Tokens.Link | undefined
-}
-
 /**
  * Renders the images of one paragraph as a gallery, with their captions and links.
  *
@@ -158,28 +154,6 @@ interface LinkedImage {
  */
 export function renderGallery(images: readonly LinkedImage[]): string {
   return `<div class="gallery">\n${images.map(renderFigure).join('\n')}\n</div>\n`
-}
-
-/** @returns the paragraph's images, or none if it also contains text. */
-export function collectImages(tokens: readonly Token[]): readonly LinkedImage[] {
-  const images: LinkedImage[] = []
-  for (const token of tokens) {
-    const isGap = token.type === 'br' || token.type === 'spanAttributes'
-    if (isGap || (token.type === 'text' && token.raw.trim() === '')) continue
-    const found = toLinkedImage(token)
-    if (found === undefined) return []
-    images.push(found)
-  }
-  return images
-}
-
-function toLinkedImage(token: Token): LinkedImage | undefined {
-  if (token.type === 'image') return { image: token as Tokens.Image, link: undefined }
-  if (token.type !== 'link') return undefined
-  const link = token as Tokens.Link
-  const [only] = link.tokens
-  if (link.tokens.length !== 1 || only?.type !== 'image') return undefined
-  return { image: only as Tokens.Image, link }
 }
 
 function renderFigure({ image: { href, text, title }, link }: LinkedImage): string {

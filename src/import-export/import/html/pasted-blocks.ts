@@ -11,6 +11,7 @@ import {
   createText,
   flattenElements,
   getChildren,
+  invisibleElements,
   isElement,
   rawText,
   type HtmlElement,
@@ -83,7 +84,26 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
   return [...caption, table]
 }
 
-/** A caption is plain text in Markdown, so its links, such as a photo credit, follow in a paragraph. */
+const captionFormat = /^(?:strong|b|em|i|del|s|code|sup|sub|u|kbd|mark|small)$/
+
+/** Keeps the links, formats and line breaks that the editor can show. */
+function simplifyCaption(nodes: readonly HtmlNode[]): HtmlNode[] {
+  return nodes.flatMap((node) => {
+    if (!isElement(node)) return [node]
+    const { name } = node
+    if (invisibleElements.has(name)) return []
+    if (name === 'br') return [createElement(name)]
+    const content = simplifyCaption(node.children)
+    if (blockNames.has(name)) return [...createText(' '), ...content, ...createText(' ')]
+    if (rawText(content).trim() === '') return content
+    const href = attribute(node, 'href')
+    if (name === 'a' && href !== '')
+      return [Object.assign(createElement(name, content), { attribs: { href } })]
+    return captionFormat.test(name) ? [createElement(name, content)] : content
+  })
+}
+
+/** Reduces a figure to its image, the link around that, and its caption. */
 export function simplifyFigure(figure: HtmlElement): HtmlNode[] {
   const elements = flattenElements(figure.children)
   const caption = elements.find(
@@ -100,16 +120,13 @@ export function simplifyFigure(figure: HtmlElement): HtmlNode[] {
     ({ name, children }) => name === 'a' && findImages(children).length > 0,
   )
   if (link) link.children = [image]
-  const text = createText(rawText(flattenBlocks(caption.children)))
-  const simple = createElement('figure', [link ?? image, createElement('figcaption', text)])
-  const credits = flattenElements(caption.children)
-    .filter(({ name }) => name === 'a')
-    .flatMap((credit, index) => (index === 0 ? [credit] : [...createText(', '), credit]))
+  // The page's own layout sizes a pasted image.
+  image.attribs = { src: attribute(image, 'src'), alt: attribute(image, 'alt') }
+  const content = simplifyCaption(caption.children)
+  const simple = createElement('figure', [link ?? image, createElement('figcaption', content)])
+  if (content.some(isElement)) return [simple]
   // Unlike a figure, a gallery item is converted to Markdown even if it is linked.
-  return [
-    Object.assign(createElement('div', [simple]), { attribs: { class: 'gallery' } }),
-    createElement('p', credits),
-  ]
+  return [Object.assign(createElement('div', [simple]), { attribs: { class: 'gallery' } })]
 }
 
 /** A frame becomes its URL, which the page shows as an embed card or a link. */

@@ -51,7 +51,7 @@ export function insertWithImages(
   if (converted === '') return
   // Another paste may be uploading too.
   const prefix = `pasted:${randomHex(6)}-`
-  const markdown = converted.replace(/(?<=\]\()pasted:(?=\d)/g, prefix)
+  const markdown = converted.replace(/(?<=\]\(| src=")pasted:(?=\d)/g, prefix)
   insertMarkdown(range, markdown)
   const step = body.undoManager.undoStack.at(-1)
   let isIncomplete = false

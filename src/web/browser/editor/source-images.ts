@@ -2,6 +2,7 @@
 
 import { findEmbedCard } from '../../../content/markdown/embeds.ts'
 import { codeRanges, isInside } from '../../../content/syntax/markdown-code.ts'
+import { findAttribute } from '../shared/html-attributes.ts'
 import { parseDestination } from '../shared/urls.ts'
 import type { TextChange } from '../shared/text-change.ts'
 import type { TextRange } from './body-view.ts'
@@ -13,6 +14,21 @@ export interface SourceImage extends TextRange {
 
 const imagePattern =
   /(?<!\\)(!\[(?:\\.|\[[^[\]]*\]|[^[\]\\])*\]\()(<[^<>\n]*>|(?:\\.|\([^\s()]*\)|[^\s()\\])+)(?:\s+(?:"(?:\\.|[^"\\])*"|'[^']*'))?\)/g
+
+/** An image tag, with its figure if that contains no other image. */
+const htmlImagePattern =
+  /(<figure\b(?:(?!<img|<\/?figure)[^])*)(<img\s[^<>]*>)(?:(?!<img|<\/?figure)[^])*<\/figure>|(?<!\\)<img\s[^<>]*>/g
+
+function findHtmlImages(markdown: string): SourceImage[] {
+  return [...markdown.matchAll(htmlImagePattern)].flatMap((match) => {
+    const [source, opening = '', tag = source] = match
+    const src = findAttribute(tag, 'src')
+    const start = match.index + opening.length
+    if (!src) return []
+    const destination = { from: start + src.from, to: start + src.to }
+    return { from: match.index, to: match.index + source.length, url: src.value, destination }
+  })
+}
 
 /** Skips code and embeds. The blog uses the first image as the post's cover, wherever it is. */
 export function findImages(markdown: string): SourceImage[] {
@@ -27,7 +43,9 @@ export function findImages(markdown: string): SourceImage[] {
       destination: { from: start, to: start + destination.length },
     }
   })
-  return images.filter(({ from, url }) => !isInside(code, from) && !findEmbedCard(url))
+  return [...images, ...findHtmlImages(markdown)]
+    .filter(({ from, url }) => !isInside(code, from) && !findEmbedCard(url))
+    .sort((a, b) => a.from - b.from)
 }
 
 /** Also removes a link around the image, and its paragraph if nothing else is in it. */

@@ -12,6 +12,7 @@ import * as Y from 'yjs'
 
 import { readDelta, writeChanges } from '../shared/text-change.ts'
 import { clientRanges, editInRange } from '../working-copy/client-ids.ts'
+import { isFigureSelection } from './content/figures.ts'
 import { HeldChanges } from './held-changes.ts'
 import { findChangesEnd, mapOffset, touches, type Changes } from './markdown/changes.ts'
 import type { MathSetting } from './markdown/lex.ts'
@@ -277,6 +278,11 @@ export class RichTextBinding {
       const end = patch.doc.resolve(toPosition(this.#map, offsets[1]))
       const isSameLeaf = offsets[0] < offsets[1] && end.nodeBefore?.type === selection.node.type
       if (isSameLeaf) patch.setSelection(NodeSelection.create(patch.doc, end.pos - 1))
+    } else if (isFigureSelection(selection)) {
+      // A change of its attributes replaces the node's boundaries, but not its caption.
+      const { pos, deletedAcross } = patch.mapping.mapResult(selection.from + 1, -1)
+      if (!deletedAcross && patch.doc.resolve(pos).parent.type === selection.node.type)
+        patch.setSelection(NodeSelection.create(patch.doc, patch.doc.resolve(pos).before()))
     }
   }
 

@@ -26,7 +26,6 @@ interface Attributes {
   readonly align: 'left' | 'center' | 'right' | null
   readonly src: string
   readonly alt: string
-  /** For an image, this is the caption. */
   readonly title: string
   readonly href: string
   /** The Markdown of an inline leaf, including its delimiters. */
@@ -144,6 +143,38 @@ export const schema = new Schema({
           tag: 'pre',
           preserveWhitespace: 'full',
           getAttrs: ({ dataset: { info = '' } }) => ({ info }),
+        },
+      ],
+    },
+    /** Captioned images: a single one, or several side by side. Other images are inline content. */
+    gallery: {
+      group: 'block',
+      content: 'figure+',
+      selectable: false,
+      createGapCursor: true,
+      allowGapCursor: false,
+      toDOM: () => ['div', { class: 'figures' }, 0],
+      parseDOM: [{ tag: 'div.figures' }],
+    },
+    /** An image whose content is its caption. Its spelling is the HTML before the caption. */
+    figure: {
+      content: '(text | lineBreak | formula | inlineSource)*',
+      attrs: withDefaults({ src: '', alt: '', href: '', spelling: null }),
+      toDOM(node) {
+        const { src, alt, href, spelling } = getAttributes(node)
+        const data = {
+          'data-src': src,
+          'data-alt': alt,
+          'data-href': href,
+          'data-spelling': spelling,
+        }
+        return ['figure', data, ['img', { src, alt }], ['figcaption', 0]]
+      },
+      parseDOM: [
+        {
+          tag: 'figure[data-src]',
+          contentElement: 'figcaption',
+          getAttrs: ({ dataset }) => dataset,
         },
       ],
     },

@@ -32,6 +32,7 @@ function complete(node: Node): Node {
 /** Text from within one block becomes a paragraph, without the heading, list or table around it. */
 function toBlocks({ content, openStart, openEnd }: Slice): readonly Node[] {
   if (content.firstChild?.type === nodes.row) return [nodes.table.create(null, content)]
+  if (content.firstChild?.type === nodes.figure) return [nodes.gallery.create(null, content)]
   let inner = content
   for (let depth = Math.min(openStart, openEnd); depth > 0 && inner.childCount === 1; depth--) {
     if (inner.child(0).type.spec.code) return inner.content
@@ -55,6 +56,9 @@ export function serializeSlice(slice: Slice): string {
   return slice.content.textBetween(0, slice.content.size, '\n\n')
 }
 
+const holdsMedia = (node: Node): boolean =>
+  isMediaParagraph(node) || node.type === nodes.gallery || node.type === nodes.figure
+
 /** Whether ProseMirror's own fitting would mishandle a table, list, image or footnote label. */
 function needsFitting($at: ResolvedPos, blocks: readonly Node[]): boolean {
   const { parent } = $at
@@ -62,7 +66,7 @@ function needsFitting($at: ResolvedPos, blocks: readonly Node[]): boolean {
   if (parent.type === nodes.cell) return blocks.length > 1 || blocks[0]?.type !== nodes.table
   const isInList = $at.depth > 1 && $at.node(-1).type === nodes.item
   if (isInList && blocks.length > 1) return true
-  return [parent, ...blocks].some((node) => isMediaParagraph(node) || isFootnote(node))
+  return [parent, ...blocks].some((node) => holdsMedia(node) || isFootnote(node))
 }
 
 /** Deletes what a paste replaces, which is never a selected image. @returns where to paste. */
@@ -75,7 +79,7 @@ export function clearSelection(tr: Transaction): number {
 function removeEmptiedBlock(state: EditorState, position: number): Transaction | null {
   const $at = state.doc.resolve(position)
   const { isTextblock, content, type } = $at.parent
-  if (!isTextblock || content.size > 0 || type === nodes.cell) return null
+  if (!isTextblock || content.size > 0 || type === nodes.cell || type === nodes.figure) return null
   return state.tr.deleteRange($at.before(), $at.after())
 }
 
@@ -84,11 +88,13 @@ function removeContext(slice: Slice, selection: Selection): Slice {
   const { $from, $to } = selection
   const { parent } = $from
   if (selection instanceof CellSelection || !$from.sameParent($to) || selection.empty) return slice
+  if (parent.type === nodes.gallery)
+    return new Slice(Fragment.from(parent.copy(slice.content)), 0, 0)
   if (!parent.isTextblock || parent.type.spec.code) return slice
   const content = parent.content.cut($from.parentOffset, $to.parentOffset)
   const paragraph = Fragment.from(nodes.paragraph.create(null, content))
   if (isMediaParagraph(parent)) return new Slice(paragraph, 0, 0)
-  const isWholeBlock = content.size === parent.content.size && parent.type !== nodes.cell
+  const isWholeBlock = content.size === parent.content.size && parent.type.isInGroup('block')
   return isWholeBlock ? slice : new Slice(paragraph, 1, 1)
 }
 
@@ -130,7 +136,7 @@ export const clipboard = new Plugin({
       if (target === undefined) return false
       const { parent } = doc.resolve(target)
       const hasFootnotes = slice.content.content.some(isFootnote)
-      if (parent.type !== nodes.cell && !isMediaParagraph(parent) && !hasFootnotes) return false
+      if (parent.type !== nodes.cell && !holdsMedia(parent) && !hasFootnotes) return false
       if (isMove) tr.deleteSelection()
       const position = tr.mapping.map(target)
       tr.setSelection(Selection.near(tr.doc.resolve(position)))

@@ -36,7 +36,8 @@ function redecorate(set: DecorationSet, doc: Node, from: number, to: number): De
   doc.nodesBetween(from, to, (node, position) => {
     if (!node.isTextblock) return true
     stale.push(...set.find(position + 1, position + node.nodeSize - 1))
-    if (!node.type.spec.code) fresh.push(...decorateBlock(node, position))
+    if (!node.type.spec.code && node.type !== nodes.figure)
+      fresh.push(...decorateBlock(node, position))
     return false
   })
   return set.remove(stale).add(doc, fresh)

@@ -52,7 +52,7 @@ function editSource(selection: NodeSelection): void {
 export const editSelectedLeaf: Command = ({ selection }) => {
   if (!(selection instanceof NodeSelection)) return false
   const { type } = selection.node
-  if (type === nodes.image) editImage(selection)
+  if (type === nodes.image || type === nodes.figure) editImage(selection)
   else if (type === nodes.formula || type === nodes.inlineSource) editSource(selection)
   else return false
   return true
@@ -74,7 +74,7 @@ export const editFormula: Command = (state, dispatch) => {
   const display = createElement('input', {
     type: 'checkbox',
     checked: parent.type === nodes.paragraph && parent.content.size === 0,
-    disabled: parent.type === nodes.cell,
+    disabled: parent.type === nodes.cell || parent.type === nodes.figure,
   })
   openDialog({
     title: labels.formula,
@@ -99,7 +99,7 @@ export const editFormula: Command = (state, dispatch) => {
 }
 
 export const editEmbed: Command = ({ selection: { $from } }, dispatch) => {
-  if ($from.parent.type === nodes.cell) return false
+  if ($from.parent.type === nodes.cell || $from.parent.type === nodes.figure) return false
   if (!dispatch) return true
   const opened = readEmbed($from.parent) ? $from.parent.textContent : ''
   const { field, input, showError } = createField('url', labels.linkUrl, opened, labels.embedHint)

@@ -7,6 +7,7 @@ import { liftTarget } from 'prosemirror-transform'
 import type { TextRange } from '../../editor/body-view.ts'
 import { getAttributes, marks, nodes } from '../schema.ts'
 import { storeFootnotes } from './copied-footnotes.ts'
+import { toInlineImage } from './figures.ts'
 import { leaveMedia } from './media-editing.ts'
 import { isMediaParagraph, isTextParagraph, readEmbed } from './media.ts'
 import { createLine, joinLines } from './plain-text.ts'
@@ -16,7 +17,7 @@ function readLines(block: Node): Node[][] {
   if (block.type.spec.code)
     return block.textContent.split('\n').map((line) => createLine(line, [marks.code.create()]))
   if (!block.isTextblock) return block.children.flatMap(readLines)
-  const lines: Node[][] = [[]]
+  const lines: Node[][] = block.type === nodes.figure ? [[toInlineImage(block)], []] : [[]]
   for (const child of block.children) {
     if (child.type === nodes.lineBreak) lines.push([])
     else lines.at(-1)?.push(child)
@@ -86,7 +87,8 @@ function insertBetween(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[
 /** Adds a paragraph if the position is between blocks, in code or beside an image. */
 function findTextPosition(tr: Transaction, position: number): ResolvedPos {
   const $at = tr.doc.resolve(position)
-  if ($at.parent.isTextblock && !$at.parent.type.spec.code && !readEmbed($at.parent)) {
+  const isInText = $at.parent.isTextblock && !$at.parent.type.spec.code && !readEmbed($at.parent)
+  if (isInText || $at.parent.type === nodes.gallery) {
     const outside = leaveMedia(tr, position)
     return tr.doc.resolve(outside)
   }
@@ -100,6 +102,14 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
   const [first = parent] = blocks
   const isEmpty = parent.content.size === 0
   const lines = blocks.flatMap(readLines)
+  if (parent.type === nodes.figure) {
+    const content = joinLines(lines)
+    const isText = blocks.length === 1 && (isTextParagraph(first) || first.type === nodes.heading)
+    if (isText && parent.type.validContent(Fragment.from(content)))
+      return insertInline(tr, $at, content)
+    // A caption is one paragraph without images or footnotes. Anything else goes below it.
+    return insertAt(tr, findTextPosition(tr, $at.after()), blocks)
+  }
   const isPhrase =
     blocks.length === 1 &&
     lines.length === 1 &&

@@ -8,13 +8,14 @@ import { findEmbedCard } from '../../../../content/markdown/embeds.ts'
 import { hasPreview } from '../../shared/urls.ts'
 import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
-import { getAttributes } from '../schema.ts'
+import { getAttributes, nodes } from '../schema.ts'
 import { editSelectedLeaf, splitFormula } from './dialogs.ts'
+import { editCaption } from './figures.ts'
 import { showFormula } from './formula-preview.ts'
 import { readPlayer } from './media.ts'
 
 const labels = messages.editorScript
-/** From an image to the start of the next paragraph. */
+/** From the end of an image or figure to the start of the next paragraph. */
 const nextBlockDistance = 3
 
 function createActions(view: EditorView, getPosition: () => number | undefined) {
@@ -36,30 +37,54 @@ function createActions(view: EditorView, getPosition: () => number | undefined) 
 }
 
 const isOnControl = ({ type, target }: Event): boolean =>
-  type === 'mousedown' && target instanceof Element && target.matches('button, .caption, audio')
+  type === 'mousedown' &&
+  target instanceof Element &&
+  target.matches('button, span.caption, audio, figure img')
 
+/** Shows an inline image, or a figure with its editable caption. */
 export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
   const { select, edit, button } = createActions(view, getPosition)
   const { src } = getAttributes(initial)
+  const isFigure = initial.type === nodes.figure
   const card = findEmbedCard(src)
   const image = createElement('img', { referrerPolicy: 'no-referrer', ondblclick: edit })
   const preview =
     card || !hasPreview(src) ? createElement('span', { className: 'embed-card' }) : image
   if (preview === image) image.src = src
   else preview.dataset['name'] = card?.name ?? labels.image
-  const caption = createElement('span', { className: 'caption', dir: 'auto', hidden: !!card })
+  const caption = createElement(isFigure ? 'figcaption' : 'span', {
+    className: 'caption',
+    dir: 'auto',
+    hidden: !isFigure && !!card,
+  })
   caption.dataset['placeholder'] = labels.addCaption
-  caption.onclick = () => {
-    edit()
-    document.getElementById('dialog-caption')?.focus()
+  const frame = createElement(
+    'span',
+    { className: 'image-frame', contentEditable: 'false' },
+    preview,
+    button,
+  )
+  const dom = createElement(isFigure ? 'figure' : 'span', { className: 'image' }, frame, caption)
+  if (isFigure) {
+    frame.ondragstart = select
+    preview.onclick = () => {
+      select()
+      view.focus()
+    }
+  } else {
+    dom.ondragstart = select
+    caption.onclick = () => {
+      select()
+      if (editCaption(view.state, view.dispatch)) return view.focus()
+      edit()
+      document.getElementById('dialog-caption')?.focus()
+    }
   }
-  const dom = createElement('span', { className: 'image' }, preview, button, caption)
-  dom.ondragstart = select
   // An image has no height until it has loaded, and can then push the caret out of the window.
   image.onload = () => {
     const { selection, tr } = view.state
     const distance = selection.head - (getPosition() ?? Infinity)
-    if (view.hasFocus() && distance > 0 && distance <= nextBlockDistance)
+    if (view.hasFocus() && distance > 0 && distance <= initial.nodeSize + nextBlockDistance)
       view.dispatch(tr.scrollIntoView())
   }
 
@@ -72,11 +97,20 @@ export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
     const lacksAltText = alt === '' && !card
     setText(button, lacksAltText ? labels.addAltText : labels.edit)
     button.classList.toggle('reminder', lacksAltText)
-    setText(caption, title)
+    if (!isFigure) setText(caption, title)
+    caption.classList.toggle('is-empty', !title && node.childCount === 0)
     return true
   }
   update(initial)
-  return { dom, update, stopEvent: isOnControl }
+  if (!isFigure) return { dom, update, stopEvent: isOnControl }
+  return {
+    dom,
+    contentDOM: caption,
+    update,
+    stopEvent: isOnControl,
+    ignoreMutation: ({ type, target }) =>
+      type === 'attributes' || (type !== 'selection' && frame.contains(target)),
+  }
 }
 
 export const inlineSourceView: NodeViewConstructor = (node, view, getPosition) => {

@@ -5,6 +5,7 @@ import { Selection, type EditorState, type Transaction } from 'prosemirror-state
 
 import type { TextRange } from '../../editor/body-view.ts'
 import { getAttributes, marks, schema } from '../schema.ts'
+import { isFigureSelection } from './figures.ts'
 import { leaveMedia } from './media-editing.ts'
 
 interface Link extends TextRange {
@@ -17,6 +18,10 @@ interface Link extends TextRange {
 
 /** The link that contains the selection, or else the selected content. */
 export function readLink({ selection, doc }: EditorState): Link {
+  if (isFigureSelection(selection)) {
+    const { from, to, node } = selection
+    return { from, to, text: undefined, url: getAttributes(node).href, title: '' }
+  }
   const runs: { from: number; to: number; mark: Mark }[] = []
   const { $from } = selection
   $from.parent.forEach((child, offset) => {
@@ -39,6 +44,7 @@ export function readLink({ selection, doc }: EditorState): Link {
 export function setLink(state: EditorState, href: string, text?: string): Transaction {
   const { tr } = state
   const link = readLink(state)
+  if (isFigureSelection(state.selection)) return tr.setNodeAttribute(link.from, 'href', href)
   const mark = marks.link.create({ href, title: link.title })
   let end = link.to
   if (text === undefined && link.from < link.to) tr.addMark(link.from, link.to, mark)
@@ -57,6 +63,7 @@ export function setLink(state: EditorState, href: string, text?: string): Transa
 }
 
 export function removeLink(state: EditorState): Transaction {
+  if (isFigureSelection(state.selection)) return setLink(state, '')
   const { from, to } = readLink(state)
   return state.tr.removeMark(from, to, marks.link)
 }

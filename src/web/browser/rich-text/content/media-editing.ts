@@ -2,7 +2,7 @@
 
 import { chainCommands } from 'prosemirror-commands'
 import { keydownHandler } from 'prosemirror-keymap'
-import type { Node } from 'prosemirror-model'
+import type { Node, ResolvedPos } from 'prosemirror-model'
 import {
   NodeSelection,
   Plugin,
@@ -15,7 +15,9 @@ import {
 import type { EditorView } from 'prosemirror-view'
 
 import { isComposing } from '../../shared/dom.ts'
+import { isAtEdge, toCommand } from '../editing/edits.ts'
 import { nodes } from '../schema.ts'
+import { editCaption, isFigureSelection, separateCaption } from './figures.ts'
 import { isDisplayFormula, isGap, isMedia, isMediaParagraph, readEmbed } from './media.ts'
 
 export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
@@ -24,7 +26,8 @@ export const isMediaSelection = (selection: Selection): selection is NodeSelecti
 /** @returns the position in an empty paragraph above or below the images, or the same position if it is in text. */
 export function leaveMedia(tr: Transaction, position: number): number {
   const $position = tr.doc.resolve(position)
-  if (!isMediaParagraph($position.parent)) return position
+  if (!isMediaParagraph($position.parent) && $position.parent.type !== nodes.gallery)
+    return position
   const boundary = $position.parentOffset === 0 ? $position.before() : $position.after()
   const empty = nodes.paragraph.create()
   if (!tr.doc.nodeAt(boundary)?.eq(empty)) tr.insert(boundary, empty)
@@ -41,6 +44,25 @@ function moveCaretToText(state: EditorState): Transaction | undefined {
   const position = leaveMedia(tr, selection.to)
   return tr.setSelection(TextSelection.create(tr.doc, position)).setStoredMarks(state.storedMarks)
 }
+
+const selectFigure = (tr: Transaction, $caption: ResolvedPos): Transaction =>
+  tr.setSelection(NodeSelection.create(tr.doc, $caption.before())).scrollIntoView()
+
+/** Deleting selects a figure first: from the start of its caption, or from the text beside it. */
+const selectAdjacentFigure = (direction: -1 | 1): Command =>
+  toCommand((tr) => {
+    const { $from, empty } = tr.selection
+    if (!empty || !isAtEdge($from, direction)) return false
+    if ($from.parent.type === nodes.figure) {
+      if (direction < 0) selectFigure(tr, $from)
+      return true
+    }
+    if ($from.parent.type !== nodes.paragraph) return false
+    if ($from.node(-1).maybeChild($from.index(-1) + direction)?.type !== nodes.gallery) return false
+    selectFigure(tr, Selection.near(tr.doc.resolve($from.pos + direction), direction).$from)
+    if ($from.parent.content.size === 0) tr.delete($from.before(), $from.after())
+    return true
+  })
 
 /** Deleting towards an image or embed selects it first. Two paragraphs of images still join, which makes a gallery. */
 function selectInsteadOfDeleting(direction: -1 | 1): Command {
@@ -79,6 +101,15 @@ export function deleteLeaf(tr: Transaction, position: number): Transaction {
   const $position = tr.doc.resolve(position)
   const { type, content } = $position.parent
   const isLast = $position.after() === tr.doc.content.size
+  if (type === nodes.gallery) {
+    if (content.childCount > 1)
+      return tr.delete(position, $position.posAtIndex($position.index() + 1))
+    return tr.replaceWith(
+      $position.before(),
+      $position.after(),
+      isLast ? nodes.paragraph.create() : [],
+    )
+  }
   return type === nodes.paragraph && content.size === 1 && !isLast
     ? tr.delete($position.before(), $position.after())
     : tr.delete(position, position + 1)
@@ -91,12 +122,16 @@ const deleteSelectedMedia: Command = (state, dispatch) => {
 }
 
 const deleteTowards = (direction: -1 | 1): Command =>
-  chainCommands(deleteSelectedMedia, selectInsteadOfDeleting(direction))
+  chainCommands(
+    deleteSelectedMedia,
+    selectAdjacentFigure(direction),
+    selectInsteadOfDeleting(direction),
+  )
 
 /** Splits the caret's block wherever images meet text. The caret stays with the text. */
 function separateText(tr: Transaction): Transaction {
   const { $head } = tr.selection
-  if ($head.parent.type === nodes.cell) return tr
+  if ($head.parent.type === nodes.cell || $head.parent.type === nodes.figure) return tr
   let previous: boolean | undefined
   $head.parent.forEach((child, offset) => {
     if (isGap(child)) return
@@ -117,8 +152,10 @@ function splitJoinedMedia(
 ): Transaction | null {
   const { $from, $to } = selection
   if (!edit?.docChanged || !state.selection.empty || $from.sameParent($to)) return null
-  if (!isMediaParagraph($from.parent) && !isMediaParagraph($to.parent)) return null
-  const tr = separateText(state.tr)
+  const { tr } = state
+  const ends = [$from.parent, $to.parent]
+  if (ends.some(({ type }) => type === nodes.figure)) separateCaption(tr, selection)
+  else if (ends.some(isMediaParagraph)) separateText(tr)
   return tr.docChanged ? tr : null
 }
 
@@ -144,6 +181,30 @@ function selectVertically(direction: -1 | 1): Command {
   }
 }
 
+/** Up and Down stop on a figure's image and in its caption. */
+function moveThroughFigures(direction: -1 | 1): Command {
+  return (state, dispatch, view) => {
+    const { selection, doc, tr } = state
+    const { $from } = selection
+    const isOnImage = isFigureSelection(selection)
+    if (isOnImage && direction > 0) return editCaption(state, dispatch)
+    if (!isOnImage && (!$from.parent.isTextblock || $from.parent.type === nodes.cell)) return false
+    const edge = direction < 0 ? $from.before() : $from.after()
+    const entersOwnImage = direction < 0 && $from.parent.type === nodes.figure
+    const next = entersOwnImage
+      ? selection
+      : Selection.findFrom(doc.resolve(isOnImage ? $from.pos : edge), direction)
+    if (next?.$from.parent.type !== nodes.figure) return false
+    const isAtLastLine = () =>
+      selection.empty && view?.endOfTextblock(direction < 0 ? 'up' : 'down')
+    if (!isMediaSelection(selection) && !isAtLastLine()) return false
+    if (direction > 0 || entersOwnImage) selectFigure(tr, next.$from)
+    else tr.setSelection(next)
+    dispatch?.(tr.scrollIntoView())
+    return true
+  }
+}
+
 function prepareComposition(view: EditorView): void {
   const tr = moveCaretToText(view.state)
   if (tr) view.dispatch(tr)
@@ -153,8 +214,8 @@ export const mediaEditing = new Plugin({
   appendTransaction: splitJoinedMedia,
   props: {
     handleKeyDown: keydownHandler({
-      ArrowUp: selectVertically(-1),
-      ArrowDown: selectVertically(1),
+      ArrowUp: chainCommands(moveThroughFigures(-1), selectVertically(-1)),
+      ArrowDown: chainCommands(moveThroughFigures(1), selectVertically(1)),
       Backspace: deleteTowards(-1),
       'Shift-Backspace': deleteTowards(-1),
       'Mod-Backspace': deleteTowards(-1),

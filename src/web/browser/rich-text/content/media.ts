@@ -14,7 +14,7 @@ export function readPlayer(node: Node): { tag: 'video' | 'audio'; src: string } 
 }
 
 export const isMedia = (node: Node): boolean =>
-  node.type === nodes.image || readPlayer(node) !== undefined
+  node.type === nodes.image || node.type === nodes.figure || readPlayer(node) !== undefined
 
 /** Whitespace, or an attribute list such as `{: .wide}`. */
 export function isGap(node: Node): boolean {

@@ -21,6 +21,7 @@ export const contentPlugins: Plugin[] = [
 
 export const contentViews = {
   image: imageView,
+  figure: imageView,
   formula: formulaView,
   inlineSource: inlineSourceView,
 }

@@ -43,6 +43,8 @@ function toBlockCommand(edit: Edit): Command {
   return toCommand((tr) => {
     const { $from, $to } = tr.selection
     if (tr.selection instanceof GapCursor) insertParagraph(tr, $from.pos)
+    else if ($from.pos === $to.pos && $to.parent.type === nodes.figure)
+      openParagraph(tr, $to.after(-1))
     else if (tr.selection.empty && $to.depth === 1) placeCaret(tr, leaveMedia(tr, $to.pos))
     else if (tr.selection instanceof AllSelection)
       tr.setSelection(TextSelection.between($from, $to))
@@ -134,7 +136,8 @@ export const insertTable: Command = (state, dispatch) =>
 export const insertDivider: Command = (state, dispatch) =>
   insertBlock(nodes.divider.create())(state, dispatch)
 
-export const insertFootnote: Command = toBlockCommand(addFootnote)
+export const insertFootnote: Command = (state, dispatch) =>
+  state.selection.$to.parent.type !== nodes.figure && toBlockCommand(addFootnote)(state, dispatch)
 
 /** An empty source block has no Markdown, so the binding must first store the empty paragraph that it replaces. */
 export const insertSource: Command = (state, dispatch, view) => {
@@ -151,7 +154,7 @@ export const insertCodeBlock = (info: string): Command =>
 
 /** Joins the selected lines into one code block, unless that would drop something other than text. */
 const convertToCode = toBlockCommand((tr) => {
-  if (tr.selection.$from.parent.type === nodes.cell) return false
+  if (findAncestor(tr.selection.$from, nodes.cell, nodes.gallery)) return false
   liftOutOfLists(tr)
   splitLines(tr)
   const range = tr.selection.$from.blockRange(tr.selection.$to)

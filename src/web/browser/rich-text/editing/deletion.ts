@@ -93,7 +93,8 @@ const removeFormat = toCommand((tr) => {
 
 /** Text never moves into or out of these nodes by joining. */
 const findIsolated = ($position: ResolvedPos): number | undefined =>
-  findAncestor($position, nodes.cell, nodes.codeBlock, nodes.source, nodes.footnote)?.from
+  findAncestor($position, nodes.cell, nodes.figure, nodes.codeBlock, nodes.source, nodes.footnote)
+    ?.from
 
 const isEmptyLine = ($position: ResolvedPos): boolean =>
   isEmptyParagraph($position.parent) && ($position.depth === 1 || $position.index(-1) > 0)

@@ -12,6 +12,7 @@ import type { Mark } from 'prosemirror-model'
 import { splitListItem } from 'prosemirror-schema-list'
 import { NodeSelection, type Command, type Transaction } from 'prosemirror-state'
 
+import { leaveCaption } from '../content/figures.ts'
 import { marks, nodes } from '../schema.ts'
 import { convertOpeningFence, insertCodeLine } from './code-blocks.ts'
 import { insertDivider } from './commands.ts'
@@ -121,6 +122,7 @@ const splitParagraph = toCommand((tr) => {
 })
 
 export const startBlock: Command = chainCommands(
+  leaveCaption,
   skipAfterRule,
   convertLine,
   goToNextRow,
@@ -134,7 +136,7 @@ const insertLineBreak = toCommand((tr) => {
   const emphasis = readEmphasis(tr)
   prepareSplit(tr)
   const { type } = tr.selection.$from.parent
-  if (type !== nodes.paragraph && type !== nodes.cell) return false
+  if (![nodes.paragraph, nodes.cell, nodes.figure].includes(type)) return false
   tr.replaceSelectionWith(nodes.lineBreak.create(), false).ensureMarks(emphasis)
   return true
 })

@@ -88,7 +88,7 @@ export function removeFootnote(tr: Transaction, position: number): true {
 
 export const addFootnote: Edit = (tr) => {
   const { $to, to } = tr.selection
-  if (!$to.parent.isTextblock || $to.parent.type.spec.code) return false
+  if (!$to.parent.type.contentMatch.matchType(nodes.footnoteReference)) return false
   const label = createFootnoteLabel()
   addReference(tr, to, to, label)
   return goToFootnote(tr, label)

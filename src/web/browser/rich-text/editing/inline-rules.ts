@@ -5,6 +5,7 @@ import type { Mark, MarkType } from 'prosemirror-model'
 import type { Transaction } from 'prosemirror-state'
 
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
+import { canAddCaptions, convertToFigures } from '../content/figures.ts'
 import { marks, nodes, schema } from '../schema.ts'
 import { addReference } from './footnotes.ts'
 import { createRule, type RuleEdit } from './rule.ts'
@@ -90,8 +91,15 @@ const convertLink: RuleEdit = (tr, match, from) => {
   return formatText(tr, from, '[', text, [marks.link.create({ href, title })])
 }
 
-const convertImage: RuleEdit = (tr, [, alt, src, title = ''], from, to) =>
-  tr.replaceWith(from, to, nodes.image.create({ src, alt, title })).docChanged
+const isInCaption = ({ selection }: Transaction): boolean =>
+  selection.$from.parent.type === nodes.figure
+
+const convertImage: RuleEdit = (tr, [, alt, src, title = ''], from, to) => {
+  if (isInCaption(tr)) return false
+  const { $from } = tr.replaceWith(from, to, nodes.image.create({ src, alt, title })).selection
+  if (title !== '' && canAddCaptions($from)) convertToFigures(tr, $from)
+  return true
+}
 
 const convertFormula: RuleEdit = (tr, [typed], from, to) => {
   const [formula] = findFormulas(typed, true)
@@ -130,8 +138,9 @@ export const inlineRules: readonly InputRule[] = [
     convertFormula,
   ),
   // `[^a-z]` is a regular expression.
-  createInlineRule(/\[\^(\d+|\w{2,}(?:-\w+)*)\]$/, (tr, [, label = ''], from, to) =>
-    addReference(tr, from, to, label),
+  createInlineRule(
+    /\[\^(\d+|\w{2,}(?:-\w+)*)\]$/,
+    (tr, [, label = ''], from, to) => !isInCaption(tr) && addReference(tr, from, to, label),
   ),
   createInlineRule(/<(kbd|sub|sup|mark|small|u)>[^<]+<\/\1>$/, convertTags),
 ]

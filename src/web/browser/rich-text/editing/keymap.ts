@@ -8,6 +8,7 @@ import { goToNextCell, isInTable } from 'prosemirror-tables'
 import type { EditorView } from 'prosemirror-view'
 
 import { isComposing } from '../../shared/dom.ts'
+import { editCaption } from '../content/figures.ts'
 import { marks, nodes, schema } from '../schema.ts'
 import { indentCode } from './code-blocks.ts'
 import { toggleCode, toggleHeading, toggleInline, toggleList, toggleQuote } from './commands.ts'
@@ -62,7 +63,7 @@ const handleKey = keydownHandler({
   ...Object.fromEntries(baseBindings),
   Enter: startBlock,
   'Shift-Enter': breakLine,
-  'Alt-Enter': chainCommands(followReference, toggleTask, leaveFootnote),
+  'Alt-Enter': chainCommands(editCaption, followReference, toggleTask, leaveFootnote),
   Backspace: chainCommands(undoInputRule, deleteBackward),
   [deleteWordKey]: chainCommands(deleteLeafAsWord, deleteBackward),
   Tab: chainCommands(

@@ -28,11 +28,14 @@ import {
 import { findBodyEnd } from './footnotes.ts'
 import { goToAdjacentRow } from './tables.ts'
 
-/** The blocks in which Enter does not start a paragraph. */
-const enclosedTypes = [nodes.table, nodes.codeBlock, nodes.source, nodes.divider]
+/** The blocks that Enter does not split into paragraphs. */
+const enclosedTypes = [nodes.table, nodes.gallery, nodes.codeBlock, nodes.source, nodes.divider]
 
 export function findEnclosedBlock(selection: Selection): Located | undefined {
-  const isBlock = selection instanceof NodeSelection && selection.node.isBlock
+  const isBlock =
+    selection instanceof NodeSelection &&
+    selection.node.isBlock &&
+    selection.node.type !== nodes.figure
   return isBlock ? selection : findAncestor(selection.$head, ...enclosedTypes)
 }
 

@@ -1,5 +1,6 @@
 /** Decides which characters of a text block to escape. The result is parsed back, so these rules need not be complete. */
 
+import { escapeHtml } from '../../../../common/text.ts'
 import { findUrlEnd } from '../../../../content/syntax/url-end.ts'
 
 /** How cautiously Markdown is written. Each style also does what the earlier ones do. */
@@ -45,11 +46,12 @@ const patterns = {
   ],
   heading: [combine(...likelyInline, closingHashes), combine(possibleInline, closingHashes)],
   cell: [combine(...likelyInline), combine(possibleInline)],
+  figure: [/[&<>]/g, /[&<>$\\]/g],
 } as const
 
 export type TextBlockName = keyof typeof patterns
 
-/** @param text - has U+FFFC for each inline leaf. @returns the indexes that need a backslash. */
+/** @param text - has U+FFFC for each inline leaf. @returns the indexes to escape. */
 export function findEscapes(text: string, block: TextBlockName, style: Style): ReadonlySet<number> {
   const pattern = patterns[block][style === styles.plain ? 0 : 1]
   const indexes = new Set<number>()
@@ -61,6 +63,10 @@ export function findEscapes(text: string, block: TextBlockName, style: Style): R
 }
 
 export const toReference = (character: string): string => `&#${character.charCodeAt(0)};`
+
+/** The page would also find formulas in an attribute. */
+export const escapeAttribute = (value: string): string =>
+  escapeHtml(value).replace(/[$\\\n]/g, toReference)
 
 /** Lengthens a fence until the text does not contain it. */
 export function chooseFence(text: string, shortest: string): string {

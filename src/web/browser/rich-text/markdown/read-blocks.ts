@@ -7,6 +7,7 @@ import { blockAttributes, headingAttributes } from '../../../../content/markdown
 import { alertMark } from '../../../../content/markdown/post-syntax.ts'
 import { nodes, schema, type ListSpelling } from '../schema.ts'
 import { hasMask } from './lex.ts'
+import { readHtmlFigures, readTitledImages } from './read-figures.ts'
 import { isLineBreakTag, readInline } from './read-inline.ts'
 import { UnsupportedSyntax, type Scanner } from './scanner.ts'
 
@@ -182,21 +183,25 @@ function readContainer(
 ): Node {
   const blocks = tokens
     .filter((token) => token.type !== 'space' && token.type !== 'checkbox')
-    .map((token) => readBlock(scanner, token))
+    .map((token, index) => readBlock(scanner, token, index > 0 || type === nodes.quote))
   const node = type.create(attributes, blocks.length > 0 ? blocks : readParagraph(scanner, []))
   if (!type.validContent(node.content)) throw new UnsupportedSyntax()
   return node
 }
 
-export function readBlock(scanner: Scanner, generic: Tokens.Generic): Node {
+/** @param allowsFigures - false at the start of a list item or footnote, which must be a paragraph. */
+export function readBlock(scanner: Scanner, generic: Tokens.Generic, allowsFigures = true): Node {
   const token = generic as MarkedToken
   const raw = token.raw.trim()
-  if (token.type === 'paragraph' || token.type === 'text')
-    return readParagraph(scanner, token.tokens ?? [])
+  if (token.type === 'paragraph' || token.type === 'text') {
+    const { tokens = [] } = token
+    return (allowsFigures && readTitledImages(scanner, tokens)) || readParagraph(scanner, tokens)
+  }
   if (isLineBreakTag(raw) && token.type === 'html')
     return readParagraph(scanner, [{ type: 'html', raw }])
   if (generic.type === 'playerLine') return readEmbed(scanner, generic)
   scanner.seek(raw)
+  if (token.type === 'html') return readHtmlFigures(scanner, raw)
   if (token.type === 'heading') return readHeading(scanner, token)
   if (token.type === 'blockquote') return readQuote(scanner, token)
   if (token.type === 'list') return readList(scanner, token)

@@ -4,6 +4,7 @@ import type { MarkedToken, Token, Tokens } from 'marked'
 import type { Mark, MarkType, Node } from 'prosemirror-model'
 
 import { unescapeHtml } from '../../../../common/text.ts'
+import { readAttribute } from '../../shared/html-attributes.ts'
 import { marks, nodes, schema } from '../schema.ts'
 import { hasMask, masks } from './lex.ts'
 import type { Scanner } from './scanner.ts'
@@ -26,7 +27,7 @@ const tagMarks: Partial<Record<string, MarkType>> = {
   '<small>': marks.small,
 }
 
-export const toClosingTag = (tag: string): string => tag.replace('<', '</')
+export const toClosingTag = (tag: string): string => tag.replace(/^<(\w+)[^]*/, '</$1>')
 export const isLineBreakTag = (html: string): boolean => /^<br ?\/?>$/i.test(html)
 
 const literalUnit = new RegExp(`[^]${masks.filler}+|\\n[ \\t]*|[^]`, 'g')
@@ -42,9 +43,11 @@ function findLinkTail({ raw, text }: Tokens.Link): string {
 class InlineReader {
   readonly content: Node[] = []
   readonly #scanner: Scanner
+  readonly #isHtml: boolean
   #isIndentation = true
 
-  constructor(scanner: Scanner) {
+  constructor(scanner: Scanner, isHtml: boolean) {
+    this.#isHtml = isHtml
     this.#scanner = scanner
   }
 
@@ -65,10 +68,11 @@ class InlineReader {
   /** Reads an HTML element that is a mark or a single leaf. @returns the number of its tokens, or 0 for other HTML. */
   #readElement(tokens: readonly Token[], start: number, active: Marks): number {
     const opening = tokens[start]?.raw ?? ''
-    const type = tagMarks[opening]
-    const media = /^<(video|audio)\b/.exec(opening)?.[1]
-    if (type === undefined && media === undefined) return 0
-    const closing = media === undefined ? toClosingTag(opening) : `</${media}>`
+    const href = readAttribute(opening, 'href')
+    const isLink = this.#isHtml && /^<a\s/.test(opening) && href !== '' && !hasMask(opening)
+    const type = isLink ? marks.link : tagMarks[opening]
+    if (type === undefined && !/^<(?:video|audio)\b/.test(opening)) return 0
+    const closing = toClosingTag(opening)
     const end = tokens.findIndex(({ raw }, index) => index > start && raw === closing)
     if (end < 0) return 0
     const inner = tokens.slice(start + 1, end)
@@ -76,7 +80,8 @@ class InlineReader {
       this.#readSource(opening + inner.map(({ raw }) => raw).join('') + closing, active)
     } else {
       this.#scanner.skip(opening)
-      this.readTokens(inner, type.create({ spelling: opening }).addToSet(active))
+      const mark = type.create({ spelling: opening, href, title: readAttribute(opening, 'title') })
+      this.readTokens(inner, mark.addToSet(active))
       this.#scanner.skip(closing)
     }
     return end + 1 - start
@@ -106,6 +111,7 @@ class InlineReader {
       this.#readLeaf(raw, nodes.image.create(attributes, null, active))
     } else if ((token as Token).type === 'footnoteReference')
       this.#readLeaf(raw, nodes.footnoteReference.create({ label: raw.slice(2, -1) }, null, active))
+    else if ((token as Token).type === 'wrapper') this.#scanner.skip(raw)
     else this.#readSource(raw, active)
   }
 
@@ -185,8 +191,9 @@ class InlineReader {
   }
 }
 
-export function readInline(scanner: Scanner, tokens: readonly Token[]): Node[] {
-  const reader = new InlineReader(scanner)
+/** @param isHtml - whether the tokens are from an HTML block, where `<a>` is the only way to link. */
+export function readInline(scanner: Scanner, tokens: readonly Token[], isHtml = false): Node[] {
+  const reader = new InlineReader(scanner, isHtml)
   reader.readTokens(tokens, [])
   return reader.content
 }

@@ -7,6 +7,7 @@ import { chooseFence, styles, type Style } from './escapes.ts'
 import type { ItemSpellings } from './list-items.ts'
 import { codeIndentation, emptyParagraph } from './read-blocks.ts'
 import { MappedTextBuilder, type MappedText } from './units.ts'
+import { writeFigures } from './write-figures.ts'
 import { writeInline } from './write-inline.ts'
 
 interface Options {
@@ -60,6 +61,10 @@ const toIndentation = (marker: string): string =>
 const canInterrupt = (block: Node): boolean =>
   block.type === nodes.list && (getAttributes(block).start ?? 1) === 1
 
+/** A line with only `<br>` is an HTML block, which extends to the next blank line. */
+const isLoneBreak = (block: Node | undefined): boolean =>
+  block?.childCount === 1 && block.child(0).type === nodes.lineBreak
+
 class BlockWriter {
   readonly output = new MappedTextBuilder()
   readonly #options: Options
@@ -76,7 +81,8 @@ class BlockWriter {
   ): void {
     let marker: string | undefined
     for (const [index, block] of blocks.entries()) {
-      if (index > 0) this.#startLine(prefix, !isTight || !canInterrupt(block))
+      if (index > 0)
+        this.#startLine(prefix, !isTight || !canInterrupt(block) || isLoneBreak(blocks[index - 1]))
       const copy = prefix === '' ? this.#options.copies?.get(block) : undefined
       if (block.type !== nodes.list) marker = undefined
       else marker = copy ? /\S+/.exec(copy.text)?.[0] : chooseMarker(block, marker, this.#options)
@@ -131,6 +137,9 @@ class BlockWriter {
         break
       case nodes.codeBlock:
         this.#writeCode(block, prefix)
+        break
+      case nodes.gallery:
+        writeFigures(output, block, prefix, this.#options.style)
         break
       case nodes.table:
         this.#writeTable(block, prefix)

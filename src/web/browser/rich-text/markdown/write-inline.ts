@@ -1,4 +1,4 @@
-/** Writes the content of a paragraph, heading or cell as Markdown. */
+/** Writes the content of a paragraph, heading or cell as Markdown, and that of a caption as HTML. */
 
 import type { Mark, Node } from 'prosemirror-model'
 
@@ -6,6 +6,7 @@ import { getAttributes, marks, nodes } from '../schema.ts'
 import { getMarkupKey, isSpace } from './compare.ts'
 import {
   chooseFence,
+  escapeAttribute,
   findEscapes,
   styles,
   toReference,
@@ -38,20 +39,33 @@ const includesMark = (set: Marks, mark: Mark): boolean =>
       each === mark || (each.type === mark.type && getMarkupKey(each) === getMarkupKey(mark)),
   )
 
-function formatTarget(url: string, title: string, style: Style): string {
+export const escapeTitle = (title: string, style: Style): string =>
+  title.replace(style === styles.plain ? /["\\]/g : /["\\$`]/g, '\\$&')
+
+export function formatTarget(url: string, title: string, style: Style): string {
   const escaped = url.replace(/[\\<>]/g, '\\$&')
   const destination = /[\s()]|^$/.test(url) ? `<${escaped}>` : escaped
-  const quoted = title.replace(style === styles.plain ? /["\\]/g : /["\\$`]/g, '\\$&')
-  return title === '' ? `](${destination})` : `](${destination} "${quoted}")`
+  return title === '' ? `](${destination})` : `](${destination} "${escapeTitle(title, style)}")`
 }
 
-function formatImage(image: Node, style: Style): string {
-  const { alt, src, title } = getAttributes(image)
+export function formatImage(
+  { alt, src, title }: Record<'alt' | 'src' | 'title', string>,
+  style: Style,
+): string {
   const label =
     style === styles.plain
       ? alt.replace(/[[\]]/g, '\\$&')
       : alt.replace(/[[\]\\`&$<^]/g, toReference)
   return `![${label}${formatTarget(src, title, style)}`
+}
+
+function formatTags(mark: Mark): Delimiters {
+  const { href, title, spelling } = getAttributes(mark)
+  let tag = `<${mark.type.name}>`
+  if (spelling?.startsWith('<')) tag = spelling
+  else if (mark.type === marks.link)
+    tag = `<a href="${escapeAttribute(href)}"${title && ` title="${escapeAttribute(title)}"`}>`
+  return [tag, toClosingTag(tag)]
 }
 
 class InlineWriter {
@@ -126,8 +140,9 @@ class InlineWriter {
 
   #chooseDelimiters(span: Span, open: Marks): Delimiters {
     const { mark, from, to } = span
+    const tags = formatTags(mark)
+    if (this.#block === 'figure') return tags
     if (mark.type === marks.link) return this.#chooseLinkDelimiters(span)
-    const tags: Delimiters = [`<${mark.type.name}>`, `</${mark.type.name}>`]
     if (mark.type === marks.code) {
       if (this.#style === styles.references) return tags
       const code = this.#text.slice(from, to)
@@ -137,7 +152,7 @@ class InlineWriter {
     }
     if (!isEmphasis(mark)) return tags
     const { spelling } = getAttributes(mark)
-    if (spelling?.startsWith('<')) return [spelling, toClosingTag(spelling)]
+    if (spelling?.startsWith('<')) return tags
     const canFlank = this.#canFlank(from, from - 1, open) && this.#canFlank(to - 1, to, open)
     if (this.#style >= styles.html || !canFlank) return tags
     // Underscores do not work inside a word.
@@ -160,7 +175,7 @@ class InlineWriter {
     const { href, title, spelling } = getAttributes(mark)
     const label = this.#text.slice(from, to)
     const inline: Delimiters = ['[', formatTarget(href, title, this.#style)]
-    if (spelling === null || this.#style > styles.plain) return inline
+    if (spelling === null || spelling.startsWith('<') || this.#style > styles.plain) return inline
     if (spelling === '>') return label === href || `mailto:${label}` === href ? ['<', '>'] : inline
     // A shortcut reference needs its old label once the text differs.
     return ['[', spelling.replace(/[`*]/g, '') === `][${label}]` ? ']' : spelling]
@@ -174,7 +189,8 @@ class InlineWriter {
     const node = this.#nodes[at]
     if (node === undefined || node.isText) return this.#escapePipes(this.#formatCharacter(at, open))
     if (node.type === nodes.formula) return node.textContent
-    if (node.type === nodes.image) return this.#escapePipes(formatImage(node, this.#style))
+    if (node.type === nodes.image)
+      return this.#escapePipes(formatImage(getAttributes(node), this.#style))
     if (node.type !== nodes.lineBreak) return this.#escapePipes(node.textContent)
     if (this.#block !== 'paragraph' || this.#style >= styles.html || at >= this.#contentEnd)
       return '<br>'
@@ -187,6 +203,7 @@ class InlineWriter {
     const text = this.#text
     const character = text.charAt(at)
     const usesReferences = this.#style === styles.references
+    if (this.#block === 'figure' && this.#escapes.has(at)) return escapeAttribute(character)
     if (!usesReferences && marks.code.isInSet(open)) return character
     if (isSpace(character)) {
       // A lone `&nbsp;` is an empty paragraph.
@@ -205,6 +222,7 @@ class InlineWriter {
         asciiPunctuation.test(character) || (touchesLeaf ? /[\s\w]/ : /\s/).test(character)
       return isUnsafe ? toReference(character) : character
     }
+    if (this.#block === 'figure') return character
     const endsLink = '[]'.includes(character) && marks.link.isInSet(open)
     const startsImage = character === '!' && marks.link.isInSet(this.#listUnopened(at + 1, open))
     return this.#escapes.has(at) || endsLink || startsImage ? `\\${character}` : character

@@ -118,7 +118,7 @@ test.each([
   [
     'a figure with a formatted caption',
     `<figure><div><picture>${boat}</picture></div><figcaption>By <a href="https://a.example">Jo</a></figcaption></figure>`,
-    '![Boat](pasted:0 "By Jo")\n\n[Jo](https://a.example)',
+    '<figure><img src="pasted:0" alt="Boat"><figcaption>By <a href="https://a.example">Jo</a></figcaption></figure>',
   ],
   [
     'a linked image with a WordPress caption',
@@ -168,6 +168,6 @@ test.each([
     'a\\\n&nbsp;&nbsp;b\n\nc\\\nd',
   ],
   ['a poem from a web page', '<p>\n  <i>&nbsp; a</i><br>\n  b</p>', '&nbsp;&nbsp;*a*\\\nb'],
-])('converts %s to Markdown without HTML blocks', (_name, html, markdown) => {
+])('converts %s to what the editor shows as formatted text', (_name, html, markdown) => {
   expect(pastedToMarkdown(html)).toBe(markdown)
 })

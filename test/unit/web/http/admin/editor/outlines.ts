@@ -39,11 +39,20 @@ function describeInline(block: Node): string {
   return parts.join('').replaceAll('\n', '⏎')
 }
 
+const describeFigures = (captions: readonly string[]): string =>
+  `paragraph«${'▣'.repeat(captions.length)}»${captions.join('').replaceAll('caption«»', '')}`
+
 function describeNode(node: Node): string {
   const { name } = node.type
   const { start, checked } = getAttributes(node)
   if (name === 'source' || name === 'footnote') return ''
   if (name === 'codeBlock') return describeCode(node.textContent)
+  if (name === 'gallery') {
+    const captions = node.children.map((figure) =>
+      describeLine('caption', describeInline(figure).trimStart()),
+    )
+    return describeFigures(captions)
+  }
   if (node.isTextblock) return describeLine(name, describeInline(node))
   const detail = { list: start, item: checked }[name] ?? ''
   return `${name}${detail}⟦${node.children.map(describeNode).join('')}⟧`
@@ -60,12 +69,11 @@ function describeHtmlInline(nodes: readonly HtmlNode[], formats: readonly string
     if (name === 'sup') return '†'
     if (name === 'img') return format('▣', formats)
     if (name === 'math' || attribs['class'] === 'tex') return format('∑', formats)
-    if (name === 'figcaption' || attribs['class'] === 'task' || attribs['class'] === 'fn-back')
-      return ''
+    if (attribs['class'] === 'task' || attribs['class'] === 'fn-back') return ''
     // The tests link only to paths. Other links are bare URLs and heading anchors.
     const added = /^(?!#|https?:)./.test(attribs['href'] ?? '')
       ? 'link'
-      : formatTags.find((tag) => tag === name)
+      : formatTags.find((tag) => tag === ({ b: 'strong', i: 'em' }[name] ?? name))
     return describeHtmlInline(children, added ? [...formats, added] : formats)
   })
   return parts.join('')
@@ -99,8 +107,19 @@ function describeHtmlBlock(node: HtmlNode): string {
   if (name === 'pre') return describeCode(text)
   if (/^h\d/.test(name)) return describeHtmlLine('heading', children)
   if (name === 'td' || name === 'th') return describeHtmlLine('cell', children)
-  if (name === 'p' || name === 'figure' || attribs['class'] === 'gallery')
-    return describeHtmlLine('paragraph', children)
+  if (name === 'p') return describeHtmlLine('paragraph', children)
+  if (name === 'figure' || attribs['class'] === 'gallery') {
+    // At the start of an item, the editor has inline images, whose titles are not part of its text.
+    const isInline =
+      DomUtils.prevElementSibling(node) === null &&
+      (node.parent as typeof node).name === 'li' &&
+      DomUtils.textContent(node.prev ?? []).trim() === ''
+    const captions = DomUtils.getElementsByTagName('figure', node).map((figure) => {
+      const [caption] = isInline ? [] : DomUtils.getElementsByTagName('figcaption', figure)
+      return describeLine('caption', describeHtmlInline(caption?.children ?? []).trimStart())
+    })
+    return describeFigures(captions)
+  }
   const label = {
     ul: 'list',
     ol: `list${attribs['start'] ?? 1}`,

@@ -17,7 +17,7 @@ import { parsePlainText } from '../../../../../../src/web/browser/rich-text/cont
 import { completeUrl } from '../../../../../../src/web/browser/shared/urls.ts'
 import { HeadlessEditor, maskNewLabels } from '../../../../../support/headless-editor.ts'
 
-const image = '![Loaf](/media/a.jpg "Fresh")'
+const image = '![Loaf](/media/a.jpg)'
 const table = (cell: string): string => `| a | b |\n| --- | --- |\n| ${cell} | d |`
 const open = (source: string): HeadlessEditor => new HeadlessEditor(source, [mediaEditing])
 const readPage = ({ html }: HeadlessEditor): string => html.replace(/\s+/g, ' ').trim()

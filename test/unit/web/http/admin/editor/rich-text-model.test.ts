@@ -38,6 +38,16 @@ import { outlineDocument, outlinePage } from './outlines.ts'
 
 const sourceBlocks = ['<!-- a remark -->', '[guide]: /guide']
 
+const figures = [
+  '![A boat](/boat.jpg "In May")',
+  '![](/plain.jpg)',
+  '[![A pier](/pier.jpg \'The \\*old\\* "pier"\')](/large.jpg)',
+  '![](/one.jpg "Left side")\n![](/two.jpg)',
+  '<figure><img src="/a.jpg" width="300"><figcaption>By <a href="/jo" rel="me">Jo</a> &amp; <i>friends</i></figcaption></figure>',
+  '> <figure>\n>   <img src="/a.jpg" alt="Oar">\n>   <figcaption>Two<br>lines</figcaption>\n> </figure>',
+  '<div class="gallery"><figure><img src="/a.jpg"></figure><figure><img src="/b.jpg"><figcaption><span>Right </span><b>side</b></figcaption></figure></div>',
+]
+
 const blocks = [
   'Plain words here.',
   'Soft\nwrapped &amp; \\*escaped\\* text',
@@ -58,7 +68,7 @@ const blocks = [
   '| Flour | Price |\n|:--|--:|\n| rye | a\\|b |',
   'a | b\n-|-\n1 | 2',
   '***',
-  '![A boat](/boat.jpg "In May")',
+  ...figures,
   'See https://example.com/a_b today',
   'Area $$r^2$$ holds',
   'A claim[^n].\n\n[^n]: Its note',
@@ -110,6 +120,7 @@ const keys = [
   'ArrowDown',
   'ArrowUp',
   'Escape',
+  'Alt-Enter',
 ]
 
 const commands = {
