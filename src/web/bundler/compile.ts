@@ -82,7 +82,12 @@ export function compileBundle(esbuild: Esbuild, root: string, name: string): str
   const { outputFiles } = esbuild.buildSync({
     ...bundle(root),
     absWorkingDir: root,
-    alias: { 'entities/decode': './src/web/browser/shared/entities.ts' },
+    alias: {
+      'entities/decode': './src/web/browser/shared/entities.ts',
+      'lib0/logging': './src/web/browser/shared/yjs-logging.ts',
+    },
+    // Fail if an updated dependency uses an export that its replacement lacks.
+    logOverride: { 'import-is-undefined': 'error' },
     bundle: true,
     minify: true,
     target: 'es2022',
