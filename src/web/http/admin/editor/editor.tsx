@@ -58,7 +58,11 @@ import { PreviewResetNotice } from './reset-preview-link.tsx'
 import { isMergedInCopy, receiveSave, savePost } from './save-post.ts'
 import { parseSaveRequest, type Content } from './save-request.ts'
 import { applyCopyAction, isCopyAction } from './working-copy-actions.ts'
-import { readCopyNotices, readUnpublishedChanges } from './working-copy-notices.tsx'
+import {
+  readCopyNotices,
+  readDiscardNotice,
+  readUnpublishedChanges,
+} from './working-copy-notices.tsx'
 
 function renderEditor(context: AdminContext, state: EditorState, status = 200): Promise<Response> {
   const { post } = state
@@ -161,6 +165,7 @@ export async function show(context: AdminContext): Promise<Response> {
       ),
     notices: [
       post === undefined ? greeting(context) : postNotices(context, post),
+      await readDiscardNotice(context, copy),
       c.req.query('blocked') !== undefined && copy.overlaps.length > 0 && (
         <Notice isBad>{context.locale.admin.workingCopy.blocked}</Notice>
       ),

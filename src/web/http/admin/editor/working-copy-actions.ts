@@ -10,6 +10,7 @@
  *     store=reset-preview-link   also resets the preview link
  */
 
+import { InvalidInputError } from '../../../../common/errors.ts'
 import type {
   PostView,
   SnapshotEntry,
@@ -90,6 +91,28 @@ async function storeForm(
   if (state === 'outside') await mergeContent(context, request, post)
 }
 
+/**
+ * Without JavaScript, the latest input arrives with the Discard button, and belongs in the snapshot.
+ *
+ * @returns the version to discard.
+ */
+async function storeBeforeDiscard(
+  context: AdminFormContext,
+  request: SaveRequest,
+  post: PostView | undefined,
+): Promise<string> {
+  const displayed = context.field('copy')
+  if (request.content.source.kind !== 'form' || !context.form.has('body')) return displayed
+  try {
+    const { state, content } = await storeContent(context, request, post)
+    if (state === 'outside') await mergeContent(context, request, post)
+    return content.source.version
+  } catch (error) {
+    if (error instanceof InvalidInputError) return displayed
+    throw error
+  }
+}
+
 /** @param selected - a private draft's id, or `saved` to archive them all. */
 async function takePrivateDraft(
   context: AdminFormContext,
@@ -134,7 +157,8 @@ export async function applyCopyAction(
       : await readEditableOrNewPost(context, isNew).then((post) => ({ post, isAbsent: !post }))
   const copy = await readEditableCopy(context, post)
   const wouldEmptyDraft = post !== undefined && post.status !== 'published' && hasNoSavedText(post)
-  if (form.has('discard') && !wouldEmptyDraft) await workingCopies.discard(id, field('copy'))
+  const isDiscard = form.has('discard') && !wouldEmptyDraft
+  if (isDiscard) await workingCopies.discard(id, await storeBeforeDiscard(context, request, post))
   else await storeForm(context, request, post)
 
   if (form.has('resolve')) return resolveInEditor(context, post)
@@ -152,7 +176,8 @@ export async function applyCopyAction(
   if (isAbsent) await createDraftIfEdited(context, id)
 
   const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
-  const editor = formatEditorPath(context, post)
+  const [epoch] = field('copy').split('.')
+  const editor = formatEditorPath(context, post, ...(isDiscard ? [`discarded=${epoch}`] : []))
   const next = isAbsent && isEmptied ? `${postsPath}?thrown=${id}` : editor
   return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
 }

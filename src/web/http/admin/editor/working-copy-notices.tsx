@@ -47,6 +47,31 @@ function Offer({ postId, offer }: { postId: string; offer: SnapshotEntry }): Chi
   )
 }
 
+/** Offers the snapshot that a discard has just taken. `?discarded=` names the epoch that it ended. */
+export async function readDiscardNotice(
+  { c, web, locale, signedIn }: AdminContext,
+  { postId, snapshots }: WorkingCopyView,
+): Promise<Child> {
+  const epoch = c.req.query('discarded')
+  if (epoch === undefined) return null
+  const { workingCopy: messages, autosaves } = locale.admin
+  for (const { id, reason, ends = '', offeredTo } of snapshots) {
+    // An offered snapshot has its own notice.
+    if (reason !== 'discard' || offeredTo.includes(signedIn.name)) continue
+    if (!(await web.blog.workingCopies.includes(ends, epoch))) continue
+    return (
+      <div class="notice ask" role="status">
+        <p>{messages.discarded}</p>
+        <p class="acts">
+          <Button name="restore" value={id} label={messages.restoreChanges} />
+          <a href={changesPath(postId, id)}>{autosaves.viewChanges}</a>
+        </p>
+      </div>
+    )
+  }
+  return null
+}
+
 /** For the editor's sticky bar, where it stays in view. @returns null unless the post is published or scheduled. */
 export async function readUnpublishedChanges(
   context: AdminContext,

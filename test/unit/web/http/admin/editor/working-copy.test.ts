@@ -385,6 +385,52 @@ describe('a published post', () => {
 })
 
 describe('Discard', () => {
+  const fields = { title: 'Retitled', tags: 'boats', slug: 'moved', summary: 'In short' }
+  const readValues = async () => (await app.blog.workingCopies.read(id, 'UTC'))?.values
+
+  /** @returns the editor page that the request redirects to. */
+  async function discard(form: Record<string, string>): Promise<string> {
+    const response = await submit({ ...form, discard: 'yes' })
+    expect(await readValues()).toMatchObject({ title: 'Post', body, tags: '' })
+    return show(response.headers.get('location')!)
+  }
+
+  test('offers to restore the body and all fields, and keeps later edits', async () => {
+    const tab = await append(ann, ' Regret')
+    for (const [name, value] of Object.entries(fields)) tab.set(name, value)
+    await tab.sync()
+    const html = await discard(tab.capture())
+    const bens = await openTab(ben)
+    bens.body.insert(0, 'Later. ')
+    await bens.sync()
+    for (let click = 0; click < 2; click++) await submit(buttonField(html, 'Restore changes'))
+    expect(await readValues()).toMatchObject({ ...fields, body: `Later. ${body} Regret` })
+    expect(await readPost()).toMatchObject({ title: 'Post', body })
+  })
+
+  test('without JavaScript, restores input that was first sent with the discard', async () => {
+    await append(ann, ' Regret')
+    const typed = { ...fields, body: `${body} Regret, and more` }
+    const form = { ...Object.fromEntries(await readForm()), ...typed }
+    await discard(form)
+    const html = await discard(form)
+    expect(html).not.toContain('Restore my text')
+    const next = Object.fromEntries(sentForm(html, 'id="writing"'))
+    await submit({ ...next, ...buttonField(html, 'Restore changes') })
+    expect(await readValues()).toMatchObject(typed)
+  })
+
+  test('succeeds if the form cannot be stored', async () => {
+    await append(ann, ' Regret')
+    const form = { ...Object.fromEntries(await readForm()), summary: 'x'.repeat(200_000) }
+    expect(await discard(form)).toContain('Restore changes')
+  })
+
+  test('does not offer an earlier snapshot if there was nothing to discard', async () => {
+    await discard((await append(ann, ' Regret')).capture())
+    expect(await discard((await openTab(ann)).capture())).not.toContain('Restore changes')
+  })
+
   test('keeps a stale tab from restoring or publishing the text, but not from unpublishing', async () => {
     const anns = await append(ann, ' Regret')
     const bens = await openTab(ben)
