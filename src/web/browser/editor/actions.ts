@@ -117,6 +117,16 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
   })
 }
 
+/**
+ * The sync that sends the last keystrokes also records their author. If a discard's version lacked that record, the
+ * server would report them as typed during the discard.
+ */
+function withSyncedVersion({ client }: Session, content: Fields): Fields {
+  const { copy, ...current } = client.capture()
+  const isUnchanged = Object.entries(current).every(([name, value]) => content[name] === value)
+  return isUnchanged ? { ...content, copy } : content
+}
+
 async function pressButton(session: Session, { name, value }: HTMLButtonElement): Promise<void> {
   const isPublishing = name === 'do' && (value === 'publish' || value === 'keep')
   const pressedAtMs = performance.now()
@@ -134,7 +144,8 @@ async function pressButton(session: Session, { name, value }: HTMLButtonElement)
   const send = async (): Promise<Outcome> => {
     const isLate = performance.now() - pressedAtMs > publishDelayMsMax
     if (isPublishing && (isLate || !hasAllFiles)) return abandon()
-    const outcome = await submit(session, content)
+    const fields = name === 'discard' ? withSyncedVersion(session, content) : content
+    const outcome = await submit(session, fields)
     pending.delete(content)
     return outcome
   }
