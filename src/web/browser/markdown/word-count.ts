@@ -7,9 +7,10 @@ const word =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]|[\p{L}\p{N}]+(?:['’\-.][\p{L}\p{N}]+)*/gu
 const inlineSyntax =
   /!\[[^\]\n]{0,500}(?=\]\()|\]\([^)\n]{0,2000}\)|<\/?(?:strong|em|del|u|su[bp])>/g
-const separator = /&#?\w+;|<br>|\[\^[^\s\]]{1,100}\]|^[ >]*(?:\d+[.)] |[-*+] \[x\]|```.*)/gm
+const separator =
+  /&#?\w+;|<br>|\[\^[^\s\]]{1,100}\]|^[ >]*(?:\d+[.)] |[-*+] \[x\]|```.*|\[![A-Za-z]+\]|\[[^\]\n^]{1,200}\]: *\S+(?: +["'(].*)?$)/gm
 
-/** Each Chinese or Japanese character counts as a word. Images, list markers and the URLs of links do not count. */
+/** Each Chinese or Japanese character counts as a word. Images, list and callout markers, and the URLs of links do not count. */
 export function countWords(text: string): number {
   return text.replace(inlineSyntax, '').replace(separator, ' ').match(word)?.length ?? 0
 }

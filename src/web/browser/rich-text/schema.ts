@@ -13,7 +13,15 @@ export interface ListSpelling {
   readonly isLoose: boolean
 }
 
+export const calloutTypes = ['note', 'tip', 'important', 'warning', 'caution'] as const
+export type CalloutType = (typeof calloutTypes)[number]
+
+export const parseCalloutType = (name = ''): CalloutType | null =>
+  calloutTypes.find((type) => type === name.toLowerCase()) ?? null
+
 interface Attributes {
+  /** Null unless the quote starts with a marker such as `[!NOTE]`. */
+  readonly callout: CalloutType | null
   readonly level: number
   /** Null in a bulleted list. */
   readonly start: number | null
@@ -97,8 +105,14 @@ export const schema = new Schema({
       group: 'block',
       content: 'block+',
       defining: true,
-      toDOM: () => ['blockquote', 0],
-      parseDOM: [{ tag: 'blockquote' }],
+      attrs: withDefaults({ callout: null }),
+      toDOM: (node) => ['blockquote', { 'data-callout': getAttributes(node).callout }, 0],
+      parseDOM: [
+        {
+          tag: 'blockquote',
+          getAttrs: ({ dataset }) => ({ callout: parseCalloutType(dataset['callout']) }),
+        },
+      ],
     },
     list: {
       group: 'block',
@@ -240,7 +254,7 @@ export const schema = new Schema({
       ],
     },
     formula: defineSourceLeaf('formula'),
-    /** An HTML tag, a complete video or audio element, an attribute list or an alert marker. */
+    /** An HTML tag, a complete video or audio element, or an attribute list. */
     inlineSource: defineSourceLeaf('source'),
   },
   marks: {

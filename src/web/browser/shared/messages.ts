@@ -1,6 +1,6 @@
 /** Interface messages. The English ones for public pages are bundled; the server sends all others in `data-words`. */
 
-import { scripts, type admin } from '../../../../locales/en.json'
+import { scripts, type admin, type markdownLabels } from '../../../../locales/en.json'
 
 export type PluralForms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string }
 
@@ -9,6 +9,7 @@ type AdminMessages = Pick<
   typeof admin,
   'imagePicker' | 'importScript' | 'mediaScript' | 'uploading'
 > & {
+  markdownLabels: typeof markdownLabels
   // The server groups plural forms under their common key.
   editorScript: typeof admin.editorScript & Record<'words' | 'othersEditing', PluralForms>
 }

@@ -4,10 +4,10 @@ import { wrapIn } from 'prosemirror-commands'
 import type { InputRule } from 'prosemirror-inputrules'
 import type { Transaction } from 'prosemirror-state'
 
-import { nodes } from '../schema.ts'
+import { nodes, parseCalloutType } from '../schema.ts'
 import { convertClosingFence, startCodeBlock } from './code-blocks.ts'
 import { insertDivider, toggleHeading } from './commands.ts'
-import { applyCommand, isAtEdge, isEmptyParagraph, setAttributes } from './edits.ts'
+import { applyCommand, isAtEdge, isCallout, isEmptyParagraph, setAttributes } from './edits.ts'
 import { goToFootnote, readLabel } from './footnotes.ts'
 import { applyListMarker, indentItem, isBesideMarker } from './lists.ts'
 import { convertBodyRow } from './pipe-tables.ts'
@@ -41,7 +41,8 @@ function startHeading(tr: Transaction, [, { length: level } = '']: RegExpMatchAr
 
 function startQuote(tr: Transaction): boolean {
   const { $from } = tr.selection
-  const isContinuation = $from.node(-1).type === nodes.quote && $from.index(-1) > 0
+  const isContinuation =
+    $from.node(-1).type === nodes.quote && ($from.index(-1) > 0 || isCallout($from.node(-1)))
   return isContinuation || applyCommand(tr, wrapIn(nodes.quote))
 }
 
@@ -50,10 +51,11 @@ function startTask(tr: Transaction, [marker]: RegExpMatchArray): boolean {
   return setAttributes(tr, tr.selection.$from.before(-1), { checked: /x/i.test(marker) }).docChanged
 }
 
-function startAlert(tr: Transaction, [source]: RegExpMatchArray): boolean {
+function startCallout(tr: Transaction, [, name]: RegExpMatchArray): boolean {
   const { $from } = tr.selection
   if ($from.node(-1).type !== nodes.quote || $from.index(-1) > 0) return false
-  return tr.insert($from.pos, nodes.inlineSource.create({ source })).split($from.pos + 1).docChanged
+  const callout = parseCalloutType(name)
+  return callout !== null && setAttributes(tr, $from.before(-1), { callout }).docChanged
 }
 
 /** The `[^1]` of a typed `[^1]: ` has already become a reference, and its footnote exists. */
@@ -76,7 +78,7 @@ export const blockRules: readonly InputRule[] = [
   ),
   createMarkerRule(/^\[[ xX]?\]\s$/, startTask),
   createMarkerRule(/^>\s$/, startQuote),
-  createMarkerRule(/^\[!(?:note|tip|important|warning|caution)\]$/i, startAlert),
+  createMarkerRule(/^\[!(\w+)\]$/, startCallout),
   createMarkerRule(/^```\s$/, (tr) => isOnEmptyLine(tr) && startCodeBlock(tr, '')),
   // Apple's keyboards replace two hyphens with a dash.
   createMarkerRule(/^(?:---|—-)$/, (tr) => isOnEmptyLine(tr) && applyCommand(tr, insertDivider)),

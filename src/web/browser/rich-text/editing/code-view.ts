@@ -1,4 +1,4 @@
-/** Code blocks with their language field, and labelled source blocks. */
+/** Code blocks with their language field. */
 
 import type { EditorView, NodeViewConstructor } from 'prosemirror-view'
 
@@ -11,7 +11,7 @@ import { createControls, createNodeView } from './node-view.ts'
 
 const labels = messages.editorScript
 
-function createBlock(className: string, hint: string) {
+export function createBlock(className: string, hint: string) {
   const contentDOM = createElement('pre', { dir: 'ltr', spellcheck: false, autocapitalize: 'off' })
   const dom = createElement('div', { className }, contentDOM)
   dom.dataset['hint'] = hint
@@ -66,10 +66,4 @@ export const createCodeView: NodeViewConstructor = (node, view, getPosition, dec
       preview.update(info === 'math' ? code.textContent : undefined)
     },
   })
-}
-
-export const createSourceView: NodeViewConstructor = () => {
-  const block = createBlock('source-block', labels.leaveBlockKey)
-  block.dom.dataset['label'] = labels.sourceBlock
-  return block
 }

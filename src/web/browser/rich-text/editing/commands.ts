@@ -15,7 +15,7 @@ import { liftTarget } from 'prosemirror-transform'
 
 import { leaveMedia } from '../content/media-editing.ts'
 import { isMediaParagraph } from '../content/media.ts'
-import { getAttributes, marks, nodes, schema } from '../schema.ts'
+import { getAttributes, marks, nodes, schema, type CalloutType } from '../schema.ts'
 import { startCodeBlock } from './code-blocks.ts'
 import {
   applyCommand,
@@ -26,6 +26,7 @@ import {
   openParagraph,
   placeCaret,
   readText,
+  setAttributes,
   toCommand,
   type Edit,
 } from './edits.ts'
@@ -126,6 +127,18 @@ const insertBlock = (block: Node): Command =>
     const { $from } = tr.selection
     if (block.isLeaf) return tr.insert($from.before(), block).docChanged
     return placeCaret(tr.replaceWith($from.before(), $from.after(), block), $from.before())
+  })
+
+/** Converts the current quote or the selected blocks, or else adds an empty callout. */
+export const insertCallout = (callout: CalloutType): Command =>
+  toBlockCommand((tr) => {
+    const findQuote = () => findAncestor(tr.selection.$from, nodes.quote)
+    if (!findQuote()) {
+      if (tr.selection.empty) prepareBlock(tr)
+      applyCommand(tr, toggleQuote)
+    }
+    const quote = findQuote()
+    return quote !== undefined && setAttributes(tr, quote.from, { callout }).docChanged
   })
 
 const createRow = (): Node => nodes.row.create(null, [nodes.cell.create(), nodes.cell.create()])

@@ -1,21 +1,27 @@
-/** Lists, tasks and quotes. */
+/** Lists, tasks, quotes and callouts. */
 
 import type { Node } from 'prosemirror-model'
 import type { NodeView, NodeViewConstructor } from 'prosemirror-view'
 
-import { createElement } from '../../shared/dom.ts'
+import { attachMenu } from '../../editor/menu.ts'
+import { createButton, createElement, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
-import { getAttributes, nodes } from '../schema.ts'
-import { setAttributes } from './edits.ts'
+import { calloutTypes, getAttributes } from '../schema.ts'
+import { isCallout, setAttributes } from './edits.ts'
 import { isTask } from './lists.ts'
-import { createControls, createNodeView, keepFocus, setDirection } from './node-view.ts'
+import {
+  bindReturnKeys,
+  createControls,
+  createNodeView,
+  keepFocus,
+  setDirection,
+} from './node-view.ts'
 
 /** The content decides on which side the markers or the border are. */
-function createDirectedView(node: Node, dom: HTMLElement, render?: (node: Node) => void): NodeView {
+function createDirectedView(node: Node, dom: HTMLElement): NodeView {
   const update = (next: Node): boolean => {
     if (!next.sameMarkup(node)) return false
     setDirection(dom, next)
-    render?.(next)
     return true
   }
   update(node)
@@ -30,13 +36,44 @@ export const createListView: NodeViewConstructor = (node) => {
   )
 }
 
-export const createQuoteView: NodeViewConstructor = (node) => {
+/** A callout's title is a menu of its types. */
+export const createQuoteView: NodeViewConstructor = (node, view, getPosition, decorations) => {
   const dom = createElement('blockquote')
-  return createDirectedView(node, dom, (quote) => {
-    const first = quote.child(0).firstChild
-    const isAlert =
-      first?.type === nodes.inlineSource && getAttributes(first).source.startsWith('[!')
-    dom.classList.toggle('alert', isAlert)
+  if (!isCallout(node)) return createDirectedView(node, dom)
+  const { markdownLabels, editorScript: labels } = messages
+  const items = calloutTypes.map((callout) => {
+    const item = createButton(markdownLabels[callout], () => {
+      const position = getPosition()
+      view.focus()
+      if (position !== undefined) view.dispatch(setAttributes(view.state.tr, position, { callout }))
+    })
+    return Object.assign(item, { role: 'menuitemradio', value: callout })
+  })
+  const button = createElement('button', {
+    type: 'button',
+    ariaLabel: labels.callout,
+    title: `${labels.callout} (Alt+Enter)`,
+    tabIndex: -1,
+  })
+  const controls = createControls(attachMenu(button, items, () => view.focus()))
+  bindReturnKeys(controls, view)
+  controls.addEventListener('mousedown', keepFocus)
+  const contentDOM = createElement('div')
+  dom.append(contentDOM, controls)
+  const render = (quote: Node): void => {
+    const callout = getAttributes(quote).callout ?? 'note'
+    setDirection(dom, quote)
+    dom.dataset['callout'] = callout
+    setText(button, markdownLabels[callout])
+    button.ariaLabel = `${labels.callout}: ${markdownLabels[callout]}`
+    for (const item of items) item.ariaChecked = String(item.value === callout)
+  }
+  return createNodeView(node, decorations, {
+    dom,
+    contentDOM,
+    controls,
+    render,
+    accepts: isCallout,
   })
 }
 

@@ -3,7 +3,7 @@
 import type { Attrs, Node, NodeType, ResolvedPos } from 'prosemirror-model'
 import { EditorState, Selection, type Command, type Transaction } from 'prosemirror-state'
 
-import { nodes } from '../schema.ts'
+import { getAttributes, nodes } from '../schema.ts'
 
 /** Adds steps to a transaction. If it returns false, it does not apply and the transaction is discarded. */
 export type Edit = (tr: Transaction) => boolean
@@ -64,6 +64,8 @@ export function findAncestor($position: ResolvedPos, ...types: NodeType[]): Loca
 
 export const isEmptyParagraph = (node: Node | null): boolean =>
   node?.type === nodes.paragraph && node.childCount === 0
+
+export const isCallout = (node: Node): boolean => Boolean(getAttributes(node).callout)
 
 export const isEmpty = (node: Node): boolean => !node.isLeaf && node.children.every(isEmpty)
 

@@ -20,6 +20,7 @@ import {
   applyCommand,
   insertParagraph,
   isAtEdge,
+  isCallout,
   isEmptyParagraph,
   placeCaret,
   readText,
@@ -46,11 +47,11 @@ function prepareSplit(tr: Transaction): void {
     tr.delete(pos, pos + 1)
 }
 
-/** A typed divider or closing fence has already started the paragraph that the next Enter is meant for. */
+/** A typed divider, callout marker or closing fence has already started the paragraph that the next Enter is meant for. */
 const skipAfterRule: Command = (state, dispatch) => {
   const { $from } = state.selection
-  if (!undoInputRule(state) || !isEmptyParagraph($from.parent) || $from.index(-1) === 0)
-    return false
+  if (!undoInputRule(state) || !isEmptyParagraph($from.parent)) return false
+  if ($from.index(-1) === 0 && !isCallout($from.node(-1))) return false
   dispatch?.(state.tr.setSelection(state.selection))
   return true
 }

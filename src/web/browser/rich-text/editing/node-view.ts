@@ -1,7 +1,7 @@
 /** What the node views of blocks have in common. */
 
 import type { Node } from 'prosemirror-model'
-import type { Decoration, NodeView } from 'prosemirror-view'
+import type { Decoration, EditorView, NodeView } from 'prosemirror-view'
 
 import { createElement } from '../../shared/dom.ts'
 
@@ -44,6 +44,15 @@ export function createNodeView(
 
 /** For `mousedown` on a control: the caret and the on-screen keyboard stay where they are. */
 export const keepFocus = (event: Event): void => event.preventDefault()
+
+/** Esc and Tab return from a block's controls to the text. */
+export function bindReturnKeys(controls: HTMLElement, view: EditorView): void {
+  controls.addEventListener('keydown', (event) => {
+    if (event.key !== 'Escape' && event.key !== 'Tab') return
+    event.preventDefault()
+    view.focus()
+  })
+}
 
 const rightToLeft = /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u
 

@@ -6,7 +6,13 @@ import type { EditorView, NodeViewConstructor } from 'prosemirror-view'
 import { attachMenu, bindToolbarKeys } from '../../editor/menu.ts'
 import { createButton, createElement } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
-import { createControls, createNodeView, keepFocus, setDirection } from './node-view.ts'
+import {
+  bindReturnKeys,
+  createControls,
+  createNodeView,
+  keepFocus,
+  setDirection,
+} from './node-view.ts'
 import {
   alignColumn,
   insertColumn,
@@ -69,11 +75,7 @@ function createToolbar(view: EditorView): HTMLElement {
   const remove = createItem([labels.deleteTable, removeTable])
   toolbar.append(remove)
   bindToolbarKeys(toolbar, [...buttons, remove])
-  toolbar.addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape' && event.key !== 'Tab') return
-    event.preventDefault()
-    view.focus()
-  })
+  bindReturnKeys(toolbar, view)
   return toolbar
 }
 

@@ -10,11 +10,14 @@ import {
   type NodeViewConstructor,
 } from 'prosemirror-view'
 
-import { createCodeView, createSourceView } from './code-view.ts'
+import { nodes } from '../schema.ts'
+import { createCodeView } from './code-view.ts'
 import { createItemView, createListView, createQuoteView } from './container-views.ts'
+import { findAncestor } from './edits.ts'
 import { createFootnoteView, createReferenceView, footnoteNumbering } from './footnote-view.ts'
 import { findBodyEnd } from './footnotes.ts'
 import { crossBlockBoundary, findEnclosedBlock, goToEnd } from './navigation.ts'
+import { createSourceView, selectedSources } from './source-view.ts'
 import { createTableView } from './table-view.ts'
 
 export const structureViews: Record<string, NodeViewConstructor> = {
@@ -29,7 +32,7 @@ export const structureViews: Record<string, NodeViewConstructor> = {
 }
 
 function markCurrentBlock({ doc, selection }: EditorState): DecorationSet | null {
-  const block = findEnclosedBlock(selection)
+  const block = findEnclosedBlock(selection) ?? findAncestor(selection.$head, nodes.quote)
   if (!block) return null
   return DecorationSet.create(doc, [
     Decoration.node(block.from, block.to, { class: 'has-caret' }, { hasCaret: true }),
@@ -70,6 +73,7 @@ function handleClickBelow(view: EditorView, event: MouseEvent): boolean {
 
 export const structurePlugins: Plugin[] = [
   footnoteNumbering,
+  selectedSources,
   dropCursor({ color: 'var(--link)', width: 2 }),
   new Plugin({
     props: {

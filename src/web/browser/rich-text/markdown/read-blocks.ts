@@ -5,7 +5,7 @@ import type { Attrs, Node, NodeType } from 'prosemirror-model'
 
 import { blockAttributes, headingAttributes } from '../../../../content/markdown/attribute-lists.ts'
 import { alertMark } from '../../../../content/markdown/post-syntax.ts'
-import { nodes, schema, type ListSpelling } from '../schema.ts'
+import { nodes, parseCalloutType, schema, type ListSpelling } from '../schema.ts'
 import { hasMask } from './lex.ts'
 import { readHtmlFigures, readTitledImages } from './read-figures.ts'
 import { isLineBreakTag, readInline } from './read-inline.ts'
@@ -46,14 +46,14 @@ export function readParagraph(scanner: Scanner, tokens: readonly Token[]): Node 
   return readTextBlock(scanner, nodes.paragraph, null, tokens)
 }
 
-/** Separates text that the page's renderers treat as syntax, although the lexer does not. */
-function splitOffSyntax(tokens: Token[], index: number, pattern: RegExp): void {
-  const token = tokens.at(index)
-  const syntax = token?.type === 'text' ? pattern.exec(token.raw)?.[0].trim() : undefined
+/** Separates a heading's attribute list, which is syntax to the page's renderer but not to the lexer. */
+function splitOffAttributes(tokens: Token[]): void {
+  const token = tokens.at(-1)
+  const syntax = token?.type === 'text' ? headingAttributes.exec(token.raw)?.[0].trim() : undefined
   if (token === undefined || syntax === undefined) return
-  const start = index < 0 ? token.raw.lastIndexOf(syntax) : 0
+  const start = token.raw.lastIndexOf(syntax)
   tokens.splice(
-    index,
+    -1,
     1,
     { type: 'text', raw: token.raw.slice(0, start) },
     { type: 'syntax', raw: syntax },
@@ -123,18 +123,31 @@ function readCode(scanner: Scanner, { raw, text, lang = '', codeBlockStyle }: To
 function readHeading(scanner: Scanner, { depth, tokens, raw }: Tokens.Heading): Node {
   const isUnderlined = raw.trim().includes('\n')
   if (!isUnderlined) scanner.read(/#+ ?/y)
-  splitOffSyntax(tokens, -1, headingAttributes)
+  splitOffAttributes(tokens)
   const heading = readTextBlock(scanner, nodes.heading, { level: depth }, tokens)
   if (isUnderlined) scanner.skip('\n')
   scanner.read(restOfLine)
   return heading
 }
 
-function readQuote(scanner: Scanner, { tokens }: Tokens.Blockquote): Node {
-  const [first] = tokens
-  if (first?.type === 'paragraph') splitOffSyntax(first.tokens ?? [], 0, alertMark)
+/** Removes a callout's marker from its tokens. */
+function readCalloutMarker(scanner: Scanner, tokens: Token[]): string | undefined {
+  const inline = tokens[0]?.type === 'paragraph' ? (tokens[0].tokens ?? []) : []
+  const [lead, next] = inline
+  const [marker, name] = alertMark.exec(lead?.raw ?? '') ?? []
+  if (lead?.type !== 'text' || marker === undefined) return undefined
+  scanner.skip(marker.trim())
+  scanner.read(/[ \t]*(?:\\?\n[ \t]*> ?)?/y)
+  lead.raw = lead.raw.slice(marker.length)
+  if (lead.raw === '') inline.splice(0, next?.type === 'br' && !marker.endsWith('\n') ? 2 : 1)
+  if (inline.length === 0) tokens.shift()
+  return name
+}
+
+function readQuote(scanner: Scanner, { tokens, text }: Tokens.Blockquote): Node {
   scanner.read(/> ?/y)
-  return readContainer(scanner, nodes.quote, null, tokens)
+  const callout = alertMark.test(text) ? parseCalloutType(readCalloutMarker(scanner, tokens)) : null
+  return readContainer(scanner, nodes.quote, { callout }, tokens)
 }
 
 function readList(scanner: Scanner, { items, raw, loose, ordered, start }: Tokens.List): Node {

@@ -2,6 +2,7 @@
 
 import type { Node } from 'prosemirror-model'
 
+import { isTextParagraph } from '../content/media.ts'
 import { getAttributes, nodes, type ListSpelling } from '../schema.ts'
 import { chooseFence, styles, type Style } from './escapes.ts'
 import type { ItemSpellings } from './list-items.ts'
@@ -123,10 +124,7 @@ class BlockWriter {
         this.#writeText(block, prefix)
         break
       case nodes.quote:
-        output.addSyntax('> ')
-        this.writeBlocks(block.children, `${prefix}> `, {
-          mayEndBlank: prefix === '' && block.childCount === 1,
-        })
+        this.#writeQuote(block, prefix)
         break
       case nodes.footnote:
         output.addSyntax(`[^${label}]: `)
@@ -147,6 +145,20 @@ class BlockWriter {
       default:
         this.#writeText(block, prefix)
     }
+  }
+
+  #writeQuote(quote: Node, prefix: string): void {
+    const { callout } = getAttributes(quote)
+    this.output.addSyntax('> ')
+    if (callout) {
+      this.output.addSyntax(`[!${callout.toUpperCase()}]`)
+      const sharesParagraph =
+        isTextParagraph(quote.child(0)) && this.#options.style === styles.plain
+      this.#startLine(`${prefix}> `, !sharesParagraph)
+    }
+    this.writeBlocks(quote.children, `${prefix}> `, {
+      mayEndBlank: prefix === '' && quote.childCount === 1,
+    })
   }
 
   #writeCode(block: Node, prefix: string): void {

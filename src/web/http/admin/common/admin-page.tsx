@@ -73,7 +73,7 @@ export interface AdminPage {
   /** Path of the page's script, a module. */
   readonly script?: string | undefined
   /** The message groups that are passed to the script, such as `uploading`. */
-  readonly scriptMessages?: readonly (keyof AdminMessages)[]
+  readonly scriptMessages?: readonly (keyof AdminMessages | 'markdownLabels')[]
   /** Uses the full window width and hides the heading visually, as the editor does. */
   readonly isFullWidth?: boolean
 }
@@ -230,7 +230,9 @@ function serializeScriptMessages(
   { isEnglish, messages, admin }: AdminLocale,
 ): string | undefined {
   if (script === undefined || (isEnglish && scriptMessages.length === 0)) return undefined
-  const groups = Object.fromEntries(scriptMessages.map((name) => [name, admin[name]]))
+  const groups = Object.fromEntries(
+    scriptMessages.map((name) => [name, name === 'markdownLabels' ? messages[name] : admin[name]]),
+  )
   return JSON.stringify({ ...(isEnglish ? {} : messages.scripts), ...groups })
 }
 

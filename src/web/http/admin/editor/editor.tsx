@@ -74,7 +74,7 @@ function renderEditor(context: AdminContext, state: EditorState, status = 200): 
     status,
     isFullWidth: true,
     script: context.web.assets.editorScript.path,
-    scriptMessages: ['uploading', 'editorScript'],
+    scriptMessages: ['uploading', 'editorScript', 'markdownLabels'],
     children: <EditorPage {...state} context={context} />,
   })
 }

@@ -44,7 +44,7 @@ const describeFigures = (captions: readonly string[]): string =>
 
 function describeNode(node: Node): string {
   const { name } = node.type
-  const { start, checked } = getAttributes(node)
+  const { start, checked, callout } = getAttributes(node)
   if (name === 'source' || name === 'footnote') return ''
   if (name === 'codeBlock') return describeCode(node.textContent)
   if (name === 'gallery') {
@@ -54,7 +54,7 @@ function describeNode(node: Node): string {
     return describeFigures(captions)
   }
   if (node.isTextblock) return describeLine(name, describeInline(node))
-  const detail = { list: start, item: checked }[name] ?? ''
+  const detail = { list: start, item: checked, quote: callout }[name] ?? ''
   return `${name}${detail}⟦${node.children.map(describeNode).join('')}⟧`
 }
 
@@ -104,6 +104,7 @@ function describeHtmlBlock(node: HtmlNode): string {
   if (!DomUtils.isTag(node) || node.attribs['class'] === 'footnotes') return ''
   const { name, attribs, children } = node
   const text = DomUtils.textContent(node)
+  if (attribs['class'] === 'alert-title') return ''
   if (name === 'pre') return describeCode(text)
   if (/^h\d/.test(name)) return describeHtmlLine('heading', children)
   if (name === 'td' || name === 'th') return describeHtmlLine('cell', children)
@@ -124,7 +125,7 @@ function describeHtmlBlock(node: HtmlNode): string {
     ul: 'list',
     ol: `list${attribs['start'] ?? 1}`,
     li: `item${{ '☑': true, '☐': false }[text.charAt(0)] ?? ''}`,
-    blockquote: 'quote',
+    blockquote: `quote${attribs['class']?.replace('alert alert-', '') ?? ''}`,
     hr: 'divider',
     table: 'table',
     tr: 'row',

@@ -22,6 +22,7 @@ import { insertBlocks } from '../../../../../../src/web/browser/rich-text/conten
 import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
 import { parsePastedText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
 import {
+  insertCallout,
   insertCodeBlock,
   insertDivider,
   insertFootnote,
@@ -62,6 +63,7 @@ const blocks = [
   '3. three\n4. four',
   '- [ ] open\n- [x] done',
   '> Quoted\n> lines\n>\n> - and a list',
+  '> [!NOTE]\n> Take care',
   '```js\nlet a\n\n\tb()\n```',
   '1) Run:\n\n   ~~~\n   make\n   ~~~',
   'Code:\n\n    indented',
@@ -129,6 +131,7 @@ const commands = {
   align: setCellAttr('align', 'center'),
   ...{
     insertTable,
+    insertCallout: insertCallout('tip'),
     insertDivider,
     insertFootnote,
     addColumnAfter,
