@@ -132,7 +132,7 @@ describe.skipIf(!hasBrowser)('the editor page', { timeout: 60_000 }, () => {
     }
     await page.goto(await createPost())
     await selectText(page, 'boats')
-    await press('Shift+Tab', 'Enter')
+    await press('Shift+Tab', 'ArrowRight', 'ArrowRight', 'Enter')
     await page.getByRole('menuitemradio', { name: 'Paragraph', checked: true }).waitFor()
     await press('ArrowDown', 'ArrowDown', 'Enter')
     await press('Shift+Tab', 'End', 'ArrowLeft', 'ArrowDown')

@@ -162,7 +162,8 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
       await inspect('link')
       expect(await axeViolations(page)).toEqual([])
       await type(page, '⟨ArrowDown⟩\n\n\n')
-      await press('Numbered list', 'Control+Shift+7')
+      if (input === 'toolbar') await useTool(page, 'Insert', 'Numbered list')
+      else await press('Numbered list', 'Control+Shift+7')
       await type(page, 'Mix\nBake\n\n')
       for (const [name, text] of [
         ['Bold', 'Tip: '],

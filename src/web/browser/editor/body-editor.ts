@@ -11,6 +11,7 @@ import { form, titleField } from './form.ts'
 import { createFormattingToolbar, isApple } from './formatting-toolbar.ts'
 import { watchMathSetting } from './modes.ts'
 import { setUpPaste } from './paste.ts'
+import { followVisualViewport } from './scrolling.ts'
 import { setUpCoverPicker } from './sidebar.ts'
 import { hintElement } from './status.ts'
 import { uploadList } from './uploads.ts'
@@ -82,6 +83,7 @@ export function setUpBodyEditor(): void {
   addEventListener('focusin', ({ target }) => {
     if (!(target as Element).closest('.body-field, dialog')) removeEmptyItem(body.view.richText)
   })
+  followVisualViewport(requireElement('.formatting', HTMLElement))
   bindKeys()
   watchMathSetting()
   setUpPaste()

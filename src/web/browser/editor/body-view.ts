@@ -32,6 +32,9 @@ export interface BodyView {
   toPosition(offset: number): number
   toOffset(position: number): number
   focus(): void
+  isComposing(): boolean
+  undo(): void
+  redo(): void
   getSelection(): TextSelection
   select(selection: TextSelection): void
   scrollToCaret(): void

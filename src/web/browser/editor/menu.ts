@@ -1,6 +1,14 @@
-/** The keyboard behaviour of the formatting toolbar and its menus, after the ARIA Authoring Practices. */
+/** The buttons and keyboard behaviour of the formatting toolbar and its menus, after the ARIA Authoring Practices. */
 
 import { createElement } from '../shared/dom.ts'
+
+/** @param icon - an SVG path on a 16 × 16 grid. */
+export function createIconButton(label: string, icon: string | undefined): HTMLElement {
+  const innerHTML = icon
+    ? `<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${icon}"/></svg>`
+    : ''
+  return createElement('button', { type: 'button', ariaLabel: label, title: label, innerHTML })
+}
 
 const listVisible = (items: readonly HTMLElement[]): HTMLElement[] =>
   items.filter((item) => item.offsetParent !== null)

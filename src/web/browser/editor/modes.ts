@@ -10,6 +10,7 @@ import { loadValues, storeValues } from '../shared/storage.ts'
 import { body } from './body.ts'
 import { form, readField } from './form.ts'
 import { measureStickyBars, saveCaretPosition } from './scrolling.ts'
+import { slashMenu } from './slash-menu.ts'
 import { showHint } from './status.ts'
 import { shortcuts } from './tools.ts'
 
@@ -77,7 +78,14 @@ function showRichText(): boolean {
   const onUpdate = (state: EditorState): void => notify(state)
   try {
     body.show((context) =>
-      createRichTextView({ ...context, ...viewOptions, getMath, onReject, onUpdate }),
+      createRichTextView({
+        ...context,
+        ...viewOptions,
+        plugins: [slashMenu],
+        getMath,
+        onReject,
+        onUpdate,
+      }),
     )
     return true
   } catch (error) {

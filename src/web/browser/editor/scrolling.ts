@@ -3,6 +3,15 @@
 import { requireElement } from '../shared/dom.ts'
 import { body } from './body.ts'
 
+/** With an on-screen keyboard open, phones pan the visible area away from the edge that the bars stick to. */
+export function followVisualViewport(toolbar: HTMLElement): void {
+  const update = (): void => {
+    const top = visualViewport?.scale === 1 ? visualViewport.offsetTop : 0
+    toolbar.style.setProperty('--viewport-top', `${top}px`)
+  }
+  for (const name of ['resize', 'scroll']) visualViewport?.addEventListener(name, update)
+}
+
 export function measureStickyBars(): number {
   const bars = ['.writing-bar', '.formatting'].flatMap(
     (selector) => document.querySelector<HTMLElement>(selector) ?? [],

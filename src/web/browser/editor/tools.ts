@@ -6,7 +6,7 @@ import type { Command } from 'prosemirror-state'
 import * as markdown from '../markdown/commands.ts'
 import { editEmbed, editFormula } from '../rich-text/content/dialogs.ts'
 import * as richText from '../rich-text/editing/commands.ts'
-import { marks, nodes } from '../rich-text/schema.ts'
+import { calloutTypes, marks, nodes, type CalloutType } from '../rich-text/schema.ts'
 import { messages } from '../shared/messages.ts'
 import { body } from './body.ts'
 import { editLink } from './link-dialog.ts'
@@ -23,6 +23,8 @@ export interface Tool {
   readonly format?: string
   /** On a narrow screen, it moves from the toolbar to the Insert menu. */
   readonly isSecondary?: boolean
+  /** Other names by which the `/` menu finds it, in any interface language. */
+  readonly keywords?: string
   readonly run: () => void
 }
 
@@ -53,6 +55,7 @@ export const headingTools: readonly Tool[] = [
   ...[2, 3, 4].map((level) => ({
     label: `${labels.heading} ${level.toLocaleString(document.documentElement.lang)}`,
     format: `heading${level}`,
+    keywords: `h${level}`,
     run: inEitherMode(
       richText.toggleHeading(level),
       markdown.togglePrefix(`${'#'.repeat(level)} `),
@@ -102,6 +105,7 @@ export const formatTools: readonly Tool[] = [
     icon: 'M6 4h8M6 8h8M6 12h8M2.5 4v0M2.5 8v0M2.5 12v0',
     key: 'Shift+8',
     format: 'bullets',
+    keywords: 'bulleted ul',
     run: inEitherMode(richText.toggleList('bullets'), markdown.togglePrefix('- ')),
   },
   {
@@ -109,6 +113,8 @@ export const formatTools: readonly Tool[] = [
     icon: 'M7 4h7M7 8h7M7 12h7M2 3l1-.7v3.4M1.8 10.3c.2-1 2-1 1.9.1-.1.8-1.9 1.6-1.9 2.3h2',
     key: 'Shift+7',
     format: 'numbers',
+    keywords: 'ol',
+    isSecondary: true,
     run: inEitherMode(richText.toggleList('numbers'), markdown.togglePrefix('1. ')),
   },
   {
@@ -116,16 +122,29 @@ export const formatTools: readonly Tool[] = [
     icon: 'M3 11.5c2 0 3-1.5 3-4v-3H2.5V8H6M10 11.5c2 0 3-1.5 3-4v-3H9.5V8H13',
     key: 'Shift+.',
     format: 'quote',
+    isSecondary: true,
     run: inEitherMode(richText.toggleQuote, markdown.togglePrefix('> ')),
   },
 ]
 
+const createCalloutTool = (type: CalloutType, label: string): Tool => ({
+  label,
+  icon: 'M1.5 2.5h13v11h-13zM8 5.2v3.3M8 10.8v0',
+  run: inEitherMode(richText.insertCallout(type), markdown.insertCallout(type)),
+})
+
+export const calloutTools: readonly Tool[] = calloutTypes.map((type) =>
+  createCalloutTool(type, `${labels.callout}: ${messages.markdownLabels[type]}`),
+)
+
 export const insertTools: readonly Tool[] = [
   {
     label: labels.taskList,
+    keywords: 'todo checklist',
     icon: 'M2.5 2.5h11v11h-11zM5.3 8.2l2 2 3.4-4.2',
     run: inEitherMode(richText.toggleList('tasks'), markdown.togglePrefix('- [ ] ')),
   },
+  createCalloutTool('note', labels.callout),
   {
     label: labels.codeBlock,
     icon: 'M1.5 2.5h13v11h-13zM4.5 6l2 2-2 2M8.5 10h3',
@@ -141,16 +160,19 @@ export const insertTools: readonly Tool[] = [
   },
   {
     label: labels.divider,
+    keywords: 'hr',
     icon: 'M2 8h12',
     run: inEitherMode(richText.insertDivider, markdown.wrapInBlock('---\n\n', '')),
   },
   {
     label: labels.embed,
+    keywords: 'video youtube',
     icon: 'M1.5 3h13v10h-13zM6.5 5.8v4.4L10.2 8z',
     run: inEitherMode(editEmbed, markdown.wrapInBlock('![](', ')')),
   },
   {
     label: labels.formula,
+    keywords: 'math latex',
     icon: 'M12 4.5V3H4l4.5 5L4 13h8v-1.5',
     run: inEitherMode(editFormula, markdown.toggleDelimiter('$$')),
   },

@@ -90,6 +90,19 @@ export function wrapInBlock(open: string, close: string): MarkdownCommand {
   }
 }
 
+export const insertCallout =
+  (type: string): MarkdownCommand =>
+  (text, range) => {
+    const { changes, selection } = wrapInBlock(`> [!${type.toUpperCase()}]\n> `, '')(text, range)
+    const prefixes = Array.from(text.slice(range.from, range.to).matchAll(/\n/g), ({ index }) =>
+      insertAt(range.from + index + 1, '> '),
+    )
+    return {
+      changes: changes.toSpliced(1, 0, ...prefixes),
+      selection: { ...selection, head: selection.head + 2 * prefixes.length },
+    }
+  }
+
 export const toggleCode: MarkdownCommand = (text, range) => {
   const { from, to } = expandToLines(text, range)
   const isBlock = from === to || text.slice(from, to).includes('\n')

@@ -139,6 +139,9 @@ export function createMarkdownView(options: MarkdownViewOptions): BodyView {
     toPosition,
     openSearch: () => openSearchPanel(view),
     focus: () => view.focus(),
+    isComposing: () => view.compositionStarted,
+    undo: () => options.undoManager.undo(),
+    redo: () => options.undoManager.redo(),
     getSelection() {
       const { anchor, head } = view.state.selection.main
       return { anchor: toOffset(anchor), head: toOffset(head) }

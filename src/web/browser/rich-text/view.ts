@@ -16,6 +16,8 @@ import { structurePlugins, structureViews } from './editing/views.ts'
 import { nodes } from './schema.ts'
 
 interface RichTextViewOptions extends Required<ViewOptions> {
+  /** These handle keys before the editor's own plugins. */
+  readonly plugins: readonly Plugin[]
   readonly getMath: () => boolean | 'auto'
   readonly onUpdate: (state: EditorState) => void
   /** Called for formatting that Markdown cannot express. */
@@ -103,6 +105,7 @@ function openView(options: RichTextViewOptions) {
   const binding = new RichTextBinding({
     ...options,
     plugins: [
+      ...options.plugins,
       ...contentPlugins,
       ...editingPlugins,
       ...structurePlugins,
@@ -139,6 +142,11 @@ export function createRichTextView(options: RichTextViewOptions): BodyView {
     toPosition,
     refresh: () => binding.refresh(),
     focus: () => view.focus(),
+    isComposing: () => view.composing,
+    undo() {
+      if (!undoInputRule(view.state, view.dispatch)) binding.undo()
+    },
+    redo: () => binding.redo(),
     getSelection() {
       const { anchor, head } = view.state.selection
       return { anchor: toOffset(anchor), head: toOffset(head) }

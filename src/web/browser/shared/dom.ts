@@ -36,7 +36,7 @@ export function isComposing(event: KeyboardEvent): boolean {
   return event.isComposing || event.keyCode === 229
 }
 
-/** Whether a click should keep its default action of opening a link in a new tab or window. */
-export function hasModifierKey(event: MouseEvent): boolean {
+/** Whether an event should keep its default action, such as opening a link in a new tab or window. */
+export function hasModifierKey(event: MouseEvent | KeyboardEvent): boolean {
   return event.ctrlKey || event.metaKey || event.shiftKey
 }

@@ -128,6 +128,14 @@ export class Body {
     if (selection) this.view.select(selection)
   }
 
+  /** An on-screen keyboard composes every word, and would repeat it after a command has changed the line. */
+  endComposition(): void {
+    const { view } = this
+    if (!view.isComposing()) return
+    view.element.blur()
+    view.focus()
+  }
+
   /** The listener is called after anybody's edit, possibly before the view shows it. */
   onChange(listener: ChangeListener): void {
     this.#listeners.push(listener)
