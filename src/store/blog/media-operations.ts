@@ -93,6 +93,8 @@ export interface Media {
     readonly limit: number
     readonly cursor?: string | undefined
     readonly find?: string | undefined
+    /** @internal */
+    readonly onlyImages?: boolean
   }): Promise<{
     readonly files: readonly MediaFile[]
     readonly next: string | null

@@ -7,8 +7,8 @@ import { body } from './body.ts'
 export interface DialogOptions {
   readonly title: string
   readonly content: readonly Node[]
-  /** @returns false to keep the dialog open. */
-  readonly apply: () => boolean
+  /** Without it, the dialog has no Done button. @returns false to keep the dialog open. */
+  readonly apply?: () => boolean
   readonly remove?: (() => void) | undefined
 }
 
@@ -72,16 +72,22 @@ export function createSourceField(label: string, value: string) {
   return { field: createElement('div', { className: 'field' }, caption, input), input }
 }
 
-/** The editor's selection follows co-authors' edits meanwhile, so `apply` and `remove` must read it again. */
-export function openDialog({ title, content, apply, remove }: DialogOptions): void {
+/**
+ * The editor's selection follows co-authors' edits meanwhile, so `apply` and `remove` must read it again.
+ *
+ * @returns a function that closes the dialog.
+ */
+export function openDialog({ title, content, apply, remove }: DialogOptions): () => void {
   const { done, cancel, remove: removeLabel } = messages.editorScript
+  const opener = document.activeElement?.closest<HTMLElement>('[data-restores-focus]')
   const close = (): void => {
     dialog.remove()
     body.undoManager.stopCapturing()
-    body.view.focus()
+    if (opener) opener.focus()
+    else body.view.focus()
   }
   const buttons = [
-    createElement('button', { className: 'strong' }, done),
+    ...(apply ? [createElement('button', { className: 'strong' }, done)] : []),
     createButton(cancel, close),
   ]
   if (remove) {
@@ -100,7 +106,7 @@ export function openDialog({ title, content, apply, remove }: DialogOptions): vo
   )
   form.onsubmit = (event) => {
     event.preventDefault()
-    if (apply()) close()
+    if (apply?.()) close()
   }
   const dialog = createElement('dialog', { className: 'editor-dialog', ariaLabel: title }, form)
   dialog.oncancel = ({ target }) => {
@@ -112,4 +118,5 @@ export function openDialog({ title, content, apply, remove }: DialogOptions): vo
   body.undoManager.stopCapturing()
   document.body.append(dialog)
   dialog.showModal()
+  return close
 }

@@ -5,6 +5,7 @@ import { hasPreview } from '../shared/urls.ts'
 import { createButton, createElement, requireElement, setText } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { body } from './body.ts'
+import { chooseFromLibrary } from './media-picker.ts'
 import { revealField } from './panels.ts'
 import { findImages, removeImage, type SourceImage } from './source-images.ts'
 import { createFileInput, uploadFile } from './uploads.ts'
@@ -61,7 +62,15 @@ export function setUpCoverPicker(): void {
   const image = createElement('img', { alt: labels.featuredImage, referrerPolicy: 'no-referrer' })
   const actions = createElement('div', { className: 'cover-actions' }, replace, remove)
   const picker = createElement('div', { className: 'cover-picker' }, add)
-  requireElement('#about-title', Element).after(picker, input)
+  const choose = createButton(labels.chooseFromLibrary, () =>
+    chooseFromLibrary('images', ({ url }) => {
+      setCover(url)
+      refresh()
+    }),
+  )
+  choose.toggleAttribute('data-restores-focus')
+  choose.className = 'compact choose-cover'
+  requireElement('#about-title', Element).after(picker, choose, input)
 
   let shown = ''
   function refresh(): void {

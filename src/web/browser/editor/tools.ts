@@ -10,7 +10,9 @@ import { calloutTypes, marks, nodes, type CalloutType } from '../rich-text/schem
 import { messages } from '../shared/messages.ts'
 import { body } from './body.ts'
 import { editLink } from './link-dialog.ts'
+import { chooseFromLibrary } from './media-picker.ts'
 import { showHint } from './status.ts'
+import { insertFile } from './uploads.ts'
 
 export interface Tool {
   readonly label: string
@@ -138,6 +140,11 @@ export const calloutTools: readonly Tool[] = calloutTypes.map((type) =>
 )
 
 export const insertTools: readonly Tool[] = [
+  {
+    label: labels.mediaLibrary,
+    icon: 'M4.5 2.5h10v8h-10zM1.5 5.5v8h10M5 9.5l3-3 4 4M11.5 5v0',
+    run: () => chooseFromLibrary('files', insertFile),
+  },
   {
     label: labels.taskList,
     keywords: 'todo checklist',

@@ -6,12 +6,13 @@ import { postForm, RequestError } from '../admin/post-form.ts'
 import { describeUploadError, isRetryable, isUploaded, upload } from '../admin/upload.ts'
 import { nodes } from '../rich-text/schema.ts'
 import { createButton, createElement } from '../shared/dom.ts'
+import { expandToLines } from '../shared/lines.ts'
 import { messages } from '../shared/messages.ts'
 import { trackPosition } from './anchors.ts'
 import { body } from './body.ts'
 import { editRichText, insertMarkdown, readSelection, replaceSource } from './insertion.ts'
 
-interface StoredFile {
+export interface StoredFile {
   readonly contentType: string
   readonly name: string
   readonly url: string
@@ -141,18 +142,29 @@ function uploadAtCaret(
   }
 }
 
-export function uploadFiles(files: Iterable<File>): void {
-  uploadAtCaret(files, (file, to) => insertMarkdown({ from: to, to }, `${toMarkdown(file)}\n\n`).to)
+/** @returns the position after the file. */
+export function insertFile(file: StoredFile, to = readSelection().to): number {
+  return insertMarkdown({ from: to, to }, `${toMarkdown(file)}\n\n`).to
 }
 
-/** Adds images to the paragraph at the caret. */
-export function uploadToGallery(files: Iterable<File>): void {
-  uploadAtCaret(files, (file, to) => {
-    if (!body.view.richText) return replaceSource({ from: to, to }, `\n${toMarkdown(file)}`).to
-    editRichText((tr) => tr.insert(to, nodes.image.create({ src: file.url })))
-    return to + 1
+/** Adds an image beside the one at a position. @returns the position for the next one. */
+export function addToGallery(file: StoredFile, to = readSelection().to): number {
+  const next = editRichText((tr) => {
+    const $to = tr.doc.resolve(to)
+    const isFigure = $to.parent.type === nodes.figure
+    const position = isFigure ? $to.after() : to
+    tr.insert(position, (isFigure ? nodes.figure : nodes.image).create({ src: file.url }))
+    return position + 1
   })
+  if (next !== undefined) return next
+  // The author has switched to Markdown mode, where the position may be inside a caption.
+  const end = expandToLines(body.text.toJSON(), { from: to, to }).to
+  const separator = body.text.toJSON()[end - 1] === '>' ? '\n\n' : '\n'
+  return replaceSource({ from: end, to: end }, separator + toMarkdown(file)).to
 }
+
+export const uploadFiles = (files: Iterable<File>): void => uploadAtCaret(files, insertFile)
+export const uploadToGallery = (files: Iterable<File>): void => uploadAtCaret(files, addToGallery)
 
 /** Creates a hidden file input, which `click()` opens. */
 export function createFileInput(

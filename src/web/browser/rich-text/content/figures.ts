@@ -12,7 +12,7 @@ import {
   toCommand,
 } from '../editing/edits.ts'
 import { getAttributes, marks, nodes, schema } from '../schema.ts'
-import { isGap } from './media.ts'
+import { isGap, isMediaParagraph } from './media.ts'
 
 export const isFigureSelection = (selection: Selection): selection is NodeSelection =>
   selection instanceof NodeSelection && selection.node.type === nodes.figure
@@ -35,13 +35,13 @@ export function toInlineImage(figure: Node): Node {
 
 /** Whether the position is in a paragraph of images that figures can replace. */
 export function canAddCaptions($position: ResolvedPos): boolean {
-  const { type, children } = $position.parent
+  const { children } = $position.parent
   const fits = (child: Node): boolean => {
     if (child.type !== nodes.image) return isGap(child) && child.type !== nodes.inlineSource
     const { src } = getAttributes(child)
     return src !== '' && !findEmbedCard(src)
   }
-  if (type !== nodes.paragraph || !children.every(fits)) return false
+  if (!isMediaParagraph($position.parent) || !children.every(fits)) return false
   const index = $position.index(-1)
   return $position.node(-1).canReplaceWith(index, index + 1, nodes.gallery)
 }

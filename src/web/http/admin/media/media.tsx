@@ -6,7 +6,7 @@ import { escapeLabel } from '../../../../content/syntax/escape-markdown.ts'
 import { mediaPath } from '../../../../../buckets/media/urls.ts'
 import { InvalidInputError, StoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
-import type { MediaFile } from '../../../../store/blog/blog.ts'
+import type { Media, MediaFile } from '../../../../store/blog/blog.ts'
 import { toMediaJson, type UploadedFile, storeUpload } from '../../files/uploads.ts'
 import { isPhoto, resizedImagePath } from '../../rendering/image-srcset.ts'
 import { describeError, isStoreOutage, WebError } from '../../request/problem.ts'
@@ -16,6 +16,7 @@ import {
   type Locale,
   useLocale,
   localiseReason,
+  withLocale,
 } from '../../i18n/locale.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
@@ -52,27 +53,51 @@ interface FormState {
   readonly status?: number
 }
 
+interface LibraryQuery {
+  readonly find: string
+  readonly cursor: string | undefined
+  /** What the editor's dialog offers. Undefined on the library's own page. */
+  readonly picker: 'images' | 'files' | undefined
+}
+
+type LibraryPage = Awaited<ReturnType<Media['page']>>
+
+function parseQuery(params: URLSearchParams): LibraryQuery {
+  const picker = params.get('picker')
+  return {
+    find: (params.get('find') ?? '').trim().slice(0, limits.queueFindCharsMax),
+    cursor: params.get('cursor') ?? undefined,
+    picker: picker === 'images' || picker === 'files' ? picker : undefined,
+  }
+}
+
+function readPage(
+  { web }: AdminContext,
+  { find, cursor, picker }: LibraryQuery,
+): Promise<LibraryPage> {
+  return web.blog.media.page({
+    limit: mediaPageFiles,
+    cursor,
+    find,
+    onlyImages: picker === 'images',
+  })
+}
+
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
-  const { menu, lists, media: messages } = locale.admin
+  const { menu, media: messages } = locale.admin
   const { media } = web.blog
   const params = c.req.method === 'GET' ? new URL(c.req.url).searchParams : new URLSearchParams()
-  const find = (params.get('find') ?? '').trim().slice(0, limits.queueFindCharsMax)
-  const cursor = params.get('cursor') ?? undefined
+  const query = parseQuery(params)
+  if (query.picker !== undefined) return showPicker(context, query)
   const hashes = outcome.added ?? params.get('added')?.split('.') ?? []
   const [page, ...opened] = await Promise.all([
-    media.page({ limit: mediaPageFiles, cursor, find }),
+    readPage(context, query),
     ...hashes.slice(0, mediaAddedShown).map((hash) => media.open(hash)),
   ])
   const added = opened.filter((file) => file !== undefined)
   const names = await loadDisplayNames(context, page.files)
   const { rejected = [] } = outcome
-  const pathAt = (pageCursor: string | undefined): string =>
-    withQuery(path, { find: find || undefined, cursor: pageCursor })
-  const noFiles = cursor === undefined ? messages.none : lists.noOlder
-  const notFound = fill(page.next === null ? messages.notFound : messages.notFoundYet, {
-    words: find,
-  })
   return adminPage(context, {
     title: menu.media.label,
     status: outcome.status ?? 200,
@@ -87,32 +112,79 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
           <Notice isNeutral>{locale.admin.cluster.dataLossNotice}</Notice>
         )}
         <UploadForm />
-        <SearchForm find={find} />
-        <div id="library">
-          {page.unread.length === 0 ? null : (
-            <Notice isBad>{formatPlural(locale, messages.loadFailed, page.unread.length)}</Notice>
-          )}
-          {page.files.length === 0 ? (
-            <p class="empty">{find === '' ? noFiles : notFound}</p>
-          ) : (
-            <ul class="files">
-              {page.files.map((file) => (
-                <FileCard
-                  file={file}
-                  names={names}
-                  mayDelete={hasRole(context.signedIn.role, 'editor')}
-                />
-              ))}
-            </ul>
-          )}
-          <Pagination
-            first={cursor && [pathAt(undefined), lists.newest]}
-            next={page.next && [pathAt(page.next), lists.older]}
-          />
-        </div>
+        <SearchForm find={query.find} />
+        <FileList page={page} query={query}>
+          {page.files.map((file) => (
+            <FileCard
+              file={file}
+              names={names}
+              mayDelete={hasRole(context.signedIn.role, 'editor')}
+            />
+          ))}
+        </FileList>
       </>
     ),
   })
+}
+
+/** Responds with an HTML fragment for the editor's dialog, in which each file is a button. */
+async function showPicker(context: AdminContext, query: LibraryQuery): Promise<Response> {
+  const page = await readPage(context, query)
+  const list = (
+    <FileList page={page} query={query}>
+      {page.files.map((file) => (
+        <li>
+          <button
+            type="button"
+            class="look"
+            value={JSON.stringify({
+              url: mediaPath(file),
+              name: file.name,
+              contentType: file.contentType,
+            })}
+          >
+            <Thumbnail file={file} />
+          </button>
+        </li>
+      ))}
+    </FileList>
+  )
+  return context.c.html(withLocale(context.locale, () => String(list)))
+}
+
+function FileList({
+  page,
+  query: { find, cursor, picker },
+  children,
+}: {
+  page: LibraryPage
+  query: LibraryQuery
+  children: Child
+}): Child {
+  const locale = useLocale()
+  const { lists, media: messages } = useAdminMessages()
+  const pathAt = (pageCursor: string | undefined): string =>
+    withQuery(path, { picker, find: find || undefined, cursor: pageCursor })
+  const noFiles = cursor === undefined ? messages.none : lists.noOlder
+  const notFound = fill(page.next === null ? messages.notFound : messages.notFoundYet, {
+    words: find,
+  })
+  return (
+    <div id="library">
+      {page.unread.length === 0 ? null : (
+        <Notice isBad>{formatPlural(locale, messages.loadFailed, page.unread.length)}</Notice>
+      )}
+      {page.files.length === 0 ? (
+        <p class="empty">{find === '' ? noFiles : notFound}</p>
+      ) : (
+        <ul class="files">{children}</ul>
+      )}
+      <Pagination
+        first={cursor && [pathAt(undefined), lists.newest]}
+        next={page.next && [pathAt(page.next), lists.older]}
+      />
+    </div>
+  )
 }
 
 function UploadedFiles({ files }: { files: readonly MediaFile[] }): Child {
@@ -124,8 +196,7 @@ function UploadedFiles({ files }: { files: readonly MediaFile[] }): Child {
       <ul>
         {files.map((file) => (
           <li>
-            <a href={mediaPath(file)}>{file.name}</a>:{' '}
-            <code>{toMarkdown(file, messages.description)}</code>
+            <a href={mediaPath(file)}>{file.name}</a>: <code>{toMarkdown(file)}</code>
           </li>
         ))}
       </ul>
@@ -198,7 +269,7 @@ function FileCard({
   names: DisplayNames
   mayDelete: boolean
 }): Child {
-  const { hash, name, width, height, addedAt, by, contentType } = file
+  const { hash, name, width, height, addedAt, by } = file
   const id = `markdown-${hash.slice(0, 12)}`
   const url = mediaPath(file)
   const locale = useLocale()
@@ -212,25 +283,14 @@ function FileCard({
   return (
     <li>
       <a class="look" href={url}>
-        {contentType.startsWith('image/') ? (
-          <img src={thumbnailPath(file)} alt="" loading="lazy" decoding="async" />
-        ) : (
-          <span class="stand-in">{mediaTypeLabel(contentType, messages.kinds)}</span>
-        )}
-        <span class="name">{name}</span>
+        <Thumbnail file={file} />
       </a>
       <p class="facts">{details.join(locale.comma)}</p>
       <label for={id}>
         {messages.embedCode}
         <span class="unseen">, {fill(messages.asMarkdown, { name })}</span>
       </label>
-      <input
-        type="text"
-        id={id}
-        class="copied"
-        value={toMarkdown(file, messages.description)}
-        readonly={true}
-      />
+      <input type="text" id={id} class="copied" value={toMarkdown(file)} readonly={true} />
       {mayDelete ? (
         <a class="delete" href={withQuery(deletePath, { file: hash })}>
           {messages.deletion.link}
@@ -241,6 +301,21 @@ function FileCard({
   )
 }
 
+function Thumbnail({ file }: { file: MediaFile }): Child {
+  const { name, contentType } = file
+  const messages = useAdminMessages().media
+  return (
+    <>
+      {contentType.startsWith('image/') ? (
+        <img src={thumbnailPath(file)} alt="" loading="lazy" decoding="async" />
+      ) : (
+        <span class="stand-in">{mediaTypeLabel(contentType, messages.kinds)}</span>
+      )}
+      <span class="name">{name}</span>
+    </>
+  )
+}
+
 /** Falls back to the original image if it cannot be scaled down. */
 function thumbnailPath(file: MediaFile): string {
   const url = mediaPath(file)
@@ -248,11 +323,11 @@ function thumbnailPath(file: MediaFile): string {
   return isLarge && isPhoto(file.contentType) ? resizedImagePath(url, 480) : url
 }
 
-/** Builds the markup that embeds a file: an image with placeholder alt text, a video or audio player, or a link. */
-function toMarkdown(file: MediaFile, description: string): string {
+/** Builds the markup that embeds a file: an image, a player or a link. Placeholder alt text would get published. */
+function toMarkdown(file: MediaFile): string {
   const url = mediaPath(file)
   const [kind] = file.contentType.split('/')
-  if (kind === 'image') return `![${description}](${url})`
+  if (kind === 'image') return `![](${url})`
   if (kind === 'video' || kind === 'audio') return `<${kind} src="${url}" controls></${kind}>`
   return `[${escapeLabel(file.name)}](${url})`
 }

@@ -40,7 +40,7 @@ describe('the media upload form', () => {
     expect(response.status).toBe(303)
     const html = await library(response.headers.get('location')?.slice('/admin/media'.length))
     expect(html).toContain('2 files uploaded:')
-    expect(html).toMatch(/value="!\[Image description\]\(\/media\/a-1-[0-9a-v]{12}\.png\)"/)
+    expect(html).toMatch(/value="!\[\]\(\/media\/a-1-[0-9a-v]{12}\.png\)"/)
     expect(html).toContain('2 × 1')
     expect(html).toContain('by Ann')
   })
@@ -113,5 +113,34 @@ describe('the media library', () => {
 
   test('shows a message when it is empty', async () => {
     expect(await library()).toContain('No files uploaded yet.')
+  })
+})
+
+describe('the editor’s media picker', () => {
+  const pick = async (query: string): Promise<string> =>
+    (await app.get(`/admin/media?${query}`, session)).text()
+
+  test('offers all files for the body, and only images for the cover', async () => {
+    await send([
+      ['boat.png', png],
+      ['menu.pdf', Buffer.from('%PDF-1.4\n')],
+    ])
+    expect((await pick('picker=files')).match(/<button/g)).toHaveLength(2)
+    expect((await pick('picker=images')).match(/(?<="name">)[^<]+/g)).toEqual(['boat.png'])
+    expect((await pick('picker=files&find=menu')).match(/(?<="name">)[^<]+/g)).toEqual(['menu.pdf'])
+  })
+
+  test('keeps its filters on the next page', async () => {
+    for (let index = 0; index <= mediaPageFiles; index++)
+      await send([[`boat-${index}.gif`, Uint8Array.of(...gif, index)]])
+    const [, next = ''] = /\?([^"]+)" rel="next"/.exec(await pick('picker=images&find=boat')) ?? []
+    expect(next).toContain('picker=images&amp;find=boat')
+    expect((await pick(next.replaceAll('&amp;', '&'))).match(/<button/g)).toHaveLength(1)
+  })
+
+  test('needs a session, and is not cached', async () => {
+    const path = '/admin/media?picker=files'
+    expect((await app.get(path)).headers.get('location')).toContain('/admin/login')
+    expect((await app.get(path, session)).headers.get('cache-control')).toContain('no-store')
   })
 })
