@@ -1,7 +1,7 @@
 /**
  * Accounts. Each field that has a clock is merged independently.
  *
- *     authors/<site>/<name>   AuthorValue
+ *     authors/<site>/<name>   AuthorValue, and `review-emails.ts`
  */
 
 import { z } from 'zod'

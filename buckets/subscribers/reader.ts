@@ -1,5 +1,5 @@
 /**
- * Notification state per email address: reply notification preferences and, for moderators, the new comments sent.
+ * Notification state per email address: reply notification preferences and, for moderators, what has been sent.
  *
  *     sites/<site>/readers/<hash of the address>   ReaderValue
  *
@@ -41,6 +41,9 @@ export interface ModeratorNotificationState {
   }
 }
 
+/** The field that holds a moderator's progress: `news` for comments, `reviews` for submitted posts. */
+export type ModeratorTopic = 'news' | 'reviews'
+
 export interface ReaderValue {
   readonly schema: 1
   /** Whether the owner consents to email. Absent until they respond. */
@@ -50,9 +53,25 @@ export interface ReaderValue {
   /** Per-post preferences. They are set through email links, so the number of emails bounds the list. */
   readonly posts?: readonly Retractable<PostChoice>[]
   readonly news?: Register<ModeratorNotificationState>
+  /** @internal Like `news`, with submissions for review in place of comments. */
+  readonly reviews?: Register<ModeratorNotificationState>
   /** Ids of the erasures of this person, sorted. */
   readonly erasures?: readonly string[]
 }
+
+const progressSchema = registerSchema(
+  z.looseObject({
+    toldMs: timeMsSchema,
+    sent: z.array(z.string()).exactOptional(),
+    letter: z
+      .looseObject({
+        untilMs: timeMsSchema,
+        againMs: timeMsSchema,
+        ids: z.array(z.string()).exactOptional(),
+      })
+      .exactOptional(),
+  }),
+)
 
 const schema: z.ZodType<ReaderValue> = z.looseObject({
   schema: z.literal(1),
@@ -65,19 +84,8 @@ const schema: z.ZodType<ReaderValue> = z.looseObject({
       ),
     )
     .exactOptional(),
-  news: registerSchema(
-    z.looseObject({
-      toldMs: timeMsSchema,
-      sent: z.array(z.string()).exactOptional(),
-      letter: z
-        .looseObject({
-          untilMs: timeMsSchema,
-          againMs: timeMsSchema,
-          ids: z.array(z.string()).exactOptional(),
-        })
-        .exactOptional(),
-    }),
-  ).exactOptional(),
+  news: progressSchema.exactOptional(),
+  reviews: progressSchema.exactOptional(),
   erasures: z.array(z.string()).exactOptional(),
 })
 
@@ -93,6 +101,7 @@ export const mergeReaders: Merge<ReaderValue> = struct<ReaderValue>({
     retractable<PostChoice>(({ wants }) => strictness(wants)),
   ),
   news: optional(later),
+  reviews: optional(later),
   erasures: stringSet,
 })
 

@@ -22,6 +22,11 @@ import {
   withPassword,
 } from '../../../buckets/authors/credentials.ts'
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
+import {
+  readReviewEmails,
+  reversesUnseenOptOut,
+  withReviewEmails,
+} from '../../../buckets/authors/review-emails.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { mapConcurrent } from '../../common/async.ts'
@@ -141,6 +146,12 @@ export function openAuthors(options: AuthorsOptions): Authors {
       }
     },
 
+    setReviewEmails: (name, change) =>
+      update(name, (account, _writeClock, id) => {
+        if (reversesUnseenOptOut(account, change)) throw new UnseenRetractionError(['reviewEmails'])
+        return withReviewEmails(account, change, id)
+      }),
+
     async setRole(name, role, by, { reopen, seen: displayedVersion } = {}) {
       const issues = new Issues()
       issues.choice('role', role, roles)
@@ -249,7 +260,10 @@ async function addAccount(
       ...withoutPasskeys(existing?.passkeys),
       role: writeRetractable(existing?.role, { ...encodeRole(role), clock: writeClock, by }, id),
     }
-    const opened = withProfile(account, profile, { clock: writeClock, by }, id)
+    // A reopened account keeps its setting.
+    const withDefaults =
+      existing === undefined ? withReviewEmails(account, { isOn: true, version: '' }, id) : account
+    const opened = withProfile(withDefaults, profile, { clock: writeClock, by }, id)
     return withPassword(withGeneration(opened, register(id)), register(hash), id)
   })
   // An older account has this name, even if the read before the write missed it.
@@ -327,6 +341,7 @@ export function toAuthorView(value: AuthorValue): AuthorView {
     ...(value.displayName.former && { formerDisplayNames: value.displayName.former }),
     email: validEmail(value),
     url: value.url.value,
+    reviewEmails: readReviewEmails(value),
     createdAt: new Date(value.createdAtMs).toISOString(),
     generation: value.sessions?.value ?? '',
     setAside: (value.rivals ?? []).map(({ id, createdAtMs }) => ({

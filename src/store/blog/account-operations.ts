@@ -1,6 +1,7 @@
 /** `Blog` operations for API tokens, accounts, sessions, apps and passkeys. */
 
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
+import type { ReviewEmailSetting } from '../../../buckets/authors/review-emails.ts'
 import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
 import type { DisplayedVersion, WriteTuning } from './tuning.ts'
 
@@ -79,6 +80,8 @@ export interface AuthorView {
   readonly formerDisplayNames?: readonly string[]
   readonly email: string
   readonly url: string
+  /** @internal Applies only to editors and administrators. */
+  readonly reviewEmails?: ReviewEmailSetting
   /** ISO 8601 UTC. */
   readonly createdAt: string
   /** Changing the generation revokes all existing sessions. */
@@ -140,6 +143,8 @@ export interface Authors {
     /** @internal A reset link is also revoked by a new email address. */
     options?: { readonly isReset?: boolean },
   ): Promise<AuthorView | undefined>
+  /** @internal @throws UnseenRetractionError if it would reverse an opt-out that `version` does not name. */
+  setReviewEmails(name: string, change: ReviewEmailSetting): Promise<AuthorView | undefined>
   /** Reopens a closed account. With `reopen: false`, a closed account is returned unchanged. */
   setRole(
     name: string,

@@ -7,7 +7,10 @@ import type {
   CommentEmailKind,
 } from '../../../buckets/comments/schema.ts'
 import type { PostFields } from '../../../buckets/posts/schema.ts'
-import type { ModeratorNotificationState } from '../../../buckets/subscribers/reader.ts'
+import type {
+  ModeratorNotificationState,
+  ModeratorTopic,
+} from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { Difference } from './differences.ts'
 import type { PostView } from './post-view.ts'
@@ -408,14 +411,37 @@ export interface ReplyNotifications {
     options?: DisplayedVersion,
   ): Promise<ReaderChoices>
   /** Reads the notification progress of the moderator with this email address. */
-  newsOf(email: string): Promise<ModeratorNotificationState>
-  noteNews(email: string, progress: ModeratorNotificationState): Promise<void>
+  newsOf(
+    email: string,
+    /** @internal */
+    topic?: ModeratorTopic,
+  ): Promise<ModeratorNotificationState>
+  noteNews(
+    email: string,
+    progress: ModeratorNotificationState,
+    /** @internal */
+    topic?: ModeratorTopic,
+  ): Promise<void>
   /** Subscribes to notifications queued on this server. @returns an unsubscribe function. */
   onDue(listener: () => void): () => void
 }
 
-/** The new comments that moderators are emailed about. */
+/** A draft that awaits review. */
+export interface Submission {
+  /** Changes only if the draft leaves review and is submitted again. */
+  readonly id: string
+  readonly postId: string
+  readonly title: string
+  /** The name of the account or token that submitted it. */
+  readonly by: string
+  /** When it was submitted, in ISO 8601 UTC. */
+  readonly createdAt: string
+}
+
+/** The new comments and submitted posts that moderators are emailed about. */
 export interface ModeratorEmails {
+  /** @internal Up to 500 submissions of the last five days that are still in review, whether emailed or not. */
+  submissions(): Promise<readonly Submission[]>
   /** Starts reporting new comments if no server has. @returns false if that must wait for the cluster to settle. */
   enable(): Promise<boolean>
   /** Up to 500 comments that some moderator has not been emailed about. Empty before `enable`. */

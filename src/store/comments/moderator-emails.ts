@@ -20,7 +20,9 @@ import { dayMs } from '../../common/time-zone.ts'
 import type { ChangeFollower, ModeratorEmails, QueuedComment } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
+import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
+import { openSubmissions } from '../posts/submissions.ts'
 import { readTitle, toQueuedComment } from './comment-queue.ts'
 import type { CommentSource } from './comment-source.ts'
 
@@ -32,6 +34,7 @@ const startupMs = 30_000
 export interface ModeratorEmailOptions extends StoreCore {
   readonly follower: ChangeFollower
   readonly posts: PostSource
+  readonly history: History
   readonly source: CommentSource
 }
 
@@ -97,6 +100,8 @@ export function openModeratorEmails(options: ModeratorEmailOptions): ModeratorEm
   }
 
   return {
+    submissions: openSubmissions(options),
+
     async enable() {
       if ((await lease.doneMs()) > 0) return true
       // After a recent failure, the time may only appear to be missing.

@@ -68,8 +68,8 @@ export function openReplyNotifications(
   ): Promise<ReaderChoices> => {
     const key = readerObjectKey(reader)
     const stored: ReaderValue = (await objects.read(readers, key, 'edit'))?.value ?? { schema: 1 }
-    const { wants, news, posts = [] } = stored
-    const clocks = [wants?.clock ?? 0, news?.clock ?? 0, ...posts.map((post) => post.clock)]
+    const { wants, news, reviews, posts = [] } = stored
+    const clocks = [wants, news, reviews, ...posts].map((register) => register?.clock ?? 0)
     const delta = buildDelta(stored, nextClock(clock.nowMs(), clocks))
     return toReaderChoices((await objects.mergeInto(readers, key, delta)).value)
   }
@@ -150,15 +150,15 @@ export function openReplyNotifications(
       }))
     },
 
-    async newsOf(email) {
+    async newsOf(email, topic = 'news') {
       const found = await objects.readSource(readers, readerObjectKey(hashEmail(email)), 'edit')
-      return found?.value?.news?.value ?? { toldMs: 0 }
+      return found?.value?.[topic]?.value ?? { toldMs: 0 }
     },
 
-    async noteNews(email, progress) {
+    async noteNews(email, progress, topic = 'news') {
       await change(hashEmail(email), (_stored, now) => ({
         schema: 1,
-        news: { value: progress, clock: now, by: '' },
+        [topic]: { value: progress, clock: now, by: '' },
       }))
     },
 

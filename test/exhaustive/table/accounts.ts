@@ -408,6 +408,46 @@ const issuedLink = defineSubject<string>({
   ],
 })
 
+const switchReviewEmails = (isOn: boolean) => async (user: User, browser: account.Browser) => {
+  const request = await viaAccount('name="reviewEmails"', { reviewEmails: 'on' })(user, browser)
+  if (!isOn && request.body instanceof URLSearchParams) request.body.delete('reviewEmails')
+  return request
+}
+
+const reviewEmails = defineSubject<account.Browser>({
+  name: 'the review emails of an account',
+  async setUp({ server: { blog } }) {
+    await blog.authors.add({ name, role: 'editor', email, password: passwords.old }, 'first')
+    return account.signIn(blog, 'laptop')
+  },
+  async read({ server: { blog } }) {
+    const stored = await blog.authors.read(name)
+    return { isOn: stored?.reviewEmails?.isOn === true, url: stored?.url ?? '' }
+  },
+  operations: [
+    {
+      name: 'turn off',
+      prepare: switchReviewEmails(false),
+      isAcknowledged: reportsDone,
+      effect: { isOn: false },
+      isRetraction: true,
+    },
+    {
+      name: 'turn on again',
+      follows: 'turn off',
+      prepare: switchReviewEmails(true),
+      isAcknowledged: reportsDone,
+      effect: { isOn: true },
+    },
+    {
+      name: 'change the website',
+      prepare: viaAccount('name="url"', { url: 'https://ana.example/' }),
+      isAcknowledged: reportsDone,
+      effect: { url: 'https://ana.example/' },
+    },
+  ],
+})
+
 const defineInvitee = (title: string, setUp: (user: User) => Promise<unknown>) =>
   defineSubject({
     name: title,
@@ -428,6 +468,7 @@ export const accountSubjects = [
   remainingAccess,
   invitation,
   issuedLink,
+  reviewEmails,
   defineInvitee('an unused username', () => Promise.resolve()),
   defineInvitee('a closed account', async ({ server: { blog } }) => {
     await account.createAccount(blog)

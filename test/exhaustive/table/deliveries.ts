@@ -126,6 +126,38 @@ const moderation: DeliveryJob = {
   ],
 }
 
+const reviewTopics = ['review to ana', 'review to ben']
+const [submit, cancelReview] = [save({ inReview: true }), save({ inReview: false })]
+
+const reviews: DeliveryJob = {
+  name: 'review notifications',
+  open: ({ blog, clock }, receive) =>
+    createCommentMail({ blog, clock, log, url, mailer: createMailer(receive, () => 'review') }),
+  setUp: [
+    createSite,
+    addModerator('ana'),
+    addModerator('ben'),
+    (blog) => createPost({ blog }, { status: 'draft' }),
+    submit,
+  ],
+  topics: reviewTopics,
+  changes: [
+    { name: 'edit', apply: save({ summary: 'Edited' }) },
+    { name: 'cancel the review', apply: cancelReview, cancels: reviewTopics },
+    { name: 'publish', apply: save({ status: 'published' }), cancels: reviewTopics },
+    {
+      name: 'turn off',
+      apply: (blog) => blog.authors.setReviewEmails('ana', { isOn: false, version: '' }),
+      cancels: ['review to ana'],
+    },
+    {
+      name: 'demote an editor',
+      apply: (blog) => blog.authors.setRole('ben', 'author', 'first'),
+      cancels: ['review to ben'],
+    },
+  ],
+}
+
 function createBulkOptions({ blog, clock }: Server, mailer: ReturnType<typeof createMailer>) {
   const rendered = createRenderedPosts({ blog, clock, log })
   const templates = createSubscriberEmails({ blog, rendered, url, secret })
@@ -298,4 +330,12 @@ const webmentions: DeliveryJob = {
   ],
 }
 
-export const deliveryJobs = [replies, moderation, confirmations, newsletter, webhooks, webmentions]
+export const deliveryJobs = [
+  replies,
+  moderation,
+  reviews,
+  confirmations,
+  newsletter,
+  webhooks,
+  webmentions,
+]

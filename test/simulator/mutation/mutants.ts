@@ -287,6 +287,12 @@ const checks = {
     find: 'hashId(heads)',
     replace: 'hashId(heads.slice(-1))',
   },
+  'review-email-opt-in-wins': {
+    workloads: ['accounts'],
+    file: 'buckets/authors/review-emails.ts',
+    find: 'heads.every(isOptIn)',
+    replace: 'heads.some(isOptIn)',
+  },
   'join-is-not-checked': {
     workloads: ['replacements'],
     file: 'src/store/working-copies/copy-state.ts',

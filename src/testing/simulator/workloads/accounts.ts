@@ -28,6 +28,8 @@ const weights = {
   createToken: 1,
   useToken: 4,
   revokeToken: 3,
+  disableReviewEmails: 1,
+  enableReviewEmails: 1,
 }
 
 type Aspect =
@@ -46,6 +48,7 @@ interface Credential {
 interface Account {
   readonly name: string
   readonly history: History<Aspect>
+  readonly settings: History<'review emails are on'>
   readonly passwords: string[]
   readonly initialSession: HeaderMap
   readonly app: HeaderMap
@@ -70,6 +73,7 @@ async function addAccount({ client }: Fixture, name: string): Promise<Account> {
   return {
     name,
     history: new History(),
+    settings: new History(),
     passwords: [initialPassword],
     initialSession: cookies,
     app,
@@ -84,6 +88,10 @@ async function checkAccount(observer: Observer, account: Account): Promise<void>
     (await observer.find(path, headers)) !== undefined
   const isSignedIn = (headers: HeaderMap): Promise<boolean> => works('/admin/account', headers)
 
+  const stored = await observer.store(({ authors }) => authors.read(name))
+  const isOn = stored?.reviewEmails?.isOn === true
+  report.requireAspect({ name, history: account.settings }, 'review emails are on', isOn)
+
   // Trying every password in the form would run into the sign-in rate limit.
   const valid: string[] = []
   for (const password of account.passwords) {
@@ -94,9 +102,7 @@ async function checkAccount(observer: Observer, account: Account): Promise<void>
   // After two concurrent changes neither password works, since either author may have been an intruder.
   const mayBeLocked = history.retractions('initial password works').length > 1
   if (password === undefined) {
-    const role = mayBeLocked
-      ? (await observer.store(({ authors }) => authors.read(name)))?.role
-      : 'none'
+    const role = mayBeLocked ? stored?.role : 'none'
     report.requireAspect(account, 'account is open', role !== 'none')
     if (role !== 'none')
       report.requireAspect(account, 'account is an administrator', role === 'admin')
@@ -176,8 +182,21 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       }),
     )
 
+  const switchReviewEmails = (isOn: boolean) =>
+    onAccount((actor, { name, settings }) => {
+      const write = settings.add(actor.label, {
+        [isOn ? 'restores' : 'retracts']: ['review emails are on'],
+      })
+      return actor.call(write, async ({ authors }) => {
+        const version = (await authors.read(name))?.reviewEmails?.version ?? ''
+        return authors.setReviewEmails(name, { isOn, version })
+      })
+    })
+
   return {
     operations: {
+      disableReviewEmails: switchReviewEmails(false),
+      enableReviewEmails: switchReviewEmails(true),
       signIn: onAccount(async (actor, { name, sessions }) => {
         const response = await actor.send(
           new Write(actor.label),

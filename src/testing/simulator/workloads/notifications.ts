@@ -8,10 +8,17 @@ import { History, Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, initialPassword, type Workload } from './workload.ts'
 
-const weights = { holdComment: 1, reply: 1, disableNewsletter: 1, enableNewsletter: 1 }
+const weights = {
+  holdComment: 1,
+  reply: 1,
+  disableNewsletter: 1,
+  enableNewsletter: 1,
+  submitPost: 1,
+}
 const [moderator, commenter] = ['moderator@example.org', 'commenter@example.org']
 /** Stays below the hourly limit of reply emails. */
 const commentsMax = 6
+const submissionsMax = 3
 
 export const notifications: Workload<World> = defineWorkload(
   weights,
@@ -33,6 +40,8 @@ export const notifications: Workload<World> = defineWorkload(
     assert(parent !== undefined, 'the post accepts comments')
     /** By body. */
     const [held, replies] = [new Map<string, Write>(), new Map<string, Write>()]
+    /** By title. */
+    const submissions = new Map<string, Write>()
 
     const newsletter = { name: 'the site', history: new History<'newsletter is on'>() }
     /** If another workload has enabled the newsletter, it expects emails. */
@@ -71,6 +80,15 @@ export const notifications: Workload<World> = defineWorkload(
         reply: comment(replies, 'approved'),
         disableNewsletter: switchNewsletter(false),
         enableNewsletter: switchNewsletter(true),
+        async submitPost(actor) {
+          if (submissions.size >= submissionsMax || actor.choose.oneIn(2)) return
+          const write = new Write(actor.label)
+          submissions.set(actor.word, write)
+          const input = { title: actor.word, status: 'draft', inReview: true } as const
+          await actor.call(write, ({ posts }) =>
+            posts.create(input, { by: 'contributor', idempotencyKey: actor.word }),
+          )
+        },
       },
       async check(observer) {
         const { report, isSettled } = observer
@@ -90,6 +108,13 @@ export const notifications: Workload<World> = defineWorkload(
             'side-effects',
             'a moderator is notified of every held comment',
             `The moderator got no email about the held comment "${word}".`,
+          )
+        for (const [word, { isAcknowledged }] of submissions)
+          report.require(
+            !isAcknowledged || isSent(moderator, word) || isRejected(word),
+            'side-effects',
+            'an editor is notified of every submitted post',
+            `The editor got no email about the submitted post "${word}".`,
           )
         const { comments } = await observer.store((blog) =>
           blog.comments.ofPost(post.id, { limit: 100 }),

@@ -248,7 +248,9 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       for (const { id } of privatePosts)
         requirePrivate(observer, (await observer.find(`/api/posts/${id}`))?.text, id)
       for (const { text } of world.services.emails) requirePrivate(observer, text, 'an email')
-      const emailed = world.services.emails.find(({ text }) => /Unannounced|Submission/i.test(text))
+      const emailed = world.services.emails.find(
+        ({ text }) => /Unannounced|Submission/i.test(text) && !text.includes('” for review:'),
+      )
       report.require(
         emailed === undefined,
         'side-effects',

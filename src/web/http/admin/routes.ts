@@ -52,6 +52,7 @@ import * as kinds from './content-types/content-types.tsx'
 import * as crosspost from './library/crosspost-page.tsx'
 import * as library from './library/library.tsx'
 import * as account from './login/account.tsx'
+import { notificationsPath } from './login/notifications.tsx'
 import { confirmFileDeletion, deleteFile } from './media/delete-file.tsx'
 import * as media from './media/media.tsx'
 import * as conflicts from './conflicts/conflicts.tsx'
@@ -183,6 +184,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.submit },
   { path: '/admin/cluster', ...tab('cluster'), get: cluster.show, post: startIndexJob },
   { path: accountPath, ...anyRole, menu: 'account', get: account.show, post: account.saveProfile },
+  { path: notificationsPath, role: 'editor', post: account.saveNotifications },
   { path: account.passwordPath, ...anyRole, post: account.changePassword },
   { path: account.passkeysPath, ...anyRole, post: account.changePasskeys },
   { path: account.sessionsPath, ...anyRole, post: account.revokeSessions },

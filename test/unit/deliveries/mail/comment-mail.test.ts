@@ -125,7 +125,7 @@ describe('the moderator notification', () => {
     expect(sent).toHaveLength(2)
   })
 
-  test('costs one query and reads no comments per idle poll', async () => {
+  test('costs one query each for comments and submissions, and reads no comments per idle poll', async () => {
     for (let count = 0; count < 30; count++) await comment(`Word ${count}.`, 'approved')
     await pollAfter(limits.mailPollMs)
     await pollAfter(moderatorEmailIntervalMs)
@@ -133,7 +133,7 @@ describe('the moderator notification', () => {
     const before = riak.counts()
     await mail.once()
     const after = riak.counts()
-    expect(after['queryIndex']! - before['queryIndex']!).toBe(1)
+    expect(after['queryIndex']! - before['queryIndex']!).toBe(2)
     expect(new Set(get.mock.calls.map(([{ key }]) => key))).toEqual(
       new Set(['mail/lease', 'mail/comments']),
     )

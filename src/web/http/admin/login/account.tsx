@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { UnseenRetractionError } from '../../../../common/errors.ts'
 import type { AuthorView, SessionView, Passkey } from '../../../../store/blog/blog.ts'
 import { useDates, useAdminMessages, formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
@@ -47,6 +48,7 @@ import {
 import { supportsPasskeys, creationOptions, verifyCreation } from '../passkeys/webauthn.ts'
 import { browserName } from './browser-name.ts'
 import { startSession } from './login.tsx'
+import { NotificationForm } from './notifications.tsx'
 import { accountPath, tokensPath } from '../common/paths.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 
@@ -71,9 +73,12 @@ function successMessage({ c, locale }: AdminContext): string | undefined {
     profileDone: profile,
     passwordDone: password,
     sessionDone: session,
+    notificationsDone: notifications,
   } = locale.admin.account
   const { added, removed } = locale.admin.passkeys
-  const notices = new Map(Object.entries({ added, removed, profile, password, session }))
+  const notices = new Map(
+    Object.entries({ added, removed, profile, password, session, notifications }),
+  )
   return c.req.method === 'POST' ? undefined : notices.get(c.req.query('done') ?? '')
 }
 
@@ -113,6 +118,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
           </Notice>
         ) : null}
         {errors.size === 0 ? null : <Notice isBad>{messages.validationFailed}</Notice>}
+        <Notice isBad>{rejected.formError}</Notice>
         <SkippedFields fields={skipped.map(([name, text]) => [messages[name], text])} />
         <p>
           {fillWith(messages.usernameAndRole, {
@@ -141,6 +147,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
           <Field {...fieldProps('url')} label={messages.url} type="url" autocomplete="url" />
           <Submit label={messages.save} />
         </Form>
+        <NotificationForm context={context} />
         <Form action={passwordPath} autocomplete="on">
           <h2>{messages.password}</h2>
           <p class="hint">{messages.passwordHint}</p>
@@ -241,6 +248,22 @@ export async function saveProfile(context: AdminFormContext): Promise<Response> 
       hashes,
       status: 422,
     })
+  }
+}
+
+export async function saveNotifications(context: AdminFormContext): Promise<Response> {
+  const { web, c, signedIn, form, field, locale } = context
+  const { authors } = web.blog
+  try {
+    const change = { isOn: form.has('reviewEmails'), version: field('seen') }
+    await authors.setReviewEmails(signedIn.name, change)
+    return c.redirect(`${accountPath}?done=notifications`, 303)
+  } catch (error) {
+    if (!(error instanceof UnseenRetractionError)) throw error
+    // The session's copy of the account may predate the opt-out.
+    const account = (await authors.read(signedIn.name)) ?? signedIn.account
+    const formError = locale.admin.faults.unseenRetraction
+    return show({ ...context, signedIn: { ...signedIn, account } }, { formError, status: 409 })
   }
 }
 

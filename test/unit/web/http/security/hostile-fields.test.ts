@@ -120,7 +120,13 @@ describe('XSS payloads in the admin interface', () => {
         .map((name) => [name, text]),
     )
     const secrets = { old: text, password: text, again: text }
-    for (const path of ['settings', 'account', 'account/password', 'comments']) {
+    for (const path of [
+      'settings',
+      'account',
+      'account/password',
+      'account/notifications',
+      'comments',
+    ]) {
       const to = `/admin/${path}`
       const response = await app.form(to, { ...fields, ...secrets }, { ...sameOrigin, cookie })
       if (response.status !== 303) await expectSafeHtml(response, to)
