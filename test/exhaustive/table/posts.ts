@@ -383,6 +383,22 @@ const taggedPost = defineSubject({
   ],
 })
 
+const listedTag = defineSubject({
+  name: 'a tag on the tags page',
+  setUp: ({ server }) => post.createPost(server, { status: 'published' }),
+  read: post.readPostFacts,
+  operations: [
+    {
+      name: 'rename',
+      prepare: (user) =>
+        user.fill('/admin/tags?tag=misspelt', 'name="rename"', { set: { rename: 'corrected' } }),
+      isAcknowledged: ({ headers }) => /\?done=[^&]+$/.test(headers.get('location') ?? ''),
+      effect: { 'tag misspelt': false, 'tag corrected': true },
+    },
+    unpublish,
+  ],
+})
+
 export const postSubjects = [
   publishedPost,
   draft,
@@ -392,4 +408,5 @@ export const postSubjects = [
   postWithSavedConflict,
   postWithoutBase,
   taggedPost,
+  listedTag,
 ]

@@ -11,6 +11,7 @@ import {
   crosspostPath,
   postsPath,
   newPostPath,
+  tagsPath,
   openConflictsPath,
   postLibraryPath,
   themeStylePath,
@@ -62,6 +63,7 @@ import * as tokens from './users/tokens.tsx'
 import * as settings from './settings.tsx'
 import * as sites from './sites/sites.tsx'
 import * as subscribers from './subscribers/subscribers.tsx'
+import * as tags from './tags/tags.tsx'
 import * as webhooks from './webhooks/webhooks.tsx'
 
 /** The role is checked before `get`, `post` or `upload` is called. */
@@ -124,6 +126,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: `${postPage}/conflicts`, ...writer, get: conflicts.show, post: conflicts.submit },
   { path: `${postPage}/around`, ...anyRole, get: showRelatedPosts },
   { path: `${postPage}/delivery`, ...anyRole, get: showDeliveryRecord },
+  { path: tagsPath, role: 'editor', menu: 'tags', get: tags.show, post: tags.submit },
   {
     path: postLibraryPath,
     ...author,

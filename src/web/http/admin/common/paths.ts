@@ -9,6 +9,7 @@ export const postsPath = '/admin/posts'
 export const newPostPath = '/admin/posts/new'
 /** The redirect target after setup. */
 export const firstPostPath = '/admin/posts/new?first'
+export const tagsPath = '/admin/tags'
 export const accountPath = '/admin/account'
 export const tokensPath = '/admin/tokens'
 export const importPath = '/admin/import'

@@ -24,7 +24,7 @@ import { openSealed, seal } from '../common/sealed.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { readPlan } from '../publishing/plan.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
-import { listPath, readListView, type ListView } from './find-posts.ts'
+import { listPath, readListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
 import { readCurrentContent } from '../../queries/current-draft.ts'
 import {
@@ -337,6 +337,25 @@ async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outc
   return { ...toOutcome(result), ...(cursor !== undefined && { renamed: { ...renamed, cursor } }) }
 }
 
+/** @returns `done`: the signed outcome for `BulkActionNotice`. */
+export async function renameFromForm(
+  context: AdminFormContext,
+  from: string,
+  name: string,
+): Promise<{ readonly done: string; readonly isComplete: boolean }> {
+  const outcome: Outcome = { ...(await rename(context, from, name)), action: 'renamed' }
+  const isComplete = outcome.isMore === false && outcome.failed === 0
+  return { done: seal(purpose, outcome, context.web.config.secret), isComplete }
+}
+
+/** @returns the signed outcome, or undefined if the form names no rename. */
+export async function undoRenameFromForm(context: AdminFormContext): Promise<string | undefined> {
+  const renamed = verifyOutcome(context, context.field('undo'))?.renamed
+  if (renamed === undefined) return undefined
+  const outcome: Outcome = { ...(await undoRename(context, renamed)), action: 'undone' }
+  return seal(purpose, outcome, context.web.config.secret)
+}
+
 function readChange(form: URLSearchParams): Change {
   const requested = form.get('do')
   if (requested === 'published' || requested === 'draft' || requested === 'deleted')
@@ -358,9 +377,9 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
     outcome = { ...result, undo: [], action: 'undone' }
     if (renamed !== undefined) view = { ...view, cursor: undefined, tag: renamed.from }
   } else if (view.tag !== undefined && name !== '') {
-    outcome = { ...(await rename(context, view.tag, name)), action: 'renamed' }
-    const isDone = outcome.isMore === false && outcome.failed === 0
-    view = { ...view, cursor: undefined, tag: isDone ? tagKey(name) : view.tag }
+    const { done, isComplete } = await renameFromForm(context, view.tag, name)
+    const tag = isComplete ? tagKey(name) : view.tag
+    return c.redirect(listPath({ ...view, cursor: undefined, tag }, done), 303)
   } else {
     const selected = form.has('every')
       ? (form.get('every') ?? '').split(' ')
@@ -384,11 +403,11 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
 /** Reports the outcome of a bulk action, with an Undo button. */
 export function BulkActionNotice({
   context,
-  view,
+  undoPath,
   skippedTitles = [],
 }: {
   context: AdminContext
-  view: ListView
+  undoPath: string
   skippedTitles?: readonly string[]
 }): Child {
   const sealed = context.c.req.query('done')
@@ -430,7 +449,7 @@ export function BulkActionNotice({
         </ul>
       )}
       {undo.length === 0 && renamed === undefined ? null : (
-        <Form action={listPath(view)} class="acts">
+        <Form action={undoPath} class="acts">
           <Button name="undo" value={sealed} label={moderation.undo} />
         </Form>
       )}

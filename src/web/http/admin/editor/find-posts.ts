@@ -8,7 +8,7 @@
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
-import { containsAll, parseSearchTerms } from '../../../../common/text.ts'
+import { compareText, containsAll, parseSearchTerms } from '../../../../common/text.ts'
 import { wallMs } from '../../../../common/time-zone.ts'
 import type {
   AdminPostEntry,
@@ -101,6 +101,29 @@ async function filterByOwner(
   }
 }
 
+/** Whether `sort` applies. Search results are ranked, pages are in no listing, and tags and months are always by date. */
+export const isSortable = ({ shelf, find, kind, tag, month }: ListView): boolean =>
+  (shelf === 'all' || shelf === 'published') &&
+  find === '' &&
+  kind !== 'page' &&
+  (tag ?? month) === undefined
+
+/** Reads the listing of all posts, unless the owner's posts fit on one page: finding those would scan the whole listing. */
+async function readByDate(
+  web: AppContext,
+  owner: string | undefined,
+  cursor: string | undefined,
+): Promise<AdminPostPage> {
+  if (owner !== undefined && cursor === undefined) {
+    const owned = await web.blog.adminPosts.page({ shelf: 'published', by: owner, limit })
+    const posts = owned.posts
+      .filter(({ kind, unlisted }) => kind === 'post' && unlisted !== true)
+      .sort((a, b) => compareText(b.publishedAt ?? '', a.publishedAt ?? ''))
+    if (owned.next === null) return { ...owned, posts }
+  }
+  return filterByOwner(web, owner, await fromListing(web, { kind: 'all' }, cursor))
+}
+
 /** Reads one page of the posts that the user may edit for one status, before the full filter is applied. */
 async function readCandidates(
   context: AdminContext,
@@ -110,6 +133,8 @@ async function readCandidates(
   const { web } = context
   const { find, kind, tag, month, cursor } = view
   const owner = getOwnerFilter(context, view)
+  if (status === 'published' && view.sort === 'date' && isSortable(view))
+    return readByDate(web, owner, cursor)
   if (status === 'published' && find !== '') {
     const found = await fromSearch(web, view)
     if (found !== undefined) return filterByOwner(web, owner, found)
@@ -228,6 +253,8 @@ export interface ListView {
   readonly isOwn: boolean
   /** For editors: restricts the list to the posts of this username. */
   readonly owner: string | undefined
+  /** `date`: published posts by publication date, without pages and unlisted posts. By default, last saved first. */
+  readonly sort?: 'date' | undefined
   readonly cursor: string | undefined
 }
 
@@ -252,6 +279,7 @@ export function readListView(get: (name: string) => string | undefined): ListVie
     month: /^\d{4}-(?:0[1-9]|1[0-2])$/.exec(text('month'))?.[0],
     isOwn: get('own') !== undefined,
     owner: text('owner').toLowerCase() || undefined,
+    sort: get('sort') === 'date' ? 'date' : undefined,
     cursor: get('cursor') || undefined,
   }
 }

@@ -30,7 +30,7 @@ import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import { explainUnsettled } from '../common/cluster-notice.ts'
 import { draftName } from '../common/post-name.ts'
-import { Field, Select } from '../common/field.tsx'
+import { Field, Hidden, Select } from '../common/field.tsx'
 import {
   Pagination,
   Tabs,
@@ -64,6 +64,7 @@ import { BulkActionNotice, readSkippedTitles } from './bulk-actions.tsx'
 import { BulkActionBar, RenameTag } from './bulk-controls.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
 import { readChangedCopies, withDraftChanges } from './listed-copies.tsx'
+import { SortLinks } from './sort-links.tsx'
 import { describeUnpublished } from './working-copy-notices.tsx'
 
 /** The number of autosaves listed above the posts. */
@@ -152,7 +153,7 @@ function Filter({ context, view, months }: PostListProps): Child {
   const monthChoices = known.map((month) => [month, dates.month(month)] as const)
   return (
     <form role="search" action={postsPath}>
-      <input type="hidden" name="shelf" value={view.shelf} />
+      <Hidden shelf={view.shelf} sort={view.sort} />
       <div class="find">
         <label for="find" class="unseen">
           {messages.searchLabel}
@@ -355,7 +356,7 @@ function PostList(props: PostListProps): Child {
         </a>
       </p>
       <DiscardedNotice {...props} />
-      <BulkActionNotice {...props} />
+      <BulkActionNotice {...props} undoPath={listPath(view)} />
 
       <AutosaveList {...props} />
       <Tabs
@@ -376,6 +377,7 @@ function PostList(props: PostListProps): Child {
       !hasRole(context.signedIn.role, 'editor') ? null : (
         <RenameTag context={context} view={view} name={tagName(first, tag)} />
       )}
+      {isShort && isUnfiltered(view) && view.sort === undefined ? null : <SortLinks view={view} />}
       <Notes {...props} />
       <h2 class="unseen">{messages[view.shelf]}</h2>
       {page.posts.length === 0 && page.next === null ? <Empty view={view} /> : null}
@@ -415,7 +417,7 @@ export async function show(context: AdminContext): Promise<Response> {
   return showList(context, view).catch((error: unknown) =>
     showActionResult(context, error, {
       title,
-      result: <BulkActionNotice context={context} view={view} />,
+      result: <BulkActionNotice context={context} undoPath={listPath(view)} />,
     }),
   )
 }

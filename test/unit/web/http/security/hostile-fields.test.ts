@@ -108,6 +108,18 @@ describe('XSS payloads in the admin interface', () => {
     await expectSafeHtml(app.form('/admin/comments', form, { ...sameOrigin, cookie }), 'a decision')
   })
 
+  test.each(cases)('are inert on the tags page: %s', async (_, n) => {
+    const text = payloads[n] ?? ''
+    const { app, cookie } = await hostileAdmin(text)
+    const encoded = encodeURIComponent(text)
+    for (const query of [
+      `page=${encoded}`,
+      `find=${encoded}`,
+      `tag=${encoded}&name=${encoded}&done=${encoded}`,
+    ])
+      await expectSafeHtml(app.get(`/admin/tags?${query}`, { cookie }), query)
+  })
+
   test.each(cases)('are inert in accounts, sessions and settings: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const { app, cookie } = await hostileAdmin(text)
