@@ -185,6 +185,31 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await page.getByText('Some images could not be pasted').waitFor()
   })
 
+  test('offers to undo the formatting of pasted text until the next edit', async () => {
+    const { page, keys } = await edit('')
+    const undo = page.locator('.hint', { hasText: 'Formatted as Markdown' }).getByRole('button')
+    await page.fill('#title', '')
+    await paste(page, { plain: '# Rye\n\n*Dark*' })
+    expect(await page.inputValue('#title')).toBe('Rye')
+    await undo.press('Enter')
+    await expectBody(page, '\\# Rye\n\n\\*Dark\\*')
+    expect(await page.inputValue('#title')).toBe('')
+    await paste(page, { plain: ' *loaf*' })
+    await undo.waitFor()
+    await keys.type('.')
+    expect(await undo.count()).toBe(0)
+  })
+
+  test.each(modes)('keeps the text and images if conversion loses a word, in %s', async (mode) => {
+    const { page } = await edit('', mode)
+    await paste(page, {
+      plain: 'Tin 2*3*4',
+      html: `<b>Tin</b><p>4</p><img alt="red" src="${dataUrl}">`,
+    })
+    await expectBody(page, 'Tin 2\\*3\\*4\n\n![red](red)')
+    await page.getByText('Pasted as plain text').waitFor()
+  })
+
   test('pastes paragraphs into a list as items, and cells into a table', async () => {
     const { page, keys } = await edit('- a')
     await keys.press('Enter')

@@ -29,7 +29,7 @@ export function editRichText<T>(edit: (tr: Transaction) => T): T | undefined {
   return result
 }
 
-export function replaceWithBlocks(range: TextRange, blocks: readonly Node[]): TextRange {
+function replaceWithBlocks(range: TextRange, blocks: readonly Node[]): TextRange {
   const inserted = editRichText((tr) => {
     if (body.hasFocus && tr.selection.to === range.to) tr.scrollIntoView()
     return insertBlocks(tr, range, blocks)

@@ -6,19 +6,34 @@
 import { Fragment, Slice, type Node } from 'prosemirror-model'
 import { handlePaste as pasteCells } from 'prosemirror-tables'
 
-import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { isInFencedCode } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
 import { completeUrl, isUrl } from '../shared/urls.ts'
-import { clearSelection, isOwnHtml, isUnformatted } from '../rich-text/content/clipboard.ts'
+import { clearSelection, isOwnHtml } from '../rich-text/content/clipboard.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
-import { keepsText } from '../rich-text/content/paste-check.ts'
-import { isMarkdown, parsePastedText } from '../rich-text/content/pasted-text.ts'
-import { parseCells, parsePlainText } from '../rich-text/content/plain-text.ts'
+import {
+  isSelfContained,
+  pasteBlocks,
+  planCodePaste,
+  planSourcePaste,
+} from '../rich-text/content/paste-blocks.ts'
+import {
+  convertText,
+  createCode,
+  isValidSource,
+  readConvertedHtml,
+} from '../rich-text/content/pasted-text.ts'
+import {
+  isCellRange,
+  parseCells,
+  parsePlainText,
+  stripTags,
+} from '../rich-text/content/plain-text.ts'
 import { parseMarkdown } from '../rich-text/markdown/parse.ts'
-import { marks, nodes } from '../rich-text/schema.ts'
+import { getAttributes, marks, nodes } from '../rich-text/schema.ts'
+import { createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
-import { trackRange } from './anchors.ts'
+import { trackPosition, trackRange } from './anchors.ts'
 import type { TextRange } from './body-view.ts'
 import { body } from './body.ts'
 import { extractImages } from './embedded-images.ts'
@@ -29,7 +44,6 @@ import {
   readSelection,
   readText,
   replaceSource,
-  replaceWithBlocks,
 } from './insertion.ts'
 import { insertWithImages } from './pasted-images.ts'
 import { readSelectedLink } from './selected-link.ts'
@@ -38,6 +52,8 @@ import { showHint } from './status.ts'
 import { delaySaving, showFailure, uploadFiles } from './uploads.ts'
 
 const labels = messages.editorScript
+/** What was last copied in Markdown mode. Source that is moved within the post needs no check. */
+let copiedText: string | undefined
 
 function linkSelection(url: string): boolean {
   const selection = readSelection()
@@ -54,17 +70,6 @@ function linkSelection(url: string): boolean {
   return true
 }
 
-/** Moves a heading at the start of the post to the title, unless that is different. @returns the remaining Markdown. */
-function extractTitle(markdown: string, { from }: TextRange): string {
-  const [heading] = /^# (?!.*\]\().+\n+(?=.)/.exec(markdown) ?? []
-  if (heading === undefined || readText({ from: 0, to: from }).trim() !== '') return markdown
-  const title = parseMarkdown(heading).textContent
-  if ((titleField.value.trim() || title) !== title) return markdown
-  titleField.value = title
-  titleField.dispatchEvent(new Event('input', { bubbles: true }))
-  return markdown.slice(heading.length)
-}
-
 /** @returns the range to format. It excludes the spaces around a phrase, which conversion would drop. */
 function insertPlainText(text: string): TextRange {
   const { from, to } =
@@ -78,52 +83,117 @@ function insertPlainText(text: string): TextRange {
   return { from: from + Number(text.startsWith(' ')), to: to - Number(text.endsWith(' ')) }
 }
 
-function formatText(range: TextRange, text: string): void {
-  if (!body.view.richText) return
-  const blocks: readonly Node[] = parsePastedText(extractTitle(text, range))
-  if (!Fragment.from(blocks).eq(Fragment.from(parsePlainText(text))))
-    replaceWithBlocks(range, blocks)
+function setTitle(title: string): void {
+  if (titleField.value === title) return
+  titleField.value = title
+  titleField.dispatchEvent(new Event('input', { bubbles: true }))
 }
 
-/** Note-taking and email applications provide HTML even for Markdown that was typed there as text. */
-function readMarkdownSource(converted: string): string | undefined {
-  const { children, content } = parseMarkdown(converted)
-  const text = content.textBetween(0, content.size, '\n\n')
-  return children.every(isUnformatted) && isMarkdown(text) ? text : undefined
+/** A heading at the start of the post moves to the title, unless that is different. */
+function findTitle([heading, next]: readonly Node[], { from }: TextRange): string | undefined {
+  if (!heading || !next || getAttributes(heading).level !== 1) return undefined
+  const isText = heading.children.every((node) => node.isText && !marks.link.isInSet(node.marks))
+  const title = heading.textContent.trim()
+  const isAtStart = readText({ from: 0, to: from }).trim() === ''
+  return isText && isAtStart && (titleField.value.trim() || title) === title ? title : undefined
+}
+
+/** Replaces the pasted text, as an undo step of its own. @returns false if that would break the rule for pasting. */
+function replacePasted(range: TextRange, all: readonly Node[]): boolean {
+  const title = findTitle(all, range)
+  const blocks = title === undefined ? all : all.slice(1)
+  const view = body.view.richText
+  const movesCaret = readSelection().to === range.to
+  if (view) {
+    if (!pasteBlocks(view, range, blocks)) return false
+  } else {
+    const plan = planSourcePaste(body.text.toJSON(), range, blocks)
+    if (!plan) return false
+    body.edit(plan.changes, movesCaret ? { anchor: plan.end, head: plan.end } : undefined)
+  }
+  if (movesCaret && body.hasFocus) body.view.scrollToCaret()
+  if (title !== undefined) setTitle(title)
+  return true
+}
+
+/** In rich-text mode, the text is already escaped. */
+function keepPlainText(range: TextRange, text: string): void {
+  if (!body.view.richText) replacePasted(range, parsePlainText(text))
+  showHint(labels.pastedAsPlainText)
+}
+
+const undoButton = createElement('button', { type: 'button' }, labels.undo)
+
+function formatText(range: TextRange, text: string): void {
+  const blocks = convertText(text)
+  const isPlain = blocks && Fragment.from(blocks).eq(Fragment.from(parsePlainText(text)))
+  const previousTitle = titleField.value
+  if (isPlain && body.view.richText) return
+  const previousStep = body.undoManager.undoStack.at(-1)
+  if (!blocks || !replacePasted(range, blocks)) keepPlainText(range, text)
+  else if (body.undoManager.undoStack.at(-1) !== previousStep) {
+    const title = titleField.value
+    undoButton.onclick = () => {
+      body.view.focus()
+      body.view.undo()
+      if (titleField.value === title) setTitle(previousTitle)
+    }
+    showHint(isPlain ? labels.pastedAsPlainText : labels.formattedAsMarkdown, undoButton)
+  }
+}
+
+/** In Markdown mode, text is source, and stays as it is unless it would change the rest of the post. */
+const staysSource = (range: TextRange): boolean =>
+  !body.view.richText && isSelfContained(body.text.toJSON(), range)
+
+/** Unlike plain text, the text of a page or document may not be meant as source. */
+function formatHtmlText(range: TextRange, text: string): void {
+  if (!staysSource(range) || !isValidSource(readText(range))) formatText(range, text)
 }
 
 function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void {
   const { html, files } = extractImages(data.getData('text/html'), () => data.getData('text/rtf'))
   const readRange = trackRange(inserted)
   const original = readText(inserted)
+  const fields = { html, text: data.getData('text/plain') }
+
+  /** If the text has been edited or the conversion is rejected, only the images are added. */
+  function insert(range: TextRange, markdown: string, pattern: string): void {
+    const isIntact = readText(range) === original
+    const content = isIntact ? readConvertedHtml(markdown, pattern) : undefined
+    if (typeof content === 'string') formatHtmlText(range, content)
+    else if (!content || !replacePasted(range, content)) {
+      const readEnd = trackPosition(range.to, 0)
+      if (isIntact) keepPlainText(range, text)
+      else showHint(labels.pastedAsPlainText)
+      const images = findImages(markdown).map(({ from, to }) => markdown.slice(from, to))
+      const end = { from: readEnd(), to: readEnd() }
+      const source = images.join('\n\n')
+      if (source !== '' && !replacePasted(end, parseMarkdown(source).children))
+        insertMarkdown(end, source)
+    }
+  }
 
   async function convert(): Promise<void> {
-    const response = await postForm<{ markdown?: string; pattern?: string }>('/admin/pasted', {
-      html,
-      text,
-    }).catch(ignoreRequestError)
+    const response = await postForm<{ markdown?: string; pattern?: string }>(
+      '/admin/pasted',
+      fields,
+    ).catch(ignoreRequestError)
     const range = readRange()
     const isIntact = readText(range) === original
     // The paste has been undone.
     if (!isIntact && range.from === range.to) return
-    const markdown = response?.markdown
-    if (response === undefined) {
-      const retry = (): void => delaySaving(convert())
-      if (files.length > 0) showFailure(labels.pastedWithoutImages, labels.cancel, { retry })
-      else showHint(labels.pastedAsPlainText)
-    } else if (markdown === undefined) {
-      if (isIntact) formatText(range, text)
+    if (response?.markdown !== undefined) {
+      // An older server sends no pattern.
+      const { markdown, pattern = text } = response
+      insertWithImages((converted) => insert(range, converted, pattern), markdown, files)
+    } else if (response) {
+      if (isIntact) formatHtmlText(range, text)
       if (files.length > 0) showFailure(labels.imagesNotPasted, labels.done)
-    } else if (isIntact && keepsText(response.pattern ?? text, parseMarkdown(markdown).children)) {
-      const source = readMarkdownSource(markdown)
-      if (source === undefined) insertWithImages(range, extractTitle(markdown, range), files)
-      else if (body.view.richText)
-        replaceWithBlocks(range, parsePastedText(extractTitle(source, range)))
-      else replaceSource(range, source)
     } else {
-      showHint(labels.pastedAsPlainText)
-      const images = findImages(markdown).map(({ from, to }) => markdown.slice(from, to))
-      insertWithImages({ from: range.to, to: range.to }, images.join('\n\n'), files)
+      const retry = (): void => delaySaving(convert())
+      if (isIntact) keepPlainText(range, text)
+      if (files.length > 0) showFailure(labels.pastedWithoutImages, labels.cancel, { retry })
     }
   }
   delaySaving(convert())
@@ -143,25 +213,33 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const isInCodeBlock = $from
     ? $from.parent.type.spec.code
     : isInFencedCode(body.text.toJSON(), body.selectedRange.from)
+  if (isInCodeBlock && !view && !isPlain && /```|~~~/.test(text) && text.trim().includes('\n')) {
+    const plan = planCodePaste(body.text.toJSON(), body.selectedRange, text)
+    if (plan) body.edit(plan.changes, { anchor: plan.end, head: plan.end })
+    return plan !== undefined
+  }
   if (isInCodeBlock || text + html === '') return false
   if (isUrl(text.trim()) && linkSelection(text.trim())) return true
-  if (isOwnHtml(html)) return false
+  if (view ? isOwnHtml(html) : html === '' && text === copiedText) return false
 
   const hasImages = /<img/i.test(html)
-  const hasCells = /\S\t/.test(text) || /<table[^]*<\/tr>\s*<tr/i.test(html)
-  if (view && $from?.parent.type === nodes.cell && hasCells && !hasImages) {
+  if (view && $from?.parent.type === nodes.cell && !hasImages && isCellRange(text, html)) {
     const table = new Slice(Fragment.from(parseCells(text)), 0, 0)
     return pasteCells(view, new ClipboardEvent('paste'), table)
   }
   const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
   const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
-  const range = insertPlainText(text)
+  const shown = text || stripTags(html).trim()
+  const range = insertPlainText(shown)
   if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n')))))
     return true
-  if (html !== '' && language === undefined) formatHtml(range, text, data)
-  else if (/^(?:markdown|plaintext|)$/.test(language ?? '')) formatText(range, text)
-  else if (view && text.trim().includes('\n'))
-    insertMarkdown(range, codeBlock(text.trimEnd(), language ?? ''))
+  // The range excludes the spaces around a phrase.
+  const content = shown.includes('\n') ? shown : shown.replace(/^ | $/g, '')
+  if (html !== '' && language === undefined && !isOwnHtml(html)) formatHtml(range, content, data)
+  else if (view && !/^(?:markdown|plaintext|)$/.test(language ?? '')) {
+    if (text.trim().includes('\n')) replacePasted(range, [createCode(text, language)])
+  } else if (isOwnHtml(html)) formatHtmlText(range, content)
+  else if (!staysSource(range)) formatText(range, content)
   return true
 }
 
@@ -195,8 +273,14 @@ export function setUpPaste(): void {
   let isDraggingWithin = false
   body.container.onkeydown = ({ shiftKey, code }) => void (isPlain = shiftKey && code === 'KeyV')
   body.container.onkeyup = () => void (isPlain = false)
+  body.container.oncopy = body.container.oncut = ({ clipboardData }) =>
+    void (copiedText = clipboardData?.getData('text/plain'))
   body.container.ondragstart = () => void (isDraggingWithin = true)
   body.container.ondragend = () => void (isDraggingWithin = false)
+  // After any other edit, the button would undo something else.
+  body.onChange(() => {
+    if (undoButton.isConnected) showHint('')
+  })
 
   listen('paste', ({ clipboardData }) => clipboardData !== null && paste(clipboardData, isPlain))
   listen('dragover', ({ dataTransfer }) => dataTransfer?.types.includes('Files') === true)

@@ -6,9 +6,7 @@ import { formatDestination } from '../shared/urls.ts'
 import { messages } from '../shared/messages.ts'
 import { randomHex } from '../shared/random-hex.ts'
 import type { TextChange } from '../shared/text-change.ts'
-import type { TextRange } from './body-view.ts'
 import { body } from './body.ts'
-import { insertMarkdown } from './insertion.ts'
 import { findImages, removeImage } from './source-images.ts'
 import { importImage, showFailure, uploadFile } from './uploads.ts'
 
@@ -44,7 +42,7 @@ function replaceUrl(step: UndoStep | undefined, url: string, insert: string): vo
 
 /** @param files - the file for each `pasted:INDEX` URL, if the clipboard has it. */
 export function insertWithImages(
-  range: TextRange,
+  insert: (markdown: string) => void,
   converted: string,
   files: readonly (File | undefined)[],
 ): void {
@@ -52,7 +50,7 @@ export function insertWithImages(
   // Another paste may be uploading too.
   const prefix = `pasted:${randomHex(6)}-`
   const markdown = converted.replace(/(?<=\]\(| src=")pasted:(?=\d)/g, prefix)
-  insertMarkdown(range, markdown)
+  insert(markdown)
   const step = body.undoManager.undoStack.at(-1)
   let isIncomplete = false
   for (const url of new Set(findImages(markdown).map((image) => image.url))) {

@@ -41,10 +41,12 @@ export const hintElement = createElement('p', { className: 'hint', role: 'status
 const hintMs = 10_000
 let hintTimer: number | undefined
 
-export function showHint(text: string): void {
+/** @param button - keeps the hint on the page until the caller replaces it. */
+export function showHint(text: string, button?: HTMLElement): void {
   hintElement.textContent = text
   clearTimeout(hintTimer)
-  hintTimer = window.setTimeout(() => hintElement.replaceChildren(), hintMs)
+  if (button) hintElement.append(' ', button)
+  else hintTimer = window.setTimeout(() => hintElement.replaceChildren(), hintMs)
 }
 
 export function showPresence(names: readonly string[]): void {

@@ -1,5 +1,6 @@
 /** Makes an editor state a view of the Markdown in a Y.Text. It needs no DOM. */
 
+import type { Node } from 'prosemirror-model'
 import {
   EditorState,
   NodeSelection,
@@ -144,7 +145,8 @@ export class RichTextBinding {
   #write(transaction: Transaction, state: EditorState, mapping: Mapping): void {
     const { text, undoManager, onReject } = this.#options
     const written = writeEdit(this.#map, { before: this.state.doc, after: state.doc, mapping })
-    if (written === undefined) {
+    const check = transaction.getMeta('pasteCheck') as ((written: Node) => boolean) | undefined
+    if (written === undefined || check?.(toDocument(written.map)) === false) {
       onReject()
       return
     }

@@ -4,13 +4,16 @@ import { DOMSerializer, Fragment, Slice, type Node, type ResolvedPos } from 'pro
 import { Plugin, Selection, type EditorState, type Transaction } from 'prosemirror-state'
 import { CellSelection } from 'prosemirror-tables'
 import { ReplaceStep } from 'prosemirror-transform'
+import type { EditorView } from 'prosemirror-view'
 
 import { serializeMarkdown } from '../markdown/serialize.ts'
-import { nodes, schema } from '../schema.ts'
+import { getAttributes, nodes, schema } from '../schema.ts'
 import { includeFootnotes, isFootnote } from './copied-footnotes.ts'
 import { insertBlocks } from './insert-blocks.ts'
 import { isMediaSelection } from './media-editing.ts'
 import { isMediaParagraph } from './media.ts'
+import { pasteBlocks } from './paste-blocks.ts'
+import { parsePlainText } from './plain-text.ts'
 
 /** Other ProseMirror editors also write `data-pm-slice`, but their HTML needs conversion. */
 export const isOwnHtml = (html: string): boolean => /<[^<>]+ data-ringpost=/.test(html)
@@ -98,6 +101,39 @@ function removeContext(slice: Slice, selection: Selection): Slice {
   return isWholeBlock ? slice : new Slice(paragraph, 1, 1)
 }
 
+/** The text that was last copied here. Definitions that are moved within a post must apply to it again. */
+let copiedText: string | undefined
+
+const readSlice = ({ content }: Slice): string =>
+  content.textBetween(0, content.size).replace(/\s/g, '')
+
+const mayAffectPost = (node: Node): boolean =>
+  [nodes.source, nodes.inlineSource, nodes.formula, nodes.footnote].includes(node.type) ||
+  typeof getAttributes(node).start === 'number' ||
+  node.children.some(mayAffectPost)
+
+/** @returns false if the content needs no check. */
+function pasteFromOtherPost(view: EditorView, slice: Slice, selection: Selection): boolean {
+  const blocks = toBlocks(slice)
+  const { type } = selection.$from.parent
+  const fillsCells = type === nodes.cell && !needsFitting(selection.$from, blocks)
+  if (
+    readSlice(slice) === copiedText ||
+    type.spec.code ||
+    fillsCells ||
+    !blocks.some(mayAffectPost)
+  )
+    return false
+  const tr = view.state.tr.setSelection(selection)
+  const position = clearSelection(tr)
+  const text = parsePlainText(serializeSlice(slice))
+  const range = insertBlocks(tr, { from: position, to: position }, text)
+  view.dispatch(tr.setMeta('uiEvent', 'paste'))
+  pasteBlocks(view, range, blocks)
+  view.dispatch(view.state.tr.scrollIntoView())
+  return true
+}
+
 let lastMouseDown: MouseEvent | undefined
 
 export const clipboard = new Plugin({
@@ -119,10 +155,14 @@ export const clipboard = new Plugin({
       DOMSerializer.marksFromSchema(schema),
     ),
     clipboardTextSerializer: serializeSlice,
-    transformCopied: (slice, { state }) =>
-      includeFootnotes(removeContext(slice, state.selection), state.doc),
+    transformCopied(slice, { state }) {
+      const copied = includeFootnotes(removeContext(slice, state.selection), state.doc)
+      copiedText = readSlice(copied)
+      return copied
+    },
     handlePaste(view, _event, slice) {
       const { selection, tr } = view.state
+      if (pasteFromOtherPost(view, slice, selection)) return true
       const blocks = toBlocks(slice)
       if (!needsFitting(selection.$from, blocks)) return false
       const position = clearSelection(tr)
@@ -134,6 +174,7 @@ export const clipboard = new Plugin({
       const { doc, tr } = view.state
       const target = view.posAtCoords({ left: x, top: y })?.pos
       if (target === undefined) return false
+      if (pasteFromOtherPost(view, slice, Selection.near(doc.resolve(target)))) return true
       const { parent } = doc.resolve(target)
       const hasFootnotes = slice.content.content.some(isFootnote)
       if (parent.type !== nodes.cell && !holdsMedia(parent) && !hasFootnotes) return false

@@ -12,9 +12,16 @@ const readLabels = (blocks: readonly Node[]): string[] =>
   blocks.filter(isFootnote).map((note) => getAttributes(note).label)
 
 /** Renames pasted footnotes whose labels the post already uses, because the page shows one footnote for each label. */
-function renameFootnotes(blocks: readonly Node[], doc: Node): readonly Node[] {
+function renameFootnotes(blocks: readonly Node[], tr: Transaction): readonly Node[] {
+  const { doc } = tr
+  const isMove = tr.getMeta('pasteCheck') === undefined
   const existing = readLabels(doc.children)
-  const taken = readLabels(blocks).filter((label) => existing.includes(label))
+  // A footnote that is moved or pasted alone is meant for the reference that the post already has.
+  const text = isMove || blocks.every(isFootnote) ? '' : doc.textContent
+  const mentioned = new Set(text.match(/(?<=\[\^)[^[\]]+/g))
+  const taken = readLabels(blocks).filter(
+    (label) => existing.includes(label) || mentioned.has(label),
+  )
   const renamed = new Map(taken.map((label) => [label, createFootnoteLabel()]))
   function rename(node: Node): Node {
     if (node.isText) return node
@@ -39,12 +46,12 @@ export function includeFootnotes(slice: Slice, doc: Node): Slice {
 
 /** Adds footnotes to the end of the post, unless it has them already. @returns the blocks to insert at the caret. */
 export function storeFootnotes(tr: Transaction, blocks: readonly Node[]): readonly Node[] {
-  if (blocks.every(isFootnote)) return renameFootnotes(blocks, tr.doc)
+  if (blocks.every(isFootnote)) return renameFootnotes(blocks, tr)
   const isPresent = (block: Node): boolean =>
     isFootnote(block) && tr.doc.children.some((node) => node.eq(block))
   const renamed = renameFootnotes(
     blocks.filter((block) => !isPresent(block)),
-    tr.doc,
+    tr,
   )
   const notes = renamed.filter(isFootnote)
   if (notes.length > 0) tr.insert(tr.doc.content.size, notes)

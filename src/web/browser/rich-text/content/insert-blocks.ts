@@ -12,8 +12,14 @@ import { leaveMedia } from './media-editing.ts'
 import { isMediaParagraph, isTextParagraph, readEmbed } from './media.ts'
 import { createLine, joinLines } from './plain-text.ts'
 
-/** The inline content of each line in a block. */
+/** The inline content of each line in a block. List numbers become text. */
 function readLines(block: Node): Node[][] {
+  const start = getAttributes(block).start ?? null
+  if (start !== null)
+    return block.children.flatMap((item, index) => {
+      const [first = [], ...rest] = readLines(item)
+      return [[...createLine(`${start + index}. `), ...first], ...rest]
+    })
   if (block.type.spec.code)
     return block.textContent.split('\n').map((line) => createLine(line, [marks.code.create()]))
   if (!block.isTextblock) return block.children.flatMap(readLines)
@@ -61,7 +67,20 @@ function insertItems(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[])
   const [first] = items
   if (first && $at.parent.content.size === 0 && getAttributes(first).checked !== null)
     tr.setNodeMarkup($at.before(-1), null, first.attrs)
-  return replace(tr, $at.pos, $at.pos, Slice.maxOpen(Fragment.from(items), false))
+  const { content, openStart, openEnd } = Slice.maxOpen(Fragment.from(items), false)
+  // Without its marker, the first item would join the word before it.
+  const startsItem = blocks[0]?.type === nodes.list && $at.nodeBefore !== null
+  return replace(tr, $at.pos, $at.pos, new Slice(content, startsItem ? 0 : openStart, openEnd))
+}
+
+/** Whether the list at the position would show the items of a numbered list with other numbers. */
+function changesNumbers($at: ResolvedPos, blocks: readonly Node[]): boolean {
+  const next =
+    (getAttributes($at.node(-2)).start ?? NaN) + $at.index(-2) + Number($at.nodeBefore !== null)
+  return blocks.some((block, index) => {
+    const start = getAttributes(block).start ?? null
+    return start !== null && (index > 0 || start !== next || $at.index(-1) > 0)
+  })
 }
 
 /** Splits the block at the position. Paragraphs of text at either end join its two halves. */
@@ -100,7 +119,6 @@ function findTextPosition(tr: Transaction, position: number): ResolvedPos {
 function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): TextRange {
   const { parent } = $at
   const [first = parent] = blocks
-  const isEmpty = parent.content.size === 0
   const lines = blocks.flatMap(readLines)
   if (parent.type === nodes.figure) {
     const content = joinLines(lines)
@@ -110,6 +128,14 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
     // A caption is one paragraph without images or footnotes. Anything else goes below it.
     return insertAt(tr, findTextPosition(tr, $at.after()), blocks)
   }
+  // A block that is flattened must not join the word before it.
+  if (
+    first.type !== nodes.paragraph &&
+    (lines.length > 1 || !first.isTextblock) &&
+    $at.nodeBefore?.isText
+  )
+    lines.unshift([])
+  const isEmpty = parent.content.size === 0
   const isPhrase =
     blocks.length === 1 &&
     lines.length === 1 &&
@@ -118,7 +144,9 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
   if (isPhrase || parent.type === nodes.cell) return insertInline(tr, $at, joinLines(lines))
 
   if ($at.node(-1).type === nodes.item) {
-    if (blocks.every((block) => isTextParagraph(block) || block.type === nodes.list))
+    // Items that are moved within the post take the numbers of their new place.
+    const staysApart = tr.getMeta('pasteCheck') !== undefined && changesNumbers($at, blocks)
+    if (!staysApart && blocks.every((block) => isTextParagraph(block) || block.type === nodes.list))
       return insertItems(tr, $at, blocks)
     // Other blocks replace an empty item.
     const range = isEmpty && $at.node(-1).childCount === 1 ? $at.blockRange() : null
@@ -128,6 +156,10 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
         .lift(range, depth)
         .mapping.slice(tr.steps.length - 1)
         .map($at.pos)
+      const { start } = getAttributes($at.node(-2))
+      // The items after the split keep their numbers.
+      if (start !== null && $at.indexAfter(-2) < $at.node(-2).childCount)
+        tr.setNodeAttribute(position + 1, 'start', start + $at.indexAfter(-2))
       return insertBetween(tr, tr.doc.resolve(position), blocks)
     }
   }

@@ -1,12 +1,22 @@
 /** Finds the structure in pasted text, which may be Markdown. Lines, indentation and all words stay visible. */
 
-import type { Node } from 'prosemirror-model'
+import { Fragment, type Node } from 'prosemirror-model'
 
 import { codeRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
+import { wildcard } from '../../../../content/syntax/text-pattern.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
-import { nodes, schema } from '../schema.ts'
-import { expandTabs, parseCells, parsePlainText, splitParagraphs } from './plain-text.ts'
+import { getAttributes, marks, nodes, schema } from '../schema.ts'
+import { isUnformatted } from './clipboard.ts'
+import { keepsText } from './paste-check.ts'
+import { escapeLiterals, maskListMarkers, maskMarkup } from './pasted-markup.ts'
+import {
+  expandTabs,
+  isCellRange,
+  parseCells,
+  parsePlainText,
+  splitParagraphs,
+} from './plain-text.ts'
 
 /** Syntax that plain text is unlikely to have. Lists and dividers are common in both. */
 const markdownSigns = [
@@ -31,19 +41,6 @@ function findVerbatim(text: string): (offset: number) => boolean {
   const code = codeRanges(text, 'template')
   const formulas = findFormulas(text, true).map(({ start, end }) => [start, end] as const)
   return (offset) => isInside(code, offset) || isInside(formulas, offset)
-}
-
-/** Escapes what the page would hide: a tag that is never closed, and a link definition that is never used. */
-function escapeHiddenText(text: string): string {
-  const isVerbatim = findVerbatim(text)
-  const lowercase = text.toLowerCase()
-  const candidates = /<(?=[a-z]\w*>)(?<![\\(]<|^ {4}.*)(?!br|hr|wbr)([a-z]\w*)>|^(\[[^\]\n]+\]):/gim
-  return text.replace(candidates, (found, tag: string | undefined, label: string, at: number) => {
-    const isUsed = tag
-      ? lowercase.includes(`</${tag.toLowerCase()}>`)
-      : lowercase.split(label.toLowerCase()).length > 2
-    return isUsed || isVerbatim(at) ? found : `\\${found}`
-  })
 }
 
 const keepIndentation = (line: string): string =>
@@ -76,7 +73,9 @@ function preserveLines(text: string): string {
       followsProse = isProse && !line.endsWith('\\')
       if (continues && isDivider && !isCode && !hasUnderlinedHeadings) return `\n\n${line}`
       if (index === 0 && isVerse && isProse) return keepIndentation(line)
-      if (!continues || !isProse || isWrapped) return newline + line
+      // A line whose marker has been escaped keeps its line break.
+      const isEscaped = index > 0 && !isCode && /^\d*&#\d+; /.test(content)
+      if (!isEscaped && (!continues || !isProse || isWrapped)) return newline + line
       return `  \n${keepIndentation(line)}`
     })
     return preserved.join('')
@@ -93,21 +92,19 @@ function parseList(lines: readonly string[]): readonly Node[] {
   return parseMarkdown(escaped.join('\n'), false).children
 }
 
-function isTable(lines: readonly string[]): boolean {
-  const widths = new Set(lines.map((line) => line.split('\t').length))
-  const hasCells = lines.every((line) => /\S\t/.test(line) && !listMarker.test(line))
-  return lines.length > 1 && widths.size === 1 && hasCells
-}
-
-function parseParagraph(text: string): readonly Node[] {
+/** @param masked - the text with wildcards for its list markers. */
+function parseParagraph(text: string, masked = text): readonly Node[] {
   const lines = text.split('\n')
-  if (isTable(lines)) return [parseCells(text)]
+  const maskedLines = masked.split('\n')
+  if (lines.length > 1 && isCellRange(text)) return [parseCells(text)]
   if (lines.every((line) => /^(?: {4}|\t)/.test(line)) && codeSigns.test(text))
     return [nodes.codeBlock.create(null, schema.text(text.replace(/^(?: {4}|\t)/gm, '')))]
   const runs: { type: 'divider' | 'list' | 'text'; lines: string[] }[] = []
-  for (const line of lines) {
+  for (const [index, line] of lines.entries()) {
     const run = runs.at(-1)
-    const isItem = listMarker.test(line) || (run?.type === 'list' && /^\s/.test(line))
+    const isItem = listMarker.test(line)
+      ? line !== maskedLines[index]
+      : run?.type === 'list' && /^\s/.test(line)
     const type = divider.test(line) ? 'divider' : isItem ? 'list' : 'text'
     if (run?.type === type) run.lines.push(line)
     else runs.push({ type, lines: [line] })
@@ -118,7 +115,7 @@ function parseParagraph(text: string): readonly Node[] {
   })
 }
 
-export const isMarkdown = (text: string): boolean =>
+const isMarkdown = (text: string): boolean =>
   markdownSigns.some((sign) => sign.test(text)) || containsTex(text)
 
 /** As Markdown, its comments would become headings. */
@@ -130,9 +127,77 @@ function isProgram(text: string): boolean {
   )
 }
 
-export function parsePastedText(text: string): readonly Node[] {
-  if (isProgram(text)) return [nodes.codeBlock.create(null, schema.text(text.trimEnd()))]
-  if (isMarkdown(text))
-    return parseMarkdown(preserveLines(escapeHiddenText(text.trimEnd()))).children
-  return text.includes('\n') ? splitParagraphs(text).flatMap(parseParagraph) : parsePlainText(text)
+/** Gives each link its URL instead of a label, which may mean something else in the post. */
+function inlineLinks(node: Node): Node {
+  const inlined = node.marks.map((mark) =>
+    getAttributes(mark).spelling?.startsWith('][')
+      ? marks.link.create({ ...mark.attrs, spelling: null })
+      : mark,
+  )
+  return node.isLeaf ? node.mark(inlined) : node.copy(Fragment.from(node.children.map(inlineLinks)))
+}
+
+function parseAsMarkdown(text: string): readonly Node[] {
+  const blocks = parseMarkdown(preserveLines(escapeLiterals(text.trimEnd()))).children.map(
+    inlineLinks,
+  )
+  const content = blocks.filter(
+    (block) => block.type !== nodes.source || !/^ *\[(?!\^)[^\]]+\]:/.test(block.textContent),
+  )
+  // The links in a source block still need their definitions.
+  return content.some((block) => block.type === nodes.source && block.textContent.includes(']'))
+    ? blocks
+    : content
+}
+
+/** Finds only lists, tables, dividers and indented code. */
+function parseAsText(text: string): readonly Node[] {
+  if (!text.includes('\n')) return parsePlainText(text)
+  // Blank lines between items do not end a list.
+  const lines = text.split('\n')
+  const masked = maskListMarkers(text).split('\n')
+  const isItem = (index: number): boolean => lines[index] !== masked[index]
+  const split = (all: string[]): string[] =>
+    splitParagraphs(
+      all
+        .filter((line, index) => line !== '' || !isItem(index - 1) || !isItem(index + 1))
+        .join('\n'),
+    )
+  const maskedParagraphs = split(masked)
+  return split(lines).flatMap((paragraph, index) =>
+    parseParagraph(paragraph, maskedParagraphs[index]),
+  )
+}
+
+/** @returns undefined if formatting would change the text. */
+export function convertText(text: string): readonly Node[] | undefined {
+  const blocks = isProgram(text)
+    ? [createCode(text)]
+    : (isMarkdown(text) ? parseAsMarkdown : parseAsText)(text)
+  // Spreadsheets put quotation marks around a cell that has several lines.
+  const pattern = maskMarkup(text).replace(/"/g, isCellRange(text) ? wildcard : '"')
+  return keepsText(pattern, blocks) ? blocks : undefined
+}
+
+export const createCode = (text: string, info = ''): Node =>
+  nodes.codeBlock.create({ info }, schema.text(text.trimEnd()))
+
+/** Whether the text shows all its words if it is taken as Markdown source. */
+export const isValidSource = (text: string): boolean =>
+  keepsText(maskMarkup(text), parseMarkdown(text).children)
+
+/**
+ * Checks the server's conversion of HTML. Note-taking and email applications provide HTML even for Markdown that was
+ * typed there as text.
+ *
+ * @returns the blocks, or such Markdown, or undefined if the conversion has changed the text.
+ */
+export function readConvertedHtml(
+  markdown: string,
+  pattern: string,
+): readonly Node[] | string | undefined {
+  const { children, content } = parseMarkdown(markdown.trimEnd())
+  if (!keepsText(pattern, children)) return undefined
+  const text = content.textBetween(0, content.size, '\n\n')
+  return children.every(isUnformatted) && isMarkdown(text) ? text : children
 }

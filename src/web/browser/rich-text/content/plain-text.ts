@@ -2,6 +2,8 @@
 
 import type { Mark, Node } from 'prosemirror-model'
 
+import { unescapeHtml } from '../../../../common/text.ts'
+import { inline } from '../../../../content/syntax/html-elements.ts'
 import { nodes, schema } from '../schema.ts'
 
 export const expandTabs = (text: string): string => text.replaceAll('\t', '    ')
@@ -44,4 +46,38 @@ export function parseCells(text: string): Node {
       ),
     )
   return nodes.table.create(null, rows.map(createRow))
+}
+
+/** The text of HTML, with a line for each block. */
+export function stripTags(html: string): string {
+  const tags =
+    /<!--[^]*?(?:-->|$)|<(style|script|title)\b[^]*?(?:<\/\1>|$)|<![^<>]*>|<\/?([a-z][\w:-]*)(?:\s[^<>]*)?\/?>/gi
+  const text = html.replace(/\s+/g, ' ').replace(tags, (tag, _, name: string = 'span') => {
+    const isInline =
+      [...inline, 'font'].includes(name.toLowerCase()) && !/^<br|display: ?block/i.test(tag)
+    return isInline ? '' : '\n'
+  })
+  return unescapeHtml(text.replace(/ ?\n[ \n]*/g, '\n'))
+}
+
+/** Word processors put a tab after a list marker, such as `•`, `o`, `2.`, `1.2.` or `(a)`. */
+const markerWithTab = /^\s*(?:[^\p{L}\p{N}\s#]|o|\(?(?:[\d.]+|[a-z]|[ivx]+)[.)])\t[^\t]*$/iu
+
+/** Whether the clipboard holds a rectangle of cells and nothing else. */
+export function isCellRange(text: string, html = ''): boolean {
+  const rows = text
+    .replace(/(?<![^\t\n])"(?:[^"\t]|"")*"(?![^\t\n])/g, 'cell')
+    .replace(/\n$/, '')
+    .split('\n')
+  if (html !== '') {
+    const outside = html.replace(/<tr\b[^]*(?:<\/table>|<\/tr>)/i, '')
+    const count = (tags: RegExp): number => html.match(tags)?.length ?? 0
+    return (
+      count(/<t[dh]\b/gi) > 1 &&
+      rows.filter(Boolean).length <= count(/<tr\b/gi) &&
+      stripTags(outside).trim() === ''
+    )
+  }
+  const widths = new Set(rows.map((row) => row.split('\t').length))
+  return widths.size === 1 && /\S\t+\S/.test(text) && !rows.every((row) => markerWithTab.test(row))
 }

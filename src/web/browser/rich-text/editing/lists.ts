@@ -105,24 +105,36 @@ export function applyListMarker(tr: Transaction, indent: number, start: number |
   return true
 }
 
-function joinLists(tr: Transaction, range: { from: number; to: number } | null): void {
+function joinLists(
+  tr: Transaction,
+  range: { from: number; to: number } | null,
+  keepsNumbers = false,
+): void {
   if (!range) return
   const boundaries: number[] = []
   const end = Math.min(range.to + 1, tr.doc.content.size)
   tr.doc.nodesBetween(range.from, end, (node, position, parent, index) => {
     const previous = parent?.maybeChild(index - 1)
     const areLists = node.type === nodes.list && previous?.type === nodes.list
-    if (areLists && position >= range.from && isNumbered(node) === isNumbered(previous))
-      boundaries.push(position)
+    if (areLists && position >= range.from && isNumbered(node) === isNumbered(previous)) {
+      const { start } = getAttributes(previous)
+      const continues = start === null || start + previous.childCount === getAttributes(node).start
+      if (continues || !keepsNumbers) boundaries.push(position)
+    }
     return !node.isTextblock
   })
   for (const position of boundaries.toReversed()) tr.join(position)
 }
 
-/** Joins lists of one type that an edit has made adjacent, as Markdown does. */
+/** Joins lists of one type that an edit has made adjacent, as Markdown does. A paste changes no numbers in this way. */
 export const listJoining: Plugin = new Plugin({
   appendTransaction(transactions, _, { tr }) {
-    joinLists(tr, transactions.findLast(({ docChanged }) => docChanged)?.changedRange() ?? null)
+    const isPaste = transactions.some((each) => each.getMeta('pasteCheck') !== undefined)
+    joinLists(
+      tr,
+      transactions.findLast(({ docChanged }) => docChanged)?.changedRange() ?? null,
+      isPaste,
+    )
     return tr.docChanged ? tr : null
   },
 })

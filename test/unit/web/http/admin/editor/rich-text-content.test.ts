@@ -12,7 +12,8 @@ import { includeFootnotes } from '../../../../../../src/web/browser/rich-text/co
 import { insertBlocks } from '../../../../../../src/web/browser/rich-text/content/insert-blocks.ts'
 import { removeLink, setLink } from '../../../../../../src/web/browser/rich-text/content/links.ts'
 import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
-import { parsePastedText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
+import { pasteBlocks } from '../../../../../../src/web/browser/rich-text/content/paste-blocks.ts'
+import { convertText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
 import { parsePlainText } from '../../../../../../src/web/browser/rich-text/content/plain-text.ts'
 import { completeUrl } from '../../../../../../src/web/browser/shared/urls.ts'
 import { HeadlessEditor, maskNewLabels } from '../../../../../support/headless-editor.ts'
@@ -29,9 +30,7 @@ function paste(source: string, text: string): HeadlessEditor {
   const position = clearSelection(plain)
   const range = insertBlocks(plain, { from: position, to: position }, parsePlainText(text))
   editor.dispatch(plain)
-  const formatted = editor.state.tr
-  insertBlocks(formatted, range, parsePastedText(text))
-  editor.dispatch(formatted)
+  pasteBlocks(editor, range, convertText(text) ?? [])
   return editor
 }
 
@@ -41,7 +40,7 @@ describe('pasted text', () => {
     '- a\n- b\n  - c\n  - d\n- e\n\n1. f\n2. g\n\nafter',
     '- a\n  b\n- c',
     '- [ ] a\n- [x] b\n\n* * *',
-    'un*believ*able `2*3*4` [a](/2*3*4) m<sup>2</sup> 是**第 1 名** $2*3*4$',
+    '`2*3*4` [a](/2*3*4) m<sup>2</sup> 是**第 1 名** $2*3*4=x$',
     '$$ a = b\nc $$',
     '# A\ntext\n\n**b** *c* ***d*** `e` ~~f~~ **g *h* i** _j_, [k](/l "m") \\* <kbd>n</kbd>',
     '``a ` b`` and [**c**](/d_(e)) and **f**g and *a* *b*',

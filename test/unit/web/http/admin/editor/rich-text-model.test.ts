@@ -20,7 +20,7 @@ import {
 } from '../../../../../../src/web/browser/rich-text/content/clipboard.ts'
 import { insertBlocks } from '../../../../../../src/web/browser/rich-text/content/insert-blocks.ts'
 import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
-import { parsePastedText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
+import { convertText } from '../../../../../../src/web/browser/rich-text/content/pasted-text.ts'
 import {
   insertCallout,
   insertCodeBlock,
@@ -191,7 +191,7 @@ class Author extends HeadlessEditor {
   #pasteText(text: string): void {
     const { tr } = this.state
     const position = clearSelection(tr)
-    const pasted = parsePastedText(text)
+    const pasted = convertText(text) ?? []
     insertBlocks(tr, { from: position, to: position }, pasted)
     // A pasted footnote may get another label.
     for (const word of pasted.flatMap(({ textContent }) => textContent.match(/[a-z]{3}/g) ?? []))
