@@ -143,9 +143,7 @@ export function createRichTextView(options: RichTextViewOptions): BodyView {
     refresh: () => binding.refresh(),
     focus: () => view.focus(),
     isComposing: () => view.composing,
-    undo() {
-      if (!undoInputRule(view.state, view.dispatch)) binding.undo()
-    },
+    undo: () => binding.undo(),
     redo: () => binding.redo(),
     getSelection() {
       const { anchor, head } = view.state.selection

@@ -20,6 +20,7 @@ import {
   applyCommand,
   findAncestor,
   isAtEdge,
+  isCallout,
   isEmpty,
   isEmptyParagraph,
   placeCaret,
@@ -40,9 +41,9 @@ function removeEmptied(tr: Transaction, deleted: Selection, isCut: boolean): voi
   const { $from } = tr.selection
   if (!deleted.$from.parent.isTextblock || !$from.parent.isTextblock || !isEmpty($from.parent))
     return
-  // Somebody who deletes the text of one code block, or of one item among several, is about to retype it.
+  // Somebody who deletes the text of one code block or callout, or of one item among several, is about to retype it.
   const isRetyping = !isCut && deleted.$from.sameParent(deleted.$to)
-  if (isRetyping && $from.parent.type.spec.code) return
+  if (isRetyping && ($from.parent.type.spec.code || isCallout($from.node(-1)))) return
   applyCommand(tr, setBlockType(nodes.paragraph))
   let { depth } = $from
   const containers = [nodes.item, nodes.list, nodes.quote]

@@ -57,6 +57,7 @@ describe('a callout', () => {
     ['is added between paragraphs', 'a‸\n\nc', 'b', 'a\n\n> [!TIP]\n> b\n\nc'],
     ['wraps the selected blocks', '‸a\n\nb‸', '', '> [!TIP]\n> a\n>\n> b'],
     ['replaces the current quote', '> _a_', '', '> [!TIP]\n> _a_'],
+    ['remains when its text is retyped', '‸a‸', '⟨Backspace⟩b', '> [!TIP]\n> b'],
     ['can start with a list', '', '- a', '> [!TIP]\n>\n> - a'],
     ['is removed by Backspace at its start', '', 'a⟨Home⟩⟨Backspace⟩', 'a'],
   ])('%s', (_title, source, keys, expected) => {
