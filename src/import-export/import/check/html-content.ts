@@ -1,6 +1,7 @@
 /** Lists what an HTML fragment shows. The content check applies this to both the source and the rendered post. */
 
 import { describeElement } from '../../../content/syntax/render-result.ts'
+import { readCodeBlock } from '../html/highlighted-code.ts'
 import {
   blockNames,
   flattenElements,
@@ -49,10 +50,16 @@ export function readContent(html: string): Content {
     readAttributes(node, content)
     // The children of a player or frame are a fallback.
     if (invisibleElements.has(name) || /^(?:svg|math|audio|video|iframe|object)$/.test(name)) return
+    // Line numbers and buttons are not content.
+    const block = isCode ? undefined : readCodeBlock(node)
     const gap =
       blockNames.has(name) || name === 'br' ? '\n' : /^(?:su[pb]|img|code)$/.test(name) ? ' ' : ''
     append(gap, isCode)
-    for (const child of children) visit(child, isCode || name === 'pre' || name === 'code')
+    if (block) {
+      append(block.code, true)
+      for (const element of flattenElements(children))
+        if (!element.attribs['href']?.startsWith('#')) readAttributes(element, content)
+    } else for (const child of children) visit(child, isCode || name === 'code')
     append(gap, isCode)
   }
   const nodes = parseHtml(html)

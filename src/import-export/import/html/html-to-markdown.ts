@@ -5,7 +5,7 @@
  *                                                          ⏎
  *                                                          - one
  *
- * Anything Markdown cannot express (`<sub>`, definition lists, tables with merged cells) stays HTML. Styles, scripts
+ * Anything Markdown cannot express (`<sub>`, lettered lists, tables with merged cells) stays HTML. Styles, scripts
  * and form fields are dropped.
  *
  * Invariant: the rendered Markdown shows the same text as the HTML. Runs in linear time.
@@ -50,6 +50,9 @@ import {
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { renderCaptionedImage } from './captions.ts'
 import { applyFallbacks } from './fallbacks.ts'
+import { readCodeBlock } from './highlighted-code.ts'
+import { prefixLines, renderList, separateLists } from './list-markdown.ts'
+import { applyStructure } from './structure.ts'
 import { convertGists } from '../text/links.ts'
 import { escapeMinimal } from './escape-html.ts'
 
@@ -81,7 +84,7 @@ export function htmlToMarkdown(html: string, flavour: Flavour = 'post'): string 
   const targets = new Set(
     [...html.matchAll(/href\s*=\s*["']?#([^"'\s>]+)/gi)].map(([, id = '']) => id),
   )
-  return nodesToMarkdown(nodes, flavour, targets)
+  return nodesToMarkdown(applyStructure(nodes), flavour, targets)
 }
 
 /** @param targets - ids whose anchors are kept. */
@@ -132,17 +135,6 @@ function unwrap(node: HtmlNode, context: Context): readonly HtmlNode[] {
   return isWrapper ? node.children.flatMap((item) => unwrap(item, context)) : [node]
 }
 
-/** Gives the second of two adjacent lists a different marker, so that Markdown does not merge them. */
-function separateLists(parts: readonly string[]): readonly string[] {
-  const output: string[] = []
-  for (const block of parts) {
-    const before = output.at(-1) ?? ''
-    const isSame = [/^- /, /^\d+\. /].some((mark) => mark.test(before) && mark.test(block))
-    output.push(isSame ? block.replace(/^- /gm, '* ').replace(/^(\d+)\. /gm, '$1) ') : block)
-  }
-  return output
-}
-
 function renderBlock(node: HtmlElement, context: Context): readonly string[] {
   const children = node.children
   if (invisibleElements.has(node.name)) return []
@@ -153,22 +145,21 @@ function renderBlock(node: HtmlElement, context: Context): readonly string[] {
   const figure = context.flavour === 'post' && renderCaptionedImage(node)
   if (figure) return [renderAnchor(node, context), figure]
   if (/^h[1-6]$/.test(node.name)) return [renderHeading(node, context)]
+  const block = readCodeBlock(node)
+  // A code block cannot contain images, so they are placed below it.
+  if (block)
+    return [
+      block.code && codeBlock(block.code, block.language),
+      ...block.images.map((image) => renderParagraph([image], context)),
+    ]
   switch (node.name) {
     case 'hr':
       return ['***']
-    case 'pre':
-      // A code block cannot contain images, so they are placed below it.
-      return [
-        preformatted(node),
-        ...flattenElements(children)
-          .filter(({ name }) => name === 'img')
-          .map((item) => renderParagraph([item], context)),
-      ]
     case 'ul':
     case 'ol':
     case 'menu':
     case 'dir':
-      return [renderList(node, context)]
+      return renderList(node, context.flavour === 'post', (nodes) => renderBlocks(nodes, context))
     case 'blockquote':
       return [prefixLines(renderBlocks(children, context).join('\n\n'), '> ', '> ')]
     case 'table':
@@ -257,8 +248,11 @@ function renderInlineElement(node: HtmlElement, context: Context): string {
       if (context.flavour === 'comment' || title === '') return inner
       return wrapTrimmed(tidyMarks(inner), `<abbr title="${escapeMinimal(title)}">`, '</abbr>')
     }
-    default:
-      return renderAnchor(node, context) + renderInline(children, context)
+    default: {
+      // Headings and buttons can contain blocks.
+      const space = blockNames.has(node.name) ? createText(' ') : []
+      return renderAnchor(node, context) + renderInline([...space, ...children, ...space], context)
+    }
   }
 }
 
@@ -353,78 +347,6 @@ function renderHeading(node: HtmlElement, context: Context): string {
   if (content === '') return ''
   const text = renderAnchor(node, context) + content.replace(/(?<!#)(#+)$/, '\\$1')
   return `${'#'.repeat(Number(node.name.slice(1)))} ${text}`
-}
-
-function preformatted(node: HtmlElement): string {
-  const code = rawText(node.children)
-    .replace(/^(?:[ \t]*\n)+/, '')
-    .trimEnd()
-  return code.trim() === '' ? '' : codeBlock(code, detectLanguage(node))
-}
-
-/** The language of code, as set by WordPress, its plugins, Prism and highlight.js. */
-function detectLanguage(pre: HtmlElement): string {
-  const code = pre.children.flatMap((child) => asElement(child, 'code') ?? []).slice(0, 1)
-  const names = [pre, ...code].flatMap((node) => [
-    ...['data-lang', 'data-language', 'data-enlighter-language', 'lang'].map((name) =>
-      attribute(node, name),
-    ),
-    /(?:language|lang)[-:]([\w+#-]+)/.exec(attribute(node, 'class'))?.[1] ?? '',
-    /brush:\s*([\w+#-]+)/.exec(attribute(node, 'class'))?.[1] ?? '',
-  ])
-  return names.find((name) => /^[\w+#-]+$/.test(name))?.toLowerCase() ?? ''
-}
-
-function renderList(node: HtmlElement, context: Context): string {
-  const items = node.children.filter(hasContent)
-  const first = Number.parseInt(attribute(node, 'start') || '1', 10)
-  const isNumbered = node.name === 'ol'
-  let number = Number.isSafeInteger(first) && first >= 0 && first < 1e8 ? first : 1
-  const output = items.flatMap((item) => {
-    const isItem = isElement(item) && item.name === 'li'
-    const inner = renderBlocks(isItem ? getChildren(item) : [item], context)
-    // The markers of nested empty list items would be parsed as a thematic break.
-    if (inner.length === 0 && !(isItem && isNumbered)) return []
-    const mark = isNumbered ? `${number++}. ` : '- '
-    const box = isItem && context.flavour === 'post' ? readCheckbox(item) : ''
-    return [{ inner: withCheckbox(inner, box), mark }]
-  })
-  // A list is loose if an item has several blocks; a nested list does not count.
-  const isLoose = output.some(({ inner }) =>
-    inner.some((block, at) => at > 0 && !isListBlock(block)),
-  )
-  return output
-    .map(({ inner, mark }) => {
-      // In a tight list, all blocks but the first are lists.
-      const text = inner.join(isLoose ? '\n\n' : '\n')
-      return prefixLines(text, mark, ' '.repeat(mark.length)) || mark.trimEnd()
-    })
-    .join(isLoose ? '\n\n' : '\n')
-}
-
-/** The checkbox at the beginning of an item. */
-function readCheckbox(item: HtmlElement): '' | '[x] ' | '[ ] ' {
-  const first = asElement(item.children.find(hasContent), 'input')
-  if (first === undefined || attribute(first, 'type').toLowerCase() !== 'checkbox') return ''
-  return 'checked' in first.attribs ? '[x] ' : '[ ] '
-}
-
-function withCheckbox(inner: readonly string[], box: string): readonly string[] {
-  const [first, ...rest] = inner
-  return box === '' || first === undefined || isListBlock(first) ? inner : [box + first, ...rest]
-}
-
-function isListBlock(block: string): boolean {
-  return /^(?:[-*] |\d+[.)] )/.test(block)
-}
-
-/** @param first - the prefix for the first line. @param rest - the prefix for the other lines. */
-function prefixLines(text: string, first: string, rest: string): string {
-  if (text === '') return ''
-  return text
-    .split('\n')
-    .map((line, at) => (line === '' ? rest.trimEnd() : (at === 0 ? first : rest) + line))
-    .join('\n')
 }
 
 function renderTable(node: HtmlElement, context: Context): readonly string[] {

@@ -83,9 +83,13 @@ class DepthLimitedHandler extends DomHandler {
   }
 }
 
-export function createElement(name: string, children: HtmlNode[] = []): HtmlElement {
+export function createElement(
+  name: string,
+  children: HtmlNode[] = [],
+  attributes: Record<string, string> = {},
+): HtmlElement {
   const tree = new DomHandler()
-  tree.onopentag(name, {})
+  tree.onopentag(name, attributes)
   return Object.assign(tree.root.children[0] as HtmlElement, { children })
 }
 

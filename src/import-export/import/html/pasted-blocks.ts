@@ -17,20 +17,21 @@ import {
   type HtmlElement,
   type HtmlNode,
 } from './html-tree.ts'
+import { writeMarkersAsText } from './list-markers.ts'
 
 /** These bound the grid that a small table with large spans can produce. */
 const spanMax = 50
 const columnsMax = 1_000
 const positionsPerCellMax = 10
 
-export const findImages = (nodes: readonly HtmlNode[]): readonly HtmlElement[] =>
+const findImages = (nodes: readonly HtmlNode[]): readonly HtmlElement[] =>
   flattenElements(nodes).filter(({ name }) => name === 'img')
 
 /** Replaces blocks with line breaks. */
 function flattenBlocks(nodes: readonly HtmlNode[]): HtmlNode[] {
   return nodes.flatMap((node) => {
     if (!isElement(node)) return [node]
-    node.children = flattenBlocks(node.children)
+    node.children = flattenBlocks(node.name === 'ol' ? writeMarkersAsText(node) : node.children)
     if (!blockNames.has(node.name)) return [node]
     return [createElement('br'), ...node.children, createElement('br')]
   })
@@ -70,6 +71,8 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
   const width = grid.reduce((widest, { length }) => Math.max(widest, length), 0)
   const isLayout =
     cells.length < 2 ||
+    // A cell cannot hold lines of code.
+    flattenElements(cells).some((node) => node.name === 'pre' && rawText([node]).includes('\n')) ||
     attribute(table, 'role') === 'presentation' ||
     width * grid.length > cells.length * positionsPerCellMax
   if (isLayout) return [...caption, ...cells.map(({ children }) => createElement('div', children))]

@@ -34,26 +34,53 @@ const optionalElement =
   /^(?:button|input|img|svg|math|mjx-container|iframe|video|audio|embed|object|canvas|rp)$/
 const optionalAttributes = Object.entries({
   role: /^(?:button|math)$/,
-  class:
-    /katex|mathjax|mwe-math|line-?n(?:o|um)|gutter|\blnt?\b|blob-num|msoDel|MsoComment|msocom/i,
+  class: /\bkatex|\bMathJax|mwe-math|msoDel|MsoComment|msocom/,
+  'data-math': /./,
   style: /user-select:\s*none|mso-(?:element|special-character):\s*comment/i,
   // Word's tracked deletions, and the footnote marks of Word and LibreOffice.
   cite: /^mailto:/,
   href: /#(?:_ftn|_edn|sd(?:foot|end)note)/,
 })
-const spacingStyle = /display:(?!\s*inline\b(?!-))|float:\s*[lr]|position:\s*absolute/i
+const spacingStyle =
+  /display:(?!\s*inline\b(?!-))|float:\s*[lr]|position:\s*absolute|margin(?:-left|-right)?:[^;]*[1-9]/i
 
-function isLineNumbers(element: HtmlElement): boolean {
-  if (element.name !== 'td' || !/^[\d\s]+$/.test(rawText([element]))) return false
+function isLineNumbers(element: HtmlElement, isInCode: boolean): boolean {
+  const hasClass = /line[-_]?n(?:o|um)|gutter|\blnt?\b|(?:blob|crayon)-nums?\b/i.test(
+    attribute(element, 'class'),
+  )
   const next = element.next && (isElement(element.next) ? element.next : element.next.next)
-  return next !== null && flattenElements([next]).some(({ name }) => name === 'pre')
+  const isBesideCode =
+    element.name === 'td'
+      ? next !== null && flattenElements([next]).some(({ name }) => name === 'pre')
+      : isInCode &&
+        element.prev === null &&
+        element.name === 'span' &&
+        (asElement(next ?? undefined, 'div') !== undefined ||
+          /table-cell/.test(attribute(element, 'style')))
+  return (
+    (hasClass || isBesideCode) &&
+    !asElement(element, 'pre', 'code') &&
+    /^[\d\s]+$/.test(rawText([element]))
+  )
+}
+
+/** A single word in a `<div>` above the code, which names its language. */
+function findCodeHeader(pre: HtmlElement): HtmlNode | undefined {
+  const elements = flattenElements(pre.children)
+  const codeAt = elements.findIndex(
+    (each) => each.name === 'code' || /cm-content/.test(attribute(each, 'class')),
+  )
+  return elements
+    .slice(0, Math.max(codeAt, 0))
+    .flatMap((each) => asElement(each, 'div', 'span')?.children ?? [])
+    .find((node) => isText(node) && /^[\w+#-]+$/.test(node.data))
 }
 
 function isOptional(element: HtmlElement): boolean {
   const { name } = element
-  if (optionalElement.test(name) || invisibleElements.has(name) || isLineNumbers(element))
-    return true
+  if (optionalElement.test(name) || invisibleElements.has(name)) return true
   if (name === 'a' && /^\s*[#¶§🔗]\s*$/u.test(rawText([element]))) return true
+  if (attribute(element, 'role') === 'img' && /^[☐☑]$/.test(rawText([element]))) return true
   if (name === 'ins' || name === 'pre') return false
   return optionalAttributes.some(([key, pattern]) => pattern.test(attribute(element, key)))
 }
@@ -62,9 +89,11 @@ function isOptional(element: HtmlElement): boolean {
 function maskElement(element: HtmlElement): string {
   const texts = flattenElements([element]).flatMap(({ name, attribs }) =>
     Object.entries(attribs)
-      .filter(([key]) => /alt|title|label|tex|value/.test(key) || (key === 'src' && name !== 'img'))
+      .filter(
+        ([key]) => /alt|title|label|tex|math|value/.test(key) || (key === 'src' && name !== 'img'),
+      )
       .map(([, value]) => value)
-      .concat(name.startsWith('m') ? markup : ''),
+      .concat(name.startsWith('m') || 'data-mml-node' in attribs ? markup : ''),
   )
   return markup + wildcard.repeat(2 * (rawText([element]) + texts.join('')).length)
 }
@@ -72,7 +101,11 @@ function maskElement(element: HtmlElement): string {
 /** Markdown has only decimal numbers, so other markers may change. */
 function readMarker(marker: string): Part {
   const number = /^\s*(\d+)[.)]\s*$/.exec(marker)?.[1]
-  return { shown: number === undefined ? markup : ` ${number}${wildcard} `, plain: markup }
+  return {
+    shown:
+      number === undefined ? markup + wildcard.repeat(marker.length) : ` ${number}${wildcard} `,
+    plain: markup,
+  }
 }
 
 function numberItems(list: HtmlElement, markers: Map<HtmlNode, string>): void {
@@ -93,19 +126,32 @@ function numberItems(list: HtmlElement, markers: Map<HtmlNode, string>): void {
   }
 }
 
+/** Whether the element's start and end must, may or must not separate words. */
+function readEdge(element: HtmlElement, parentStyle: string, isInCode: boolean): Part {
+  const style = attribute(element, 'style')
+  const isItem = /display:[^;]*(?:flex|grid)/.test(parentStyle)
+  const isBlock =
+    element.name === 'br' || blockNames.has(element.name) || /display:\s*block/.test(style)
+  const isInLine = /display:\s*inline|float:\s*[lr]/.test(style) || (isInCode && isItem)
+  if (isBlock && !isInLine) return { shown: ' ' }
+  const isCodeLine = isInCode && /line/.test(attribute(element, 'class'))
+  const isSpaced = isBlock || isItem || isCodeLine || spacingStyle.test(style)
+  return { shown: isSpaced ? wildcard : '', isTag: true }
+}
+
 function readParts(nodes: readonly HtmlNode[]): Part[] {
   const parts: Part[] = []
   const markers = new Map<HtmlNode, string>()
-  function visit(node: HtmlNode, parentStyle: string): void {
-    if (isText(node)) parts.push({ shown: node.data })
+  let codeHeader: HtmlNode | undefined
+  function visit(node: HtmlNode, parentStyle: string, isInCode: boolean): void {
+    if (isText(node)) parts.push({ shown: node === codeHeader ? markup : node.data })
     if (!isElement(node) || node.name === 'style' || node.name === 'title') return
     const { name } = node
     const style = attribute(node, 'style')
-    const isBlock = name === 'br' || blockNames.has(name) || /display:\s*block/.test(style)
-    const isSpaced = spacingStyle.test(style) || /display:[^;]*(?:flex|grid)/.test(parentStyle)
-    const edge = isBlock ? { shown: ' ' } : { shown: isSpaced ? wildcard : '', isTag: true }
+    const edge = readEdge(node, parentStyle, isInCode)
+    if (name === 'pre') codeHeader = findCodeHeader(node)
     if (name === 'ol') numberItems(node, markers)
-    if (isOptional(node)) parts.push({ shown: maskElement(node) })
+    if (isOptional(node) || isLineNumbers(node, isInCode)) parts.push({ shown: maskElement(node) })
     else if (/mso-list:\s*Ignore/i.test(style)) parts.push(readMarker(rawText([node])))
     else {
       parts.push(edge)
@@ -113,12 +159,21 @@ function readParts(nodes: readonly HtmlNode[]): Part[] {
       if (marker !== undefined) parts.push(readMarker(marker))
       // The plain text may be Markdown, or have list markers and URLs.
       else if (name === 'li' || name === 'pre') parts.push({ shown: '', plain: markup })
-      for (const child of node.children) visit(child, style)
+      const start = parts.length
+      for (const child of node.children) visit(child, style, isInCode || name === 'pre')
+      // The plain text lacks the content of a collapsed section.
+      if (name === 'details' && !('open' in node.attribs)) {
+        const shown = parts
+          .splice(start)
+          .map((part) => part.shown)
+          .join('')
+        parts.push({ shown, plain: wildcard.repeat(keepLetters(shown).length) })
+      }
       const target = attribute(node, 'href') + attribute(node, 'title')
       parts.push({ shown: '', plain: wildcard.repeat(target.length) }, edge)
     }
   }
-  for (const node of nodes) visit(node, '')
+  for (const node of nodes) visit(node, '', false)
   return parts
 }
 

@@ -22,7 +22,12 @@ import {
   createElement,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
-import { findImages, simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
+import { simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
+import { simplifyCodeBlocks } from './highlighted-code.ts'
+import { readStyle } from './inline-style.ts'
+import { markFormulas, restoreFormulas } from './pasted-formulas.ts'
+import { buildWordLists, simplifyList } from './pasted-lists.ts'
+import { applyStructure } from './structure.ts'
 import { markFootnotes, restoreFootnotes } from './pasted-footnotes.ts'
 import { joinStanzas, markIndentation, restoreIndentation } from './pasted-lines.ts'
 
@@ -37,7 +42,10 @@ export { createPastedPattern } from './pasted-pattern.ts'
 export function pastedToMarkdown(html: string): string | undefined {
   // Code editors write each line as a `<div>` with preserved whitespace.
   const preservesSpace = /<(?:div|body)[^>]*\sstyle="[^"]*white-space:\s*pre(?:-wrap)?[;"]/i
-  if (preservesSpace.test(html.slice(0, 4_000)) && !/<(?:img|a|h[1-6]|li|table)\b/i.test(html))
+  if (
+    preservesSpace.test(html.slice(0, 4_000)) &&
+    !/<(?:img|a|h[1-6]|li|table|pre|math|b|strong|em)\b/i.test(html)
+  )
     return undefined
   const nodes = parseHtml(html)
   if (nodes === undefined) return undefined
@@ -49,10 +57,13 @@ export function pastedToMarkdown(html: string): string | undefined {
     if (!isPublicUrl(src) && !/^pasted:\d+$/.test(src)) image.attribs['src'] = `pasted:${number}`
   }
   markFootnotes(elements)
-  const tidy = normalizeNodes(markIndentation(nodes), { isBold: false, heading: '' })
+  const formulas: string[] = []
+  const visible = removeUnseen(markFormulas(simplifyCodeBlocks(nodes), formulas))
+  const structured = buildWordLists(applyStructure(visible))
+  const tidy = normalizeNodes(markIndentation(structured), { isBold: false, heading: '' })
   // The clipboard's plain text can include comments and tracked deletions too.
-  if (!hasReviewMarkup && !hasFormatting(tidy)) return undefined
-  return restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy)))
+  if (!hasReviewMarkup && formulas.length === 0 && !hasFormatting(tidy)) return undefined
+  return restoreFormulas(restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy))), formulas)
 }
 
 /** Whether the element is a tracked deletion, a comment or a comment's marker in a Word document. */
@@ -79,54 +90,60 @@ interface Ancestors {
 }
 
 const formattingElement =
-  /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|img|h[1-6]|li|table|blockquote|pre|hr|br|video|audio|math)$/
+  /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|img|h[1-6]|li|table|blockquote|pre|hr|br|video|audio)$/
 
 function hasFormatting(nodes: readonly HtmlNode[]): boolean {
   const all = flattenElements(nodes)
   const paragraphs = all.filter(({ name }) => name === 'p' || name === 'div')
-  return paragraphs.length > 1 || all.some(({ name }) => formattingElement.test(name))
+  return (
+    paragraphs.length > 1 ||
+    (paragraphs.length > 0 && nodes.filter((node) => rawText([node]).trim() !== '').length > 1) ||
+    all.some(({ name }) => formattingElement.test(name))
+  )
+}
+
+function removeUnseen(nodes: readonly HtmlNode[]): HtmlNode[] {
+  return nodes.filter((node) => {
+    if (!isElement(node)) return isText(node)
+    node.children = removeUnseen(node.children)
+    return !invisibleElements.has(node.name) && !isReviewMarkup(node)
+  })
 }
 
 function normalizeNodes(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlNode[] {
   const output: HtmlNode[] = []
-  let lists: HtmlElement[] = []
-  for (const node of nodes) {
-    if (isText(node)) {
-      if (node.data.trim() !== '') lists = []
-      output.push(node)
-    }
-    if (!isElement(node) || invisibleElements.has(node.name) || isReviewMarkup(node)) continue
-    const style = attribute(node, 'style')
-    if (/display:\s*none|mso-list:\s*Ignore/i.test(style)) continue
-    const level = /mso-list:\s*l\d+\s+level([1-9])/i.exec(style)?.[1]
-    const list = level !== undefined && isNumbered(node) ? 'ol' : 'ul'
-    const normalized = normalizeElement(node, style, ancestors)
-    if (level === undefined) {
-      if (!/^(?:o:p|meta|link)$/.test(node.name)) lists = []
-      output.push(...normalized)
-    } else if (rawText(normalized).trim() !== '' || findImages(normalized).length > 0)
-      addItem(output, lists, Number(level), list, normalized)
+  for (const node of nodes.flatMap((each) =>
+    isElement(each) ? normalizeElement(each, ancestors) : [each],
+  )) {
+    const last = output.at(-1)
+    // Text is escaped node by node, which would miss a tag or character reference that spans several.
+    if (last && isText(last) && isText(node)) last.data += node.data
+    else output.push(node)
   }
   return joinStanzas(output)
 }
 
-function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors): HtmlNode[] {
+function isHeavy(element: HtmlElement): boolean {
+  const weight = readStyle(element, 'font-weight')
+  return asElement(element, 'b', 'strong')
+    ? !/^(?:normal|lighter|[1-4]00)$/.test(weight)
+    : /^(?:bold|[6-9]\d\d)/.test(weight)
+}
+
+function normalizeElement(node: HtmlElement, ancestors: Ancestors): HtmlNode[] {
   const { name } = node
   const isHeading = /^h[1-6]$|^th$/.test(name) || /MsoTitle/.test(attribute(node, 'class'))
-  const weight = /font-weight:\s*(\w+)/i.exec(style)?.[1]
-  const isHeavy =
-    weight === undefined ? /^(?:b|strong)$/.test(name) : /^(?:bold|[6-9]00)/.test(weight)
-  const isStrong = isHeavy && !isBlock.test(name) && !ancestors.isBold
+  const isStrong = isHeavy(node) && !isBlock.test(name) && !ancestors.isBold
   const isBold = ancestors.isBold || isHeading || isStrong
   const heading = isHeading ? attribute(node, 'id') : ancestors.heading
   const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
   if (name === 'img') return [node]
   if (name === 'ins') return inner
   // Word draws a rule above its footnotes.
-  if (/mso-element:\s*(?:foot|end)note-list/.test(style))
+  if (/^(?:foot|end)note-list/.test(readStyle(node, 'mso-element')))
     return inner.filter((child) => !asElement(child, 'hr'))
   if (isHeading && name !== 'th') return [createElement(name === 'p' ? 'h1' : name, inner)]
-  node.children = isList.test(name) ? withInnerLists(inner) : inner
+  node.children = inner
   const simplified = simplifyBlock(node)
   if (simplified) return simplified
   // Drop links within the source document, and a heading's link to itself.
@@ -138,7 +155,7 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
   if (name === 'u' && (asElement(node.parent ?? undefined, 'a') || asElement(inner[0], 'a')))
     return inner
   if (!/^(?:b|strong|i|em|span|font)$/.test(name)) return [node]
-  const marks = styleToElements(name, style)
+  const marks = styleToElements(node)
   const all = isStrong ? ['strong', ...marks] : marks
   return all.reduce<HtmlNode[]>((content, mark) => [createElement(mark, content)], inner)
 }
@@ -146,25 +163,12 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
 /** @returns undefined unless the element could stay HTML in Markdown. */
 function simplifyBlock(node: HtmlElement): HtmlNode[] | undefined {
   const { name } = node
+  if (/^(?:[uo]l|menu|dir)$/.test(name)) return simplifyList(node)
   if (name === 'table') return turnIntoFigure(node) ? simplifyFigure(node) : simplifyTable(node)
   if (name === 'figure' || /\bwp-caption(?!-)/.test(attribute(node, 'class')))
     return simplifyFigure(node)
   if (/^(?:iframe|video|audio|embed|object)$/.test(name)) return simplifyEmbed(node)
   return name === 'dl' || name === 'details' ? [createElement('div', node.children)] : undefined
-}
-
-const isList = /^[uo]l$/
-
-/** Google Docs writes a nested list as a sibling of its parent item. */
-function withInnerLists(items: readonly HtmlNode[]): HtmlNode[] {
-  const output: HtmlNode[] = []
-  for (const item of items) {
-    const before = output.findLast(isElement)
-    if (isElement(item) && isList.test(item.name) && before?.name === 'li')
-      before.children.push(item)
-    else output.push(item)
-  }
-  return output
 }
 
 const isBlock = /^(?:p|div|ul|ol|li|table|tbody|tr|td|th|blockquote|body|html|section|article)$/
@@ -175,43 +179,20 @@ function isPublicUrl(src: string): boolean {
 }
 
 /** Maps an inline element's style, except bold, to element names. */
-function styleToElements(name: string, style: string): readonly string[] {
-  const slant = /font-style:\s*(\w+)/i.exec(style)?.[1]
-  const isItalic = slant === undefined ? /^(?:i|em)$/.test(name) : slant === 'italic'
-  const raised = /vertical-align:\s*(super|sub)\b/i.exec(style)?.[1]
+function styleToElements(element: HtmlElement): readonly string[] {
+  const slant = readStyle(element, 'font-style')
+  const isItalic = asElement(element, 'i', 'em')
+    ? slant !== 'normal'
+    : /^(?:italic|oblique)/.test(slant)
+  const raised = /^(?:super|sub)$/.exec(readStyle(element, 'vertical-align'))?.[0]
+  const decoration =
+    readStyle(element, 'text-decoration') + readStyle(element, 'text-decoration-line')
   return [
-    ...(/font-family:[^;]*(?:courier|consolas|monospace|roboto mono)/i.test(style) ? ['code'] : []),
+    ...(/courier|consolas|monospace|roboto mono/.test(readStyle(element, 'font-family'))
+      ? ['code']
+      : []),
     ...(isItalic ? ['em'] : []),
-    ...(/text-decoration[^;]*line-through/i.test(style) ? ['del'] : []),
+    ...(decoration.includes('line-through') ? ['del'] : []),
     ...(raised === undefined ? [] : [raised === 'super' ? 'sup' : 'sub']),
   ]
-}
-
-/** Word writes the list marker as text: `<span style="mso-list:Ignore">1.</span>`. */
-function isNumbered(item: HtmlElement): boolean {
-  const mark = flattenElements(getChildren(item)).find((item) =>
-    /mso-list:\s*Ignore/i.test(attribute(item, 'style')),
-  )
-  return mark !== undefined && /^[\s\u00a0]*\(?(?:\d+|[a-z]{1,4})[.)]/i.test(rawText([mark]))
-}
-
-/** Builds lists from consecutive Word list paragraphs. @param open - the open lists, innermost last. */
-function addItem(
-  output: HtmlNode[],
-  open: HtmlElement[],
-  level: number,
-  list: string,
-  content: HtmlNode[],
-): void {
-  open.splice(level)
-  while (open.length < level) {
-    const inner = createElement(list, [])
-    const parent = open.at(-1)
-    const item = asElement(parent?.children.at(-1), 'li')
-    if (parent === undefined) output.push(inner)
-    else if (item === undefined) parent.children.push(createElement('li', [inner]))
-    else item.children.push(inner)
-    open.push(inner)
-  }
-  open.at(-1)?.children.push(createElement('li', content))
 }

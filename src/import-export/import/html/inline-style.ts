@@ -1,0 +1,30 @@
+/** Reads `style` attributes. On copying, browsers write the rules of a page's stylesheets into them. */
+
+import { attribute, type HtmlElement } from './html-tree.ts'
+
+/** The property's last value in lower case, or an empty string. `mso-bidi-font-weight` is not `font-weight`. */
+export function readStyle(element: HtmlElement, property: string): string {
+  const style = attribute(element, 'style').toLowerCase()
+  if (!style.includes(property)) return ''
+  const declaration = style
+    .split(';')
+    .findLast((each) => each.split(':', 1)[0]?.trim() === property)
+  return declaration?.split(/[:!]/)[1]?.trim() ?? ''
+}
+
+export const hasBlockStyle = (element: HtmlElement): boolean =>
+  /^(?:block|flex|grid|flow-root|list-item|table|table-row|-webkit-box)$/.test(
+    readStyle(element, 'display'),
+  )
+
+/** How a flex or grid container arranges its children. */
+export function readDirection(element: HtmlElement): 'row' | 'column' | undefined {
+  const display = readStyle(element, 'display')
+  if (!/flex|grid/.test(display)) return undefined
+  const isColumn =
+    display === 'grid'
+      ? readStyle(element, 'grid-template-columns') === ''
+      : display === 'flex' &&
+        /column/.test(readStyle(element, 'flex-direction') + readStyle(element, 'flex-flow'))
+  return isColumn ? 'column' : 'row'
+}
