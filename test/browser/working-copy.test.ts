@@ -140,6 +140,12 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
       const { y, height } = (await page.getByRole('button', { name }).boundingBox())!
       expect(y + height).toBeLessThanOrEqual(panel.y + panel.height)
     }
+    await page.setViewportSize({ width: 320, height: 680 })
+    const buttonsTop = (await page.locator('.version button').first().boundingBox())!.y
+    for (const selector of ['.version .passage', '.original']) {
+      const { y, height } = (await page.locator(selector).last().boundingBox())!
+      expect(y + height).toBeLessThanOrEqual(buttonsTop)
+    }
     await page.locator('#title').focus()
     expect(await page.locator('#edit-conflicts[open]').count()).toBe(0)
   })
