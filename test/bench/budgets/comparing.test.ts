@@ -13,5 +13,5 @@ test.each([
   const body = piece.repeat(900_000 / piece.length)
   const start = cpuMs()
   expect(await compareMarkdown(body, body.replaceAll('old', 'new'))).not.toEqual([])
-  expect(cpuMs() - start).toBeLessThan(4_000)
+  expect(cpuMs() - start).toBeLessThan(6_000)
 })

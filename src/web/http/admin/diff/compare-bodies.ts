@@ -61,8 +61,8 @@ function createBlockRenderer(renderer: Renderer, { body, math }: Body) {
     // Without an id, the cache serves the same block to every comparison.
     const post = { id: '', revision: '', body: input, summary: '', ...(math && { math }) }
     const { html, isProvisional } = await renderer.render(post)
-    // Rendering or reading an image has failed, and each further block could wait for the same timeout.
-    if (isProvisional) charsLeft = -1
+    // This block may have waited for a timeout, of the worker or for an image.
+    if (isProvisional) charsLeft -= isHeavyPost(input) ? renderedCharsMax : blockCostMin.heavy
     return { source, input, nodes: addHeadingLevel(source, parseFormattedText(html)) }
   }
 }

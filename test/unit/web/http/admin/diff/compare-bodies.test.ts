@@ -63,6 +63,10 @@ test('pairs an edited list item with its old version, and keeps the numbers', as
   )
 })
 
+test('shows the Markdown if the spacing beside a replaced word changes', async () => {
+  expect(toText((await compare('Old mill', 'New\nmill')).source)).toBe('[-Old -] {+New\n+}mill')
+})
+
 /** `WORD` is visible text, and `SLOT` may not be. */
 const templates = [
   'WORD is *very* **SLOT** and ~~old~~ `a  b` &amp; more\\!',
@@ -94,7 +98,7 @@ test('marks every replaced value, wherever it is in the Markdown', async () => {
       const build = (version: string) =>
         chosen
           .map(([text, editsWord], at) =>
-            text.replace('SLOT', version + at).replace('WORD', editsWord ? version : 'same'),
+            text.replace('SLOT', `${version}${at}`).replace('WORD', editsWord ? version : 'same'),
           )
           .join('\n\n')
       const { formatted, source } = await compare(build('old'), build('new'))
