@@ -181,7 +181,7 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await paste(page, { plain: 'By Jo', html })
     await expectBody(page, 'By Jo')
     await page.getByRole('button', { name: 'Try again' }).click()
-    await expectBody(page, '![red](red "By Jo")')
+    await expectBody(page, '<figure><img src="red" alt="red"><figcaption>By <em>Jo</em></figcaption></figure>')
     await page.getByText('Some images could not be pasted').waitFor()
   })
 
@@ -250,7 +250,6 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await keys.type('Fresh')
     await fixture.change(post, { body: post.body.replace('Loaf', 'Rye') }, 'ben')
     await page.locator('#body [alt=Rye]').waitFor()
-    await keys.press('Enter')
     const image = '![Rye](/media/a.png "Fresh")'
     await placeCaretAfter(page, '\n\n')
     for (const key of ['Backspace', 'Backspace']) await keys.press(key)
@@ -268,7 +267,7 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     ['beside an image', 'End'],
     ['on a selected image', 'ArrowLeft'],
   ])('moves text that is composed %s below it', async (_, key) => {
-    const { page, post, keys } = await edit('![Loaf](/media/a.png "Fresh")')
+    const { page, post, keys } = await edit('![Loaf](/media/a.png)')
     await keys.press(key)
     const devtools = await page.context().newCDPSession(page)
     await devtools.send('Input.dispatchKeyEvent', {
@@ -280,6 +279,21 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
       await devtools.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 })
     await keys.insertText('日本')
     await expectBody(page, `${post.body}\n\n日本`)
+  })
+
+  test.each(modes)('reuses an uploaded image in the body and as the cover, in %s', async (mode) => {
+    const { page, keys } = await edit('Text', mode)
+    await paste(page, blue)
+    await expectBody(page, 'Text\n\n![](blue)')
+    await page.route(/picker=/, (route) => route.abort(), { times: 1 })
+    await useTool(page, 'Insert', 'Media library')
+    await page.getByRole('dialog').getByText('Try again').click()
+    const file = page.getByRole('button', { name: 'blue.png' })
+    await file.click()
+    await keys.type('End')
+    await page.getByText('Choose from media library').click()
+    await file.press('Enter')
+    await expectBody(page, '![](blue)\n\nText\n\n![](blue)\n\n![](blue)\n\nEnd')
   })
 
   test('moves selected text with a fast drag', async () => {

@@ -6,7 +6,7 @@ import { expandToLines } from '../shared/lines.ts'
 const word =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]|[\p{L}\p{N}]+(?:['’\-.][\p{L}\p{N}]+)*/gu
 const inlineSyntax =
-  /!\[[^\]\n]{0,500}(?=\]\()|\]\([^)\n]{0,2000}\)|<\/?(?:strong|em|del|u|su[bp])>/g
+  /!\[[^\]\n]{0,500}(?=\]\()|\]\([^)\n]{0,2000}\)|<figure\b.{0,2000}?<\/figure>|<\/?div(?: class="gallery")?>|<\/?(?:strong|em|del|u|su[bp])>/g
 const separator =
   /&#?\w+;|<br>|\[\^[^\s\]]{1,100}\]|^[ >]*(?:\d+[.)] |[-*+] \[x\]|```.*|\[![A-Za-z]+\]|\[[^\]\n^]{1,200}\]: *\S+(?: +["'(].*)?$)/gm
 

@@ -146,8 +146,10 @@ function readCalloutMarker(scanner: Scanner, tokens: Token[]): string | undefine
 
 function readQuote(scanner: Scanner, { tokens, text }: Tokens.Blockquote): Node {
   scanner.read(/> ?/y)
+  const [first] = tokens
   const callout = alertMark.test(text) ? parseCalloutType(readCalloutMarker(scanner, tokens)) : null
-  return readContainer(scanner, nodes.quote, { callout }, tokens)
+  // The page shows no caption in the paragraph that has the callout's marker.
+  return readContainer(scanner, nodes.quote, { callout }, tokens, !callout || tokens[0] !== first)
 }
 
 function readList(scanner: Scanner, { items, raw, loose, ordered, start }: Tokens.List): Node {
@@ -193,10 +195,11 @@ function readContainer(
   type: NodeType,
   attributes: Attrs | null,
   tokens: readonly Token[],
+  mayStartWithFigure = false,
 ): Node {
   const blocks = tokens
     .filter((token) => token.type !== 'space' && token.type !== 'checkbox')
-    .map((token, index) => readBlock(scanner, token, index > 0 || type === nodes.quote))
+    .map((token, index) => readBlock(scanner, token, index > 0 || mayStartWithFigure))
   const node = type.create(attributes, blocks.length > 0 ? blocks : readParagraph(scanner, []))
   if (!type.validContent(node.content)) throw new UnsupportedSyntax()
   return node

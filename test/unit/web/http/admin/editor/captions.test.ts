@@ -153,3 +153,8 @@ test.each([
   editor.dispatch(tr)
   expect(editor.markdown).toBe(expected)
 })
+
+test('a caption is published if its image was directly below a callout’s marker', () => {
+  const editor = open('> [!NOTE]\n> ![](/a.jpg)').type('⟨ArrowLeft⟩⟨Alt-Enter⟩Hot')
+  expect(editor.html).toContain('<figcaption>Hot</figcaption>')
+})

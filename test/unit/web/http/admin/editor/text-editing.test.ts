@@ -69,6 +69,7 @@ test('countWords handles punctuation, numbers and CJK text', () => {
   expect(countWords('It’s a *well-known* fact: 3.14 is π.\n\n')).toBe(7)
   expect(countWords('日本語 text')).toBe(4)
   expect(countWords('![A loaf](/a.jpg) [the mill](https://example.org/a)')).toBe(2)
+  expect(countWords('<figure><img src="/a.jpg"><figcaption>Rye</figcaption></figure>')).toBe(0)
   expect(countWords('  \n')).toBe(0)
   expect(countWords('&nbsp;\n\n1. one<br>two[^1]\n- [x] three\n\n```js\n```')).toBe(3)
 })
