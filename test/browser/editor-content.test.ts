@@ -181,7 +181,10 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await paste(page, { plain: 'By Jo', html })
     await expectBody(page, 'By Jo')
     await page.getByRole('button', { name: 'Try again' }).click()
-    await expectBody(page, '<figure><img src="red" alt="red"><figcaption>By <em>Jo</em></figcaption></figure>')
+    await expectBody(
+      page,
+      '<figure><img src="red" alt="red"><figcaption>By <em>Jo</em></figcaption></figure>',
+    )
     await page.getByText('Some images could not be pasted').waitFor()
   })
 

@@ -90,15 +90,15 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
 const captionFormat = /^(?:strong|b|em|i|del|s|code|sup|sub|u|kbd|mark|small)$/
 
 /** Keeps the links, formats and line breaks that the editor can show. */
-function simplifyCaption(nodes: readonly HtmlNode[]): HtmlNode[] {
+function simplifyCaption(nodes: readonly HtmlNode[], open: readonly string[] = []): HtmlNode[] {
   return nodes.flatMap((node) => {
     if (!isElement(node)) return [node]
     const { name } = node
     if (invisibleElements.has(name)) return []
     if (name === 'br') return [createElement(name)]
-    const content = simplifyCaption(node.children)
+    const content = simplifyCaption(node.children, [...open, name])
     if (blockNames.has(name)) return [...createText(' '), ...content, ...createText(' ')]
-    if (rawText(content).trim() === '') return content
+    if (open.includes(name) || rawText(content).trim() === '') return content
     const href = attribute(node, 'href')
     if (name === 'a' && href !== '')
       return [Object.assign(createElement(name, content), { attribs: { href } })]

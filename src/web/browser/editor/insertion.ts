@@ -52,7 +52,8 @@ const trailingEmptyItem = /(?<![^\n])[ \t]*(?:[-*+]|\d{1,3}[.)])[ \t]+$/
 export function insertMarkdown(range: TextRange, markdown: string): TextRange {
   if (body.view.richText)
     return replaceWithBlocks(range, parseMarkdown(markdown.trimEnd()).children)
-  if (!/\n|^(?:#{1,6} |[-*>|] |\d+\. |\[?!\[|<figure|<div)/.test(markdown)) return replaceSource(range, markdown)
+  if (!/\n|^(?:#{1,6} |[-*>|] |\d+\. |\[?!\[|<figure|<div)/.test(markdown))
+    return replaceSource(range, markdown)
   const text = body.text.toJSON()
   const before = text.slice(0, range.from).replace(trailingEmptyItem, '')
   const after = /^\n?[^\n]/.test(text.slice(range.to)) ? separateFrom(markdown) : ''

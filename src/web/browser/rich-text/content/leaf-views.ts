@@ -75,7 +75,8 @@ export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
     dom.ondragstart = select
     caption.onclick = () => {
       select()
-      if (editCaption(view.state, view.dispatch)) return view.focus()
+      view.focus()
+      if (editCaption(view.state, view.dispatch)) return
       edit()
       document.getElementById('dialog-caption')?.focus()
     }

@@ -16,10 +16,10 @@ import {
   type Locale,
   useLocale,
   localiseReason,
-  withLocale,
 } from '../../i18n/locale.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
+import { renderToText } from '../../pages/layout.tsx'
 import { withQuery } from '../common/paths.ts'
 import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
 import { Pagination, Notice } from '../common/components.tsx'
@@ -149,7 +149,7 @@ async function showPicker(context: AdminContext, query: LibraryQuery): Promise<R
       ))}
     </FileList>
   )
-  return context.c.html(withLocale(context.locale, () => String(list)))
+  return context.c.html(renderToText(list, context.locale))
 }
 
 function FileList({

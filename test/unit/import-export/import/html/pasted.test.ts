@@ -171,3 +171,8 @@ test.each([
 ])('converts %s to what the editor shows as formatted text', (_name, html, markdown) => {
   expect(pastedToMarkdown(html)).toBe(markdown)
 })
+
+test('keeps one level of the nested emphasis in a caption from Ghost', () => {
+  const html = '<figure><img src="a.png"><figcaption><i><em>Dawn</em></i></figcaption></figure>'
+  expect(pastedToMarkdown(html)).toContain('<figcaption><em>Dawn</em></figcaption>')
+})
