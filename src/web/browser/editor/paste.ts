@@ -229,6 +229,7 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   }
   const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
   const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
+  showHint('')
   const shown = text || stripTags(html).trim()
   const range = insertPlainText(shown)
   if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n')))))

@@ -52,12 +52,16 @@ export function parseCells(text: string): Node {
 export function stripTags(html: string): string {
   const tags =
     /<!--[^]*?(?:-->|$)|<(style|script|title)\b[^]*?(?:<\/\1>|$)|<![^<>]*>|<\/?([a-z][\w:-]*)(?:\s[^<>]*)?\/?>/gi
-  const text = html.replace(/\s+/g, ' ').replace(tags, (tag, _, name: string = 'span') => {
+  const collapsed = html.replace(
+    /(<pre\b[^]*?(?:<\/pre>|$))|\s+/gi,
+    (_, code: string = ' ') => code,
+  )
+  const text = collapsed.replace(tags, (tag, _, name: string = 'span') => {
     const isInline =
       [...inline, 'font'].includes(name.toLowerCase()) && !/^<br|display: ?block/i.test(tag)
     return isInline ? '' : '\n'
   })
-  return unescapeHtml(text.replace(/ ?\n[ \n]*/g, '\n'))
+  return unescapeHtml(text.replace(/ ?\n(?: ?\n)*(?: (?! ))?/g, '\n'))
 }
 
 /** Word processors put a tab after a list marker, such as `•`, `o`, `2.`, `1.2.` or `(a)`. */

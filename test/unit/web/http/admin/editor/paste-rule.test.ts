@@ -27,6 +27,7 @@ import {
 import {
   isCellRange,
   parsePlainText,
+  stripTags,
 } from '../../../../../../src/web/browser/rich-text/content/plain-text.ts'
 import { applyChanges } from '../../../../../../src/web/browser/rich-text/markdown/changes.ts'
 import { parseMarkdown } from '../../../../../../src/web/browser/rich-text/markdown/parse.ts'
@@ -287,6 +288,11 @@ test('generated text cannot close the code block that it is pasted into', () => 
     expect(readWords(result)).toBe(`Left ${markdown.replace(/\s+/g, ' ')} right`)
   })
   fc.assert(property, { numRuns: 20, seed: 1 })
+})
+
+test('a clipboard with only HTML gets plain text with its lines and indentation', () => {
+  const html = '<style>p {}</style><p>a\n<b>4</b>5</p> <p>6 &lt;</p><pre>b\n  c</pre>'
+  expect(stripTags(html).trim()).toBe('a 45\n6 <\nb\n  c')
 })
 
 test.each([
