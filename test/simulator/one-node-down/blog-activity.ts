@@ -113,6 +113,7 @@ export class BlogActivity {
     await this.#perform('unsubscribing', () => this.#followEmailLinks('left', 'none'))
     await this.#perform('admin', async () => {
       for (const user of [author, editor]) for (const path of adminPaths) await user.request(path)
+      for (const path of ['/admin/tags', '/admin/posts?sort=date']) await editor.request(path)
       for (const { id } of this.#oldPosts) await editor.request(`/admin/posts/${id}`)
     })
     await this.#perform('reading', () => this.#read())
@@ -271,7 +272,8 @@ export class BlogActivity {
   async #renameTags(editor: User): Promise<void> {
     for (const topic of topics) {
       const [from, rename] = [this.#name(topic, this.#round - 1), this.#name(topic)]
-      await editor.request(`/admin/posts?tag=${from}`, { form: { rename } })
+      const path = topic === topics[0] ? '/admin/tags' : '/admin/posts'
+      await editor.request(`${path}?tag=${from}`, { form: { rename } })
       this.#statuses.set(`/tags/${from}`, 301).set(`/tags/${rename}`, 200)
     }
   }
