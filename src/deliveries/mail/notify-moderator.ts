@@ -52,7 +52,7 @@ export async function notifyModerator<T extends Item>(
   email: string,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const progress = await blog.replyNotifications.newsOf(email, topic)
+  const progress = await blog.replyNotifications.readProgress(email, topic)
   const sent = items.map(({ id }) => id).filter((id) => progress.sent?.includes(id))
   const unsent = items.filter(({ id }) => !sent.includes(id))
   // A retry covers the same items as the original email, so it has the same id.
@@ -64,7 +64,7 @@ export async function notifyModerator<T extends Item>(
   const firstAttemptMs = retry?.untilMs ?? clock.nowMs()
   const remembered = progress.sent?.filter((id) => !sent.includes(id)).slice(0, rememberedMax) ?? []
   const record = (next: typeof progress): Promise<void> =>
-    blog.replyNotifications.noteNews(email, next, topic)
+    blog.replyNotifications.saveProgress(email, topic, next)
   try {
     const { title } = await blog.settings()
     await mailer.send(compose(batch, { title, url }), email, signal)

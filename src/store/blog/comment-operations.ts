@@ -411,16 +411,15 @@ export interface ReplyNotifications {
     options?: DisplayedVersion,
   ): Promise<ReaderChoices>
   /** Reads the notification progress of the moderator with this email address. */
-  newsOf(
+  newsOf(email: string): Promise<ModeratorNotificationState>
+  noteNews(email: string, progress: ModeratorNotificationState): Promise<void>
+  /** @internal Like `newsOf`, for any topic. */
+  readProgress(email: string, topic: ModeratorTopic): Promise<ModeratorNotificationState>
+  /** @internal */
+  saveProgress(
     email: string,
-    /** @internal */
-    topic?: ModeratorTopic,
-  ): Promise<ModeratorNotificationState>
-  noteNews(
-    email: string,
+    topic: ModeratorTopic,
     progress: ModeratorNotificationState,
-    /** @internal */
-    topic?: ModeratorTopic,
   ): Promise<void>
   /** Subscribes to notifications queued on this server. @returns an unsubscribe function. */
   onDue(listener: () => void): () => void

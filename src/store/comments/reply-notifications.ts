@@ -101,6 +101,18 @@ export function openReplyNotifications(
     if (keys.length > 0) listeners.emit()
   }
 
+  const readProgress: ReplyNotifications['readProgress'] = async (email, topic) => {
+    const found = await objects.readSource(readers, readerObjectKey(hashEmail(email)), 'edit')
+    return found?.value?.[topic]?.value ?? { toldMs: 0 }
+  }
+
+  const saveProgress: ReplyNotifications['saveProgress'] = async (email, topic, progress) => {
+    await change(hashEmail(email), (_stored, now) => ({
+      schema: 1,
+      [topic]: { value: progress, clock: now, by: '' },
+    }))
+  }
+
   return {
     work: options.work,
     mayBeStale: () => !cluster.isSettled(),
@@ -150,17 +162,10 @@ export function openReplyNotifications(
       }))
     },
 
-    async newsOf(email, topic = 'news') {
-      const found = await objects.readSource(readers, readerObjectKey(hashEmail(email)), 'edit')
-      return found?.value?.[topic]?.value ?? { toldMs: 0 }
-    },
-
-    async noteNews(email, progress, topic = 'news') {
-      await change(hashEmail(email), (_stored, now) => ({
-        schema: 1,
-        [topic]: { value: progress, clock: now, by: '' },
-      }))
-    },
+    readProgress,
+    saveProgress,
+    newsOf: (email) => readProgress(email, 'news'),
+    noteNews: (email, progress) => saveProgress(email, 'news', progress),
 
     async choicesOf(reader) {
       // Missing an opt-out would send the reader another confirmation request.
