@@ -79,6 +79,11 @@ function wouldMispair(chars: readonly string[], from: number, to: number): boole
       !anyMark.test(chars[inner] ?? '') || isEdge(chars[outer])
     return !isBare(from + 1, from - 1) || !isBare(to - 1, to + 1)
   }
+  // marked also mispairs nested emphasis that has only one end inside a word (`**a *b*c**`).
+  const content = chars.slice(from + 1, to).join('')
+  const count = (pattern: RegExp): number => content.match(pattern)?.length ?? 0
+  if (count(/(?<=[\p{L}\p{N}])[\u0001\u0003]/gu) !== count(/[\u0002\u0004](?=[\p{L}\p{N}])/gu))
+    return true
   const inner = allMarks.find(
     ({ open, close }) => open === chars[from + 1] && close === chars[to - 1],
   )

@@ -189,7 +189,7 @@ export function readCodeBlock(
 
 /** Replaces each code block with a `<pre>` that has only its text. */
 export function simplifyCodeBlocks(nodes: readonly HtmlNode[]): HtmlNode[] {
-  return nodes.flatMap((node) => {
+  return nodes.flatMap((node): HtmlNode[] => {
     if (!isElement(node)) return [node]
     const block = readCodeBlock(node)
     if (block)
@@ -202,6 +202,7 @@ export function simplifyCodeBlocks(nodes: readonly HtmlNode[]): HtmlNode[] {
     const isCodeButton = (child: HtmlElement): boolean =>
       child.name === 'button' &&
       (hasCode ||
+        /^copy(?: code)?$/i.test(rawText([child]).trim()) ||
         /copy|clipboard/i.test(attribute(child, 'class') + attribute(child, 'aria-label')))
     // A button within a sentence is one of its words.
     const isSentence = children.some((child) => isText(child) && hasContent(child))

@@ -30,7 +30,8 @@ function readCharacters(node: HtmlNode): string {
 }
 
 /** SVG assembles a large bracket from pieces. The first identifies it. */
-const joinPieces = (text: string): string => '()[]{}⏞⏟'['⎛⎞⎡⎤⎧⎫\ue150\ue152'.indexOf(text[0] ?? ' ')] ?? text
+const joinPieces = (text: string): string =>
+  '()[]{}⏞⏟'['⎛⎞⎡⎤⎧⎫\ue150\ue152'.indexOf(text[0] ?? ' ')] ?? text
 
 /** The nearest descendants that stand for MathML elements. */
 const findChildren = ({ children }: HtmlElement): HtmlElement[] =>

@@ -18,6 +18,7 @@ import {
   type HtmlNode,
 } from './html-tree.ts'
 import { writeMarkersAsText } from './list-markers.ts'
+import { hasFormula } from './pasted-formulas.ts'
 
 /** These bound the grid that a small table with large spans can produce. */
 const spanMax = 50
@@ -117,7 +118,10 @@ export function simplifyFigure(figure: HtmlElement): HtmlNode[] {
   const hasOtherText = rawText([figure]).trim() !== rawText([caption]).trim()
   if (others.length > 0 && !hasOtherText && /gallery/.test(attribute(figure, 'class')))
     return [figure]
-  if (image === undefined || others.length > 0 || hasOtherText)
+  // The editor has no formulas in captions.
+  const isParagraph = hasFormula(caption)
+  if (isParagraph) Object.assign(caption, { name: 'p', attribs: {} })
+  if (image === undefined || others.length > 0 || hasOtherText || isParagraph)
     return [createElement('div', figure.children)]
   const link = elements.find(
     ({ name, children }) => name === 'a' && findImages(children).length > 0,

@@ -74,6 +74,11 @@ export function markFormulas(nodes: readonly HtmlNode[], formulas: string[]): Ht
   })
 }
 
+export function hasFormula(element: HtmlElement): boolean {
+  const text = rawText([element])
+  return text.includes('\ufdd4') || containsTex(text)
+}
+
 /** A page may have TeX as text. The editor would show the escapes that conversion has added to it. */
 function unescapeTypedFormulas(markdown: string): string {
   const formulas = findFormulas(markdown, containsTex(markdown))

@@ -46,9 +46,10 @@ function readWordItem(content: HtmlElement): Item[] | undefined {
   const isEmpty =
     rawText([content]).trim() === '' &&
     !flattenElements([content]).some(({ name }) => name === 'img')
-  return isEmpty
+  const isBullet = bullet.test(marker)
+  return isEmpty && isBullet
     ? []
-    : [{ level: Number(level ?? 1), marker: bullet.test(marker) ? '' : marker, content }]
+    : [{ level: Number(level ?? 1), marker: isBullet ? '' : marker, content }]
 }
 
 function isWebList(node: HtmlNode): boolean {

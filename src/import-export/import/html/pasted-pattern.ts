@@ -79,7 +79,7 @@ function findCodeHeader(pre: HtmlElement): HtmlNode | undefined {
 function isOptional(element: HtmlElement): boolean {
   const { name } = element
   if (optionalElement.test(name) || invisibleElements.has(name)) return true
-  if (name === 'a' && /^\s*[#¶§🔗]\s*$/u.test(rawText([element]))) return true
+  if (name === 'a' && /^\s*[#¶¤§🔗]\s*$/u.test(rawText([element]))) return true
   if (attribute(element, 'role') === 'img' && /^[☐☑]$/.test(rawText([element]))) return true
   if (name === 'ins' || name === 'pre') return false
   return optionalAttributes.some(([key, pattern]) => pattern.test(attribute(element, key)))

@@ -60,7 +60,11 @@ export function pastedToMarkdown(html: string): string | undefined {
   const formulas: string[] = []
   const visible = removeUnseen(markFormulas(simplifyCodeBlocks(nodes), formulas))
   const structured = buildWordLists(applyStructure(visible))
-  const tidy = normalizeNodes(markIndentation(structured), { isBold: false, heading: '' })
+  const tidy = normalizeNodes(markIndentation(structured), {
+    isBold: false,
+    isInHeading: false,
+    heading: '',
+  })
   // The clipboard's plain text can include comments and tracked deletions too.
   if (!hasReviewMarkup && formulas.length === 0 && !hasFormatting(tidy)) return undefined
   return restoreFormulas(restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy))), formulas)
@@ -85,6 +89,7 @@ function isTrackedDeletion(node: HtmlElement): boolean {
 interface Ancestors {
   /** True inside a heading or bold text. */
   readonly isBold: boolean
+  readonly isInHeading: boolean
   /** The id of the enclosing heading, if any. */
   readonly heading: string
 }
@@ -135,8 +140,9 @@ function normalizeElement(node: HtmlElement, ancestors: Ancestors): HtmlNode[] {
   const isHeading = /^h[1-6]$|^th$/.test(name) || /MsoTitle/.test(attribute(node, 'class'))
   const isStrong = isHeavy(node) && !isBlock.test(name) && !ancestors.isBold
   const isBold = ancestors.isBold || isHeading || isStrong
+  const isInHeading = ancestors.isInHeading || (isHeading && name !== 'th')
   const heading = isHeading ? attribute(node, 'id') : ancestors.heading
-  const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
+  const inner = normalizeNodes(getChildren(node), { isBold, isInHeading, heading })
   if (name === 'img') return [node]
   if (name === 'ins') return inner
   // Word draws a rule above its footnotes.
@@ -148,6 +154,8 @@ function normalizeElement(node: HtmlElement, ancestors: Ancestors): HtmlNode[] {
   if (simplified) return simplified
   // Drop links within the source document, and a heading's link to itself.
   const href = attribute(node, 'href')
+  if (ancestors.isInHeading && href.includes('#') && /^\s*[#¶¤§🔗]\s*$/u.test(rawText(inner)))
+    return []
   const isExternal =
     /^(?:https?|mailto|tel):/i.test(href) && !href.endsWith(`#${ancestors.heading}`)
   if ((name === 'a' && !isExternal) || /^(?:time|small|bdi|abbr)$/.test(name)) return inner

@@ -47,6 +47,11 @@ test.each([
     word('1.', 'a') + word('(c)', 'b', 2) + word('2.', 'd'),
     '1. a\n\n   (c) b\n\n2. d',
   ],
+  [
+    'an empty numbered item',
+    word('1.', 'a') + word('2.', '&nbsp;') + word('3.', 'b'),
+    '1. a\n2.\n3. b',
+  ],
   ['a skipped level', word('·', 'a') + word('o', 'b', 3), '- a\n  - b'],
   [
     'list elements',
@@ -162,6 +167,17 @@ test.each([
     '**Press** the Copy key',
   ],
   ['a tag that spans elements', '<b>a</b> <span>&lt;</span><span>br&gt;</span>', '**a** \\<br>'],
+  [
+    'a heading without its permalink',
+    '<h2>C#<a href="https://a.example/#c">#</a> 12</h2>',
+    '## C# 12',
+  ],
+  [
+    'a formula in a caption',
+    '<figure><img src=a.png><figcaption>For <math><mi>π</mi></math></figcaption></figure>',
+    '![](pasted:0)\n\nFor $$\\pi$$',
+  ],
+  ['emphasis that ends inside a bold word', '<b>an <i>un</i>do</b>', '<strong>an *un*do</strong>'],
 ])('pasting keeps %s', expectPasted)
 
 describe('pasted formulas', () => {
