@@ -53,13 +53,13 @@ async function build() {
   })
   const hasDevDependencies = existsSync(fromRoot('node_modules/typescript-7'))
   const toolsRoot = hasDevDependencies ? fromRoot('.') : installTools()
-  const requireTool = createRequire(join(toolsRoot, 'package.json'))
+  const esbuild = createRequire(join(toolsRoot, 'package.json'))('esbuild')
   // Type checking needs the `@types` packages, which are dev dependencies.
   compile(toolsRoot, hasDevDependencies ? [] : ['--noCheck', '--types', ''])
   copyStaticFiles()
-  await bundleBrowserCode(requireTool)
+  await bundleBrowserCode(esbuild)
   writeBuildId()
-  await bundleServer(requireTool('esbuild'))
+  await bundleServer(esbuild)
   publish()
 }
 
@@ -74,12 +74,10 @@ function writeBuildId() {
   writeFileSync(join(staging, 'build-id'), `${hash.digest('hex').slice(0, 12)}\n`)
 }
 
-/** After `npm ci --omit=dev`, installs TypeScript, esbuild and Rolldown for this build only. */
+/** After `npm ci --omit=dev`, installs TypeScript and esbuild for this build only. */
 function installTools() {
   const { devDependencies } = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'))
-  const packages = ['typescript-7', 'esbuild', 'rolldown'].map(
-    (name) => `${name}@${devDependencies[name]}`,
-  )
+  const packages = ['typescript-7', 'esbuild'].map((name) => `${name}@${devDependencies[name]}`)
   // Override settings inherited from the parent npm. The tools ship their binaries as optional dependencies.
   const overrides = ['--include=optional', '--no-global', '--no-dry-run']
   const flags = ['--prefix', temporaryTools, '--ignore-scripts', '--no-audit', '--no-fund']
@@ -88,7 +86,7 @@ function installTools() {
   })
   if (status !== 0) {
     console.error(
-      'ringpost: cannot build without TypeScript, esbuild and Rolldown. Run: npm ci --include=dev',
+      'ringpost: cannot build without TypeScript and esbuild. Run: npm ci --include=dev',
     )
     process.exit(status ?? 1)
   }
@@ -118,13 +116,13 @@ function copyStaticFiles() {
 }
 
 /** Builds `dist/browser`: the minified scripts and stylesheets. */
-async function bundleBrowserCode(requireTool) {
+async function bundleBrowserCode(esbuild) {
   if (!existsSync(fromRoot('src/web/browser'))) return
   const compiler = pathToFileURL(join(staging, 'src/web/bundler/compile.js'))
   const { bundleNames, compileBundle } = await import(compiler.href)
   mkdirSync(join(staging, 'browser'))
   for (const name of bundleNames) {
-    writeFileSync(join(staging, 'browser', name), compileBundle(requireTool, fromRoot('.'), name))
+    writeFileSync(join(staging, 'browser', name), compileBundle(esbuild, fromRoot('.'), name))
   }
 }
 

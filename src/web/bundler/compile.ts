@@ -2,18 +2,15 @@
 
 import { join } from 'node:path'
 import type { BuildOptions, buildSync } from 'esbuild'
-import type { minifySync } from 'rolldown/utils'
 
-/** Passed in by the caller, because the build tools are not installed in production. */
-interface RequireTool {
-  (name: 'esbuild'): { readonly buildSync: typeof buildSync }
-  (name: 'rolldown/utils'): { readonly minifySync: typeof minifySync }
+/** Passed in by the caller, because esbuild is not installed in production. */
+export interface Esbuild {
+  readonly buildSync: typeof buildSync
 }
 
 /** Returns a bundle's build options, given the repository root. */
 type Bundle = (root: string) => BuildOptions
 
-const target = 'es2022'
 const assets = 'src/web/http/assets'
 
 /** Public pages load classic scripts (`iife`); the admin pages and the Lab load modules (`esm`). */
@@ -79,23 +76,10 @@ const bundles: Readonly<Record<string, Bundle>> = {
 /** @public Used by `build.js`. */
 export const bundleNames: readonly string[] = Object.keys(bundles)
 
-/** A second pass with Rolldown's minifier makes the editor's script 3% smaller after gzip. */
-function minifyAgain(requireTool: RequireTool, name: string, source: string): string {
-  // Rolldown does not run on Node 21 to 22.11.
-  if (!process.features.require_module) return source
-  const options = { module: true, compress: { target } }
-  const {
-    code,
-    errors: [error],
-  } = requireTool('rolldown/utils').minifySync(name, source, options)
-  if (error) throw new Error(`Cannot minify ${name}: ${error.message}`)
-  return code
-}
-
-export function compileBundle(requireTool: RequireTool, root: string, name: string): string {
+export function compileBundle(esbuild: Esbuild, root: string, name: string): string {
   const bundle = bundles[name]
   if (bundle === undefined) throw new Error(`Unknown browser bundle: ${name}`)
-  const { outputFiles } = requireTool('esbuild').buildSync({
+  const { outputFiles } = esbuild.buildSync({
     ...bundle(root),
     absWorkingDir: root,
     alias: {
@@ -106,9 +90,8 @@ export function compileBundle(requireTool: RequireTool, root: string, name: stri
     logOverride: { 'import-is-undefined': 'error' },
     bundle: true,
     minify: true,
-    target,
+    target: 'es2022',
     write: false,
   })
-  const code = outputFiles.map(({ text }) => text.trimEnd()).join('')
-  return name === 'editor.js' ? minifyAgain(requireTool, name, code) : code
+  return outputFiles.map(({ text }) => text.trimEnd()).join('')
 }

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { compileBundle } from './compile.ts'
+import { compileBundle, type Esbuild } from './compile.ts'
 
 const isRunningFromSource = new URL(import.meta.url).pathname.endsWith('.ts')
 /** The repository root when running from source, otherwise `dist`. */
@@ -14,6 +14,6 @@ const root = fileURLToPath(new URL('../../../', import.meta.url))
 /** @param name - a bundle listed in `compile.ts`. The result is not cached. */
 export function loadBundle(name: string): string {
   return isRunningFromSource
-    ? compileBundle(createRequire(import.meta.url), root, name)
+    ? compileBundle(createRequire(import.meta.url)('esbuild') as Esbuild, root, name)
     : readFileSync(join(root, 'browser', name), 'utf8')
 }
