@@ -31,7 +31,11 @@ export function findHunks(base: readonly string[], side: readonly string[]): rea
 }
 
 const sampleWords = (text: string): ReadonlySet<string> =>
-  new Set(splitWords(text.slice(0, sampleChars)).filter((word) => /[\p{L}\p{N}]/u.test(word)))
+  new Set(
+    splitWords(text.slice(0, sampleChars).toLowerCase()).filter((word) =>
+      /[\p{L}\p{N}]/u.test(word),
+    ),
+  )
 
 /** The Dice coefficient, from 0 to 1. */
 function measureSimilarity(a?: ReadonlySet<string>, b?: ReadonlySet<string>): number {
