@@ -249,10 +249,11 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
 
   test('edits an image together with a co-author, restores it with Undo, and moves it', async () => {
     const { page, post, keys } = await edit('![Loaf](/media/a.png)\n\nText')
-    await page.locator('.caption').click()
-    await keys.type('Fresh')
-    await fixture.change(post, { body: post.body.replace('Loaf', 'Rye') }, 'ben')
-    await page.locator('#body [alt=Rye]').waitFor()
+    await page.locator('#body [alt=Loaf]').dblclick()
+    await page.getByLabel('Alt text').fill('Rye')
+    await fixture.change(post, { body: post.body.replace(')', ' "Fre")') }, 'ben')
+    await page.locator('#body figcaption').waitFor()
+    await keys.type('\nsh')
     const image = '![Rye](/media/a.png "Fresh")'
     await placeCaretAfter(page, '\n\n')
     for (const key of ['Backspace', 'Backspace']) await keys.press(key)

@@ -39,7 +39,7 @@ function createActions(view: EditorView, getPosition: () => number | undefined) 
 const isOnControl = ({ type, target }: Event): boolean =>
   type === 'mousedown' &&
   target instanceof Element &&
-  target.matches('button, span.caption, audio, figure img')
+  target.matches('button, span.caption, audio, figure .image-frame img')
 
 /** Shows an inline image, or a figure with its editable caption. */
 export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
