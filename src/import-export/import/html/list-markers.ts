@@ -115,6 +115,7 @@ export function prependMarker(marker: string, element: HtmlElement): HtmlElement
     element.children.find(hasContent),
     'p',
     'div',
+    'section',
     'h1',
     'h2',
     'h3',
@@ -131,7 +132,7 @@ export function prependMarker(marker: string, element: HtmlElement): HtmlElement
 export function writeMarkersAsText(list: HtmlElement): HtmlNode[] {
   const { before, items } = readList(list)
   return [
-    createElement('div', before),
+    createElement('section', before),
     ...items.map(({ marker, element }) =>
       prependMarker(marker, createElement('div', element.children)),
     ),

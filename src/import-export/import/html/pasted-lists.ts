@@ -117,7 +117,7 @@ export function simplifyList(list: HtmlElement): HtmlNode[] {
   const isEditable = items.every(({ element }) => startsWithParagraph(element) !== false)
   if (list.name === 'ol')
     return isEditable && fitsMarkdownList(items) ? [list] : writeMarkersAsText(list)
-  const output = [createElement('div', before)]
+  const output = [createElement('section', before)]
   for (const { element } of items) {
     const open = asElement(output.at(-1), 'ul')
     if (startsWithParagraph(element) === false) output.push(createElement('div', element.children))

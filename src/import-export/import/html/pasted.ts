@@ -99,7 +99,7 @@ const formattingElement =
 
 function hasFormatting(nodes: readonly HtmlNode[]): boolean {
   const all = flattenElements(nodes)
-  const paragraphs = all.filter(({ name }) => name === 'p' || name === 'div')
+  const paragraphs = all.filter((node) => asElement(node, 'p', 'div', 'section'))
   return (
     paragraphs.length > 1 ||
     (paragraphs.length > 0 && nodes.filter((node) => rawText([node]).trim() !== '').length > 1) ||

@@ -2,7 +2,7 @@
  * Rewrites the structure that only CSS or ARIA gives a page as elements and spaces:
  *
  *     <p role="heading" aria-level="2">                 ──▶  <h2>
- *     <span style="display: block">                     ──▶  <div><span>
+ *     <span style="display: block">                     ──▶  <section><span>
  *     <p style="display: flex"><b>9</b><b>30</b></p>    ──▶  <p><b>9</b> <b>30</b></p>
  */
 
@@ -102,7 +102,7 @@ export function applyStructure(
     if (!direction && isFloating(element)) return [element]
     const hasImage = flattenElements([element]).some(({ name }) => name === 'img' || name === 'svg')
     return isBlock && !isLine && !hasImage
-      ? [createElement('div', [element])]
+      ? [createElement('section', [element])]
       : [...createText(' '), element, ...createText(' ')]
   }
   let previous: HtmlNode | undefined

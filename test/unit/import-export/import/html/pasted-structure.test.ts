@@ -178,6 +178,11 @@ test.each([
     '![](pasted:0)\n\nFor $$\\pi$$',
   ],
   ['emphasis that ends inside a bold word', '<b>an <i>un</i>do</b>', '<strong>an *un*do</strong>'],
+  [
+    'short paragraphs apart beside a spacer or a lettered list',
+    '<p>x</p><p>y</p><span style="display:block"></span><ol type=a><li>z</ol>',
+    'x\n\ny\n\na. z',
+  ],
 ])('pasting keeps %s', expectPasted)
 
 describe('pasted formulas', () => {
