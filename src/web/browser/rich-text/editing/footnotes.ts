@@ -4,6 +4,7 @@ import type { Node, NodeType } from 'prosemirror-model'
 import type { Command, Transaction } from 'prosemirror-state'
 
 import { createFootnoteLabel } from '../../shared/footnote-label.ts'
+import { countLinkDefinitions } from '../markdown/lex.ts'
 import { getAttributes, nodes } from '../schema.ts'
 import {
   findAncestor,
@@ -25,9 +26,14 @@ export function findAll(doc: Node, type: NodeType, label?: string): Located[] {
   return found
 }
 
-/** The position before the footnotes that end the post. */
+export const isLinkDefinitions = (node: Node | null): boolean =>
+  node?.type === nodes.source && countLinkDefinitions(node.textContent) > 0
+
+/** The position before the footnotes and link definitions that end the post. */
 export function findBodyEnd(doc: Node): number {
-  const last = doc.children.findLastIndex(({ type }) => type !== nodes.footnote)
+  const last = doc.children.findLastIndex(
+    (node) => node.type !== nodes.footnote && !isLinkDefinitions(node),
+  )
   return doc.resolve(0).posAtIndex(last + 1)
 }
 

@@ -17,7 +17,13 @@ import { readText, toCommand } from './edits.ts'
 import { breakLine, startBlock } from './enter.ts'
 import { followReference, leaveFootnote } from './footnotes.ts'
 import { countLevels, indentItem, outdentItem, toggleTask } from './lists.ts'
-import { leaveBlock, leaveEmptyLastLine, leaveMark, moveVertically } from './navigation.ts'
+import {
+  jumpToEdge,
+  leaveBlock,
+  leaveEmptyLastLine,
+  leaveMark,
+  moveVertically,
+} from './navigation.ts'
 import { goToNextRow } from './tables.ts'
 
 /** Prevents the browser's own action, such as going back a page, even if no command applies. */
@@ -80,6 +86,14 @@ const handleKey = keydownHandler({
   ArrowDown: moveVertically(1),
   ArrowLeft: leaveMark('left'),
   ArrowRight: leaveMark('right'),
+  'Mod-Home': jumpToEdge(-1),
+  'Shift-Mod-Home': jumpToEdge(-1, true),
+  'Mod-End': jumpToEdge(1),
+  'Shift-Mod-End': jumpToEdge(1, true),
+  'Meta-ArrowUp': jumpToEdge(-1),
+  'Shift-Meta-ArrowUp': jumpToEdge(-1, true),
+  'Meta-ArrowDown': jumpToEdge(1),
+  'Shift-Meta-ArrowDown': jumpToEdge(1, true),
   'Mod-]': consume(indentCode(1), indentItem),
   'Mod-[': consume(indentCode(-1), outdentItem),
   'Mod-b': consume(toggleInline(marks.strong)),

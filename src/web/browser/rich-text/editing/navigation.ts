@@ -7,6 +7,7 @@ import {
   NodeSelection,
   Plugin,
   Selection,
+  TextSelection,
   type Command,
   type EditorState,
   type Transaction,
@@ -25,7 +26,7 @@ import {
   type Direction,
   type Located,
 } from './edits.ts'
-import { findBodyEnd } from './footnotes.ts'
+import { findBodyEnd, isLinkDefinitions } from './footnotes.ts'
 import { goToAdjacentRow } from './tables.ts'
 
 /** The blocks that Enter does not split into paragraphs. */
@@ -164,3 +165,17 @@ export const goToEnd: Command = toCommand((tr) => {
   const isText = last !== null && isTextParagraph(last)
   return isText ? placeCaret(tr, end, -1) : insertParagraph(tr, end)
 })
+
+/** Goes to the start or end of the text, where the browser's own caret would enter link definitions. */
+export const jumpToEdge = (direction: Direction, extendsSelection = false): Command =>
+  toCommand((tr) => {
+    const { doc, selection } = tr
+    if (!isLinkDefinitions(direction < 0 ? doc.firstChild : doc.lastChild)) return false
+    const $edge = doc.resolve(direction < 0 ? doc.child(0).nodeSize : findBodyEnd(doc))
+    const target = Selection.findFrom($edge, -direction)
+    if (!target) return false
+    tr.setSelection(
+      extendsSelection ? TextSelection.between(selection.$anchor, target.$head) : target,
+    )
+    return true
+  })

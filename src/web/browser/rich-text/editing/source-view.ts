@@ -5,7 +5,7 @@ import { Decoration, DecorationSet, type NodeViewConstructor } from 'prosemirror
 
 import { createButton, setText } from '../../shared/dom.ts'
 import { messages } from '../../shared/messages.ts'
-import { lex } from '../markdown/lex.ts'
+import { countLinkDefinitions } from '../markdown/lex.ts'
 import { nodes } from '../schema.ts'
 import { createBlock } from './code-view.ts'
 import { insertParagraph, placeCaret, toCommand } from './edits.ts'
@@ -16,13 +16,6 @@ const labels = messages.editorScript
 let isMouseDown = false
 for (const name of ['mousedown', 'mouseup', 'keydown'])
   addEventListener(name, () => (isMouseDown = name === 'mousedown'), true)
-
-/** @returns 0 if the source contains anything else. */
-function countLinkDefinitions(source: string): number {
-  if (!/^\s*\[/.test(source)) return 0
-  const tokens = lex(source, undefined).tokens.filter(({ type }) => type !== 'space')
-  return tokens.every(({ type }) => type === 'def') ? tokens.length : 0
-}
 
 export const selectedSources: Plugin = new Plugin({
   props: {
@@ -76,8 +69,8 @@ export const createSourceView: NodeViewConstructor = (node, view, getPosition, d
         )
       const wasSelected = isSelected
       isSelected = current.some(({ spec }) => 'isSelected' in spec)
-      // Collapsing during a click would move other text under the pointer, and select it.
-      if (wasSelected && !isSelected && isMouseDown)
+      // Resizing during a click would move other text under the pointer, and select it.
+      if (wasSelected !== isSelected && isMouseDown)
         addEventListener('mouseup', showExpanded, { once: true })
       else showExpanded()
     },

@@ -65,3 +65,10 @@ export function lex(
   for (const queued of lexer.inlineQueue) lexer.inlineTokens(queued.src, queued.tokens)
   return { tokens, definitions: { links, footnotes: [...footnotes.notes.keys()] } }
 }
+
+/** @returns 0 if the source contains anything else. */
+export function countLinkDefinitions(source: string): number {
+  if (!/^\s*\[/.test(source)) return 0
+  const tokens = lex(source, undefined).tokens.filter(({ type }) => type !== 'space')
+  return tokens.every(({ type }) => type === 'def') ? tokens.length : 0
+}

@@ -325,6 +325,14 @@ test.each([
   ],
   ['deletes an empty footnote with its reference', 'a‸c', insertFootnote, '⟨Backspace⟩b', 'abc'],
   ['continues above the footnotes', '- a[^1]\n\n[^1]: c', goToEnd, 'b', '- a[^1]\n\nb\n\n[^1]: c'],
+  ['continues above link definitions', 'a\n\n[x]: /x', goToEnd, 'b', 'ab\n\n[x]: /x'],
+  [
+    'adds a paragraph above link definitions',
+    '- a\n\n[x]: /x',
+    goToEnd,
+    'b',
+    '- a\n\nb\n\n[x]: /x',
+  ],
   ['cuts a list without leaving a marker', 'a\n\n- ‸b\n- c‸\n\nd', cut, '', 'a\n\nd'],
   ['cuts an item without leaving a marker', '- a\n- ‸b‸\n- c', cut, '', '- a\n- c'],
   ['cuts a heading without leaving an empty one', '## ‸a‸\n\nb', cut, 'x', 'x\n\nb'],
@@ -410,4 +418,13 @@ describe('typed Markdown', () => {
   ])('renders as its source does: %j', (source) => {
     expect(render(new HeadlessEditor().type(source).markdown)).toBe(render(source))
   })
+})
+
+test.each([
+  ['Mod-End', 'a‸b\n\n- c\n\n[x]: /x\n[y]: /y', 'ab\n\n- cZ\n\n[x]: /x\n[y]: /y'],
+  ['Mod-End', '‸a[^1] b\n\n[^1]: c\n\n[x]: /x', 'a[^1] bZ\n\n[^1]: c\n\n[x]: /x'],
+  ['Shift-Mod-End', 'a‸b\n\nc\n\n[x]: /x', 'aZ\n\n[x]: /x'],
+  ['Mod-Home', '[x]: /x\n\na‸b', '[x]: /x\n\nZab'],
+])('%s stays out of link definitions in %j', (key, source, expected) => {
+  expect(new HeadlessEditor(source).type(`⟨${key}⟩Z`).markdown).toBe(expected)
 })
