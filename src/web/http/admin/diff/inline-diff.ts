@@ -4,6 +4,7 @@ import { splitWords, type Hunk } from '../../../../../buckets/text/hunks.ts'
 import { escapeHtml } from '../../../../common/text.ts'
 import { findHunks } from './align.ts'
 import type { FormattedLeaf, FormattedNode } from './formatted-text.ts'
+import { numberPattern } from './numbers.ts'
 import { ellipsis, joinHtml, markChange, unchanged, type DiffHtml } from './text-diff.ts'
 
 /** The localised labels of attributes, by name. */
@@ -21,11 +22,10 @@ const contextTokens = 150
 
 const space: FormattedLeaf = { type: 'text', text: ' ' }
 
-/** A number such as 1,250.50 or 9:30 is one word. */
 const splitText = (text: string): readonly string[] =>
   text
     .replace(/[ \t\n]+/g, ' ')
-    .split(/\b(\d+(?:[.,:]\d+)+)/)
+    .split(numberPattern)
     .flatMap((part, at) => (at % 2 === 1 ? part : splitWords(part)))
 
 function tokenize(

@@ -1,8 +1,9 @@
 /** Marks deletions and insertions in HTML, and compares plain text: fields, code and Markdown source. */
 
 import { diffTexts } from '../../../../../buckets/text/diff.ts'
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml, unescapeHtml } from '../../../../common/text.ts'
 import { allowSteps } from './align.ts'
+import { maskNumbers } from './numbers.ts'
 
 /** The inline layout, or one column of the side-by-side layout. */
 export type DiffView = 'inline' | 'before' | 'after'
@@ -28,12 +29,16 @@ const invisible = /\p{Default_Ignorable_Code_Point}|(?![ \n\t])[\s\p{Cc}]/gu
 const formatCodePoint = (character: string): string =>
   `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}]`
 
+const isLonePunctuation = (html: string): boolean =>
+  /^ ?[\p{P}\p{Sm}\p{Sk}]{1,3} ?$/u.test(unescapeHtml(html.replace(/<\/?\w+>/g, '')))
+
 /** Takes HTML. A real space separates the two, so that 6 and 5 do not read 65, even when copied. */
 export function markChange(deleted: string, inserted: string): DiffHtml {
   const strip = (html: string): string => html.replace(invisible, '').replace(/\s/g, '')
   const looksSame = strip(deleted) === strip(inserted)
   const mark = (tag: string, html: string): string => {
     if (html === '') return ''
+    if (isLonePunctuation(html)) return `<${tag}><span class="punctuation">${html}</span></${tag}>`
     const shown = looksSame ? html.replace(invisible, formatCodePoint) : html
     const symbol = /\S/.test(shown)
       ? ''
@@ -56,17 +61,26 @@ function abridge(text: string): string {
 
 export function diffPlainText(before: string, after: string): DiffHtml {
   const blocks = diffTexts(before, after, allowSteps(before.length + after.length))
-  const pieces = blocks.flatMap((block) => block.pieces)
-  return joinHtml(
-    pieces.flatMap(({ kind, text }, at) => {
-      if (kind === 'same') return unchanged(escapeHtml(abridge(text)))
-      if (kind === 'gone')
-        return pieces[at + 1]?.kind === 'new' ? [] : markChange(escapeHtml(text), '')
-      const previous = pieces[at - 1]
-      return markChange(
-        previous?.kind === 'gone' ? escapeHtml(previous.text) : '',
-        escapeHtml(text),
-      )
-    }),
-  )
+  const [oldNumbers, newNumbers] = [maskNumbers(before), maskNumbers(after)]
+  const parts: DiffHtml[] = []
+  // The offsets of the current piece, and of the end of the last unchanged text.
+  let [oldAt, newAt, oldFrom, newFrom] = [0, 0, 0, 0]
+  const splitsNumber = (at: number) => oldNumbers[oldAt + at] === 1 || newNumbers[newAt + at] === 1
+  const markUpTo = (at: number): DiffHtml =>
+    markChange(
+      escapeHtml(before.slice(oldFrom, oldAt + at)),
+      escapeHtml(after.slice(newFrom, newAt + at)),
+    )
+  for (const { kind, text } of blocks.flatMap((block) => block.pieces)) {
+    let [from, to] = [0, kind === 'same' ? text.length : 0]
+    while (from < to && splitsNumber(from)) from++
+    while (from < to && splitsNumber(to)) to--
+    if (from < to) {
+      parts.push(markUpTo(from), unchanged(escapeHtml(abridge(text.slice(from, to)))))
+      ;[oldFrom, newFrom] = [oldAt + to, newAt + to]
+    }
+    if (kind !== 'new') oldAt += text.length
+    if (kind !== 'gone') newAt += text.length
+  }
+  return joinHtml([...parts, markUpTo(0)])
 }

@@ -56,6 +56,33 @@ test.each([
   expect([toText(formatted), source]).toEqual([expected, ''])
 })
 
+test.each([
+  ['-3', '3'],
+  ['3', '+3'],
+  ['.5', '5'],
+  ['1,250', '1.250'],
+  ['1 250 000', '1 280 000'],
+  ['$5', '€5'],
+  ['-$5', '$5'],
+  ['5%', '5'],
+  ['5 €', '6 €'],
+  ['−3 °C', '−3 °F'],
+  ['1.5kg', '1.5g'],
+  ['1/2', '1/4'],
+  ['3-5', '3-6'],
+  ['١.٥', '١.٦'],
+])('compares %s and %s as complete numbers, in text and in code', async (from, to) => {
+  for (const body of ['It is N, or so.', '```\nIt is N, or so.\n```']) {
+    const { formatted } = await compare(body.replace('N', from), body.replace('N', to))
+    expect(toText(formatted).trim()).toBe(`It is [-${from}-] {+${to}+}, or so.`)
+  }
+})
+
+test.each([',', ' -', '"'])('highlights a lone deleted punctuation mark: %s', async (mark) => {
+  const { formatted } = await compare(`**Eat${mark} Ann**`, '**Eat Ann**')
+  expect(formatted).toContain('<del><span class="punctuation">')
+})
+
 test('pairs an edited list item with its old version, and keeps the numbers', async () => {
   const { formatted } = await compare('1. Sift\n1. Mix it well\n1. Bake', '1. Mix it fast\n1. Bake')
   expect(formatted).toBe(
