@@ -6,6 +6,8 @@
 import type { Child } from 'hono/jsx'
 
 import { defaultFields, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
+import { mapConcurrent } from '../../../../common/async.ts'
+import { limits } from '../../../../common/limits.ts'
 import type { WorkingCopyView } from '../../../../store/blog/blog.ts'
 import { getShownValues } from '../../../../store/blog/current-draft.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
@@ -27,6 +29,10 @@ import {
   requireSnapshot,
 } from '../editor/working-copy-actions.ts'
 import { describeUnpublished } from '../editor/working-copy-notices.tsx'
+import { readSnapshotExcerpt } from './snapshot-excerpt.ts'
+
+/** Each excerpt needs a read, so only the newest snapshots have one. */
+const excerptsMax = 30
 
 function Comparison(props: {
   readonly copy: WorkingCopyView
@@ -129,6 +135,11 @@ export async function readSnapshotHistory(
   const { workingCopy: messages } = locale.admin
   const accounts = [copy, ...snapshots].flatMap(({ writers }) => writers)
   const displayNameOf = await loadDisplayNames(context, [{ by: '', with: accounts }])
+  const excerpts = await mapConcurrent(
+    snapshots.slice(0, excerptsMax),
+    limits.storeConcurrency,
+    ({ id }) => readSnapshotExcerpt(context.web, copy, id),
+  )
   const section = (
     <section id="snapshots" aria-labelledby="snapshots-title">
       <h2 id="snapshots-title">{messages.snapshots}</h2>
@@ -142,11 +153,12 @@ export async function readSnapshotHistory(
             </h3>
           </li>
         ) : null}
-        {snapshots.map(({ id, reason, atMs, writers }) => (
+        {snapshots.map(({ id, reason, atMs, writers }, at) => (
           <li>
             <h3>
               <a href={changesPath(copy.postId, id)}>{messages.reasons[reason]}</a>
             </h3>
+            {excerpts[at] ? <p dir="auto">{excerpts[at]}</p> : null}
             <p class="about">
               <SavedAt at={new Date(atMs).toISOString()} />
               {writers.length === 0 ? null : ` · ${locale.list(writers.map(displayNameOf))}`}

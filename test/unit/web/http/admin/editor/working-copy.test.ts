@@ -420,6 +420,17 @@ describe('Discard', () => {
     expect(await readValues()).toMatchObject(typed)
   })
 
+  test('shows an excerpt of each discarded change in the history', async () => {
+    await discard((await append(ann, ' A **bold** regret')).capture())
+    const tab = await openTab(ann)
+    tab.set('title', 'Bad <title>')
+    await tab.sync()
+    const editor = await discard(tab.capture())
+    const history = await show(/href="([^"]+\/history)"/.exec(editor)![1]!)
+    expect(history).toContain('A bold regret')
+    expect(history).toContain('Bad &lt;title&gt;')
+  })
+
   test('succeeds if the form cannot be stored', async () => {
     await append(ann, ' Regret')
     const form = { ...Object.fromEntries(await readForm()), summary: 'x'.repeat(200_000) }
