@@ -80,6 +80,8 @@ interface Outcome {
   ])[]
   /** Whether the rename, or its undo, has posts left to process. */
   readonly isMore?: boolean
+  /** Whether the rename's target was already in the list of tags. */
+  readonly isMerge?: boolean
   /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
   readonly renamed?: Renamed
 }
@@ -316,8 +318,13 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
   await requireRole(context.web, context.c, 'editor')
   const to = tagKey(name)
   // A rename that took several requests is undone as a whole.
-  const previous = verifyOutcome(context, context.form.get('begun') ?? '')?.renamed
-  const begun = previous?.from === from && previous.to === to ? previous : undefined
+  const previous = verifyOutcome(context, context.form.get('begun') ?? '')
+  const { renamed } = previous ?? {}
+  const begun = renamed?.from === from && renamed.to === to ? renamed : undefined
+  const tags = (await context.web.blog.listings.tags().catch(ignoreStoreError)) ?? []
+  const isMerge = begun
+    ? previous?.isMerge === true
+    : to !== from && tags.some(({ tag }) => tag === to)
   const sinceMs = begun?.sinceMs ?? clock.nowMs()
   const autosaved = [...(begun?.autosaved ?? [])]
   const onAutosave = (id: string, inverse: TagChange): void => {
@@ -327,7 +334,7 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
   const request = { tag: from, by: context.signedIn.name, onAutosave }
   const outcome = toOutcome(await renameTag(context.web, request, name))
   if (outcome.changed === 0) return outcome
-  return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs(), autosaved } }
+  return { ...outcome, isMerge, renamed: { from, to, sinceMs, untilMs: clock.nowMs(), autosaved } }
 }
 
 async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outcome> {
@@ -421,7 +428,7 @@ export function BulkActionNotice({
   // Scheduled posts are not public yet, so the notice must not call them published.
   const summary =
     outcome.status === undefined || scheduled > 0
-      ? messages[outcome.action ?? 'changed']
+      ? messages[outcome.isMerge ? 'changed' : (outcome.action ?? 'changed')]
       : messages.statusChanged[outcome.status]
   return (
     <div
@@ -430,6 +437,7 @@ export function BulkActionNotice({
     >
       <p>
         {changed + notChanged + scheduled === 0 ? messages.unchanged : null}
+        {outcome.isMerge && !isMore && failed === 0 ? `${locale.admin.tags.merged} ` : null}
         {changed + failed === 0 ? null : formatPlural(locale, summary, changed)}{' '}
         {scheduled === 0 ? null : `${formatPlural(locale, messages.stillScheduled, scheduled)} `}
         {untitled === 0 ? null : `${describeUntitled(context, untitled)} `}
