@@ -363,8 +363,11 @@ function PostList(props: PostListProps): Child {
         label={messages.statusFilter}
         tabs={lists.map((shelf) => {
           const found = shelf === 'all' ? undefined : counts.get(shelf)
+          // The date order omits pages and unlisted posts, so only a long list opens in it.
+          const isByDate = shelf === 'published' && (found?.count ?? 0) > shortListMax
+          const sort = shelf === view.shelf ? view.sort : isByDate ? 'date' : undefined
           return {
-            path: listPath({ ...view, shelf, cursor: undefined }),
+            path: listPath({ ...view, shelf, sort, cursor: undefined }),
             label: messages[shelf],
             isCurrent: shelf === view.shelf,
             count: found === undefined || found.count === 0 ? undefined : formatCount(found),

@@ -197,7 +197,7 @@ function ImportOutcome({ last }: { last: ImportState }): Child {
           <a class="button" href="/">
             {messages.viewBlog}
           </a>{' '}
-          <a class="button" href={postsPath}>
+          <a class="button" href={`${postsPath}?sort=date`}>
             {messages.allPosts}
           </a>
         </p>

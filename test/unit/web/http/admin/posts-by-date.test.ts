@@ -42,6 +42,12 @@ test('the default post list is by last save, and links to the order by publicati
   expect(unescapeHtml(html)).toContain(`<a href="${byDate}">Publication date</a>`)
 })
 
+test('the Published tab opens the date order, and the All tab leaves it', async () => {
+  const read = async (path: string) => unescapeHtml(await (await ann.get(path)).text())
+  expect(await read('/admin/posts')).toContain(`href="${byDate}"`)
+  expect(await read(byDate)).toContain('href="/admin/posts?shelf=all"')
+})
+
 test('sorting by date pages through every published post, after the drafts', async () => {
   expect(await listTitles(ann, byDate)).toEqual(titles)
   expect(await listTitles(ann, '/admin/posts?sort=date')).toEqual(['Draft', ...titles])
