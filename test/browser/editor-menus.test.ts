@@ -59,6 +59,8 @@ describe.skipIf(!hasBrowser)("the editor's menus", { timeout: 60_000 }, () => {
     await page.keyboard.type('!')
     await page.fill('#title', 'Voyage')
     await discardChanges(page)
+    await page.locator('#said:focus').press('Tab')
+    expect(await page.textContent(':focus')).toBe('Restore changes')
     expect(await readBody(page)).toBe('Go.')
     await Promise.all([page.waitForEvent('load'), findButton(page, 'Restore changes').tap()])
     expect([await readBody(page), await page.inputValue('#title')]).toEqual(['Go.onon!', 'Voyage'])
@@ -76,6 +78,22 @@ describe.skipIf(!hasBrowser)("the editor's menus", { timeout: 60_000 }, () => {
     await press(page, 'B', 'Alt+Enter', 'Enter', 'ArrowDown', 'Enter', 'C', 'Enter', 'Enter', '/')
     expect(await readBody(page)).toBe(`${text}## A\n\n> [!TIP]\n> BC\n\n/`)
     await auditPage(page, 'slash-menu')
+  })
+
+  test('continues above link definitions, while the buttons of a phone stay in place', async () => {
+    const page = await openPost('Go.\n\nEnd\n\n[a]: /a')
+    const measure = async (selector: string) =>
+      (await page.locator(selector).first().boundingBox())!
+    const update = await measure('#do-keep')
+    expect((await measure('.standing > a')).y).toBeLessThan(update.y)
+    expect((await measure('.tools button')).height).toBeGreaterThanOrEqual(44)
+    await press(page, 'Control+End', 'e', 'Control+Home')
+    await findButton(page, 'Discard changes').waitFor()
+    expect(await measure('#do-keep')).toEqual(update)
+    const { x, y, height } = await measure('.source-block')
+    await page.mouse.click(x + 200, y + height + 10, { delay: 50 })
+    await press(page, 'd')
+    expect(await readBody(page)).toBe('Go.\n\nEnded\n\n[a]: /a')
   })
 
   test('expands link definitions before they can be changed', async () => {

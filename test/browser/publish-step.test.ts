@@ -119,6 +119,14 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await Promise.all([editor, contributor].map((page) => closeContext(page.context())))
   })
 
+  test('a contributor’s button says Update once the post is in review', async () => {
+    const page = await edit('ines-lind', await createDraft())
+    await button(page, 'Submit for review').click()
+    await button(page, 'Update').waitFor()
+    expect(await button(page, 'Submit for review').count()).toBe(0)
+    await closeContext(page.context())
+  })
+
   test('choosing “published” on the conflict page leads to the publish step', async () => {
     const draft = await fixture.readPost(await createDraft())
     await fixture.change(draft, { status: 'published' }, 'ann')
@@ -157,9 +165,11 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     const page = await edit('ann', id)
     await page.locator('#body').press('Control+Enter')
     await page.getByText('/posts/half-written').waitFor()
+    await page.locator('#publish-actions:focus').waitFor()
+    for (const key of ['Control+Enter', 'Enter', 'Enter', 'Tab']) await page.keyboard.press(key)
     expect((await fixture.readPost(id)).status).toBe('draft')
-    await page.waitForLoadState()
-    await confirmPublication(page)
+    await page.locator('#confirm:focus').press('Enter')
+    await page.locator('#said:focus').getByText('Post published.').waitFor()
     await page.goBack()
     await page.locator('.shelf.published').waitFor()
     await fixture.blog.newsletter.setEnabled(true, 'dora')

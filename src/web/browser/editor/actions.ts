@@ -197,7 +197,7 @@ export function bindActions(session: Session): void {
       if (!event.repeat) void saveWithoutPublishing(session)
     } else if (event.key === 'Enter' && !isComposing(event)) {
       event.preventDefault()
-      document.getElementById('do-last')?.click()
+      if (!event.repeat) document.getElementById('do-last')?.click()
     }
   })
   addEventListener('click', (event) => {

@@ -29,5 +29,8 @@ if (session && (await openBody(session.client.body))) {
   setUpPreview(() => session.client.capture())
   setUpPanels()
   setUpTagField()
+  // Publishing and discarding reload the page. Tab then continues at their notice, and a held Enter does nothing.
+  if (document.activeElement === document.body && !form.querySelector('[autofocus], :target'))
+    requireElement('#said', HTMLElement).focus({ preventScroll: true })
   requireElement('#last-act', Element).after(createElement('kbd', {}, `${modifierLabel}Enter`))
 }

@@ -353,7 +353,9 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
             )}
             {state.others}
           </noscript>
-          <div id="said">{state.notices}</div>
+          <div id="said" tabindex={-1}>
+            {state.notices}
+          </div>
           <div id="unsaved">{state.unsaved}</div>
           <TitleField {...form} />
           <BodyField {...form} />

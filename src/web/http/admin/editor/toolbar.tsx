@@ -79,8 +79,9 @@ function listActions({ post, nowMs, mayPublish, isShared }: ToolbarProps) {
   if (!mayPublish && (status === 'unknown' || post?.status === 'published'))
     return { primary: [], overflow: [] }
   const { primary, overflow } = actionsByStatus[status]
+  const review: ToolbarAction = isInReview(post) ? { ...submit, name: 'update' } : submit
   return {
-    primary: primary.map((action) => (action === publish && !mayPublish ? submit : action)),
+    primary: primary.map((action) => (action === publish && !mayPublish ? review : action)),
     overflow: [
       ...(isInReview(post) ? [cancelReview] : []),
       ...overflow,

@@ -257,7 +257,13 @@ export async function confirmationPage(
             ) : (
               <Audience {...props} />
             )}
-            <p class="acts">
+            <p
+              id="publish-actions"
+              class="acts"
+              role="group"
+              aria-label={messages.titles[action]}
+              tabindex={-1}
+            >
               <ConfirmButton {...props} action={action} />
               <Button name="step" value="back" label={messages.back} />
             </p>
