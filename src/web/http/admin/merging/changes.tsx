@@ -158,7 +158,11 @@ export async function readSnapshotHistory(
             <h3>
               <a href={changesPath(copy.postId, id)}>{messages.reasons[reason]}</a>
             </h3>
-            {excerpts[at] ? <p dir="auto">{excerpts[at]}</p> : null}
+            {excerpts[at] ? (
+              <p class="excerpt" dir="auto">
+                {excerpts[at]}
+              </p>
+            ) : null}
             <p class="about">
               <SavedAt at={new Date(atMs).toISOString()} />
               {writers.length === 0 ? null : ` · ${locale.list(writers.map(displayNameOf))}`}
