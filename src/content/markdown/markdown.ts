@@ -157,7 +157,7 @@ export function resizeCommentCache(bytesMax: number): void {
 function renderComment(source: string): string {
   if (isHeavy(source)) return plainComment(source)
   try {
-    const marked = new Marked(...commentRules(), ...eastAsian(source), ...autolinks(source))
+    const marked = new Marked(...commentRules(source), ...eastAsian(source), ...autolinks(source))
     return sanitize(marked.parse(escapeFormulas(source, 'comment'), { async: false }), 'comment')
   } catch {
     return plainComment(source)

@@ -26,7 +26,7 @@ function matchUnescapedWord(source: string): string | undefined {
 }
 
 /** Not a list marker: a year, a number with a leading zero, or the start of a date such as `3. 5. 2027`. */
-const numberAsText = /^ {0,3}(?:\d{4}|0\d|\d+\. \d+\. )/
+const numberAsText = /^ {0,3}(?:\d{4}|0\d|\d+\. (?:- )?\d+\. )/
 
 export const postRenderers: MarkedExtension = {
   gfm: true,
@@ -77,7 +77,9 @@ export const postRenderers: MarkedExtension = {
 }
 
 /** Creates the rules for one comment: no tables, images, headings or HTML, and a highlighting budget. */
-export function commentRules(): readonly MarkedExtension[] {
+export function commentRules(comment: string): readonly MarkedExtension[] {
+  // Bullets would hide the signs of "+ 1", and of "+ cheap" above "- loud".
+  const hasSigns = /^\+ \d/m.test(comment) || (/^\+ /m.test(comment) && /^- /m.test(comment))
   let charsLeft: number = commentHighlightCharsMax
   return [
     { ...postRenderers, breaks: true },
@@ -97,7 +99,8 @@ export function commentRules(): readonly MarkedExtension[] {
       ],
       tokenizer: {
         table: () => undefined,
-        list: (source) => (numberAsText.test(source) ? undefined : false),
+        list: (source) =>
+          numberAsText.test(source) || (hasSigns && /^[+-] /.test(source)) ? undefined : false,
         // Angle brackets are text, and what follows them is Markdown as usual.
         html: () => undefined,
         tag: () => undefined,

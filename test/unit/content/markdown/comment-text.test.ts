@@ -18,6 +18,8 @@ test.each([
   'Ignore src/*.js,lib/*.ts and src/**/*.css',
   '1999. What a year',
   '08. April',
+  '9. - 11. April',
+  '+ 1',
   '9. 4. 2027',
   'A box of 40*25*3 cm, 2**3**2 or 1_000_000',
   '^_^ thanks ^_^ or -_- and >_<',
@@ -43,4 +45,9 @@ test.each([
   ['1. a\n1. b', '<ol><li>a</li><li>b</li></ol>'],
 ])('a comment keeps the numbers in %j, unless all are ones', (source, html) => {
   expect(render(source).replaceAll('\n', '')).toBe(html)
+})
+
+test('a comment keeps the signs of its pros and cons', () => {
+  expect(render('+ light\n- small').match(/[+-] \w+/g)).toEqual(['+ light', '- small'])
+  expect(render('+ light\n+ small')).toContain('<li>small</li>')
 })

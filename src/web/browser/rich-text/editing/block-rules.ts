@@ -12,7 +12,7 @@ import { goToFootnote, readLabel } from './footnotes.ts'
 import { applyListMarker, indentItem, isBesideMarker } from './lists.ts'
 import { convertBodyRow } from './pipe-tables.ts'
 import { createRule } from './rule.ts'
-import { applyNumber } from './typed-numbers.ts'
+import { applyTypedMarker } from './typed-markers.ts'
 
 /** The edit runs after the marker has been deleted. */
 function createMarkerRule(
@@ -69,12 +69,9 @@ const footnoteRule = createRule(/^\ufffc: $/, (tr, _, from) => {
 
 export const blockRules: readonly InputRule[] = [
   createMarkerRule(/^(#{1,6})\s$/, startHeading, [nodes.paragraph, nodes.heading]),
-  createMarkerRule(/^(\s*)[-*+]\s$/, (tr, [, indent = '']) =>
-    applyListMarker(tr, indent.length, null),
-  ),
   // A list would drop a leading zero, and has no room for a year.
-  createMarkerRule(/^(\s*)(?!0\d)(\d{1,3}[.)])\s$/, (tr, [, indent = '', marker = '']) =>
-    applyNumber(tr, indent.length, `${marker} `),
+  createMarkerRule(/^(\s*)(?!0\d)([-*+]|\d{1,3}[.)])\s$/, (tr, [, indent = '', marker = '']) =>
+    applyTypedMarker(tr, indent.length, `${marker} `),
   ),
   createMarkerRule(/^\[[ xX]?\]\s$/, startTask),
   createMarkerRule(/^>\s$/, startQuote),

@@ -1,6 +1,6 @@
 /**
- * Decides whether a number at the start of a line is a list marker. After "3. Mai", a list would show "17. Mai" as
- * "4. Mai", so both lines become text. A number starts an item only if the list will show it, or in a list of ones.
+ * Decides whether a number or sign at the start of a line is a list marker. After "3. Mai", a list would show "17. Mai"
+ * as "4. Mai", so both lines become text. A number starts an item only if the list will show it, or in a list of ones.
  */
 
 import type { Node, ResolvedPos } from 'prosemirror-model'
@@ -13,9 +13,9 @@ import { applyListMarker, countLevels, isBesideMarker, isTask, liftOutOfLists } 
 /** Empty if the item was started in another way, for example with Enter. */
 const getTypedMarker = (item: Node): string => getAttributes(item).spelling ?? ''
 
-function followsNumberedText($at: ResolvedPos): boolean {
+function followsText($at: ResolvedPos, pattern: RegExp): boolean {
   const previous = Selection.findFrom($at.doc.resolve($at.before()), -1)?.$from.parent
-  return previous?.type === nodes.paragraph && /^\d{1,3}[.)]\s/.test(previous.textContent)
+  return previous?.type === nodes.paragraph && pattern.test(previous.textContent)
 }
 
 /** Whether the paragraph would become the first item of the list below it, and give that list other numbers. */
@@ -35,7 +35,7 @@ function fitsList($at: ResolvedPos, number: number): boolean {
   return start === 1 && number === 1 && earlier.every((item) => /^1\D/.test(getTypedMarker(item)))
 }
 
-/** Turns the list's last item into text, and also the others if the author typed all their numbers. */
+/** Turns the list's last item into text, and also the others if the author typed all their markers. */
 function convertToText(tr: Transaction, typed: string): boolean {
   const { $from } = tr.selection
   const list = $from.node(-2)
@@ -56,16 +56,11 @@ function convertToText(tr: Transaction, typed: string): boolean {
   return true
 }
 
-/** @param marker - such as `17. `, which has been deleted. @returns false to leave the line as it was typed. */
-export function applyNumber(tr: Transaction, indent: number, marker: string): boolean {
+function applyNumber(tr: Transaction, indent: number, marker: string): boolean {
   const { $from } = tr.selection
   const number = Number.parseInt(marker, 10)
-  if (followsNumberedText($from)) return false
+  if (followsText($from, /^\d{1,3}[.)]\s/)) return false
   if (isBesideMarker($from)) {
-    // The month in "3. 5. 2027".
-    const earlierMarker = getTypedMarker($from.node(-1))
-    if (earlierMarker !== '' && isEmptyParagraph($from.parent))
-      return convertToText(tr, earlierMarker + marker)
     const isFirstBullet = getAttributes($from.node(-2)).start === null && $from.index(-2) === 0
     if (isFirstBullet && number !== 1) return false
   } else if (restartsNextList($from, number)) return false
@@ -73,4 +68,28 @@ export function applyNumber(tr: Transaction, indent: number, marker: string): bo
   if (!applyListMarker(tr, indent, number)) return false
   if (!fitsList(tr.selection.$from, number)) return convertToText(tr, marker)
   return setAttributes(tr, tr.selection.$from.before(-1), { spelling: marker }).docChanged
+}
+
+/** Bullets would hide the difference between "+ cheap" and "- loud". */
+function applyBullet(tr: Transaction, indent: number, marker: string): boolean {
+  const opposite = { '+ ': '- ', '- ': '+ ' }[marker]
+  if (opposite && followsText(tr.selection.$from, /^[+-]\s/)) return false
+  if (!applyListMarker(tr, indent, null)) return false
+  const { $from } = tr.selection
+  const earlier = $from.node(-2).children.slice(0, $from.index(-2))
+  if (earlier.some((item) => getTypedMarker(item) === opposite)) return convertToText(tr, marker)
+  return setAttributes(tr, $from.before(-1), { spelling: marker }).docChanged
+}
+
+/**
+ * @param marker - such as `17. ` or `- `, which has been deleted.
+ * @returns false to leave the line as it was typed.
+ */
+export function applyTypedMarker(tr: Transaction, indent: number, marker: string): boolean {
+  const { $from } = tr.selection
+  const isEmptyItem = isBesideMarker($from) && isEmptyParagraph($from.parent)
+  const earlierMarker = isEmptyItem ? getTypedMarker($from.node(-1)) : ''
+  // In "3. 5. 2027" and "3. - 5. Mai", the second marker must not replace the first.
+  if (/^\d/.test(earlierMarker)) return convertToText(tr, earlierMarker + marker)
+  return /^\d/.test(marker) ? applyNumber(tr, indent, marker) : applyBullet(tr, indent, marker)
 }
