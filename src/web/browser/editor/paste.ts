@@ -3,8 +3,7 @@
  * by its formatted version. Undo therefore gives plain text, and nothing depends on the server responding.
  */
 
-import { Fragment, Slice, type Node } from 'prosemirror-model'
-import { handlePaste as pasteCells } from 'prosemirror-tables'
+import { Fragment, type Node } from 'prosemirror-model'
 
 import { isInFencedCode } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
@@ -12,8 +11,10 @@ import { completeUrl, isUrl } from '../shared/urls.ts'
 import { clearSelection, isOwnHtml } from '../rich-text/content/clipboard.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
 import {
-  isSelfContained,
+  canStaySource,
+  fillCells,
   pasteBlocks,
+  planCellPaste,
   planCodePaste,
   planSourcePaste,
 } from '../rich-text/content/paste-blocks.ts'
@@ -23,14 +24,9 @@ import {
   isValidSource,
   readConvertedHtml,
 } from '../rich-text/content/pasted-text.ts'
-import {
-  isCellRange,
-  parseCells,
-  parsePlainText,
-  stripTags,
-} from '../rich-text/content/plain-text.ts'
+import { parsePlainText, stripTags } from '../rich-text/content/plain-text.ts'
 import { parseMarkdown } from '../rich-text/markdown/parse.ts'
-import { getAttributes, marks, nodes } from '../rich-text/schema.ts'
+import { getAttributes, marks } from '../rich-text/schema.ts'
 import { createElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { trackPosition, trackRange } from './anchors.ts'
@@ -130,21 +126,25 @@ function formatText(range: TextRange, text: string): void {
   const previousTitle = titleField.value
   if (isPlain && body.view.richText) return
   const previousStep = body.undoManager.undoStack.at(-1)
-  if (!blocks || !replacePasted(range, blocks)) keepPlainText(range, text)
-  else if (body.undoManager.undoStack.at(-1) !== previousStep) {
+  const isConverted = blocks && replacePasted(range, blocks)
+  if (!isConverted) keepPlainText(range, text)
+  if (body.undoManager.undoStack.at(-1) !== previousStep) {
     const title = titleField.value
     undoButton.onclick = () => {
       body.view.focus()
       body.view.undo()
       if (titleField.value === title) setTitle(previousTitle)
     }
-    showHint(isPlain ? labels.pastedAsPlainText : labels.formattedAsMarkdown, undoButton)
+    showHint(
+      isPlain || !isConverted ? labels.pastedAsPlainText : labels.formattedAsMarkdown,
+      undoButton,
+    )
   }
 }
 
-/** In Markdown mode, text is source, and stays as it is unless it would change the rest of the post. */
+/** In Markdown mode, text is source, and stays as it is unless the page would change its words or the rest of the post. */
 const staysSource = (range: TextRange): boolean =>
-  !body.view.richText && isSelfContained(body.text.toJSON(), range)
+  !body.view.richText && canStaySource(body.text.toJSON(), range)
 
 /** Unlike plain text, the text of a page or document may not be meant as source. */
 function formatHtmlText(range: TextRange, text: string): void {
@@ -199,6 +199,18 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
   delaySaving(convert())
 }
 
+function pasteCells(text: string, html: string): boolean {
+  const view = body.view.richText
+  if (view) {
+    const tr = fillCells(view.state, text, html)
+    if (tr) view.dispatch(tr)
+    return tr !== undefined
+  }
+  const plan = planCellPaste(body.text.toJSON(), body.selectedRange, text, html)
+  if (plan) body.edit(plan.changes, { anchor: plan.end, head: plan.end })
+  return plan !== undefined
+}
+
 /** @returns false to leave the content to the view. */
 function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const text = data.getData('text/plain').replace(/\r\n?|[\v\f\u2028\u2029]/g, '\n')
@@ -223,10 +235,7 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   if (view ? isOwnHtml(html) : html === '' && text === copiedText) return false
 
   const hasImages = /<img/i.test(html)
-  if (view && $from?.parent.type === nodes.cell && !hasImages && isCellRange(text, html)) {
-    const table = new Slice(Fragment.from(parseCells(text)), 0, 0)
-    return pasteCells(view, new ClipboardEvent('paste'), table)
-  }
+  if (!hasImages && (view || !isPlain) && pasteCells(text, html)) return true
   const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
   const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
   showHint('')

@@ -13,7 +13,7 @@ import { insertBlocks } from './insert-blocks.ts'
 import { isMediaSelection } from './media-editing.ts'
 import { isMediaParagraph } from './media.ts'
 import { pasteBlocks } from './paste-blocks.ts'
-import { parsePlainText } from './plain-text.ts'
+import { isUnformatted, parsePlainText } from './plain-text.ts'
 
 /** Other ProseMirror editors also write `data-pm-slice`, but their HTML needs conversion. */
 export const isOwnHtml = (html: string): boolean => /<[^<>]+ data-ringpost=/.test(html)
@@ -38,18 +38,14 @@ function toBlocks({ content, openStart, openEnd }: Slice): readonly Node[] {
   if (content.firstChild?.type === nodes.figure) return [nodes.gallery.create(null, content)]
   let inner = content
   for (let depth = Math.min(openStart, openEnd); depth > 0 && inner.childCount === 1; depth--) {
-    if (inner.child(0).type.spec.code) return inner.content
+    const { type, childCount } = inner.child(0)
+    if (type.spec.code) return inner.content
+    if (type === nodes.list && childCount > 1) return inner.content.map(complete)
     inner = inner.child(0).content
   }
   if (inner.firstChild?.isInline) return [nodes.paragraph.create(null, inner)]
   return content.content.map(complete)
 }
-
-export const isUnformatted = ({ type, children }: Node): boolean =>
-  type === nodes.paragraph &&
-  children.every(
-    (child) => child.marks.length === 0 && (child.isText || child.type === nodes.lineBreak),
-  )
 
 /** Formatted content is copied as Markdown. Other text is copied as it is shown, without escapes. */
 export function serializeSlice(slice: Slice): string {
@@ -99,6 +95,20 @@ function removeContext(slice: Slice, selection: Selection): Slice {
   if (isMediaParagraph(parent)) return new Slice(paragraph, 0, 0)
   const isWholeBlock = content.size === parent.content.size && parent.type.isInGroup('block')
   return isWholeBlock ? slice : new Slice(paragraph, 1, 1)
+}
+
+/** Starts each partly copied list at the number of its first copied item. */
+function keepNumbers({ content, openStart, openEnd }: Slice, $from: ResolvedPos): Slice {
+  function renumber(fragment: Fragment, depth: number): Fragment {
+    const node = fragment.firstChild
+    if (!node || depth > Math.min(openStart, $from.depth) || !node.sameMarkup($from.node(depth)))
+      return fragment
+    const start = getAttributes(node).start ?? null
+    const attributes =
+      start === null ? node.attrs : { ...node.attrs, start: start + $from.index(depth) }
+    return fragment.replaceChild(0, node.type.create(attributes, renumber(node.content, depth + 1)))
+  }
+  return new Slice(renumber(content, 1), openStart, openEnd)
 }
 
 /** The text that was last copied here. Definitions that are moved within a post must apply to it again. */
@@ -156,7 +166,8 @@ export const clipboard = new Plugin({
     ),
     clipboardTextSerializer: serializeSlice,
     transformCopied(slice, { state }) {
-      const copied = includeFootnotes(removeContext(slice, state.selection), state.doc)
+      const numbered = keepNumbers(slice, state.selection.$from)
+      const copied = includeFootnotes(removeContext(numbered, state.selection), state.doc)
       copiedText = readSlice(copied)
       return copied
     },

@@ -120,14 +120,6 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
   const { parent } = $at
   const [first = parent] = blocks
   const lines = blocks.flatMap(readLines)
-  if (parent.type === nodes.figure) {
-    const content = joinLines(lines)
-    const isText = blocks.length === 1 && (isTextParagraph(first) || first.type === nodes.heading)
-    if (isText && parent.type.validContent(Fragment.from(content)))
-      return insertInline(tr, $at, content)
-    // A caption is one paragraph without images or footnotes. Anything else goes below it.
-    return insertAt(tr, findTextPosition(tr, $at.after()), blocks)
-  }
   // A block that is flattened must not join the word before it.
   if (
     first.type !== nodes.paragraph &&
@@ -135,6 +127,18 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
     $at.nodeBefore?.isText
   )
     lines.unshift([])
+  if (parent.type === nodes.figure) {
+    const content = joinLines(lines)
+    const isText = blocks.length === 1 && (isTextParagraph(first) || first.type === nodes.heading)
+    // Formatting does not move pasted lines out of the caption.
+    const isPasted = tr.getMeta('pasteCheck') !== undefined && content.some((node) => node.isText)
+    const staysInside =
+      isText || (isPasted && ($at.nodeAfter !== null || first.type === nodes.list))
+    if (staysInside && parent.type.validContent(Fragment.from(content)))
+      return insertInline(tr, $at, content)
+    // A caption is one paragraph without images or footnotes. Anything else goes below it.
+    return insertAt(tr, findTextPosition(tr, $at.after()), blocks)
+  }
   const isEmpty = parent.content.size === 0
   const isPhrase =
     blocks.length === 1 &&
@@ -157,9 +161,9 @@ function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): T
         .mapping.slice(tr.steps.length - 1)
         .map($at.pos)
       const { start } = getAttributes($at.node(-2))
-      // The items after the split keep their numbers.
+      // The items after the split continue the numbers before it.
       if (start !== null && $at.indexAfter(-2) < $at.node(-2).childCount)
-        tr.setNodeAttribute(position + 1, 'start', start + $at.indexAfter(-2))
+        tr.setNodeAttribute(position + 1, 'start', start + $at.index(-2))
       return insertBetween(tr, tr.doc.resolve(position), blocks)
     }
   }

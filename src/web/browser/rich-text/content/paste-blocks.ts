@@ -1,7 +1,8 @@
 /** Inserts pasted blocks in either mode, unless the result would fail the checks of `paste-check.ts`. */
 
-import type { Node } from 'prosemirror-model'
-import { EditorState, type Transaction } from 'prosemirror-state'
+import { Fragment, Slice, type Node, type ResolvedPos } from 'prosemirror-model'
+import { EditorState, Selection, type Transaction } from 'prosemirror-state'
+import { handlePaste } from 'prosemirror-tables'
 import type { EditorView } from 'prosemirror-view'
 
 import type { TextRange } from '../../editor/body-view.ts'
@@ -9,12 +10,20 @@ import { findChange } from '../../shared/text-change.ts'
 import { applyChanges, type Changes } from '../markdown/changes.ts'
 import type { Definitions } from '../markdown/lex.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
-import { createSourceMap, toDocument, toOffset, toPosition } from '../markdown/source-map.ts'
+import {
+  createSourceMap,
+  toDocument,
+  toOffset,
+  toPosition,
+  type SourceMap,
+} from '../markdown/source-map.ts'
 import { writeEdit } from '../markdown/write-edit.ts'
-import { nodes } from '../schema.ts'
+import { getAttributes, marks, nodes } from '../schema.ts'
 import { insertBlocks } from './insert-blocks.ts'
+import { escapeAmbiguous, isMarkdownDocument } from './markdown-signs.ts'
 import { isFaithful, keepsSurroundings, listKeys } from './paste-check.ts'
-import { parsePlainText } from './plain-text.ts'
+import { isValidSource } from './pasted-text.ts'
+import { isCellRange, parseCells, parsePlainText } from './plain-text.ts'
 
 /** A definition or HTML block that affects the rest of the post is tried again as text. */
 function listAlternatives(blocks: readonly Node[]): (readonly Node[])[] {
@@ -130,8 +139,76 @@ export function planCodePaste(
   return written && { changes: written.changes, end: toOffset(written.map, from + code.length) }
 }
 
+/** A spreadsheet ends each row with a newline. Lines of prose may look the same, so they overwrite nothing. */
+function isColumn(text: string, $at: ResolvedPos): boolean {
+  if (!/^(?:[^\t\n]+\n){2,}$/.test(text) || /^\s*(?:[-*+•]|\d+[.)]) |\|/m.test(text)) return false
+  const rows = $at
+    .node(-2)
+    .children.slice($at.index(-2))
+    .slice(0, text.split('\n').length - 1)
+  const isEmpty = (row: Node): boolean =>
+    row.child($at.index(-1)).children.every((node) => node.text?.trim() === placeholder)
+  return !/\p{L}/u.test(text) || rows.every(isEmpty)
+}
+
+/** @returns undefined unless spreadsheet cells are pasted into a table. */
+export function fillCells(state: EditorState, text: string, html: string): Transaction | undefined {
+  const { $from } = state.selection
+  if ($from.parent.type !== nodes.cell) return undefined
+  if (!isCellRange(text, html) && (html !== '' || !isColumn(text, $from))) return undefined
+  let filled: Transaction | undefined
+  // The handler uses nothing else of the view, and ignores the event.
+  const view = {
+    state,
+    dispatch(tr: Transaction) {
+      filled = tr
+    },
+  }
+  handlePaste(
+    view as EditorView,
+    {} as ClipboardEvent,
+    new Slice(Fragment.from(parseCells(text)), 0, 0),
+  )
+  return filled
+}
+
+/** As `fillCells`, for Markdown mode. */
+export function planCellPaste(
+  text: string,
+  range: TextRange,
+  cells: string,
+  html: string,
+): SourceEdit | undefined {
+  const place = text.includes('|') && /[\t\n]/.test(cells) && locateRange(text, range)
+  if (!place) return undefined
+  const { map, doc } = place
+  const selection = Selection.near(doc.resolve(place.range.to))
+  const tr = fillCells(EditorState.create({ doc, selection }), cells, html)
+  const written = tr && writeEdit(map, { before: doc, after: tr.doc, mapping: tr.mapping })
+  return (
+    written && {
+      changes: [findChange(text, written.map.text)],
+      end: toOffset(written.map, tr.selection.to),
+    }
+  )
+}
+
+/** Whether pasted items continue the list above them with other numbers. A list of ones is meant to count up. */
+function isRenumbered(map: SourceMap, { from, to }: TextRange): boolean {
+  const pasted = map.text.slice(from, to)
+  const [marker, number] = /^\s*(\d+)[.)]\s+/.exec(pasted) ?? []
+  if (!marker || !/^ *(?!1\D)\d+[.)]\s/m.test(pasted)) return false
+  const $at = toDocument(map).resolve(toPosition(map, from + marker.length))
+  const start = $at.depth > 2 ? (getAttributes($at.node(-2)).start ?? null) : null
+  return (
+    start !== null &&
+    start + $at.index(-2) !== Number(number) &&
+    ($at.parentOffset === 0 || pasted.includes('\n'))
+  )
+}
+
 /** Whether source that was pasted into the range in Markdown mode can stay as it is. */
-export function isSelfContained(text: string, range: TextRange): boolean {
+export function canStaySource(text: string, range: TextRange): boolean {
   const pasted = text.slice(range.from, range.to)
   const place = locateRange(text, range)
   if (!place) return true
@@ -144,7 +221,13 @@ export function isSelfContained(text: string, range: TextRange): boolean {
   const isSyntax = /^(?:[^\p{L}\d\s]*|```\w*|<[^<>]+>|(?:\*?\[[^\]\n]+\]:.*(?:\n+|$))+)$/u.test(
     pasted.trim(),
   )
-  return isSyntax || keepsSurroundings(place.doc, place.range, parseMarkdown(text))
+  if (isSyntax) return true
+  const map = createSourceMap(text, 'auto')
+  if (isRenumbered(map, range) || !keepsSurroundings(place.doc, place.range, toDocument(map)))
+    return false
+  const isInCode = place.doc.rangeHasMark(place.range.from, place.range.to, marks.code)
+  if (isInCode || /^<[a-z!][^]*>$/i.test(pasted.trim())) return true
+  return isMarkdownDocument(pasted) ? escapeAmbiguous(pasted) === pasted : isValidSource(pasted)
 }
 
 /** Whether the pasted Markdown gives one of the post's link labels another URL. */

@@ -218,6 +218,9 @@ export function escapeLiterals(text: string): string {
     index + found.length,
     found.replace(/./g, toReference),
   ])
-  // An escaped definition is a paragraph, which the next definition cannot interrupt.
-  return applyEdits(text, edits).replace(/^&#91;[^\]\n]+\]:.*\n(?=\[)/gm, '$&\n')
+  // An escaped definition is a paragraph. It would continue the footnote above it, and absorb the definition below it.
+  return applyEdits(text, edits).replace(
+    /^&#91;[^\]\n]+\]:.*\n(?=\[)|.\n(?=&#91;[^\]\n]+\]:)/gm,
+    '$&\n',
+  )
 }

@@ -2,34 +2,29 @@
 
 import { Fragment, type Node } from 'prosemirror-model'
 
+import { unescapeHtml } from '../../../../common/text.ts'
 import { codeRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
-import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
+import { findFormulas } from '../../../../content/syntax/tex.ts'
 import { wildcard } from '../../../../content/syntax/text-pattern.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
 import { getAttributes, marks, nodes, schema } from '../schema.ts'
-import { isUnformatted } from './clipboard.ts'
+import { escapeAmbiguous, hasFormulas, isMarkdown } from './markdown-signs.ts'
 import { keepsText } from './paste-check.ts'
 import { escapeLiterals, maskListMarkers, maskMarkup } from './pasted-markup.ts'
 import {
   expandTabs,
   isCellRange,
+  isUnformatted,
   parseCells,
   parsePlainText,
   splitParagraphs,
 } from './plain-text.ts'
 
-/** Syntax that plain text is unlikely to have. Lists and dividers are common in both. */
-const markdownSigns = [
-  /^ {0,3}(?:#{1,6} \S|> |```|~~~|: |\[\^[^\]\n]+\]:|={3,}$|[ :|]*-+[ :]*\|[ :|-]*$)/m,
-  /\]\([^\s)]{1,2000}[ )]|(?<!\w)`[^`\n]+`|(?<!\w)(\*\*|~~)\S[^\n]*\1|\$\$[^$]+\$\$/,
-  /(?:^|\s)([*_])[^\s*_][^\n*_]*\1(?!\w)/,
-  /^ {0,3}\[[^\]\n]+\]: +<?(?:https?:)?\//m,
-  /^<(?:iframe|video|audio|figure|details|table|blockquote|img)\b[^]*>\s*$/,
-]
-
 const listMarker = /^\s*(?:[-*+•·]|\d{1,3}[.)])[ \t]+(?:\[[ xX]\] )?/
+/** A marker that Markdown lacks, such as `a.`, `(ii)` or `2.1`. */
+const otherMarker = /^(?:\(?(?:[a-z]|[ivx]+)[.)]|\d+\.[\d.]+|[•◦▪–])\s/i
 const divider = /^ {0,3}([-*_])(?: *\1){2,} *$/
-const blockSyntax = /^\s*(?:#{1,6} |[<|]|```|~~~|: |\*?\[[^\]]+\]:|={3,}|\{:)| \| /
+const blockSyntax = /^\s*(?:#{1,6} |<\S|\||```|~~~|: |\*?\[[^\]]+\]:|={3,}|\{:)| \| /
 const codeSigns = /[={}_\\]|\w\(|^\s*(?:\$|npm|npx|git|sudo|cd|pip|curl|docker) /
 const statement =
   /\{$|^\s*\}|\w\((?!s\))[^()]*\)[;:]?$|^\s*(?:(?:const|let|var) )?[a-z_][\w.]* = |^import |^\s+return\b/
@@ -64,17 +59,21 @@ function preserveLines(text: string): string {
       const isCode = isVerbatim(offset - 1)
       const newline = index === 0 ? '' : '\n'
       offset += line.length + 1
-      const content = line.replace(/^[> ]+/, '')
+      const content = line.replace(/^[>\s]+/, '')
       isInList ||= listMarker.test(content)
       const isDivider = divider.test(line)
-      const isProse =
-        !isCode && !isInList && !isDivider && content !== '' && !blockSyntax.test(content)
+      const isProse = !isCode && !isDivider && content !== '' && !blockSyntax.test(content)
       const continues = followsProse
       followsProse = isProse && !line.endsWith('\\')
       if (continues && isDivider && !isCode && !hasUnderlinedHeadings) return `\n\n${line}`
-      if (index === 0 && isVerse && isProse) return keepIndentation(line)
+      if (index === 0 && isVerse && isProse && !isInList) return keepIndentation(line)
       // A line whose marker has been escaped keeps its line break.
-      const isEscaped = index > 0 && !isCode && /^\d*&#\d+; /.test(content)
+      const isEscaped = index > 0 && !isCode && /^(?:\d*&#\d+;|\\[#>]) /.test(content)
+      if (isInList && !isEscaped) {
+        const isShort = (lines[index - 1] ?? '').length <= verseCharsMax
+        const startsLine = otherMarker.test(content) || (isShort && !listMarker.test(content))
+        return (continues && isProse && startsLine ? '  ' : '') + newline + line
+      }
       if (!isEscaped && (!continues || !isProse || isWrapped)) return newline + line
       return `  \n${keepIndentation(line)}`
     })
@@ -89,7 +88,7 @@ function parseList(lines: readonly string[]): readonly Node[] {
     const content = line.slice(marker.length).replace(/[\\`*_[\]<>&#~$|]/g, '\\$&')
     return (marker.replace(/[•·]/, '-').replace(/\s+$/, ' ') + content).slice(indent)
   })
-  return parseMarkdown(escaped.join('\n'), false).children
+  return parseMarkdown(preserveLines(escaped.join('\n')), false).children
 }
 
 /** @param masked - the text with wildcards for its list markers. */
@@ -115,9 +114,6 @@ function parseParagraph(text: string, masked = text): readonly Node[] {
   })
 }
 
-const isMarkdown = (text: string): boolean =>
-  markdownSigns.some((sign) => sign.test(text)) || containsTex(text)
-
 /** As Markdown, its comments would become headings. */
 function isProgram(text: string): boolean {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|\/\/|$)/.test(line))
@@ -137,10 +133,21 @@ function inlineLinks(node: Node): Node {
   return node.isLeaf ? node.mark(inlined) : node.copy(Fragment.from(node.children.map(inlineLinks)))
 }
 
-function parseAsMarkdown(text: string): readonly Node[] {
-  const blocks = parseMarkdown(preserveLines(escapeLiterals(text.trimEnd()))).children.map(
-    inlineLinks,
+/** A source block is stored as it is, with the character references of `escapeLiterals`. HTML needs few of them. */
+function simplifyEscapes(block: Node): Node {
+  if (block.type !== nodes.source) return block
+  const escape = /^\s*</.test(block.textContent) ? '' : '\\'
+  const source = block.textContent.replace(
+    /&#(?:4[2356]|9[125]|126);/g,
+    (reference) => escape + unescapeHtml(reference),
   )
+  return block.copy(Fragment.from(schema.text(source)))
+}
+
+function parseAsMarkdown(text: string): readonly Node[] {
+  const blocks = parseMarkdown(preserveLines(escapeLiterals(text.trimEnd())))
+    .children.map(inlineLinks)
+    .map((block) => (text.includes('&#') ? block : simplifyEscapes(block)))
   const content = blocks.filter(
     (block) => block.type !== nodes.source || !/^ *\[(?!\^)[^\]]+\]:/.test(block.textContent),
   )
@@ -171,11 +178,12 @@ function parseAsText(text: string): readonly Node[] {
 
 /** @returns undefined if formatting would change the text. */
 export function convertText(text: string): readonly Node[] | undefined {
-  const blocks = isProgram(text)
-    ? [createCode(text)]
-    : (isMarkdown(text) ? parseAsMarkdown : parseAsText)(text)
+  if (isProgram(text)) return [createCode(text)]
+  const escaped = escapeAmbiguous(text)
+  const source = isMarkdown(escaped) ? escaped : undefined
+  const blocks = source ? parseAsMarkdown(source) : parseAsText(text)
   // Spreadsheets put quotation marks around a cell that has several lines.
-  const pattern = maskMarkup(text).replace(/"/g, isCellRange(text) ? wildcard : '"')
+  const pattern = maskMarkup(source ?? text).replace(/"/g, isCellRange(text) ? wildcard : '"')
   return keepsText(pattern, blocks) ? blocks : undefined
 }
 
@@ -184,7 +192,7 @@ export const createCode = (text: string, info = ''): Node =>
 
 /** Whether the text shows all its words if it is taken as Markdown source. */
 export const isValidSource = (text: string): boolean =>
-  keepsText(maskMarkup(text), parseMarkdown(text).children)
+  escapeAmbiguous(text) === text && keepsText(maskMarkup(text), parseMarkdown(text).children)
 
 /**
  * Checks the server's conversion of HTML. Note-taking and email applications provide HTML even for Markdown that was
@@ -196,8 +204,8 @@ export function readConvertedHtml(
   markdown: string,
   pattern: string,
 ): readonly Node[] | string | undefined {
-  const { children, content } = parseMarkdown(markdown.trimEnd())
+  const { children, content } = parseMarkdown(markdown.trimEnd(), hasFormulas(markdown))
   if (!keepsText(pattern, children)) return undefined
   const text = content.textBetween(0, content.size, '\n\n')
-  return children.every(isUnformatted) && isMarkdown(text) ? text : children
+  return children.every(isUnformatted) && isMarkdown(escapeAmbiguous(text)) ? text : children
 }

@@ -28,6 +28,12 @@ export function splitParagraphs(text: string): string[] {
 export const parsePlainText = (text: string): Node[] =>
   splitParagraphs(text).map((each) => nodes.paragraph.create(null, createLines(each)))
 
+export const isUnformatted = ({ type, children }: Node): boolean =>
+  type === nodes.paragraph &&
+  children.every(
+    (child) => child.marks.length === 0 && (child.isText || child.type === nodes.lineBreak),
+  )
+
 /** Spreadsheets separate cells with tabs, and quote a cell that has several lines. */
 export function parseCells(text: string): Node {
   const rows: string[][] = [[]]

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { Slice, type Node } from 'prosemirror-model'
+import type { EditorView } from 'prosemirror-view'
 import { describe, expect, test } from 'vitest'
 
 import { escapeHtml, unescapeHtml } from '../../../../../../src/common/text.ts'
@@ -15,11 +16,15 @@ import {
 } from '../../../../../../src/web/browser/rich-text/content/clipboard.ts'
 import { insertBlocks } from '../../../../../../src/web/browser/rich-text/content/insert-blocks.ts'
 import {
-  isSelfContained,
+  canStaySource,
   pasteBlocks,
+  fillCells,
+  planCellPaste,
   planCodePaste,
   planSourcePaste,
 } from '../../../../../../src/web/browser/rich-text/content/paste-blocks.ts'
+import { keepsText } from '../../../../../../src/web/browser/rich-text/content/paste-check.ts'
+import { maskMarkup } from '../../../../../../src/web/browser/rich-text/content/pasted-markup.ts'
 import {
   convertText,
   readConvertedHtml,
@@ -150,11 +155,13 @@ const numberedList = fc
     return wrap(join(items, '\n'), `ol start="${start}"${step < 0 ? ' reversed' : ''}`)
   })
 
-const table = fc.tuple(phrase, phrase, phrase, phrase).map((phrases) => {
-  const cells = phrases.map((each) => wrap(each, 'td', '| '))
-  const header = wrap(join(cells.slice(0, 2), ' '), 'tr', '', ' |\n|---|---|')
-  return wrap(join([header, wrap(join(cells.slice(2), ' '), 'tr', '', ' |')], '\n'), 'table')
-})
+const table = fc
+  .tuple(phrase, phrase, fc.oneof(phrase, fc.constant(literal('f(a|b)'))), phrase)
+  .map((phrases) => {
+    const cells = phrases.map((each) => wrap(each, 'td', '| '))
+    const header = wrap(join(cells.slice(0, 2), ' '), 'tr', '', ' |\n|---|---|')
+    return wrap(join([header, wrap(join(cells.slice(2), ' '), 'tr', '', ' |')], '\n'), 'table')
+  })
 
 const content = several(
   fc.oneof(
@@ -166,7 +173,8 @@ const content = several(
       ),
     ),
     phrase.map((each) => wrap(each, 'h2', '## ')),
-    phrase.map((each) => wrap(each, 'blockquote', '> ')),
+    phrase.map((each) => wrap(join([literal('Said'), each], ' ', ' '), 'blockquote', '> ')),
+    several(phrase, 2).map((lines) => wrap(wrap(join(lines, '\n  ', '<br>'), 'li', '- '), 'ul')),
     phrase.map(({ text }) => wrap(literal(text), 'pre', '```\n', '\n```')),
     several(phrase, 2).map((items) =>
       wrap(
@@ -229,6 +237,9 @@ describe.each(modes)('pasting in %s', (_, paste) => {
   test.each([
     '2. April\n9. April',
     '3) ready\n\n2) steady',
+    '> 8 years: €4\n< 8 years: free',
+    '# of beds: 2\n# of baths: 1',
+    '# Build\necho `pwd`',
     '01. Intro\n02. Theme',
     '1989. The wall fell.\nSo it began.',
     '+ light\n- slow',
@@ -249,6 +260,35 @@ describe.each(modes)('pasting in %s', (_, paste) => {
     ['counts up a list of ones', '‸', '1. a\n\n1. b', '1. a\n2. b'],
     ['continues a numbered list', '1. a‸', '2. b\n3. c', '1. a\n2. b\n3. c'],
     ['does not join an item to a number', '- 4‸', '- 5\n- 6', '- 4\n- 5\n- 6'],
+    [
+      'leaves no gap in a split list',
+      '1. a\n2. b\n3. ‸\n4. c',
+      '7. x\n8. y',
+      '1. a\n2. b\n\n7) x\n8) y\n\n3. c',
+    ],
+    [
+      'keeps the lines of an item',
+      '‸',
+      '1. a\n   b\n2. c\n   a. d',
+      '1. a  \n   b\n2. c  \n   a. d',
+    ],
+    ['keeps the lines of a formatted item', '‸', '- **a**\n  b\n- c', '- **a**  \n  b\n- c'],
+    ['keeps a surplus cell', '‸', '| a |\n|---|\n| b | 5 |', '| a |\n| --- |\n| b \\| 5 |'],
+    [
+      'keeps a pipe in code',
+      '‸',
+      'a | b\n-|-\n`c|d` | 5',
+      '| a | b |\n| --- | --- |\n| `c\\|d` | 5 |',
+    ],
+    [
+      'keeps an unused footnote out of the one above',
+      '‸',
+      'a[^1]\n\n[^1]: b\n[^2]: c',
+      'a[^1]\n\n\\[^2]: c\n\n[^1]: b',
+    ],
+    ['escapes with backslashes', '‸', '*a* 2*3 D:\\b\\.c', '*a* 2\\*3 D:\\b\\\\.c'],
+    ['escapes a source block with backslashes', '‸', 'Size\n: 2*3*4', 'Size\n: 2\\*3\\*4'],
+    ['escapes no asterisk in HTML', '‸', '## a\n\n<div>2*3</div>', '## a\n\n<div>2*3</div>'],
     ['closes a fence', 'a‸\n\nb', '```\nc', 'a\n\n```\nc\n```\n\nb'],
     ['does not link existing text', '[x] ‸', '[a][x]\n\n[x]: /a', '[x] [a](/a)'],
     [
@@ -272,6 +312,19 @@ describe.each(modes)('pasting in %s', (_, paste) => {
     ['leaves the heading below it', '‸## a', '- b\n- c', '- b\n- c\n\n## a'],
   ])('%s', (_title, post, text, expected) => {
     expect(maskNewLabels(paste(post, { text }).markdown.trimEnd())).toBe(expected)
+  })
+
+  test('formats a list in a caption', () => {
+    const { markdown } = paste('![](/a.png "Left‸ right")', { text: '3. **a**\n4. b' })
+    expect(markdown).toContain('Left<br>3. <strong>a</strong><br>4. b right')
+  })
+
+  test.each([
+    { text: 'Set $n$ or $PATH$' },
+    { text: 'Set $n$', html: '<b>Set</b> $n$' },
+    { text: '# setup' },
+  ])('does not take one weak sign for Markdown: %j', (copied) => {
+    expect(readWords(paste('‸', copied).markdown)).toBe(copied.text)
   })
 
   test('does not turn existing text into a formula', () => {
@@ -316,14 +369,25 @@ test.each([
   [true, '1. a\n‸2. b', '2. c\n'],
   [true, '| a | b |\n|---|---|\n‸', '| c | d |'],
   [false, '| a | b |\n|---|---|\n| ‸ | c |', 'd|e'],
+  [true, '‸', '## A\n\n1. [b](/b)\n1. un*believ*able\n3. c'],
+  [true, '‸', '# notes\n\n* _a_\nb \\* $c$'],
+  [true, '‸', '<div>a</div>\n<script src="/a.js"></script>'],
+  [true, '`a ‸`', '2*3*4'],
+  [true, '1. a\n1. b\n‸', '1. c'],
+  [false, '‸', '2. April\n9. April'],
+  [false, '‸', '*Only* 2*3*4'],
+  [false, '‸', '> 8 years'],
+  [false, '‸', '## A\n\n| a |\n|---|\n| b | c |'],
+  [false, '1. a\n\n‸', '6. b\n7. c'],
+  [false, '1. a\n‸', '6. b\n7. c'],
   [false, '‸\n\na', '```\nb'],
   [false, '‸\n\na', '<!-- b'],
   [false, '‸\n\na', 'the <b> tag'],
   [false, '‸\n\n1. a', '5. b'],
   [false, '[a][1]\n\n[1]: /a\n\n‸', '[b][1]\n\n[1]: /b'],
   [false, '‸\n\na[^1]\n\n[^1]: b', 'c[^1]\n\n[^1]: d'],
-])('source is self-contained (%s) in %j: %j', (expected, post, text) => {
-  expect(isSelfContained(...insertSource(post, text))).toBe(expected)
+])('source stays as it is (%s) in %j: %j', (expected, post, text) => {
+  expect(canStaySource(...insertSource(post, text))).toBe(expected)
 })
 
 test.each(['[1]: /other', '<!-- draft', '7. b'])(
@@ -350,4 +414,60 @@ test.each([
   [false, 'a\nb\tc', '<p>a</p><table><tr><td>b<td>c</table>'],
 ])('a paste fills cells (%s) with the text %j and the HTML %j', (expected, text, html) => {
   expect(isCellRange(text, html)).toBe(expected)
+})
+
+test('generated plain text keeps its words as source, or is escaped with backslashes', () => {
+  const start = fc.constantFrom('', '> 5 ', '# of ', '4. ', '12. ')
+  const line = fc
+    .tuple(start, fc.constantFrom(...literals))
+    .map(([sign, text]) => `${sign}rye ${text}`)
+  const property = fc.property(several(line), (lines) => {
+    const text = lines.join('\n')
+    const markdown = canStaySource(...insertSource('‸', text))
+      ? text
+      : pasteInMarkdown('‸', { text }).markdown
+    expect(readWords(markdown)).toBe(lines.join(' '))
+    expect(markdown).not.toContain('&#')
+  })
+  fc.assert(property, isFullRun ? { numRuns: 500 } : { numRuns: 40, seed: 1 })
+})
+
+test.each([
+  '| a |\n|---|\n| b | 5 |',
+  '> | a |\n> |---|\n> | b | 5 |',
+  "import a from 'b'",
+  '[unused]: /a',
+  '2. a\n9. b\n\n   <div>c</div>',
+])('the check rejects a source block whose text the page changes: %j', (source) => {
+  expect(keepsText(maskMarkup(source), parseMarkdown(source).children)).toBe(false)
+})
+
+test.each([
+  ['1. a\n2. ‸b\n3. c‸', '‸', '2. b 3. c'],
+  ['- a\n\n  4. b\n  5. ‸c\n  6. d‸', '‸', '5. c 6. d'],
+  ['1. a\n2. ‸b\n\nc‸', '‸', '2. b c'],
+  ['1. a\n2. ‸b\n3. c‸', '7. x\n8. ‸', '7. x 8. b 9. c'],
+])('items copied from %j into %j show %j', (source, target, words) => {
+  const { state } = new HeadlessEditor(source)
+  const slice = clipboard.props.transformCopied!.call(clipboard, state.selection.content(), {
+    state,
+  } as EditorView)
+  expect(readWords(new HeadlessEditor(target, [clipboard]).paste(slice).markdown)).toBe(words)
+})
+
+test.each([
+  ['x', 'a\t1\nb\t2\nc\t3', 'A B a 1 b 2 c 3'],
+  ['x', '1\n2\n', 'A B 1 C 2 D'],
+  ['', 'a\nb\n', 'A B a C b D'],
+  ['x', 'a\nb\n', undefined],
+  ['', '- a\n- b\n', undefined],
+])('above the cell %j, both modes fill a table with %j as %j', (below, text, words) => {
+  const post = `| A | B |\n|---|---|\n| ‸ | C |\n| ${below} | D |`
+  const editor = new HeadlessEditor(post)
+  const tr = fillCells(editor.state, text, '')
+  if (tr) editor.dispatch(tr)
+  expect(tr && readWords(editor.markdown)).toBe(words)
+  const [source, range] = insertSource(post, '')
+  const plan = planCellPaste(source, range, text, '')
+  expect(plan && readWords(applyChanges(source, plan.changes))).toBe(words)
 })

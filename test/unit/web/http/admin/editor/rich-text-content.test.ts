@@ -38,7 +38,7 @@ describe('pasted text', () => {
   test.each([
     '| a | b |\n|---|---|\n| 1 | 2 |\n| | 4 |\n\nafter',
     '- a\n- b\n  - c\n  - d\n- e\n\n1. f\n2. g\n\nafter',
-    '- a\n  b\n- c',
+    `- ${'Some wrapped text. '.repeat(4)}It\n  continues.\n- c`,
     '- [ ] a\n- [x] b\n\n* * *',
     '`2*3*4` [a](/2*3*4) m<sup>2</sup> 是**第 1 名** $2*3*4=x$',
     '$$ a = b\nc $$',

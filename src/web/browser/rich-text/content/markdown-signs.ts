@@ -1,0 +1,81 @@
+/** Decides whether pasted text is Markdown, and escapes the signs that are not enough to tell. */
+
+import { applyEdits, type Edit } from '../../../../content/syntax/fences.ts'
+import { blockRanges } from '../../../../content/syntax/markdown-code.ts'
+import { containsTex } from '../../../../content/syntax/tex.ts'
+import { maskFormulas } from '../markdown/lex.ts'
+
+const fence = /^[ \t>]*(?:```|~~~)/m
+const strongSigns = [
+  fence,
+  /^ {0,3}(?:#{2,6} \S|# (?!of ).+\n\n|={3,}$)/m,
+  /^[ :|]*-+[ :]*\|[ :|-]*$/m,
+  /\]\([^\s)]{1,2000}[ )]/,
+  /^ {0,3}\[(?:\^[^\]\n]+\]:|[^\]\n]+\]: +<?(?:https?:)?\/)/m,
+  /(?<!\w)(\*\*|~~)\S[^\n]*\1/,
+  /\$\$[^$]+\$\$/,
+]
+
+/** Lists and dividers are no signs, because they are common in plain text too. */
+const signs = [
+  ...strongSigns,
+  /^ {0,3}(?:# [^\s\d\p{Ll}]|> |: )/mu,
+  /(?<![\w\\])`[^`\n]+`|(?:^|\s)([*_])[^\s*_][^\n*_]*\1(?!\w)/,
+  /^<(?:iframe|video|audio|figure|details|table|blockquote|img)\b[^]*>\s*$/,
+]
+
+/** Whether the text has several types of syntax, so that it was certainly written as Markdown. */
+export const isMarkdownDocument = (text: string): boolean =>
+  strongSigns.filter((sign) => sign.test(text)).length > 1
+
+/** A single `$a$` is not enough. */
+export const hasFormulas = (text: string): boolean =>
+  containsTex(text.replace(/(?<!\$)\$[a-z]\$/i, ''))
+
+export const isMarkdown = (text: string): boolean =>
+  signs.some((sign) => sign.test(text)) || hasFormulas(text)
+
+const command =
+  /^\s*(?:\$|npm|npx|git|sudo|cd|pip|curl|docker|echo|export|rm|mkdir|apt|brew) |^\w+=/m
+
+/** Escapes the signs of `> 50 kg` and `# of guests`, and the comments and backticks of a shell script. */
+function escapeWeakSigns(paragraph: string): string {
+  if (/^(?: {4}|\t|<\w)/.test(paragraph)) return paragraph
+  const isScript = /^#[ !]|^(?:export )?\w+=`/m.test(paragraph) && command.test(paragraph)
+  const isQuote = /^>(?! [-\p{Sc}]?\d)|^> \d+[.)] /mu.test(paragraph)
+  return paragraph
+    .replace(isScript ? /^# |(?<!\\)`/gm : /^# (?=of )/gm, '\\$&')
+    .replace(/^>/gm, isQuote ? '>' : '\\>')
+}
+
+/** The page omits the cells for which a table has no header. Pipes within a word, as in `P(A|B)`, are escaped first. */
+function escapeSurplusPipes(text: string): string {
+  if (!text.includes('|')) return text
+  const masked = maskFormulas(text, { from: 0, to: text.length }, 'auto')
+  const isInWord = (at: number): boolean => /\S\|\S/.test(text.slice(at - 1, at + 2))
+  const offsets = blockRanges(masked, 'table').flatMap(([start, end]) => {
+    // Each row without its outer pipes.
+    const rows = masked.slice(start, end).matchAll(/^([ \t>]*\|?)(.*[^\s|])?/gm)
+    const pipes = Array.from(rows, ({ 1: prefix = '', 2: cells = '', index }) =>
+      Array.from(
+        cells.matchAll(/(?<!\\)\|/g),
+        (pipe) => start + index + prefix.length + pipe.index,
+      ),
+    )
+    const [, delimiters = [], ...body] = pipes
+    return body.flatMap((row) =>
+      row.sort((a, b) => Number(isInWord(a)) - Number(isInWord(b))).slice(delimiters.length),
+    )
+  })
+  return applyEdits(
+    text,
+    offsets.sort((a, b) => a - b).map((at): Edit => [at, at, '\\']),
+  )
+}
+
+/** Adds backslashes where valid syntax is more likely to be text. */
+export function escapeAmbiguous(text: string): string {
+  const escaped = escapeSurplusPipes(text)
+  if (isMarkdownDocument(text) || fence.test(text) || hasFormulas(text)) return escaped
+  return escaped.replace(/.+(?:\n.+)*/g, escapeWeakSigns)
+}
