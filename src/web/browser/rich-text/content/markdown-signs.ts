@@ -42,10 +42,10 @@ const command =
 function escapeWeakSigns(paragraph: string): string {
   if (/^(?: {4}|\t|<\w)/.test(paragraph)) return paragraph
   const isScript = /^#[ !]|^(?:export )?\w+=`/m.test(paragraph) && command.test(paragraph)
-  const isQuote = /^>(?! [-\p{Sc}]?\d)|^> \d+[.)] /mu.test(paragraph)
-  return paragraph
-    .replace(isScript ? /^# |(?<!\\)`/gm : /^# (?=of )/gm, '\\$&')
-    .replace(/^>/gm, isQuote ? '>' : '\\>')
+  if (isScript) return paragraph.replace(/^# |(?<!\\)`/gm, '\\$&')
+  const isQuote = /^ *>(?! [-\p{Sc}]?\d)|^ *> \d+[.)] /mu.test(paragraph)
+  const weakSign = /^ *(?:[-*+] |\d+[.)] )?(?=# of |> [-\p{Sc}]?\d)/gmu
+  return isQuote ? paragraph : paragraph.replace(weakSign, '$&\\')
 }
 
 /** The page omits the cells for which a table has no header. Pipes within a word, as in `P(A|B)`, are escaped first. */

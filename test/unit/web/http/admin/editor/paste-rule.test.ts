@@ -240,6 +240,7 @@ describe.each(modes)('pasting in %s', (_, paste) => {
     '> 8 years: €4\n< 8 years: free',
     '# of beds: 2\n# of baths: 1',
     '# Build\necho `pwd`',
+    '1. > 8 years\n2. # of beds',
     '01. Intro\n02. Theme',
     '1989. The wall fell.\nSo it began.',
     '+ light\n- slow',
