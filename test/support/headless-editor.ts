@@ -16,29 +16,36 @@ import { renderPostMarkdown } from '../../src/content/markdown/markdown.ts'
 import { containsTex } from '../../src/content/syntax/tex.ts'
 import { RichTextBinding } from '../../src/web/browser/rich-text/binding.ts'
 import { editingPlugins } from '../../src/web/browser/rich-text/editing/plugins.ts'
+import { repairCaptions } from '../../src/web/browser/working-copy/caption-merges.ts'
 import { DeduplicatingUndoManager } from '../../src/web/browser/working-copy/undo.ts'
 
 const isMac = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
 
 export class HeadlessEditor {
-  readonly doc = new Y.Doc()
-  readonly text = this.doc.getText('body')
-  readonly undoManager = new DeduplicatingUndoManager(this.text)
+  readonly doc: Y.Doc
+  readonly text: Y.Text
+  readonly undoManager: DeduplicatingUndoManager
   readonly binding: RichTextBinding
+  readonly finishRepairs: () => void
   composing = false
   rejections = 0
   /** Plugins use only the members of a view that this class has. */
   readonly #view = this as unknown as EditorView
 
   /**
-   * @param source - Markdown, or a co-author to join. `‸` marks the caret, and two of them a selection. By default,
-   *   the caret is at the end.
+   * @param source - Markdown, a co-author to join, or a tab's document. `‸` marks the caret, and two of them a
+   *   selection. By default, the caret is at the end.
    */
-  constructor(source: string | HeadlessEditor = '', plugins: readonly Plugin[] = []) {
+  constructor(source: string | HeadlessEditor | Y.Doc = '', plugins: readonly Plugin[] = []) {
+    this.doc = source instanceof Y.Doc ? source : new Y.Doc()
+    this.text = this.doc.getText('body')
+    this.undoManager = new DeduplicatingUndoManager(this.text)
     // Concurrent insertions are ordered by client id.
-    this.doc.clientID = typeof source === 'string' ? 1 : source.doc.clientID + 1
+    if (!(source instanceof Y.Doc))
+      this.doc.clientID = typeof source === 'string' ? 1 : source.doc.clientID + 1
     if (typeof source === 'string') this.text.insert(0, source.replaceAll('‸', ''))
-    else this.receive(source)
+    else if (source instanceof HeadlessEditor) this.receive(source)
+    this.finishRepairs = repairCaptions(this.text)
     this.undoManager.captureTimeout = Infinity
     this.binding = new RichTextBinding({
       text: this.text,

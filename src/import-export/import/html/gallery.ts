@@ -54,7 +54,7 @@ export function parseGallery(node: HtmlElement): Gallery | undefined {
   const items: GalleryItem[] = []
   const caption: HtmlNode[] = []
   if (!collect(getChildren(node), items, caption) || items.length === 0) return undefined
-  const isPlain = items.every(({ caption: captionContent }) => !captionContent.some(hasLink))
+  const isPlain = items.every(({ caption: captionContent }) => !captionContent.some(hasFormatting))
   const images = isPlain
     ? items.map(itemToMarkdown).join('\n')
     : `<div class="gallery">${items.map(itemToHtml).join('')}</div>`
@@ -92,8 +92,11 @@ function parseItem(node: HtmlElement): GalleryItem | undefined {
   return { ...found, caption: captionContent.flatMap(getChildren) }
 }
 
-function hasLink(node: HtmlNode): boolean {
-  return isElement(node) && (node.name === 'a' || getChildren(node).some(hasLink))
+function hasFormatting(node: HtmlNode): boolean {
+  return (
+    isElement(node) &&
+    (!/^(?:span|p|div)$/.test(node.name) || getChildren(node).some(hasFormatting))
+  )
 }
 
 /** @param caption - becomes the image's title. */

@@ -3,6 +3,8 @@
 import type { EditorView } from 'prosemirror-view'
 import type * as Y from 'yjs'
 
+import type { DeduplicatingUndoManager } from '../working-copy/undo.ts'
+
 export interface TextRange {
   readonly from: number
   readonly to: number
@@ -50,7 +52,7 @@ export interface BodyView {
 export interface ViewContext {
   readonly parent: HTMLElement
   readonly text: Y.Text
-  readonly undoManager: Y.UndoManager
+  readonly undoManager: DeduplicatingUndoManager
 }
 
 export interface ViewOptions extends ViewContext {

@@ -255,7 +255,7 @@ export class Session {
       ...peer,
       name: this.#names[peer.account] ?? peer.account,
     }))
-    body.afterSync(peers)
+    body.afterSync(peers, client.hasUncheckedJoin)
     const coauthors = peers.filter((peer) => peer.account !== account).map(({ name }) => name)
     showPresence([...new Set(coauthors)].sort())
     if (!client.isPending) {

@@ -7,7 +7,7 @@ import { messages } from '../shared/messages.ts'
 import { body } from './body.ts'
 import { chooseFromLibrary } from './media-picker.ts'
 import { revealField } from './panels.ts'
-import { findImages, removeImage, type SourceImage } from './source-images.ts'
+import { findImages, removeImage, replaceImage, type SourceImage } from './source-images.ts'
 import { createFileInput, uploadFile } from './uploads.ts'
 
 const labels = messages.editorScript
@@ -21,13 +21,11 @@ function findLeadingImage(): SourceImage | undefined {
   return first && /^(?:\s|&nbsp;)*\[?$/.test(markdown.slice(0, first.from)) ? first : undefined
 }
 
-/** The alt text and caption of a replaced image go too, because they describe that image. */
 function setCover(url: string): void {
   const replaced = findLeadingImage()
-  const markdown = `![](${url})`
-  if (replaced) body.edit([{ ...replaced, insert: markdown }])
+  if (replaced) body.edit([replaceImage(body.text.toJSON(), replaced, url)])
   else {
-    const insert = `${markdown}\n\n`
+    const insert = `![](${url})\n\n`
     const { anchor, head } = body.view.getSelection()
     body.edit([{ from: 0, to: 0, insert }], {
       anchor: anchor + insert.length,

@@ -48,6 +48,17 @@ export function findImages(markdown: string): SourceImage[] {
     .sort((a, b) => a.from - b.from)
 }
 
+/** Keeps the caption. The alt text and sizes go, because the author would not see that they are outdated. */
+export function replaceImage(markdown: string, image: SourceImage, url: string): TextChange {
+  const { from, to, destination } = image
+  if (markdown[from] === '!') return { from, to: destination.to, insert: `![](${url}` }
+  const caption = markdown.slice(from, to).indexOf('<figcaption')
+  if (caption < 0) return { from, to, insert: `![](${url})` }
+  return from + caption < destination.from
+    ? { ...destination, insert: url }
+    : { from, to: from + caption, insert: `<figure><img src="${url}" alt="">` }
+}
+
 /** Also removes a link around the image, and its paragraph if nothing else is in it. */
 export function removeImage(markdown: string, image: TextRange): TextChange {
   const linkEnd = markdown[image.from - 1] === '[' && /^\]\([^()]*\)/.exec(markdown.slice(image.to))

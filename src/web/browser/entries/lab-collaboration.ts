@@ -46,7 +46,10 @@ async function runEditor(editor: HTMLElement, preferred: string): Promise<never>
     const client = (opened ??= await open())
     client.caret = body.encodeCaret()
     const others = (await client.sync()).others.filter(({ account }) => account !== author)
-    body.afterSync(others.map(({ account, caret }) => ({ name: account, caret })))
+    body.afterSync(
+      others.map(({ account, caret }) => ({ name: account, caret })),
+      client.hasUncheckedJoin,
+    )
   }
 
   for (;;) {

@@ -6,16 +6,25 @@ import {
   NodeSelection,
   Plugin,
   TextSelection,
+  type Selection,
   type Transaction,
 } from 'prosemirror-state'
 import { Mapping, ReplaceStep } from 'prosemirror-transform'
 import * as Y from 'yjs'
 
 import { readDelta, writeChanges } from '../shared/text-change.ts'
+import { wrapsCaption, writeCaptionSyntax } from '../working-copy/caption-syntax.ts'
 import { clientRanges, editInRange } from '../working-copy/client-ids.ts'
-import { isFigureSelection } from './content/figures.ts'
+import type { DeduplicatingUndoManager } from '../working-copy/undo.ts'
+import { canAddCaptions, convertToFigures, isFigureSelection } from './content/figures.ts'
 import { HeldChanges } from './held-changes.ts'
-import { findChangesEnd, mapOffset, touches, type Changes } from './markdown/changes.ts'
+import {
+  findChangesEnd,
+  mapOffset,
+  shiftChanges,
+  touches,
+  type Changes,
+} from './markdown/changes.ts'
 import type { MathSetting } from './markdown/lex.ts'
 import type { Block } from './markdown/parse.ts'
 import {
@@ -28,12 +37,15 @@ import {
   type SourceMap,
 } from './markdown/source-map.ts'
 import { writeEdit } from './markdown/write-edit.ts'
+import { deletesBlock, findMovedSelection } from './moved-selection.ts'
 import { normalisation } from './normalisation.ts'
+import { addEmptyTitle, moveCaption, type OpenCaption } from './open-caption.ts'
 import { keepTypingFormat, patchDocument } from './patch.ts'
+import { nodes } from './schema.ts'
 
 interface Options {
   readonly text: Y.Text
-  readonly undoManager: Y.UndoManager
+  readonly undoManager: DeduplicatingUndoManager
   readonly plugins: readonly Plugin[]
   readonly getMath: () => MathSetting
   readonly isComposing: () => boolean
@@ -68,6 +80,9 @@ export class RichTextBinding {
   readonly #undoSelections = new WeakMap<object, readonly Y.RelativePosition[]>()
   #map: SourceMap
   #held: HeldChanges | undefined
+  #caption: OpenCaption | undefined
+  /** The selection in a block that a co-author has deleted, and may be about to paste. */
+  #displaced: Selection | undefined
   #isFollowing = false
   #lastEdit: { readonly isTyping: boolean; readonly composition: unknown } | undefined
 
@@ -95,6 +110,8 @@ export class RichTextBinding {
 
   readonly dispatch = (transaction: Transaction): void => {
     const { state, transactions } = this.state.applyTransaction(transaction)
+    if (transaction.docChanged || !state.selection.eq(this.state.selection))
+      this.#displaced = undefined
     if (state.doc === this.state.doc) {
       if (!state.selection.eq(this.state.selection) && !this.#options.isComposing())
         this.#lastEdit = undefined
@@ -105,6 +122,7 @@ export class RichTextBinding {
         state,
         new Mapping(transactions.flatMap(({ mapping }) => mapping.maps)),
       )
+    if (this.#caption && !this.#isInGallery(this.#caption.close)) this.#closeCaption()
     const { pin } = this.#map
     if (pin && pin.from !== this.#findCaretBlock()?.from) this.#reparse()
     this.#options.onUpdate(this.state)
@@ -130,12 +148,16 @@ export class RichTextBinding {
   }
 
   toOffset(position: number): number {
-    const offset = toOffset(this.#map, position)
+    const offset = mapOffset(
+      toOffset(this.#map, position),
+      this.#caption ? [this.#caption.close] : [],
+    )
     return this.#held?.toShared(offset) ?? offset
   }
 
   toPosition(offset: number): number {
-    return toPosition(this.#map, this.#held?.toShown(offset) ?? offset)
+    const shown = this.#held?.toShown(offset) ?? offset
+    return toPosition(this.#map, mapOffset(shown, this.#caption ? [this.#caption.open] : []))
   }
 
   #findCaretBlock(): Block | undefined {
@@ -143,8 +165,11 @@ export class RichTextBinding {
   }
 
   #write(transaction: Transaction, state: EditorState, mapping: Mapping): void {
-    const { text, undoManager, onReject } = this.#options
-    const written = writeEdit(this.#map, { before: this.state.doc, after: state.doc, mapping })
+    const { undoManager, onReject } = this.#options
+    const imageEnd = transaction.getMeta('opensCaption') as number | undefined
+    const titled = imageEnd ? addEmptyTitle(this.#map, imageEnd, state.doc) : undefined
+    const written =
+      titled ?? writeEdit(this.#map, { before: this.state.doc, after: state.doc, mapping })
     const check = transaction.getMeta('pasteCheck') as ((written: Node) => boolean) | undefined
     if (written === undefined || check?.(toDocument(written.map)) === false) {
       onReject()
@@ -152,20 +177,64 @@ export class RichTextBinding {
     }
     const { changes, map, isExact } = written
     const selection = this.#groupUndoSteps(transaction) ? this.#anchorSelection() : undefined
+    const before = this.#map.text
     this.state = state
     this.#map = map
-    if (!isExact) {
+    if (!isExact || wrapsCaption(changes)) {
       const patch = this.#createPatch()
       const end = findChangesEnd(changes)
       if (patch.mapping.mapResult(state.selection.head).deletedAcross)
         this.#select(patch, [end, end])
       this.#follow(patch)
     }
-    const shared = this.#held?.rebase(changes) ?? changes
-    const range = addsDistantFootnote(changes) ? clientRanges.footnote : 0
-    editInRange(undoManager.doc, range, () => writeChanges(text, shared, this))
+    const [open, other] = changes
+    const caption = this.#caption
+    if (imageEnd && open && !other && !caption) {
+      const { from, to, insert } = open
+      const close = { from, to: from + insert.length, insert: before.slice(from, to) }
+      this.#caption = { open, close }
+      return
+    }
+    if (caption && !touches(changes, caption.close)) {
+      const shifted = shiftChanges(changes, caption.close)
+      this.#caption = moveCaption(caption, shifted)
+      this.#share(shifted)
+    } else {
+      this.#caption = undefined
+      if (caption) this.#share([caption.open])
+      this.#share(changes)
+    }
     const step = undoManager.undoStack.at(-1)
     if (step && selection && changes.length > 0) this.#undoSelections.set(step, selection)
+  }
+
+  #share(changes: Changes): void {
+    const { text, undoManager } = this.#options
+    const shared = this.#held?.rebase(changes) ?? changes
+    const range = addsDistantFootnote(changes) ? clientRanges.footnote : 0
+    if (wrapsCaption(changes))
+      undoManager.captionSyntax.add(writeCaptionSyntax(text, undoManager.doc, shared, this))
+    else editInRange(undoManager.doc, range, () => writeChanges(text, shared, this))
+  }
+
+  /** Whether the selection is in the gallery that a change belongs to. */
+  #isInGallery(change: Changes[number]): boolean {
+    const block = this.#findCaretBlock()
+    const { type } = this.state.selection.$head.parent
+    return (type === nodes.figure || type === nodes.gallery) && !!block && touches([change], block)
+  }
+
+  #closeCaption(): void {
+    const close = this.#caption?.close
+    this.#caption = undefined
+    if (!close) return
+    const wasInCaption = this.state.selection.$head.parent.type === nodes.figure
+    this.#read([close], false)
+    this.#displaced = undefined
+    // An offset within an image maps to the position before it.
+    const { selection, tr, doc } = this.state
+    if (wasInCaption && selection.$head.nodeAfter?.type === nodes.image)
+      this.#follow(tr.setSelection(TextSelection.create(doc, selection.head + 1)))
   }
 
   /**
@@ -209,7 +278,9 @@ export class RichTextBinding {
     const isUndo = origin === undoManager
     const block = this.#findCaretBlock()
     if (block && touches(changes, block) && !isUndo && isComposing())
-      this.#held ??= new HeldChanges(this.#map.text.length)
+      this.#held ??= new HeldChanges(
+        mapOffset(this.#map.text.length, this.#caption ? [this.#caption.close] : []),
+      )
     if (this.#held) {
       this.#held.hold(changes)
       this.refresh()
@@ -225,14 +296,34 @@ export class RichTextBinding {
     if (changes.length > 0) this.#read(changes, false)
   }
 
-  #read(changes: Changes, isUndo: boolean): void {
+  #read(shared: Changes, isUndo: boolean): void {
+    const wasOpen = this.#caption !== undefined
+    if (this.#caption && (isUndo || touches(shared, this.#caption.open))) this.#closeCaption()
+    const changes = this.#caption ? shiftChanges(shared, this.#caption.open) : shared
+    this.#caption &&= moveCaption(this.#caption, shared)
+    if (isUndo) this.#displaced = undefined
+    else if (deletesBlock(this.#map, changes, this.state.selection))
+      this.#displaced ??= this.state.selection
     const offsets = this.#mapSelection(changes)
     const pin = isUndo ? this.#map.pin : this.#choosePin(changes)
     this.#map = readChanges(this.#map, changes, pin)
     const patch = this.#createPatch()
     if (isUndo) this.#select(patch.scrollIntoView(), this.#findUndoSelection(changes))
     else this.#restoreSelection(patch, offsets)
+    const moved =
+      this.#displaced && findMovedSelection(this.#map, changes, patch.doc, this.#displaced)
+    if (moved) {
+      patch.setSelection(moved)
+      this.#displaced = undefined
+    }
     this.#follow(patch)
+    // A co-author has moved or replaced the image whose caption was open.
+    const { $head } = this.state.selection
+    if (wasOpen && !this.#caption && !isUndo && !this.#displaced && canAddCaptions($head)) {
+      const { tr } = this.state
+      convertToFigures(tr, $head)
+      this.dispatch(tr)
+    }
   }
 
   #choosePin(changes: Changes): Pin | undefined {

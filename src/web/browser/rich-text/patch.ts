@@ -7,6 +7,7 @@ import type { Transform } from 'prosemirror-transform'
 
 import { getMarkupKey, isEquivalent, listInlineKeys } from './markdown/compare.ts'
 import { sumSizes } from './markdown/units.ts'
+import { getAttributes, nodes } from './schema.ts'
 
 /** Diffing takes quadratic time in the number of differences. Above this, everything counts as different. */
 const differencesMax = 200
@@ -76,6 +77,13 @@ export function patchDocument(transform: Transform, target: Node): void {
   // ProseMirror adds blocks if an intermediate step would be invalid, such as a list item without its paragraph.
   if (!isEquivalent(transform.doc, target))
     transform.replaceWith(0, transform.doc.content.size, target.content)
+  // A caption that has become HTML stays so, because converting it back would break a co-author's concurrent edits.
+  target.descendants((node, position) => {
+    const shown = node.type === nodes.figure && transform.doc.nodeAt(position)
+    if (shown && !shown.sameMarkup(node))
+      transform.setNodeAttribute(position, 'spelling', getAttributes(node).spelling)
+    return !node.isTextblock
+  })
 }
 
 /** The Markdown records neither a format that was just turned on, nor that the space after a bold word is bold too. */

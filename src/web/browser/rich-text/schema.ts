@@ -170,7 +170,7 @@ export const schema = new Schema({
       toDOM: () => ['div', { class: 'figures' }, 0],
       parseDOM: [{ tag: 'div.figures' }],
     },
-    /** An image whose content is its caption. Its spelling is the HTML before the caption. */
+    /** An image whose content is its caption. Its spelling is the HTML before the caption, or `"` for a title. */
     figure: {
       content: '(text | lineBreak | formula | inlineSource)*',
       attrs: withDefaults({ src: '', alt: '', href: '', spelling: null }),

@@ -6,6 +6,7 @@ import { getResolvedOverlaps } from '../../../common/collaboration/document.ts'
 import type { BodyView, TextRange, TextSelection, ViewContext } from '../editor/body-view.ts'
 import { createElement } from '../shared/dom.ts'
 import { writeChanges, type TextChange } from '../shared/text-change.ts'
+import { repairCaptions } from './caption-merges.ts'
 import { encodeCaret, readAnnotations, type RemoteCaret } from './annotations.ts'
 import { DeduplicatingUndoManager } from './undo.ts'
 
@@ -40,6 +41,7 @@ export class Body {
     { body: this },
   )
   readonly #listeners: ChangeListener[] = []
+  #finishRepairs: (() => void) | undefined
   #text: Y.Text | undefined
   #undoManager: DeduplicatingUndoManager | undefined
   #view: BodyView | undefined
@@ -79,6 +81,7 @@ export class Body {
     this.#undoManager = undoManager
     const notify: ChangeListener = (event) => this.#listeners.forEach((each) => each(event))
     text.observe(notify)
+    this.#finishRepairs = repairCaptions(text)
     notify()
   }
 
@@ -145,9 +148,10 @@ export class Body {
     return encodeCaret(this.text, this.view.getSelection().head)
   }
 
-  afterSync(carets: readonly RemoteCaret[]): void {
+  afterSync(carets: readonly RemoteCaret[], hasUncheckedJoin: boolean): void {
     this.#carets = carets
     this.undoManager.removeDuplicates()
+    if (!hasUncheckedJoin) this.#finishRepairs?.()
     this.view.annotate(readAnnotations(this.undoManager.doc, carets))
   }
 }

@@ -6,6 +6,7 @@
 import * as Y from 'yjs'
 
 import { isOwnClient } from './client-ids.ts'
+import { characterKey } from './superseded-steps.ts'
 
 type DeleteSet = ReturnType<typeof Y.createDeleteSet>
 type Runs = [client: number, clock: number, text: string][]
@@ -43,13 +44,16 @@ export function subtractContained(
     .filter((ids) => ids.length < size && ids.every((id) => Y.isDeleted(own, id)))
     .flat()
   if (contained.length === 0) return undefined
+  return subtractCharacters(own, new Set(contained.map((id) => characterKey(id, 0))))
+}
+
+export function subtractCharacters(own: DeleteSet, keys: ReadonlySet<string>): DeleteSet {
   const rest = Y.createDeleteSet()
   for (const [client, ranges] of own.clients) {
-    const clocks = new Set(contained.filter((id) => id.client === client).map((id) => id.clock))
     const characters = ranges.flatMap(({ clock, len }) =>
       Array.from({ length: len }, (_, at) => ({ clock: clock + at, len: 1 })),
     )
-    const kept = characters.filter(({ clock }) => !clocks.has(clock))
+    const kept = characters.filter(({ clock }) => !keys.has(characterKey({ client, clock }, 0)))
     if (kept.length > 0) rest.clients.set(client, kept)
   }
   return Y.mergeDeleteSets([rest])

@@ -1,7 +1,7 @@
 /** Commands for figures, whose captions are edited in place. */
 
 import type { Node, ResolvedPos } from 'prosemirror-model'
-import { NodeSelection, type Selection, type Transaction } from 'prosemirror-state'
+import { NodeSelection, TextSelection, type Selection, type Transaction } from 'prosemirror-state'
 
 import { findEmbedCard } from '../../../../content/markdown/embeds.ts'
 import {
@@ -51,6 +51,7 @@ export function convertToFigures(tr: Transaction, $position: ResolvedPos): void 
   const { parent } = $position
   const { $to } = tr.selection
   const gallery = nodes.gallery.create(null, listImages(parent).map(toFigure))
+  if (!tr.docChanged && gallery.textContent === '') tr.setMeta('opensCaption', $to.pos)
   tr.replaceWith($position.before(), $position.after(), gallery)
   if (!$to.sameParent($position)) return
   const count = listImages(parent.cut(0, $to.parentOffset)).length
@@ -86,6 +87,14 @@ export const editCaption = toCommand((tr) => {
   if (selection.node.type === nodes.figure) return placeCaret(tr, selection.to, -1)
   if (!canAddCaptions(selection.$from)) return false
   convertToFigures(tr, selection.$from)
+  return true
+})
+
+/** Select All stays within a caption, as it does in a form field. */
+export const selectCaption = toCommand((tr) => {
+  const { $from, $to } = tr.selection
+  if ($from.parent.type !== nodes.figure || !$from.sameParent($to)) return false
+  tr.setSelection(TextSelection.create(tr.doc, $from.start(), $from.end()))
   return true
 })
 

@@ -17,7 +17,7 @@ import type { EditorView } from 'prosemirror-view'
 import { isComposing } from '../../shared/dom.ts'
 import { isAtEdge, toCommand } from '../editing/edits.ts'
 import { nodes } from '../schema.ts'
-import { editCaption, isFigureSelection, separateCaption } from './figures.ts'
+import { editCaption, isFigureSelection, selectCaption, separateCaption } from './figures.ts'
 import { isDisplayFormula, isGap, isMedia, isMediaParagraph, readEmbed } from './media.ts'
 
 export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
@@ -216,6 +216,7 @@ export const mediaEditing = new Plugin({
     handleKeyDown: keydownHandler({
       ArrowUp: chainCommands(moveThroughFigures(-1), selectVertically(-1)),
       ArrowDown: chainCommands(moveThroughFigures(1), selectVertically(1)),
+      'Mod-a': selectCaption,
       Backspace: deleteTowards(-1),
       'Shift-Backspace': deleteTowards(-1),
       'Mod-Backspace': deleteTowards(-1),

@@ -127,6 +127,10 @@ function diffSegment(old: string, segment: string): TextChange {
   const insert = segment.slice(at, at + segment.length - old.length)
   const isBetweenBlocks = at > 0 && segment === old.slice(0, at) + insert + old.slice(at)
   if (isBetweenBlocks) return { from: at, to: at, insert }
+  // Starting a caption only inserts, so that two people who do so cannot repeat the end of the URL or a tag.
+  if (segment === `</figcaption>${old}`) return { from: 0, to: 0, insert: '</figcaption>' }
+  const change = findChange(old, segment)
+  if (/^ ""?$/.test(old.slice(change.from, change.to) + change.insert)) return change
   return findLineChange(old, segment) ?? findWordChange(old, segment)
 }
 

@@ -27,6 +27,15 @@ export function mapOffset(offset: number, changes: Changes, isBlockStart = false
   return mapped
 }
 
+/** Moves changes past another change of the same text, which they must not overlap. */
+export function shiftChanges(changes: Changes, other: TextChange): Changes {
+  return changes.map(({ from, to, insert }) => ({
+    from: mapOffset(from, [other]),
+    to: mapOffset(to, [other]),
+    insert,
+  }))
+}
+
 /** Returns the offset in the new text at which the last change ends. */
 export function findChangesEnd(changes: Changes): number {
   return mapOffset((changes.at(-1)?.to ?? 0) + 1, changes) - 1

@@ -46,7 +46,7 @@ const patterns = {
   ],
   heading: [combine(...likelyInline, closingHashes), combine(possibleInline, closingHashes)],
   cell: [combine(...likelyInline), combine(possibleInline)],
-  figure: [/[&<>]/g, /[&<>$\\]/g],
+  figure: [/[&<>\\]/g, /[&<>$\\]/g],
 } as const
 
 export type TextBlockName = keyof typeof patterns

@@ -42,7 +42,12 @@ export function readTitledImages(scanner: Scanner, tokens: readonly Token[]): No
     scanner.addUnit()
     scanner.skip(closing + (link?.raw.slice(image.raw.length + 1) ?? ''))
     return nodes.figure.create(
-      { src: image.href, alt: unescapeHtml(image.text), href: link?.href ?? '' },
+      {
+        src: image.href,
+        alt: unescapeHtml(image.text),
+        href: link?.href ?? '',
+        spelling: closing.length > 1 ? '"' : null,
+      },
       image.title ? schema.text(image.title.replace(/[\t\n]/g, ' ')) : null,
     )
   })

@@ -8,8 +8,12 @@ import { escapeAttribute, styles, type Style } from './escapes.ts'
 import type { MappedTextBuilder } from './units.ts'
 import { escapeTitle, formatImage, formatTarget, writeInline } from './write-inline.ts'
 
+/** An emptied title keeps its quotation marks, because a co-author may be typing between them. */
+const isTitled = (figure: Node): boolean =>
+  figure.childCount > 0 || getAttributes(figure).spelling === '"'
+
 const needsHtml = (figure: Node): boolean =>
-  getAttributes(figure).spelling !== null ||
+  getAttributes(figure).spelling?.startsWith('<') === true ||
   figure.children.some(({ isText, marks }) => !isText || marks.length > 0)
 
 /** @param needsTitle - without any title, the images would have no captions to type in. */
@@ -20,7 +24,7 @@ function writeTitledImage(
   needsTitle: boolean,
 ): void {
   const { alt, src, href } = getAttributes(figure)
-  const hasTitle = needsTitle || figure.childCount > 0
+  const hasTitle = needsTitle || isTitled(figure)
   const image = formatImage({ alt, src, title: '' }, style).slice(0, -1)
   output.addSyntax(`${href && '['}${image}${hasTitle ? ' "' : ''}`)
   output.addUnit()
@@ -39,7 +43,8 @@ function setAttribute(tag: string, name: string, value: string): string {
 /** The HTML before the caption. It keeps what the editor does not show, such as the image's width. */
 function formatOpening(figure: Node, style: Style): string {
   const { src, alt, href, spelling } = getAttributes(figure)
-  const source = (style === styles.plain && spelling) || '<figure><img src="" alt="">'
+  const source =
+    (style === styles.plain && spelling !== '"' && spelling) || '<figure><img src="" alt="">'
   const keepsLink = readAttribute(source, 'href') === href
   return (keepsLink ? source : source.replace(/<\/?a\b[^<>]*>/g, '')).replace(
     /<img\s[^<>]*>/,
@@ -57,7 +62,7 @@ function writeHtmlFigure(
   style: Style,
 ): void {
   let opening = formatOpening(figure, style).replaceAll('\n', `\n${prefix}`)
-  if (figure.childCount > 0 && !opening.includes('<figcaption')) opening += '<figcaption>'
+  if (isTitled(figure) && !opening.includes('<figcaption')) opening += '<figcaption>'
   output.addSyntax(opening)
   output.addUnit()
   writeInline(output, figure, prefix, style)
@@ -67,7 +72,7 @@ function writeHtmlFigure(
 
 export function writeFigures(
   output: MappedTextBuilder,
-  { children, textContent }: Node,
+  { children }: Node,
   prefix: string,
   style: Style,
 ): void {
@@ -77,7 +82,7 @@ export function writeFigures(
   for (const [index, figure] of children.entries()) {
     if (index > 0) output.addSyntax(`\n${prefix}`)
     if (isHtml) writeHtmlFigure(output, figure, prefix, style)
-    else writeTitledImage(output, figure, style, index === 0 && textContent === '')
+    else writeTitledImage(output, figure, style, index === 0 && !children.some(isTitled))
   }
   if (isWrapped) output.addSyntax('</div>')
 }

@@ -1,14 +1,22 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import * as Y from 'yjs'
 
-import { findImages, removeImage } from '../../../../../../src/web/browser/editor/source-images.ts'
+import {
+  findImages,
+  removeImage,
+  replaceImage,
+} from '../../../../../../src/web/browser/editor/source-images.ts'
+import { htmlToMarkdown } from '../../../../../../src/import-export/import/html/html-to-markdown.ts'
+import { applyChanges } from '../../../../../../src/web/browser/rich-text/markdown/changes.ts'
 import { clipboard } from '../../../../../../src/web/browser/rich-text/content/clipboard.ts'
 import { insertBlocks } from '../../../../../../src/web/browser/rich-text/content/insert-blocks.ts'
 import { setLink } from '../../../../../../src/web/browser/rich-text/content/links.ts'
 import { mediaEditing } from '../../../../../../src/web/browser/rich-text/content/media-editing.ts'
 import { parseMarkdown } from '../../../../../../src/web/browser/rich-text/markdown/parse.ts'
+import { EditorServers } from '../../../../../support/editor-servers.ts'
 import { HeadlessEditor } from '../../../../../support/headless-editor.ts'
 
-const open = (source: string | HeadlessEditor) =>
+const open = (source: string | HeadlessEditor | Y.Doc) =>
   new HeadlessEditor(source, [mediaEditing, clipboard])
 const titled = (caption: string): string => `![Kiln](/a.jpg "${caption}")`
 const figure = (caption: string, image = '<img src="/a.jpg" alt="Kiln">'): string =>
@@ -21,7 +29,8 @@ test.each([
   ['Alt+Enter starts a caption', '![Kiln](/a.jpg)', '⟨ArrowLeft⟩⟨Alt-Enter⟩Hot', hot],
   ['an emptied caption keeps the caret', titled('‸Cold‸'), '⟨Backspace⟩Hot', hot],
   ['emphasis turns a title into HTML', titled('A & ‸B‸'), '⟨Mod-i⟩', figure('A &amp; <em>B</em>')],
-  ['removing new emphasis restores the title', titled('‸Hot‸'), '⟨Mod-b⟩⟨Mod-b⟩', hot],
+  ['a caption stays HTML without its emphasis', titled('‸Hot‸'), '⟨Mod-b⟩⟨Mod-b⟩', figure('Hot')],
+  ['Select All selects only the caption', `a\n\n${titled('Cold')}`, '⟨Mod-a⟩Hot', `a\n\n${hot}`],
   [
     'a Markdown link typed in a caption is converted',
     hot,
@@ -138,7 +147,7 @@ test.each([0, 1])(
     typist.placeAfter('kiln').type(' today')
     expect(formatter.receive(typist).markdown).toBe(figure('<strong>Hot</strong> kiln today'))
     formatter.binding.undo()
-    expect(formatter.markdown).toBe(titled('Hot kiln today'))
+    expect(formatter.markdown).toBe(figure('Hot kiln today'))
   },
 )
 
@@ -158,3 +167,232 @@ test('a caption is published if its image was directly below a callout’s marke
   const editor = open('> [!NOTE]\n> ![](/a.jpg)').type('⟨ArrowLeft⟩⟨Alt-Enter⟩Hot')
   expect(editor.html).toContain('<figcaption>Hot</figcaption>')
 })
+
+const bare = '![Kiln](/a.jpg)'
+const openCaption = '⟨ArrowLeft⟩⟨Alt-Enter⟩'
+
+test.each([bare, '![](</a.jpg>) ![](/b.jpg)', `[${bare}](/x)`, `> [!NOTE]\n> ${bare}`])(
+  'opening and leaving an empty caption writes nothing: %j',
+  (image) => {
+    const editor = open(`${image}‸\n\nEnd`).type(openCaption)
+    expect(editor.state.selection.$head.parent.type.name).toBe('figure')
+    expect(editor.undoManager.canUndo()).toBe(false)
+    expect(editor.placeAfter('En').type('!').markdown).toBe(`${image}\n\nEn!d`)
+  },
+)
+
+test('Enter in an empty caption adds only a paragraph', () => {
+  expect(open(bare).type(`${openCaption}\nb`).markdown).toBe(`${bare}\n\nb`)
+})
+
+test.each([
+  [bare, `${openCaption}Hot`],
+  [titled('‸A & B‸'), '⟨Mod-b⟩'],
+])('Undo restores the source of %s if nobody else has edited it', (source, keys) => {
+  const editor = open(source).type(keys)
+  editor.binding.undo()
+  expect(editor.markdown).toBe(source.replaceAll('‸', ''))
+})
+
+test.each([
+  [hot, '![](/new.jpg "Hot")'],
+  [figure('<b>Hot</b>'), figure('<b>Hot</b>', '<img src="/new.jpg" alt="">')],
+])('replacing the cover keeps the caption of %s', (source, expected) => {
+  const change = replaceImage(source, findImages(source)[0]!, '/new.jpg')
+  expect(applyChanges(source, [change])).toBe(expected)
+})
+
+test('an imported gallery opens with the formatting of its captions', () => {
+  const html = `<figure class="wp-block-gallery">${figure('a')}${figure('<b>b</b>')}</figure>`
+  expect(parseMarkdown(htmlToMarkdown(html)!).toString()).toBe(
+    'doc(gallery(figure("a"), figure(strong("b"))))',
+  )
+})
+
+describe.each([0, 1])('two authors, in client order %i', (order) => {
+  function openBoth(source: string) {
+    const first = open(source)
+    const authors = [first, open(first)]
+    const [ana, ben] = [authors[order]!, authors[1 - order]!]
+    /** The updates cross, so each editor makes its own repairs. */
+    function sync(): string {
+      const sent = Y.encodeStateAsUpdate(ana.doc)
+      ana.receive(ben)
+      Y.applyUpdate(ben.doc, sent)
+      for (const editor of [ana, ben]) editor.finishRepairs()
+      expect(ana.receive(ben).markdown).toBe(ben.receive(ana).markdown)
+      return ana.markdown
+    }
+    return { ana, ben, sync }
+  }
+
+  test.each([
+    [figure('<em>Hot</em> kiln'), 'Hot</em> ki', '', figure('<em>Hot</em> ki!ln')],
+    [hot, 'Hot', '', titled('Hot!')],
+    [bare, bare, openCaption, titled('!')],
+    ['Some text', 'Some', '', 'Some! text'],
+  ])('the caret follows %s when it is moved', (block, place, keys, expected) => {
+    const { ana, ben, sync } = openBoth(`Top\n\n${block}\n\nAfter\n\nEnd`)
+    ben.placeAfter(place).type(keys)
+    const moved = ana.state.doc.child(1)
+    ana.dispatch(ana.state.tr.delete(5, 5 + moved.nodeSize).insert(12, moved))
+    sync()
+    expect(ben.type('!').markdown).toBe(`Top\n\nAfter\n\n${expected}\n\nEnd`)
+  })
+
+  test('the caret follows a caption that is cut and later pasted', () => {
+    const { ana, ben, sync } = openBoth(`${hot}\n\nAfter`)
+    ben.placeAfter('Hot')
+    const moved = ana.state.doc.child(0)
+    ana.dispatch(ana.state.tr.delete(0, moved.nodeSize))
+    sync()
+    ana.dispatch(ana.state.tr.insert(7, moved))
+    sync()
+    expect(ben.type('!').markdown).toBe(`After\n\n${titled('Hot!')}`)
+  })
+
+  test('a caption keeps its formatting when a co-author rewrites the tags before it', () => {
+    const { ana, ben, sync } = openBoth(figure('Hot'))
+    const bold = ben.select('Hot').press('Mod-b').markdown
+    sync()
+    const opening = bold.slice(0, bold.indexOf('<strong>'))
+    ana.text.delete(0, opening.length)
+    ana.text.insert(0, opening)
+    expect(sync()).toBe(bold)
+  })
+
+  test('an empty caption stays open during edits around it and in it', () => {
+    const { ana, ben, sync } = openBoth(`Top\n\n${bare}\n\nEnd`)
+    ben.placeAfter(bare).type(openCaption)
+    ana.type('s').placeAfter('Top').type('s')
+    sync()
+    ana.placeAfter(bare).type(`${openCaption}Ho`)
+    sync()
+    expect(ben.type('t').markdown).toBe(`Tops\n\n${hot}\n\nEnds`)
+  })
+
+  test.each([
+    [bare, openCaption],
+    [`![](/b.jpg)\n${bare}`, openCaption],
+    [`![](/b.jpg)${bare}`, openCaption],
+    [`${hot}\n${bare}`, ''],
+    ['<figure><img src="/a.jpg"></figure>', ''],
+  ])('both start one caption of %j, and one undoes that', (source, keys) => {
+    const { ana, ben, sync } = openBoth(source)
+    ana.type(`${keys}O`)
+    ben.type(`${keys}T`)
+    sync()
+    ana.type('ne')
+    ben.type('wo')
+    sync()
+    expect(ana.html).toMatch(/a.jpg"[^>]*><figcaption>(One ?Two|Two ?One)<\/figcaption><\/figure>/)
+    ana.binding.undo()
+    expect(ana.html).toMatch(/a.jpg"[^>]*><figcaption> ?Two ?<\/figcaption><\/figure>/)
+  })
+
+  test.each(['', '\n![](/b.jpg)', '\n![](/b.jpg "Cold")'])(
+    'both format a plain caption that is followed by %j, and one undoes that',
+    (rest) => {
+      const source = titled('Hot & \\"<dry\\" kiln') + rest
+      const { ana, ben, sync } = openBoth(source)
+      ana.select('Hot').press('Mod-i')
+      const bold = ben.select('kiln').press('Mod-b').markdown
+      expect(sync()).toBe(bold.replace('Hot', '<em>Hot</em>'))
+      ana.binding.undo()
+      expect(sync()).toBe(bold)
+    },
+  )
+
+  test.each([false, true])(
+    'typed punctuation survives formatting and its Undo (seen: %s)',
+    (isSeen) => {
+      const { ana, ben, sync } = openBoth(titled('Hot kiln'))
+      const typed = ' "the" a\\b <c &lt; & d'
+      ana.select('Hot').press('Mod-i')
+      if (isSeen) sync()
+      ben.type(typed)
+      expect(parseMarkdown(sync()).textContent).toBe(`Hot kiln${typed}`)
+      ana.binding.undo()
+      expect(parseMarkdown(sync()).textContent).toBe(`Hot kiln${typed}`)
+      expect(ana.html).not.toContain('<em>')
+    },
+  )
+})
+
+type Edit = (editor: HeadlessEditor) => unknown
+const embolden =
+  (word: string): Edit =>
+  (editor) =>
+    editor.select(word).press('Mod-b')
+const append =
+  (keys: string): Edit =>
+  (editor) =>
+    editor.type(keys)
+
+describe.each([
+  [0, 'before'],
+  [1, 'before'],
+  [0, 'during'],
+  [1, 'during'],
+])(
+  'a server joins caption edits, of which tab %i makes the second %s its request',
+  (late, when) => {
+    const plain = titled('Hot dry kiln')
+    test.each<[string, string, Edit, Edit, RegExp]>([
+      ['two captions', bare, append(`${openCaption}A`), append(`${openCaption}B`), /^"(A B|B A)"$/],
+      [
+        'a caption and its prefix',
+        bare,
+        append(`${openCaption}A b`),
+        append(`${openCaption}A`),
+        /^"(A )?A b( A)?"$/,
+      ],
+      ['equal captions', bare, append(`${openCaption}A`), append(`${openCaption}A`), /^"A( A)?"$/],
+      [
+        'two bold words',
+        plain,
+        embolden('Hot'),
+        embolden('kiln'),
+        /^strong."Hot"., " dry ", strong."kiln".$/,
+      ],
+      [
+        'the same bold word',
+        plain,
+        embolden('kiln'),
+        embolden('kiln'),
+        /^"Hot dry ", strong."kiln".$/,
+      ],
+      [
+        'bold and a quotation',
+        plain,
+        embolden('Hot'),
+        append(' "a"'),
+        /^strong."Hot"., " dry kiln \\"a\\""$/,
+      ],
+    ])('%s', async (_, body, first, second, expected) => {
+      const servers = new EditorServers()
+      onTestFinished(() => servers.stop())
+      await servers.start(1, { title: 'Kiln', body })
+      const tabs = [await servers.openTab('ana'), await servers.openTab('ben')]
+      const [ana, ben] = [tabs[1 - late]!, tabs[late]!]
+      const editor = open(ben.doc)
+      const coauthor = open(ana.doc)
+      first(coauthor)
+      await ana.sync()
+      const request = ben.sync()
+      if (when === 'during') await Promise.resolve()
+      second(editor)
+      await request
+      for (const tab of [ana, ben, ana, ben, ana]) {
+        if (!ana.hasUncheckedJoin) coauthor.finishRepairs()
+        if (!ben.hasUncheckedJoin) editor.finishRepairs()
+        await tab.sync()
+      }
+      expect(ana.body.toJSON()).toBe(editor.markdown)
+      expect(
+        editor.state.doc.toString().replace(/^doc\(gallery\(figure\(|\){3}$/g, ''),
+        editor.markdown,
+      ).toMatch(expected)
+    })
+  },
+)
