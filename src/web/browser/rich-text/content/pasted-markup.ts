@@ -23,7 +23,11 @@ function hideVerbatim(text: string): string {
     ({ start, end }) => [start, end] as const,
   )
   const edits = [...codeRanges(text), ...formulas].map(([start, end]): Edit => {
-    const content = text.slice(start, end).replace(/^[ \t>]*(?:```|~~~).*|[>`~]|\\(?=\|)/gm, mask)
+    const content = text
+      .slice(start, end)
+      // A code span drops the spaces that pad it.
+      .replace(/^(`+) (.+) \1$/, `$1${wildcard}$2${wildcard}$1`)
+      .replace(/^[ \t>]*(?:```|~~~).*|[>`~]|\\(?=\|)/gm, mask)
     return [start, end, hide(content)]
   })
   return applyEdits(

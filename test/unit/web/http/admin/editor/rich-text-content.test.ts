@@ -50,6 +50,7 @@ describe('pasted text', () => {
     '\\[\na\n\\]\n\n\\begin{align}\na \\\\\nb\n\\end{align}',
     'a | b\n--- | ---\n1 | 2\n3 | 4\n\nafter',
     'Title\n===\n\nPart\n---\n\n---\n\nafter',
+    'Type (`` `a` ``), then **b**',
     'Term\n: One\n: Two',
     '**a**  \nb\\\nc',
     '## A\n\n<div>\na\nb\n</div>',
