@@ -7,7 +7,7 @@ const group = String.raw`[-–.,:/'’٫٬]\p{N}+|\p{Zs}\p{N}{3}(?!\p{N})`
 const unit = String.raw`\p{Zs}?(?:[%٪％‰℃℉′″\p{Sc}]|°[CF]?)(?!\p{N})|${wordCharacter}*`
 
 /** Captures the number, so that `split` keeps it. */
-export const numberPattern = new RegExp(
+export const numberPattern: RegExp = new RegExp(
   String.raw`(?<!${wordCharacter})(${prefix}\p{N}+(?:${group}){0,8}(?:${unit}))`,
   'gu',
 )
