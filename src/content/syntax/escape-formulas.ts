@@ -5,7 +5,12 @@
  * Runs in linear time. Currency amounts, code and HTML blocks are left unchanged.
  */
 
-import { escapeLineStarts, escapeMarkdown, texLikeBracket } from './escape-markdown.ts'
+import {
+  escapeFormulaText,
+  escapeLineStarts,
+  escapeMarkdown,
+  texLikeBracket,
+} from './escape-markdown.ts'
 import { applyEdits, replaceOutside, toEdit, type Edit } from './fences.ts'
 import type { MarkdownDialect } from './markdown-blocks.ts'
 import {
@@ -27,7 +32,7 @@ const isTex = (inLine = ''): boolean => texSyntax.test(inLine) && !inLine.includ
 
 function escapeMatch([fullMatch, block, inLine]: RegExpExecArray): string {
   if (/\n[ \t]*\n/.test(fullMatch)) return fullMatch
-  if (isTex(inLine)) return escapeOnce(fullMatch, escapeMarkdown)
+  if (isTex(inLine)) return escapeOnce(fullMatch, escapeFormulaText)
   return block === undefined ? fullMatch : escapeOnce(fullMatch, escapeBlock)
 }
 
@@ -63,7 +68,7 @@ export function escapeFormulas(text: string, dialect?: MarkdownDialect): string 
  * @param line - the generated Markdown of a paragraph, heading or cell, in which all text is already escaped.
  */
 export function preventFalseFormulas(line: string, dialect: MarkdownDialect = 'post'): string {
-  const text = escapeDollarsAroundMarkup(line)
+  const text = escapeDollarSpans(line)
   if (!text.includes('\\[')) return text
   const code = spanRanges(text)
   // Another escape of the same length stands in for the brackets, so that only real formulas are found.
@@ -75,17 +80,23 @@ export function preventFalseFormulas(line: string, dialect: MarkdownDialect = 'p
   )
 }
 
-/** Escapes two dollar signs with markup between them, which `escapeFormulas` would turn into text. */
-function escapeDollarsAroundMarkup(line: string): string {
+/**
+ * Gives a formula the escapes that `escapeOnce` recognises. Escapes two dollar signs with markup between them, which
+ * `escapeFormulas` would turn into text.
+ */
+function escapeDollarSpans(line: string): string {
   if (!line.includes('$')) return line
-  return replaceOutside(line, spanRanges(line), formula, ([fullMatch, , inLine]) => {
+  return replaceOutside(line, spanRanges(line), formula, ([fullMatch, block, inLine]) => {
+    const bare = removeEscapes(fullMatch)
+    if ((block !== undefined || isTex(inLine)) && escapeMarkdown(bare) === fullMatch)
+      return escapeFormulaText(bare)
     const hasMarkup = /[*~[]|<[a-z/]|&#\d/.test(fullMatch.replace(/\\./g, ''))
     return hasMarkup && isTex(inLine) ? fullMatch.replaceAll('$', '\\$&') : undefined
   })
 }
 
 function escapeBlock(formula: string): string {
-  const [first = '', ...lines] = escapeMarkdown(formula).split('\n')
+  const [first = '', ...lines] = escapeFormulaText(formula).split('\n')
   const isQuoted = lines.every((line) => /^\s*>/.test(line))
   const further = lines.map((line) => {
     const [quotePrefix = ''] = isQuoted ? (/^[\s>]*/.exec(line) ?? []) : []
@@ -94,9 +105,11 @@ function escapeBlock(formula: string): string {
   return first + further.join('')
 }
 
+const removeEscapes = (escaped: string): string =>
+  escaped.replace(/\\([\\`*[\]~_<#>+=|:.)-])/g, '$1').replaceAll('&amp;', '&')
+
 /** Formulas from older imports and pasted pages may already be escaped. */
 function escapeOnce(formula: string, escape: (text: string) => string): string {
   const escaped = formula.replaceAll('&#91;', '\\[')
-  const bare = escaped.replace(/\\([\\`*[\]~_<#>+=|:.)-])/g, '$1').replaceAll('&amp;', '&')
-  return escape(bare) === escaped ? formula : escape(formula)
+  return escape(removeEscapes(escaped)) === escaped ? formula : escape(formula)
 }

@@ -105,13 +105,24 @@ function mapUrlsAndText(
   return parts.join('')
 }
 
-function escapeInline(text: string): string {
+/**
+ * The escaping by which the renderer recognises an already escaped formula. It looks up an underscore's neighbours at
+ * offsets that earlier escapes have shifted. Correcting that would change how stored posts render.
+ */
+export const escapeFormulaText = (formula: string): string =>
+  mapUrlsAndText(
+    formula,
+    (found) => found,
+    (text) => escapeInline(text, text),
+  )
+
+function escapeInline(text: string, neighbours?: string): string {
   return text
     .replace(specialChars, (char) => (char === '&' ? '&amp;' : `\\${char}`))
-    .replace(/_+/g, (run, at: number) => {
+    .replace(/_+/g, (run, at: number, escaped: string) => {
       const isInWord =
-        /[\p{L}\p{N}]/u.test(text[at - 1] ?? '') &&
-        /[\p{L}\p{N}]/u.test(text[at + run.length] ?? '')
+        /[\p{L}\p{N}]/u.test((neighbours ?? escaped)[at - 1] ?? '') &&
+        /[\p{L}\p{N}]/u.test((neighbours ?? escaped)[at + run.length] ?? '')
       return isInWord ? run : '\\_'.repeat(run.length)
     })
 }
