@@ -235,7 +235,7 @@ function renderInlineElement(node: HtmlElement, context: Context): string {
       return context.isLine ? ' ' : '\n'
     case 'code':
     case 'tt':
-      return renderInlineCode(rawText(children), context)
+      return renderCodeElement(node, context)
     case 'img':
       return renderImage(node, context)
     case 'a':
@@ -283,6 +283,24 @@ function splitEdges(text: string): readonly [before: string, words: string, afte
   return content === ''
     ? [text, '', '']
     : [text.slice(0, at), content, text.slice(at + content.length)]
+}
+
+/** A code span has no formatting, so a superscript or subscript gets a span of its own. */
+function renderCodeElement({ children }: HtmlElement, context: Context): string {
+  let [output, code] = ['', '']
+  for (const child of children) {
+    const script = context.flavour === 'post' && asElement(child, 'sup', 'sub')
+    if (script) {
+      output += renderInlineCode(code, context)
+      output += wrapTrimmed(
+        renderCodeElement(script, context),
+        openTag(script),
+        `</${script.name}>`,
+      )
+    }
+    code = script ? '' : code + rawText([child])
+  }
+  return output + renderInlineCode(code, context)
 }
 
 /** Leading and trailing whitespace stays outside the span. */

@@ -74,7 +74,7 @@ class DepthLimitedHandler extends DomHandler {
       isHiddenElement(tag, attributes) ||
       katexHtmlClass.test(classes) ||
       boilerplateClass.test(classes)
-    const name = isDropped ? 'template' : tag
+    const name = isDropped ? 'template' : /^(?:listing|xmp)$/.test(tag) ? 'pre' : tag
     // Lazy-loaded images have their URL in a data attribute.
     const lazySource = attributes['data-src'] ?? attributes['data-lazy-src']
     const isLazy =
@@ -130,9 +130,14 @@ export function attribute(element: HtmlElement, name: string): string {
 }
 
 export function flattenElements(nodes: readonly HtmlNode[]): readonly HtmlElement[] {
-  return nodes.flatMap((node) =>
-    isElement(node) ? [node, ...flattenElements(getChildren(node))] : [],
-  )
+  const elements: HtmlElement[] = []
+  function visit(node: HtmlNode): void {
+    if (!isElement(node)) return
+    elements.push(node)
+    node.children.forEach(visit)
+  }
+  nodes.forEach(visit)
+  return elements
 }
 
 /** Whether the node is anything other than whitespace. */
@@ -149,9 +154,10 @@ export function htmlToLine(html: string): string {
 
 /** The text of a tree unchanged, with a newline for `<br>`. */
 export function rawText(nodes: readonly HtmlNode[]): string {
-  const text = (node: HtmlNode): string =>
-    isText(node) ? node.data : asElement(node, 'br') ? '\n' : rawText(getChildren(node))
-  return nodes.map(text).join('')
+  let text = ''
+  for (const node of nodes)
+    text += isText(node) ? node.data : asElement(node, 'br') ? '\n' : rawText(getChildren(node))
+  return text
 }
 
 /** The text of a node, with a space between blocks, and without invisible elements. */
@@ -250,5 +256,7 @@ export function extractJsonText(value: unknown, depth = 0): readonly string[] {
 export const blockNames: ReadonlySet<string> = new Set(
   `address article aside audio blockquote body caption center dd details dialog dir div dl dt embed
   fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header hgroup hr html iframe legend li main
-  menu nav object ol p pre section summary table tbody td tfoot th thead tr ul video`.split(/\s+/),
+  menu nav object ol p pre search section summary table tbody td tfoot th thead tr ul video`.split(
+    /\s+/,
+  ),
 )

@@ -17,6 +17,9 @@ export const hasBlockStyle = (element: HtmlElement): boolean =>
     readStyle(element, 'display'),
   )
 
+export const hasMonospaceFont = (element: HtmlElement): boolean =>
+  /courier|consolas|monospace|roboto mono/.test(readStyle(element, 'font-family'))
+
 /** How a flex or grid container arranges its children. */
 export function readDirection(element: HtmlElement): 'row' | 'column' | undefined {
   const display = readStyle(element, 'display')

@@ -66,6 +66,9 @@ function splitMergedCells(rows: readonly HtmlElement[][]): (HtmlElement | undefi
 /** The first row becomes the header. A table that only arranges a page or an email is replaced by its content. */
 export function simplifyTable(table: HtmlElement): HtmlNode[] {
   const caption = table.children.filter((child) => asElement(child, 'caption'))
+  const isCaptionLast = table.children.findLast(isElement)?.name === 'caption'
+  const addCaption = (content: HtmlNode[]): HtmlNode[] =>
+    isCaptionLast ? [...content, ...caption] : [...caption, ...content]
   const rows = readRows(table)
   const cells = rows.flat()
   const grid = splitMergedCells(rows).filter(({ length }) => length > 0)
@@ -76,7 +79,7 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
     flattenElements(cells).some((node) => node.name === 'pre' && rawText([node]).includes('\n')) ||
     attribute(table, 'role') === 'presentation' ||
     width * grid.length > cells.length * positionsPerCellMax
-  if (isLayout) return [...caption, ...cells.map(({ children }) => createElement('div', children))]
+  if (isLayout) return addCaption(cells.map(({ children }) => createElement('div', children)))
   table.children = grid.map((positions, row) => {
     const name = row === 0 ? 'th' : 'td'
     const contents = Array.from(positions, (cell) => flattenBlocks(cell?.children ?? []))
@@ -85,7 +88,7 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
       contents.map((content) => createElement(name, content)),
     )
   })
-  return [...caption, table]
+  return addCaption([table])
 }
 
 const captionFormat = /^(?:strong|b|em|i|del|s|code|sup|sub|u|kbd|mark|small)$/

@@ -1,6 +1,6 @@
 /**
  * Describes the text that pasted HTML must show, so that the editor can check the conversion. It deliberately reads
- * the HTML without the converter's rules.
+ * the HTML without the converter's rules, except those that identify footnotes, field values and styled characters.
  */
 
 import { alignPattern, wildcard } from '../../../content/syntax/text-pattern.ts'
@@ -17,6 +17,9 @@ import {
   type HtmlElement,
   type HtmlNode,
 } from './html-tree.ts'
+import { readFieldValue } from './pasted-fields.ts'
+import { findPageFootnotes } from './pasted-footnotes.ts'
+import { applyTextStyles } from './pasted-styles.ts'
 
 interface Part {
   /** The pattern for the converted text. */
@@ -25,13 +28,14 @@ interface Part {
   readonly plain?: string
   /** Whether this is an inline tag, at which a stylesheet may have separated two words. */
   readonly isTag?: boolean
+  readonly isField?: boolean
 }
 
 /** Enough for a list marker, a footnote label, a language name or the delimiters of a formula. */
 const markup = wildcard.repeat(16)
 
 const optionalElement =
-  /^(?:button|input|img|svg|math|mjx-container|iframe|video|audio|embed|object|canvas|rp)$/
+  /^(?:button|input|img|svg|math|mjx-container|iframe|video|audio|embed|object|canvas|meter|progress|rp)$/
 const optionalAttributes = Object.entries({
   role: /^(?:button|math)$/,
   class: /\bkatex|\bMathJax|mwe-math|msoDel|MsoComment|msocom/,
@@ -135,30 +139,47 @@ function readEdge(element: HtmlElement, parentStyle: string, isInCode: boolean):
   const isInLine = /display:\s*inline|float:\s*[lr]/.test(style) || (isInCode && isItem)
   if (isBlock && !isInLine) return { shown: ' ' }
   const isCodeLine = isInCode && /line/.test(attribute(element, 'class'))
-  const isSpaced = isBlock || isItem || isCodeLine || spacingStyle.test(style)
+  const isSpaced =
+    isBlock || element.name === 'marquee' || isItem || isCodeLine || spacingStyle.test(style)
   return { shown: isSpaced ? wildcard : '', isTag: true }
+}
+
+/** The HTML has a field's initial value, so the plain text must confirm it. Dates are localised there. */
+function readField(field: HtmlElement, value: string): Part {
+  const isDate = /date|time|month|week/.test(attribute(field, 'type'))
+  const plain = isDate ? markup : value || attribute(field, 'placeholder')
+  return { shown: ` ${value} `, plain, isField: true }
 }
 
 function readParts(nodes: readonly HtmlNode[]): Part[] {
   const parts: Part[] = []
   const markers = new Map<HtmlNode, string>()
+  const rewritten = new Set<HtmlNode>()
+  const footnotes = findPageFootnotes(flattenElements(nodes))
+  const notes = new Set(footnotes.map(({ item }) => item))
+  const noteLinks = new Set(footnotes.flatMap((note) => [...note.references, ...note.backlinks]))
   let codeHeader: HtmlNode | undefined
   function visit(node: HtmlNode, parentStyle: string, isInCode: boolean): void {
-    if (isText(node)) parts.push({ shown: node === codeHeader ? markup : node.data })
+    if (isText(node) && rewritten.has(node))
+      parts.push({ shown: node.data, plain: wildcard.repeat(node.data.length) })
+    else if (isText(node)) parts.push({ shown: node === codeHeader ? markup : node.data })
     if (!isElement(node) || node.name === 'style' || node.name === 'title') return
     const { name } = node
     const style = attribute(node, 'style')
     const edge = readEdge(node, parentStyle, isInCode)
     if (name === 'pre') codeHeader = findCodeHeader(node)
     if (name === 'ol') numberItems(node, markers)
-    if (isOptional(node) || isLineNumbers(node, isInCode)) parts.push({ shown: maskElement(node) })
+    const value = readFieldValue(node)
+    if (value !== undefined) parts.push(readField(node, value))
+    else if (noteLinks.has(node) || isOptional(node) || isLineNumbers(node, isInCode))
+      parts.push({ shown: maskElement(node) })
     else if (/mso-list:\s*Ignore/i.test(style)) parts.push(readMarker(rawText([node])))
     else {
       parts.push(edge)
-      const marker = markers.get(node)
+      const marker = notes.has(node) ? '' : markers.get(node)
       if (marker !== undefined) parts.push(readMarker(marker))
-      // The plain text may be Markdown, or have list markers and URLs.
-      else if (name === 'li' || name === 'pre') parts.push({ shown: '', plain: markup })
+      // The plain text may be Markdown, or have list markers, URLs and a default summary.
+      else if (/^(?:li|pre|details)$/.test(name)) parts.push({ shown: '', plain: markup })
       const start = parts.length
       for (const child of node.children) visit(child, style, isInCode || name === 'pre')
       // The plain text lacks the content of a collapsed section.
@@ -173,7 +194,7 @@ function readParts(nodes: readonly HtmlNode[]): Part[] {
       parts.push({ shown: '', plain: wildcard.repeat(target.length) }, edge)
     }
   }
-  for (const node of nodes) visit(node, '', false)
+  for (const node of applyTextStyles(nodes, rewritten)) visit(node, '', false)
   return parts
 }
 
@@ -217,5 +238,7 @@ function addBoundaries(parts: readonly Part[], text: string): string | undefined
 export function createPastedPattern(html: string, text: string): string {
   const parts = readParts(parseHtml(html) ?? [])
   if (text.trim() === '') return parts.map(({ shown }) => shown).join('')
-  return addBoundaries(parts, text) ?? text
+  // Not every application includes fields in the plain text.
+  const withoutFields = parts.map((part) => (part.isField ? { ...part, plain: '' } : part))
+  return addBoundaries(parts, text) ?? addBoundaries(withoutFields, text) ?? text
 }

@@ -20,14 +20,17 @@ import {
   flattenElements,
   asElement,
   createElement,
+  createText,
 } from './html-tree.ts'
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
 import { simplifyCodeBlocks } from './highlighted-code.ts'
-import { readStyle } from './inline-style.ts'
+import { hasMonospaceFont, readStyle } from './inline-style.ts'
 import { markFormulas, restoreFormulas } from './pasted-formulas.ts'
 import { buildWordLists, simplifyList } from './pasted-lists.ts'
 import { applyStructure } from './structure.ts'
+import { applyTextStyles } from './pasted-styles.ts'
+import { readFieldValue } from './pasted-fields.ts'
 import { markFootnotes, restoreFootnotes } from './pasted-footnotes.ts'
 import { joinStanzas, markIndentation, restoreIndentation } from './pasted-lines.ts'
 
@@ -44,7 +47,7 @@ export function pastedToMarkdown(html: string): string | undefined {
   const preservesSpace = /<(?:div|body)[^>]*\sstyle="[^"]*white-space:\s*pre(?:-wrap)?[;"]/i
   if (
     preservesSpace.test(html.slice(0, 4_000)) &&
-    !/<(?:img|a|h[1-6]|li|table|pre|math|b|strong|em)\b/i.test(html)
+    !/<(?:img|a|h[1-6]|li|table|pre|math|b|strong|em|su[bp]|del|s|ruby)\b/i.test(html)
   )
     return undefined
   const nodes = parseHtml(html)
@@ -56,9 +59,18 @@ export function pastedToMarkdown(html: string): string | undefined {
     const src = attribute(image, 'src')
     if (!isPublicUrl(src) && !/^pasted:\d+$/.test(src)) image.attribs['src'] = `pasted:${number}`
   }
-  markFootnotes(elements)
+  const rewritten = new Set<HtmlNode>()
+  for (const element of elements) {
+    const value = readFieldValue(element)
+    if (value === undefined) continue
+    Object.assign(element, { name: 'span', attribs: {}, children: createText(` ${value} `) })
+    rewritten.add(element)
+  }
+  const hasFootnotes = markFootnotes(elements)
   const formulas: string[] = []
-  const visible = removeUnseen(markFormulas(simplifyCodeBlocks(nodes), formulas))
+  const visible = removeUnseen(
+    markFormulas(simplifyCodeBlocks(applyTextStyles(nodes, rewritten)), formulas),
+  )
   const structured = buildWordLists(applyStructure(visible))
   const tidy = normalizeNodes(markIndentation(structured), {
     isBold: false,
@@ -66,7 +78,8 @@ export function pastedToMarkdown(html: string): string | undefined {
     heading: '',
   })
   // The clipboard's plain text can include comments and tracked deletions too.
-  if (!hasReviewMarkup && formulas.length === 0 && !hasFormatting(tidy)) return undefined
+  const differsFromText = hasReviewMarkup || hasFootnotes || formulas.length + rewritten.size > 0
+  if (!differsFromText && !hasFormatting(tidy)) return undefined
   return restoreFormulas(restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy))), formulas)
 }
 
@@ -95,7 +108,7 @@ interface Ancestors {
 }
 
 const formattingElement =
-  /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|img|h[1-6]|li|table|blockquote|pre|hr|br|video|audio)$/
+  /^(?:a|b|strong|i|em|s|del|strike|code|tt|kbd|sub|sup|ruby|img|h[1-6]|li|table|blockquote|pre|hr|br|video|audio)$/
 
 function hasFormatting(nodes: readonly HtmlNode[]): boolean {
   const all = flattenElements(nodes)
@@ -192,15 +205,11 @@ function styleToElements(element: HtmlElement): readonly string[] {
   const isItalic = asElement(element, 'i', 'em')
     ? slant !== 'normal'
     : /^(?:italic|oblique)/.test(slant)
-  const raised = /^(?:super|sub)$/.exec(readStyle(element, 'vertical-align'))?.[0]
   const decoration =
     readStyle(element, 'text-decoration') + readStyle(element, 'text-decoration-line')
   return [
-    ...(/courier|consolas|monospace|roboto mono/.test(readStyle(element, 'font-family'))
-      ? ['code']
-      : []),
+    ...(hasMonospaceFont(element) ? ['code'] : []),
     ...(isItalic ? ['em'] : []),
     ...(decoration.includes('line-through') ? ['del'] : []),
-    ...(raised === undefined ? [] : [raised === 'super' ? 'sup' : 'sub']),
   ]
 }

@@ -63,7 +63,8 @@ const isFloating = (element: HtmlElement): boolean => /left|right/.test(readStyl
 
 function isSetApart(node: HtmlNode): boolean {
   if (!isElement(node)) return false
-  if (asElement(node, 'button', 'text') || readStyle(node, 'display') === 'table-cell') return true
+  if (asElement(node, 'button', 'text', 'marquee') || readStyle(node, 'display') === 'table-cell')
+    return true
   return isFloating(node) || readStyle(node, 'position') === 'absolute'
 }
 
@@ -88,6 +89,11 @@ export function applyStructure(
   function convert(element: HtmlElement): HtmlNode[] {
     if (invisibleElements.has(element.name) || asElement(element, 'pre', 'math', 'br'))
       return [element]
+    if (
+      asElement(element, 'meter', 'progress') ||
+      (element.name === 'svg' && flattenElements([element]).some(({ name }) => name === 'text'))
+    )
+      return [...createText(' '), ...applyStructure(element.children), ...createText(' ')]
     applyRole(element)
     element.children = applyStructure(
       element.children,

@@ -8,6 +8,7 @@ import { Fragment, type Node } from 'prosemirror-model'
 import { isInFencedCode } from '../../../content/syntax/markdown-code.ts'
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
 import { completeUrl, isUrl } from '../shared/urls.ts'
+import { annotateText } from '../rich-text/content/annotate-text.ts'
 import { clearSelection, isOwnHtml } from '../rich-text/content/clipboard.ts'
 import { insertBlocks } from '../rich-text/content/insert-blocks.ts'
 import {
@@ -185,7 +186,7 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
     if (!isIntact && range.from === range.to) return
     if (response?.markdown !== undefined) {
       // An older server sends no pattern.
-      const { markdown, pattern = text } = response
+      const { markdown, pattern = fields.text || text } = response
       insertWithImages((converted) => insert(range, converted, pattern), markdown, files)
     } else if (response) {
       if (isIntact) formatHtmlText(range, text)
@@ -234,12 +235,12 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   if (isUrl(text.trim()) && linkSelection(text.trim())) return true
   if (view ? isOwnHtml(html) : html === '' && text === copiedText) return false
 
+  const shown = annotateText(text || stripTags(html).trim(), isOwnHtml(html) ? '' : html)
   const hasImages = /<img/i.test(html)
-  if (!hasImages && (view || !isPlain) && pasteCells(text, html)) return true
+  if (!hasImages && (view || !isPlain) && pasteCells(text && shown, html)) return true
   const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
   const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
   showHint('')
-  const shown = text || stripTags(html).trim()
   const range = insertPlainText(shown)
   if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n')))))
     return true

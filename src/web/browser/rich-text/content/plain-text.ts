@@ -54,6 +54,8 @@ export function parseCells(text: string): Node {
   return nodes.table.create(null, rows.map(createRow))
 }
 
+const inlineNames = [...inline, ...'font ruby rb rt rp big tt strike nobr label data'.split(' ')]
+
 /** The text of HTML, with a line for each block. */
 export function stripTags(html: string): string {
   const tags =
@@ -63,8 +65,7 @@ export function stripTags(html: string): string {
     (_, code: string = ' ') => code,
   )
   const text = collapsed.replace(tags, (tag, _, name: string = 'span') => {
-    const isInline =
-      [...inline, 'font'].includes(name.toLowerCase()) && !/^<br|display: ?block/i.test(tag)
+    const isInline = inlineNames.includes(name.toLowerCase()) && !/^<br|display: ?block/i.test(tag)
     return isInline ? '' : '\n'
   })
   return unescapeHtml(text.replace(/ ?\n(?: ?\n)*(?: (?! ))?/g, '\n'))

@@ -11,8 +11,10 @@ import {
   htmlToMarkdown,
   pastedToMarkdown,
 } from '../../../../../src/import-export/import/html/pasted.ts'
+import { annotateText } from '../../../../../src/web/browser/rich-text/content/annotate-text.ts'
 import { keepsText } from '../../../../../src/web/browser/rich-text/content/paste-check.ts'
 import { parseMarkdown } from '../../../../../src/web/browser/rich-text/markdown/parse.ts'
+import { cpuMs } from '../../../../support/cpu-ms.ts'
 
 const isAccepted = (html: string, markdown: string, text = ''): boolean =>
   keepsText(createPastedPattern(html, text), parseMarkdown(markdown).children)
@@ -269,3 +271,101 @@ test.each(['no-gutters', 'line-numbers', 'mathjax_ignore'])(
     expect(isAccepted(`<div class="${name}">12 seats</div>`, '13 seats')).toBe(false)
   },
 )
+
+const raised = '$19<span style="position:relative;top:-.5em;font-size:60%">99</span>'
+const symbol = '5 <span style="font-family:&quot;Symbol&quot;, serif">m</span>g'
+
+test.each([
+  ['<ruby>東<rt>とう</rt></ruby>に', '東とうに', '<ruby>東<rt>とう</rt></ruby>に'],
+  ['<code>2<sup>10</sup> a<sub>k</sub></code>', '210 ak', '`2¹⁰ a_(k)`'],
+  ['<pre>2<sup>-1</sup></pre>', '2-1', '```\n2⁻¹\n```'],
+  [raised, '$1999', '$19<sup>99</sup>'],
+  ['<b style="position:relative;top:1px;margin-top:-9px">5</b>', '5', '**5**'],
+  [symbol, '5 mg', '5 μg'],
+  ['<font face=Symbol>\uf0b3<font face=Arial>a</font></font>', '\uf0b3a', '≥a'],
+  ['<b style="font-family:Arial, Symbol">m</b>', 'm', '**m**'],
+  ['a<search>b</search>c<listing>d</listing>', 'a\nb\nc\nd', 'a\n\nb\n\nc\n\n```\nd\n```'],
+  ['<b>1</b><meter></meter>2<svg><text>3</text></svg>4', '1\n2\n3\n4', '**1** 2 3 4'],
+  ['<b>a</b> *** _bc_de_ fgh', 'a *** _bc_de_ fgh', String.raw`**a** \*\*\* \_bc_de\_ fgh`],
+])('pasting keeps the meaning of %s', (html, text, markdown) => {
+  expectPasted('', html, markdown)
+  expect(isAccepted(html, markdown, text)).toBe(true)
+})
+
+test.each([
+  ['for <input value=4> people', 'for \n4\n people', 'for 4 people'],
+  ['for <input value=4> people', 'for people', 'for 4 people'],
+  ['<select><option>1<option selected>2</select>kg', '2\nkg', '2 kg'],
+  ['<b>a</b><input type=password value=b><input type=hidden value=c>', 'a', '**a**'],
+  [
+    '<table><tr><td>a<td>b</tr><caption>c</caption></table>',
+    'a\tb\nc',
+    '| a | b |\n| --- | --- |\n\nc',
+  ],
+])('pasting converts %s with the plain text %j', (html, text, markdown) => {
+  expect(pastedToMarkdown(html)).toBe(markdown)
+  expect(isAccepted(html, markdown, text)).toBe(true)
+})
+
+test('rejects the initial value of a field that the reader has changed', () => {
+  expect(isAccepted('for <input value=4>', 'for 4', 'for\n6')).toBe(false)
+})
+
+test.each([
+  ['<p>103</p><p>10<sup>3</sup> H<sub>2</sub>O</p>', '103\n\n103 H2O', '103\n\n10³ H₂O'],
+  ['2<sup>k + 1</sup> 1<sup>st</sup>', '2k + 1 1st', '2^(k + 1) 1st'],
+  ['<i hidden>x</i><del><b>5</b></del><ins>6</ins>', '56', '~~5~~6'],
+  ['<del>5</del>6', '~~5~~6', '~~5~~6'],
+  ['<ruby>東<rt>とう</rt></ruby>', '東とう', '東(とう)'],
+  ['<ol start=4><li>10<sup>3</sup><ul><li>a</ul><li>b</ol>', '103\na\nb', '4. 10³\na\n5. b'],
+  ['<ol start=4><li>4<li>b</ol>', '4. 4\n5. b', '4. 4\n5. b'],
+  ['<ol><li>1<li>b</ol>', '1.\t1\n2.\tb', '1.\t1\n2.\tb'],
+  ['<ol type=a><li>b<li>c</ol>', 'b\nc', 'b\nc'],
+  ['<ol><li>b</ol>', 'b', 'b'],
+  [raised, '$1999', '$19⁹⁹'],
+  [symbol, '5 mg', '5 μg'],
+])('the plain text of %s keeps its meaning', (html, text, expected) => {
+  expect(annotateText(text, html)).toBe(expected)
+})
+
+describe('footnotes pasted from a web page', () => {
+  const post = 'A[^1] b[^2] c[^1]\n\n[^1]: *one*\n\n    - more\n\n[^2]: two'
+  test.each([
+    ['a published post', renderPostMarkdown(post).replaceAll('"#', '"https://a.example/p#'), post],
+    [
+      'Pandoc',
+      'a<a href="#fn1" id="fnref1"><sup>1</sup></a><hr>\n<ol><li id="fn1"><p>b<a href="#fnref1">↩︎</a></p></ol>',
+      'a[^1]\n\n[^1]: b',
+    ],
+    [
+      'WordPress',
+      'a<sup><a href="#c7" id="c7-link">1</a></sup><ol><li id="c7">b <a href="#c7-link">↩︎</a></ol>',
+      'a[^1]\n\n[^1]: b',
+    ],
+    [
+      'a note without its reference',
+      'a<a href="#fn1">1</a><ol><li id="fn1">b<li id="fn2">c</ol>',
+      'a[^1]\n\n[^1]: b\n\n2. c',
+    ],
+    ['a link to an ordinary item', 'See <a href="#s">1</a><ol><li id="s">b</ol>', 'See 1\n\n1. b'],
+  ])('converts %s', expectPasted)
+})
+
+test('an import keeps an exponent in inline code', () => {
+  expect(htmlToMarkdown('<code>2<sup>10</sup></code>')).toBe('`2`<sup>`10`</sup>')
+})
+
+test('an imported formula is not escaped twice after other escaped text', () => {
+  const formula = String.raw`$$\sum a_i + \pi b_{j}$$`
+  expect(renderPostMarkdown(htmlToMarkdown(`<p>a** ${formula}</p>`)!)).toBe(
+    renderPostMarkdown(`a** ${formula}`),
+  )
+})
+
+test('deep nesting does not multiply the time that a paste takes', () => {
+  const html = '<span style="display:block">'.repeat(190) + '<b>a</b> '.repeat(1_500)
+  const start = cpuMs()
+  expect(pastedToMarkdown(html)?.match(/a/g)).toHaveLength(1_500)
+  expect(createPastedPattern(html, '').match(/a/g)).toHaveLength(1_500)
+  expect(cpuMs() - start).toBeLessThan(3_000)
+})
