@@ -27,8 +27,9 @@ export function renderList(
       : render(writeMarkersAsText(list))
   const output = items.flatMap(({ element, marker }) => {
     const blocks = render(element.children)
-    // In a comment, "1. 1. " starts a date, so a nested list gets the other delimiter.
-    const inner = isNumbered && !isPost ? separateLists([marker, ...blocks]).slice(1) : blocks
+    // In a comment, "1. 1. " and "1. - 1. " start dates, so a nested list gets the other delimiter.
+    const avoided = /^- \d+\. /.test(blocks[0] ?? '') ? '-' : marker
+    const inner = isNumbered && !isPost ? separateLists([avoided, ...blocks]).slice(1) : blocks
     // The markers of nested empty list items would be parsed as a thematic break.
     if (inner.length === 0 && !isNumbered) return []
     return [
