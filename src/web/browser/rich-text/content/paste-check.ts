@@ -1,53 +1,15 @@
 /** The rule for pasting: conversion may lose formatting, but never changes a word, a number or anything outside the paste. */
 
-import type { MarkedToken, Token } from 'marked'
 import type { Node } from 'prosemirror-model'
 import type { Transaction } from 'prosemirror-state'
 
-import { escapeHtml } from '../../../../common/text.ts'
 import { matchesPattern } from '../../../../content/syntax/text-pattern.ts'
 import type { TextRange } from '../../editor/body-view.ts'
 import { listInlineKeys } from '../markdown/compare.ts'
-import { toReference } from '../markdown/escapes.ts'
-import { lex, maskFormulas } from '../markdown/lex.ts'
+import { readSourceBlock } from '../markdown/shown-source.ts'
 import { getAttributes, nodes } from '../schema.ts'
 import { needsNoEndTag } from './pasted-markup.ts'
 import { stripTags } from './plain-text.ts'
-
-/** Rewrites code spans and backslash escapes as HTML. */
-const encodeLiterals = (markdown: string): string =>
-  markdown.replace(/\\([!-/:-@[-`{-~])|`[^`]+`/g, (code, escaped?: string) =>
-    escaped ? toReference(escaped) : escapeHtml(code),
-  )
-
-/** Omits what the page omits: surplus cells, link definitions, MDX lines and the written numbers of a list. */
-function readTokens(tokens: readonly Token[] = []): string {
-  const texts = tokens.flatMap((generic) => {
-    const token = generic as MarkedToken
-    if (['def', 'componentLine'].includes(token.type)) return []
-    if (generic.type === 'blockquote' || generic.type === 'footnote')
-      return readTokens(generic.tokens)
-    if (token.type === 'table')
-      return [token.header, ...token.rows].flat().map(({ text }) => encodeLiterals(text))
-    if (token.type === 'list')
-      return token.items.map(
-        (item, index) =>
-          (token.start === '' ? '' : `${token.start + index}. `) + readTokens(item.tokens),
-      )
-    if (token.type === 'code') return escapeHtml(token.text)
-    return token.type === 'html' ? token.raw : encodeLiterals(token.raw)
-  })
-  return texts.join(' ')
-}
-
-/** The editor shows all of a source block, but the page may not. */
-function readSourceBlock(source: string): string {
-  const masked = maskFormulas(source, { from: 0, to: source.length }, 'auto')
-  const encoded = source.replace(/[\\|<\n]/g, (sign, at: number) =>
-    masked[at] === sign ? sign : toReference(sign),
-  )
-  return stripTags(readTokens(lex(encoded, undefined).tokens))
-}
 
 /** The text that the page shows, including list numbers and captions. */
 function readShownText(node: Node): string {
@@ -56,7 +18,7 @@ function readShownText(node: Node): string {
   const start = getAttributes(node).start ?? null
   if (type === nodes.image) return title && ` ${title} `
   if (type === nodes.inlineSource) return stripTags(node.textContent)
-  if (type === nodes.source) return ` ${readSourceBlock(node.textContent)} `
+  if (type === nodes.source) return ` ${stripTags(readSourceBlock(node.textContent))} `
   if (node.isInline) return node.textContent
   const texts = node.children.map(
     (child, index) => (start === null ? '' : `${start + index}.`) + readShownText(child),

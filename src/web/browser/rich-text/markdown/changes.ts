@@ -1,7 +1,6 @@
 /** Lists of text changes. They are in text order, and all refer to offsets in the old text. */
 
 import { applyEdits } from '../../../../content/syntax/fences.ts'
-import type { TextRange } from '../../editor/body-view.ts'
 import type { TextChange } from '../../shared/text-change.ts'
 
 export type Changes = readonly TextChange[]
@@ -13,7 +12,7 @@ export function applyChanges(text: string, changes: Changes): string {
   )
 }
 
-export function touches(changes: Changes, range: TextRange): boolean {
+export function touches(changes: Changes, range: Pick<TextChange, 'from' | 'to'>): boolean {
   return changes.some(({ from, to }) => from <= range.to && to >= range.from)
 }
 
