@@ -124,11 +124,10 @@ export function commentRules(comment: string): readonly MarkedExtension[] {
         },
         // Markdown would show the dates "3. Mai" and "17. Mai" as 3 and 4.
         list({ ordered, items }) {
-          const numbers = items.map(({ raw }) => Number.parseInt(raw, 10))
-          if (!ordered || isListNumbering(numbers)) return false
+          if (!ordered || isListNumbering(items.map(({ raw }) => raw))) return false
           const rendered = items.map(
-            ({ tokens }, index) =>
-              `<li value="${numbers[index]}">${this.parser.parse(tokens)}</li>\n`,
+            ({ raw, tokens }) =>
+              `<li value="${Number.parseInt(raw, 10)}">${this.parser.parse(tokens)}</li>\n`,
           )
           return `<ol>\n${rendered.join('')}</ol>\n`
         },

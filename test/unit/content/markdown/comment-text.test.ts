@@ -41,9 +41,10 @@ test.each([
   ['9. a\n23. *b*', '<ol><li value="9">a</li><li value="23"><em>b</em></li></ol>'],
   ['2) a\n\n1) b', '<ol><li value="2"><p>a</p></li><li value="1"><p>b</p></li></ol>'],
   ['> 5. a\n> 5. b', '<blockquote><ol><li value="5">a</li><li value="5">b</li></ol></blockquote>'],
+  ['1. Juli\n1. Mai', '<ol><li value="1">Juli</li><li value="1">Mai</li></ol>'],
   ['4. a\n5. b', '<ol start="4"><li>a</li><li>b</li></ol>'],
   ['1. a\n1. b', '<ol><li>a</li><li>b</li></ol>'],
-])('a comment keeps the numbers in %j, unless all are ones', (source, html) => {
+])('a comment numbers the lines of %j as intended', (source, html) => {
   expect(render(source).replaceAll('\n', '')).toBe(html)
 })
 

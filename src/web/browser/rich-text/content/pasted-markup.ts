@@ -36,6 +36,9 @@ function hideVerbatim(text: string): string {
   )
 }
 
+/** Enough for a list marker and the name of a month. */
+const lineStartChars = 32
+
 interface List {
   readonly indent: number
   readonly isNumbered: boolean
@@ -82,7 +85,8 @@ export function maskListMarkers(text: string): string {
         ((items.length === 1 && indent === 0) || /\d/.test(text.charAt(offset + 2))),
     )
     const isText = isNumbered
-      ? !isListNumbering(numbers)
+      ? numbers.includes(NaN) ||
+        !isListNumbering(items.map(({ offset }) => text.slice(offset, offset + lineStartChars)))
       : hasSigns || (plus.has(indent) && minus.has(indent))
     if (isText) return []
     return items.map(({ offset, marker }, index): Edit => {

@@ -6,6 +6,7 @@
 import type { Node, ResolvedPos } from 'prosemirror-model'
 import { Selection, type Transaction } from 'prosemirror-state'
 
+import { startsWithMonth } from '../../../../content/syntax/list-numbers.ts'
 import { getAttributes, nodes, schema } from '../schema.ts'
 import { isEmptyParagraph, placeCaret, setAttributes } from './edits.ts'
 import { applyListMarker, countLevels, isBesideMarker, isTask, liftOutOfLists } from './lists.ts'
@@ -31,6 +32,7 @@ function fitsList($at: ResolvedPos, number: number): boolean {
   const list = $at.node(-2)
   const { start } = getAttributes(list)
   if (start === number - $at.index(-2)) return true
+  if (startsWithMonth(list.child(0).textContent)) return false
   const earlier = list.children.slice(1, $at.index(-2))
   return start === 1 && number === 1 && earlier.every((item) => /^1\D/.test(getTypedMarker(item)))
 }

@@ -258,6 +258,7 @@ describe.each(modes)('pasting in %s', (_, paste) => {
   })
 
   test.each([
+    ['keeps the first days of months', '‸', '1. ledna\n\n1. Juli', '1\\. ledna\n\n1\\. Juli'],
     ['counts up a list of ones', '‸', '1. a\n\n1. b', '1. a\n2. b'],
     ['continues a numbered list', '1. a‸', '2. b\n3. c', '1. a\n2. b\n3. c'],
     ['does not join an item to a number', '- 4‸', '- 5\n- 6', '- 4\n- 5\n- 6'],
