@@ -14,7 +14,7 @@ function listMonthNames(language: string): string[] {
   return names.filter((name) => name !== '')
 }
 
-export function startsWithMonth(text: string): boolean {
+function startsWithMonth(text: string): boolean {
   monthNames ??= new Set(dateLanguages.flatMap(listMonthNames))
   return monthNames.has(readFirstWord(text))
 }

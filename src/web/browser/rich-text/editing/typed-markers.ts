@@ -6,7 +6,7 @@
 import type { Node, ResolvedPos } from 'prosemirror-model'
 import { Selection, type Transaction } from 'prosemirror-state'
 
-import { startsWithMonth } from '../../../../content/syntax/list-numbers.ts'
+import { isListNumbering } from '../../../../content/syntax/list-numbers.ts'
 import { getAttributes, nodes, schema } from '../schema.ts'
 import { isEmptyParagraph, placeCaret, setAttributes } from './edits.ts'
 import { applyListMarker, countLevels, isBesideMarker, isTask, liftOutOfLists } from './lists.ts'
@@ -30,11 +30,13 @@ function restartsNextList($at: ResolvedPos, number: number): boolean {
 
 function fitsList($at: ResolvedPos, number: number): boolean {
   const list = $at.node(-2)
-  const { start } = getAttributes(list)
-  if (start === number - $at.index(-2)) return true
-  if (startsWithMonth(list.child(0).textContent)) return false
-  const earlier = list.children.slice(1, $at.index(-2))
-  return start === 1 && number === 1 && earlier.every((item) => /^1\D/.test(getTypedMarker(item)))
+  const start = getAttributes(list).start ?? 1
+  const earlier = list.children.slice(0, $at.index(-2)).map((item, index) => {
+    const isTypedOne = start === 1 && /^1\D/.test(getTypedMarker(item))
+    return `${isTypedOne ? 1 : start + index}. ${item.textContent}`
+  })
+  // The new item has no text yet, so the first one stands in for it.
+  return isListNumbering([...earlier, `${number}. ${list.child(0).textContent}`])
 }
 
 /** Turns the list's last item into text, and also the others if the author typed all their markers. */

@@ -178,6 +178,7 @@ describe('typed numbers and signs', () => {
     ['pros and cons keep their signs', '', '+ a\n- b\n+ c', '\\+ a\n\n\\- b\n\n\\+ c'],
     ['a dash does not replace the day', '', '9. - 11. a', '9\\. - 11. a'],
     ['the first days of months stay text', '', '1. Okt.\n1. März', '1\\. Okt.\n\n1\\. März'],
+    ['a tie keeps its ranks', '', '1. a\n1. b\n3. c', '1\\. a\n\n1\\. b\n\n3\\. c'],
     ['ones count up', '', '1. a\n1. b\n1. c', '1. a\n2. b\n3. c'],
     ['ones return before another number', '', '1. a\n1. b\n8. c', '1\\. a\n\n1\\. b\n\n8\\. c'],
     ['a list can start at any number', '', '7. a\n8. b\nc', '7. a\n8. b\n9. c'],
