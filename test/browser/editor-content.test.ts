@@ -213,6 +213,13 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
     await page.getByText('Pasted as plain text').waitFor()
   })
 
+  test.each(modes)('keeps an exponent that is pasted into a code block, in %s', async (mode) => {
+    const { page } = await edit('```\nsize=\n```', mode)
+    await placeCaretAfter(page, 'size=')
+    await paste(page, { plain: '28', html: '2<sup>8</sup>' })
+    await expectBody(page, '```\nsize=2⁸\n```')
+  })
+
   test('pastes paragraphs into a list as items, and cells into a table', async () => {
     const { page, keys } = await edit('- a')
     await keys.press('Enter')

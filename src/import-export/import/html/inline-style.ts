@@ -1,6 +1,13 @@
 /** Reads `style` attributes. On copying, browsers write the rules of a page's stylesheets into them. */
 
-import { attribute, type HtmlElement } from './html-tree.ts'
+import {
+  attribute,
+  flattenElements,
+  hasContent,
+  isElement,
+  rawText,
+  type HtmlElement,
+} from './html-tree.ts'
 
 /** The property's last value in lower case, or an empty string. `mso-bidi-font-weight` is not `font-weight`. */
 export function readStyle(element: HtmlElement, property: string): string {
@@ -30,4 +37,25 @@ export function readDirection(element: HtmlElement): 'row' | 'column' | undefine
       : display === 'flex' &&
         /column/.test(readStyle(element, 'flex-direction') + readStyle(element, 'flex-flow'))
   return isColumn ? 'column' : 'row'
+}
+
+const clippingStyle =
+  /clip:\s*rect\((?:[01](?:px)?[, ]*){4}\)|clip-path:\s*inset\((?:50|100)%|left:\s*-\d{4}/i
+
+/** Whether the element is invisible, and stands in for adjacent text that is hidden from screen readers. */
+export function isScreenReaderCopy(element: HtmlElement): boolean {
+  if (!clippingStyle.test(attribute(element, 'style'))) return false
+  // Formulas are read from this copy.
+  if (flattenElements([element]).some(({ name }) => name === 'math')) return false
+  return (['prev', 'next'] as const).some((side) => {
+    const adjacent = element[side]
+    const sibling = adjacent && (hasContent(adjacent) ? adjacent : adjacent[side])
+    return (
+      sibling !== null &&
+      isElement(sibling) &&
+      sibling.name !== 'template' &&
+      attribute(sibling, 'aria-hidden') === 'true' &&
+      /[\p{L}\p{N}]/u.test(rawText([sibling]))
+    )
+  })
 }

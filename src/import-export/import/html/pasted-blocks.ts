@@ -19,6 +19,7 @@ import {
 } from './html-tree.ts'
 import { writeMarkersAsText } from './list-markers.ts'
 import { hasFormula } from './pasted-formulas.ts'
+import { markIndentation } from './pasted-lines.ts'
 
 /** These bound the grid that a small table with large spans can produce. */
 const spanMax = 50
@@ -32,6 +33,10 @@ const findImages = (nodes: readonly HtmlNode[]): readonly HtmlElement[] =>
 function flattenBlocks(nodes: readonly HtmlNode[]): HtmlNode[] {
   return nodes.flatMap((node) => {
     if (!isElement(node)) return [node]
+    if (node.name === 'pre')
+      node.children = markIndentation(node.children, true).map((line) =>
+        isElement(line) ? line : createElement('code', [line]),
+      )
     node.children = flattenBlocks(node.name === 'ol' ? writeMarkersAsText(node) : node.children)
     if (!blockNames.has(node.name)) return [node]
     return [createElement('br'), ...node.children, createElement('br')]
@@ -73,10 +78,13 @@ export function simplifyTable(table: HtmlElement): HtmlNode[] {
   const cells = rows.flat()
   const grid = splitMergedCells(rows).filter(({ length }) => length > 0)
   const width = grid.reduce((widest, { length }) => Math.max(widest, length), 0)
+  const hasCodeBlock = flattenElements(cells).some(
+    (node) => node.name === 'pre' && rawText([node]).includes('\n'),
+  )
+  const isTabular = (width > 1 && grid.length > 1) || cells.some(({ name }) => name === 'th')
   const isLayout =
     cells.length < 2 ||
-    // A cell cannot hold lines of code.
-    flattenElements(cells).some((node) => node.name === 'pre' && rawText([node]).includes('\n')) ||
+    (hasCodeBlock && !isTabular) ||
     attribute(table, 'role') === 'presentation' ||
     width * grid.length > cells.length * positionsPerCellMax
   if (isLayout) return addCaption(cells.map(({ children }) => createElement('div', children)))

@@ -66,9 +66,9 @@ export function markIndentation(
 export function restoreIndentation(markdown: string): string {
   return markdown
     .replace(
-      /^([> ]*)([*~`[]*)(\ufdd0+)/gm,
-      (_, quote: string, opening: string, indent: string) =>
-        quote + '&nbsp;'.repeat(indent.length) + opening,
+      /(^[> ]*|<br>)([*~`[]*)(\ufdd0+)/gm,
+      (_, prefix: string, opening: string, indent: string) =>
+        prefix + '&nbsp;'.repeat(indent.length) + opening,
     )
     .replaceAll(indentPlaceholder, '')
 }

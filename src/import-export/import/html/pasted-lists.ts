@@ -10,12 +10,14 @@ import {
   flattenElements,
   hasContent,
   isElement,
+  isText,
   rawText,
   type HtmlElement,
   type HtmlNode,
 } from './html-tree.ts'
 import { readStyle } from './inline-style.ts'
 import { fitsMarkdownList, prependMarker, readList, writeMarkersAsText } from './list-markers.ts'
+import { createCheckbox } from './structure.ts'
 
 interface Item {
   readonly level: number
@@ -148,4 +150,19 @@ export function buildWordLists(
     output.push(node)
   }
   return output
+}
+
+const isInTable = ({ parent }: HtmlNode): boolean =>
+  parent !== null && (asElement(parent, 'table') !== undefined || isInTable(parent))
+
+/** Notion writes a task as `<li>[x] Text</li>`. A table cell cannot have tasks, so it keeps the brackets. */
+export function convertTaskMarker(item: HtmlElement): void {
+  if (item.name !== 'li' || !asElement(item.parent ?? undefined, 'ul')) return
+  const { children } = asElement(item.children.find(hasContent), 'p') ?? item
+  const first = children.find(hasContent)
+  if (first === undefined || !isText(first)) return
+  const [marker] = /^\s*\[[x\s]\]\s/i.exec(first.data) ?? []
+  if (marker === undefined || isInTable(item) || rawText(children).trim() === marker.trim()) return
+  first.data = first.data.slice(marker.length)
+  children.unshift(createCheckbox(/x/i.test(marker)))
 }

@@ -1,6 +1,7 @@
 /**
  * Describes the text that pasted HTML must show, so that the editor can check the conversion. It deliberately reads
- * the HTML without the converter's rules, except those that identify footnotes, field values and styled characters.
+ * the HTML without the converter's rules, except those that identify footnotes, tasks, field values, styled characters
+ * and copies for screen readers.
  */
 
 import { alignPattern, wildcard } from '../../../content/syntax/text-pattern.ts'
@@ -17,8 +18,10 @@ import {
   type HtmlElement,
   type HtmlNode,
 } from './html-tree.ts'
+import { isScreenReaderCopy } from './inline-style.ts'
 import { readFieldValue } from './pasted-fields.ts'
 import { findPageFootnotes } from './pasted-footnotes.ts'
+import { convertTaskMarker } from './pasted-lists.ts'
 import { applyTextStyles } from './pasted-styles.ts'
 
 interface Part {
@@ -46,7 +49,7 @@ const optionalAttributes = Object.entries({
   href: /#(?:_ftn|_edn|sd(?:foot|end)note)/,
 })
 const spacingStyle =
-  /display:(?!\s*inline\b(?!-))|float:\s*[lr]|position:\s*absolute|margin(?:-left|-right)?:[^;]*[1-9]/i
+  /display:(?!\s*inline\b(?!-))|float:\s*[lr]|position:\s*absolute|(?:margin|padding)(?:-left|-right|-inline(?:-start|-end)?)?:[^;]*[1-9]/i
 
 function isLineNumbers(element: HtmlElement, isInCode: boolean): boolean {
   const hasClass = /line[-_]?n(?:o|um)|gutter|\blnt?\b|(?:blob|crayon)-nums?\b/i.test(
@@ -82,7 +85,8 @@ function findCodeHeader(pre: HtmlElement): HtmlNode | undefined {
 
 function isOptional(element: HtmlElement): boolean {
   const { name } = element
-  if (optionalElement.test(name) || invisibleElements.has(name)) return true
+  if (optionalElement.test(name) || invisibleElements.has(name) || isScreenReaderCopy(element))
+    return true
   if (name === 'a' && /^\s*[#¶¤§🔗]\s*$/u.test(rawText([element]))) return true
   if (attribute(element, 'role') === 'img' && /^[☐☑]$/.test(rawText([element]))) return true
   if (name === 'ins' || name === 'pre') return false
@@ -169,6 +173,7 @@ function readParts(nodes: readonly HtmlNode[]): Part[] {
     const edge = readEdge(node, parentStyle, isInCode)
     if (name === 'pre') codeHeader = findCodeHeader(node)
     if (name === 'ol') numberItems(node, markers)
+    convertTaskMarker(node)
     const value = readFieldValue(node)
     if (value !== undefined) parts.push(readField(node, value))
     else if (noteLinks.has(node) || isOptional(node) || isLineNumbers(node, isInCode))

@@ -27,6 +27,8 @@ import { hasBlockStyle, hasMonospaceFont } from './inline-style.ts'
 
 interface Inherited {
   readonly isCode?: boolean
+  readonly isInPre?: boolean
+  readonly isDeletedCode?: boolean
   readonly isSymbol?: boolean | undefined
   readonly script?: Script | undefined
   /** Whether the superscript or subscript is inside code, which cannot have formatting. */
@@ -55,6 +57,8 @@ export function applyTextStyles(
     element.children = applyTextStyles(element.children, rewritten, {
       ...outer,
       ...(script && { script, isPlain: outer.isCode === true }),
+      ...(name === 'pre' && { isInPre: true }),
+      ...(outer.isInPre && /^(?:del|s|strike)$/.test(name) && { isDeletedCode: true }),
       isCode:
         outer.isCode || /^(?:pre|code|tt)$/.test(name) || (isInline && hasMonospaceFont(element)),
       isSymbol:
@@ -69,6 +73,7 @@ export function applyTextStyles(
     const original = node.data
     if (outer.isSymbol) node.data = decodeSymbolFont(node.data)
     if (outer.isPlain && outer.script) node.data = writeScript(outer.script, node.data)
+    if (outer.isDeletedCode) node.data = node.data.replace(/\S(?:.*\S)?/g, '~~$&~~')
     if (node.data !== original) rewritten.add(node)
     return node
   })

@@ -25,9 +25,9 @@ import {
 import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
 import { simplifyCodeBlocks } from './highlighted-code.ts'
-import { hasMonospaceFont, readStyle } from './inline-style.ts'
+import { hasMonospaceFont, isScreenReaderCopy, readStyle } from './inline-style.ts'
 import { markFormulas, restoreFormulas } from './pasted-formulas.ts'
-import { buildWordLists, simplifyList } from './pasted-lists.ts'
+import { buildWordLists, convertTaskMarker, simplifyList } from './pasted-lists.ts'
 import { applyStructure } from './structure.ts'
 import { applyTextStyles } from './pasted-styles.ts'
 import { readFieldValue } from './pasted-fields.ts'
@@ -66,22 +66,32 @@ export function pastedToMarkdown(html: string): string | undefined {
     Object.assign(element, { name: 'span', attribs: {}, children: createText(` ${value} `) })
     rewritten.add(element)
   }
+  for (const copy of elements.filter(isScreenReaderCopy)) {
+    copy.name = 'template'
+    rewritten.add(copy)
+  }
+  elements.forEach(convertTaskMarker)
   const hasFootnotes = markFootnotes(elements)
   const formulas: string[] = []
   const visible = removeUnseen(
     markFormulas(simplifyCodeBlocks(applyTextStyles(nodes, rewritten)), formulas),
   )
+  const wordCount = countWords(visible)
   const structured = buildWordLists(applyStructure(visible))
+  const hasGaps = countWords(structured) > wordCount
   const tidy = normalizeNodes(markIndentation(structured), {
     isBold: false,
     isInHeading: false,
     heading: '',
   })
   // The clipboard's plain text can include comments and tracked deletions too.
-  const differsFromText = hasReviewMarkup || hasFootnotes || formulas.length + rewritten.size > 0
+  const differsFromText =
+    hasGaps || hasReviewMarkup || hasFootnotes || formulas.length + rewritten.size > 0
   if (!differsFromText && !hasFormatting(tidy)) return undefined
   return restoreFormulas(restoreFootnotes(restoreIndentation(nodesToMarkdown(tidy))), formulas)
 }
+
+const countWords = (nodes: readonly HtmlNode[]): number => rawText(nodes).trim().split(/\s+/).length
 
 /** Whether the element is a tracked deletion, a comment or a comment's marker in a Word document. */
 function isReviewMarkup(node: HtmlElement): boolean {

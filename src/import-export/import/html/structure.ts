@@ -21,7 +21,7 @@ import {
 } from './html-tree.ts'
 import { hasBlockStyle, readDirection, readStyle } from './inline-style.ts'
 
-const createCheckbox = (isChecked: boolean): HtmlElement =>
+export const createCheckbox = (isChecked: boolean): HtmlElement =>
   createElement('input', [], { type: 'checkbox', ...(isChecked ? { checked: '' } : {}) })
 
 function applyRole(element: HtmlElement): void {
@@ -44,19 +44,39 @@ function applyRole(element: HtmlElement): void {
     element.children = [createCheckbox(rawText([element]).startsWith('☑'))]
 }
 
-/** Whether a margin or padding on that side is about as wide as a space, or wider. */
-function hasGap(node: HtmlNode, side: 'left' | 'right'): boolean {
-  const element = asElement(node, 'span', 'a', 'label', 'time', 'small', 'b', 'strong')
-  if (element === undefined) return false
-  // The padding of other inline elements may highlight part of a word.
-  const properties = /^inline-/.test(readStyle(element, 'display'))
-    ? ['margin', 'padding']
-    : ['margin']
-  return properties.some((property) => {
-    const [top = '', right = top, , left = right] = readStyle(element, property).split(/\s+/)
-    const length = readStyle(element, `${property}-${side}`) || { left, right }[side]
-    return Number.parseFloat(length) >= (length.endsWith('em') ? 0.2 : 3)
-  })
+/** Approximate widths. Letter spacing and the padding of a highlight are narrower than `wideGapPx`. */
+const spacePx = 3
+const wideGapPx = 6
+const emPx = 16
+
+const toPixels = (length: string): number =>
+  (Number.parseFloat(length) || 0) * (/(?:em|ch|cm|in)$/.test(length) ? emPx : 1)
+
+function readSides(element: HtmlElement, property: string): { left: number; right: number } {
+  const read = (suffix: string): string => readStyle(element, property + suffix)
+  const [top = '', right = top, , left = right] = read('').split(/\s+/)
+  const [start = '', end = start] = read('-inline').split(/\s+/)
+  return {
+    left: toPixels(read('-left') || read('-inline-start') || start || left),
+    right: toPixels(read('-right') || read('-inline-end') || end || right),
+  }
+}
+
+/** Estimates the blank space on one side of an inline element's text, in pixels. */
+function measureGap(node: HtmlNode | undefined, side: 'left' | 'right'): number {
+  const element = asElement(node, 'span', 'a', 'label', 'time', 'small', 'b', 'strong', 'i', 'em')
+  if (element === undefined) return 0
+  const inner = measureGap(element.children.at(side === 'left' ? 0 : -1), side)
+  if (!/margin|padding|width/i.test(attribute(element, 'style'))) return inner
+  const isBox = /^inline-/.test(readStyle(element, 'display'))
+  const padding = readSides(element, 'padding')
+  const isHighlight = !isBox && padding.left === padding.right && padding.left < wideGapPx
+  const width = Math.max(
+    ...['width', 'min-width'].map((name) => toPixels(readStyle(element, name))),
+  )
+  // A narrower box holds a single character, as in an animated counter.
+  const columnGap = isBox && width > (element.children.length > 0 ? emPx : spacePx) ? spacePx : 0
+  return inner + readSides(element, 'margin')[side] + (isHighlight ? 0 : padding[side]) + columnGap
 }
 
 const isFloating = (element: HtmlElement): boolean => /left|right/.test(readStyle(element, 'float'))
@@ -68,13 +88,24 @@ function isSetApart(node: HtmlNode): boolean {
   return isFloating(node) || readStyle(node, 'position') === 'absolute'
 }
 
-function needsSpace(left: HtmlNode, right: HtmlNode): boolean {
-  if (!isSetApart(left) && !isSetApart(right) && !hasGap(left, 'right') && !hasGap(right, 'left'))
-    return false
-  // A drop cap is part of its word.
-  if (isElement(left) && isFloating(left) && /^\p{P}?\p{L}$/u.test(rawText([left]))) return false
+const isLetter = (node: HtmlNode): boolean => /^\p{P}?\p{L}$/u.test(rawText([node]))
+
+const isDropCap = (node: HtmlNode): boolean =>
+  isElement(node) &&
+  isLetter(node) &&
+  (isFloating(node) ||
+    /drop-?cap/i.test(attribute(node, 'class')) ||
+    toPixels(readStyle(node, 'font-size')) >= 2 * emPx)
+
+/** @param spacerPx - the gap that empty elements add between the two. */
+function needsSpace(left: HtmlNode, right: HtmlNode, spacerPx: number): boolean {
+  const gap = Math.max(measureGap(left, 'right'), spacerPx, measureGap(right, 'left'))
+  const hasGap = gap >= wideGapPx || (gap >= spacePx && !(isLetter(left) && isLetter(right)))
   return (
-    /[^\s\p{Ps}\p{Pi}"']$/u.test(rawText([left])) && /^[\p{L}\p{N}\p{Sc}#]/u.test(rawText([right]))
+    (hasGap || isSetApart(left) || isSetApart(right)) &&
+    !isDropCap(left) &&
+    /[^\s\p{Ps}\p{Pi}"']$/u.test(rawText([left])) &&
+    /^(?:[\p{L}\p{N}\p{Sc}#]|[-−+.]\d)/u.test(rawText([right]))
   )
 }
 
@@ -112,11 +143,16 @@ export function applyStructure(
       : [...createText(' '), element, ...createText(' ')]
   }
   let previous: HtmlNode | undefined
+  let spacerPx = 0
   return nodes.flatMap((node) => {
     const converted = isElement(node) ? convert(node) : [node]
-    if (rawText([node]) === '') return converted
-    const space = previous && needsSpace(previous, node) ? createText(' ') : []
+    if (rawText([node]) === '') {
+      spacerPx += measureGap(node, 'left') + measureGap(node, 'right')
+      return converted
+    }
+    const space = previous && needsSpace(previous, node, spacerPx) ? createText(' ') : []
     previous = node
+    spacerPx = 0
     return [...space, ...converted]
   })
 }

@@ -212,6 +212,17 @@ function pasteCells(text: string, html: string): boolean {
   return plan !== undefined
 }
 
+function pasteCode(text: string, html: string): boolean {
+  const code = annotateText(text, html, true)
+  const mayEndBlock = !body.view.richText && /```|~~~/.test(code) && code.trim().includes('\n')
+  const plan = mayEndBlock && planCodePaste(body.text.toJSON(), body.selectedRange, code)
+  if (plan) body.edit(plan.changes, { anchor: plan.end, head: plan.end })
+  else if (code === text) return false
+  else if (!editRichText((tr) => tr.insertText(code).scrollIntoView()))
+    replaceSource(body.selectedRange, code)
+  return true
+}
+
 /** @returns false to leave the content to the view. */
 function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const text = data.getData('text/plain').replace(/\r\n?|[\v\f\u2028\u2029]/g, '\n')
@@ -226,12 +237,9 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const isInCodeBlock = $from
     ? $from.parent.type.spec.code
     : isInFencedCode(body.text.toJSON(), body.selectedRange.from)
-  if (isInCodeBlock && !view && !isPlain && /```|~~~/.test(text) && text.trim().includes('\n')) {
-    const plan = planCodePaste(body.text.toJSON(), body.selectedRange, text)
-    if (plan) body.edit(plan.changes, { anchor: plan.end, head: plan.end })
-    return plan !== undefined
-  }
-  if (isInCodeBlock || text + html === '') return false
+  const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
+  if (isInCodeBlock) return !isPlain && pasteCode(text, language ? '' : html)
+  if (text + html === '') return false
   if (isUrl(text.trim()) && linkSelection(text.trim())) return true
   if (view ? isOwnHtml(html) : html === '' && text === copiedText) return false
 
@@ -239,7 +247,6 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   const hasImages = /<img/i.test(html)
   if (!hasImages && (view || !isPlain) && pasteCells(text && shown, html)) return true
   const isInCode = marks.code.isInSet(view?.state.storedMarks ?? $from?.marks() ?? [])
-  const language = /"mode":"([\w-]+)"/.exec(data.getData('vscode-editor-data'))?.[1]
   showHint('')
   const range = insertPlainText(shown)
   if (isPlain || (!hasImages && (isUrl(text.trim()) || (isInCode && !text.includes('\n')))))

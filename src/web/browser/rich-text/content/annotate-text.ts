@@ -27,6 +27,8 @@ function annotateRun(run: string, ancestors: readonly OpenElement[]): string {
     hasSymbolFont(attributes.replace('face=', 'font:')),
   )
   let text = fonts.findLast((font) => font !== undefined) ? decodeSymbolFont(run) : run
+  // Code editors strike through deprecated names with a style.
+  const isInPre = ancestors.some(({ name }) => name === 'pre')
   let isDeleted = false
   for (const { name, attributes } of ancestors) {
     const isScript = name === 'sup' || name === 'sub'
@@ -37,7 +39,7 @@ function annotateRun(run: string, ancestors: readonly OpenElement[]): string {
     if (name === 'rt') text = `(${text})`
     isDeleted ||=
       /^(?:del|s|strike)$/.test(name) ||
-      /text-decoration[\w-]*:[^;]{0,30}line-through/.test(attributes)
+      (!isInPre && /text-decoration[\w-]*:[^;]{0,30}line-through/.test(attributes))
   }
   return isDeleted ? `~~${text}~~` : text
 }
@@ -74,7 +76,8 @@ function* readRuns(html: string): Generator<[string, OpenElement[], string]> {
   }
 }
 
-export function annotateText(text: string, html: string): string {
+/** @param isCode - omits list numbers, because highlighters write lines of code as list items. */
+export function annotateText(text: string, html: string, isCode = false): string {
   const compact = text.replace(/\s/g, '')
   const offsets = Array.from(text.matchAll(/\S/g), ({ index }) => index)
   const isPhrase = !text.trim().includes('\n')
@@ -89,7 +92,7 @@ export function annotateText(text: string, html: string): string {
     const hasMarker =
       text.slice(start, start + marker.length).replace(/\s/, ' ') === marker &&
       !run.startsWith(marker.trim())
-    output += text.slice(written, start) + (hasMarker || isPhrase ? '' : marker)
+    output += text.slice(written, start) + (hasMarker || isPhrase || isCode ? '' : marker)
     written = (offsets[position - 1] ?? 0) + 1
     output += annotateRun(text.slice(start, written), ancestors)
   }

@@ -161,7 +161,7 @@ test.each([
   [
     'a number beside code',
     '<table><tr><td>404<td><pre>a</pre></table>',
-    '| 404 | a |\n| --- | --- |',
+    '| 404 | `a` |\n| --- | --- |',
   ],
   [
     'a button in a sentence',
@@ -368,4 +368,49 @@ test('deep nesting does not multiply the time that a paste takes', () => {
   expect(pastedToMarkdown(html)?.match(/a/g)).toHaveLength(1_500)
   expect(createPastedPattern(html, '').match(/a/g)).toHaveLength(1_500)
   expect(cpuMs() - start).toBeLessThan(3_000)
+})
+
+const span = (style: string, text = ''): string => `<span style="${style}">${text}</span>`
+const spanEach = (style: string, text: string): string =>
+  text.replace(/./g, (char) => span(style, char))
+const column = 'display:inline-block;width:40px'
+
+test.each([
+  ['a margin', `${span('margin-right:8px', '3')}250g`, '3 250g'],
+  ['a logical margin', `3${span('margin-inline-start:.5em', '-2')}`, '3 -2'],
+  ['padding', `${span('padding-right:4px', '3')}250g`, '3 250g'],
+  ['a fixed width', `${span(column, '3')}250g`, '3 250g'],
+  ['a nested margin', `${span('', span('margin:0 1em', '3'))}250g`, '3 250g'],
+  ['an empty spacer', `3${span('display:inline-block;width:8px')}250g`, '3 250g'],
+  ['wide margins between letters', spanEach('margin:8px', 'SML'), 'S M L'],
+])('keeps text apart that is separated by %s', expectPastedAndImported)
+
+test.each([
+  ['a raised drop cap', `${span('font-size:3em;padding-right:4px', 'O')}nce`, 'Once'],
+  ['spaced letters', spanEach('margin:0 3px', 'Once'), 'Once'],
+  ['a box for each letter', spanEach(column, 'Once'), 'Once'],
+  ['a box for each digit', spanEach('display:inline-block;width:1ch', '250'), '250'],
+  ['a highlight', `${span('padding:0 4px', 'On')}ce`, 'Once'],
+])('does not split a word with %s', (name, html, text) => {
+  expectPastedAndImported(name, `<h2>${html}</h2>`, `## ${text}`)
+})
+
+const clipped = span('position:absolute;clip:rect(0px, 0px, 0px, 0px)', '7 kg')
+
+test.each([
+  ['a copy for screen readers', `${clipped}<span aria-hidden=true>7 kg</span>`, '7 kg'],
+  ['the label of an icon', `<b aria-hidden=true>⚖</b> ${clipped}`, '**⚖** 7 kg'],
+  ['tasks in brackets', '<ul><li>[x]  <b>a</b><li><p>[ ] b</p></ul>', '- [x] **a**\n- [ ] b'],
+  ['brackets in code', '<ul><li><code>[x] a</code></ul>', '- `[x] a`'],
+  ['a deletion in code', '<pre><del>5</del>6</pre>', '```\n~~5~~6\n```'],
+  [
+    'lines of code in a cell',
+    '<table><tr><th>a<th>b<tr><td>c<td><pre>if d:\n  e | f</pre></table>',
+    '| a | b |\n| --- | --- |\n| c | `if d:`<br>&nbsp;&nbsp;`e \\| f` |',
+  ],
+])('pasting converts %s', expectPasted)
+
+test('text for a code block has exponents, but no line numbers or marks for deprecated names', () => {
+  const html = `<pre><ol><li>2<sup>8</sup><li>${span('text-decoration:line-through', 'f')}</ol></pre>`
+  expect(annotateText('28\nf', html, true)).toBe('2⁸\nf')
 })
