@@ -14,7 +14,7 @@ function listMonthNames(language: string): string[] {
   return names.filter((name) => name !== '')
 }
 
-function startsWithMonth(text: string): boolean {
+export function startsWithMonth(text: string): boolean {
   monthNames ??= new Set(dateLanguages.flatMap(listMonthNames))
   return monthNames.has(readFirstWord(text))
 }

@@ -17,6 +17,7 @@ import {
   pasteBlocks,
   planCellPaste,
   planCodePaste,
+  planEscapes,
   planSourcePaste,
 } from '../rich-text/content/paste-blocks.ts'
 import {
@@ -51,6 +52,8 @@ import { delaySaving, showFailure, uploadFiles } from './uploads.ts'
 const labels = messages.editorScript
 /** What was last copied in Markdown mode. Source that is moved within the post needs no check. */
 let copiedText: string | undefined
+/** A clipboard type that marks source from Markdown mode, which may be pasted into another post. */
+const ownSourceType = 'application/x-ringpost-source'
 
 function linkSelection(url: string): boolean {
   const selection = readSelection()
@@ -121,13 +124,19 @@ function keepPlainText(range: TextRange, text: string): void {
 
 const undoButton = createElement('button', { type: 'button' }, labels.undo)
 
-function formatText(range: TextRange, text: string): void {
+function escapeSource(range: TextRange): boolean {
+  const plan = planEscapes(body.text.toJSON(), range)
+  if (plan) body.edit(plan.changes, { anchor: plan.end, head: plan.end })
+  return plan !== undefined
+}
+
+function formatText(range: TextRange, text: string, isSource = false): void {
   const blocks = convertText(text)
   const isPlain = blocks && Fragment.from(blocks).eq(Fragment.from(parsePlainText(text)))
   const previousTitle = titleField.value
   if (isPlain && body.view.richText) return
   const previousStep = body.undoManager.undoStack.at(-1)
-  const isConverted = blocks && replacePasted(range, blocks)
+  const isConverted = (isSource && escapeSource(range)) || (blocks && replacePasted(range, blocks))
   if (!isConverted) keepPlainText(range, text)
   if (body.undoManager.undoStack.at(-1) !== previousStep) {
     const title = titleField.value
@@ -144,8 +153,8 @@ function formatText(range: TextRange, text: string): void {
 }
 
 /** In Markdown mode, text is source, and stays as it is unless the page would change its words or the rest of the post. */
-const staysSource = (range: TextRange): boolean =>
-  !body.view.richText && canStaySource(body.text.toJSON(), range)
+const staysSource = (range: TextRange, isOwn = false): boolean =>
+  !body.view.richText && canStaySource(body.text.toJSON(), range, isOwn)
 
 /** Unlike plain text, the text of a page or document may not be meant as source. */
 function formatHtmlText(range: TextRange, text: string): void {
@@ -257,7 +266,8 @@ function insertData(data: DataTransfer, isPlain: boolean): boolean {
   else if (view && !/^(?:markdown|plaintext|)$/.test(language ?? '')) {
     if (text.trim().includes('\n')) replacePasted(range, [createCode(text, language)])
   } else if (isOwnHtml(html)) formatHtmlText(range, content)
-  else if (!staysSource(range)) formatText(range, content)
+  else if (!staysSource(range, data.types.includes(ownSourceType)))
+    formatText(range, content, !view)
   return true
 }
 
@@ -291,8 +301,10 @@ export function setUpPaste(): void {
   let isDraggingWithin = false
   body.container.onkeydown = ({ shiftKey, code }) => void (isPlain = shiftKey && code === 'KeyV')
   body.container.onkeyup = () => void (isPlain = false)
-  body.container.oncopy = body.container.oncut = ({ clipboardData }) =>
-    void (copiedText = clipboardData?.getData('text/plain'))
+  body.container.oncopy = body.container.oncut = ({ clipboardData }) => {
+    copiedText = clipboardData?.getData('text/plain')
+    if (copiedText && !body.view.richText) clipboardData?.setData(ownSourceType, 'true')
+  }
   body.container.ondragstart = () => void (isDraggingWithin = true)
   body.container.ondragend = () => void (isDraggingWithin = false)
   // After any other edit, the button would undo something else.

@@ -12,17 +12,20 @@ import { leaveMedia } from './media-editing.ts'
 import { isMediaParagraph, isTextParagraph, readEmbed } from './media.ts'
 import { createLine, joinLines } from './plain-text.ts'
 
-/** The inline content of each line in a block. List numbers become text. */
-function readLines(block: Node): Node[][] {
+/** The inline content of each line in a block. List markers and checkboxes become text. */
+function readLines(block: Node, bullet = '•'): Node[][] {
   const start = getAttributes(block).start ?? null
-  if (start !== null)
+  if (block.type === nodes.list)
     return block.children.flatMap((item, index) => {
-      const [first = [], ...rest] = readLines(item)
-      return [[...createLine(`${start + index}. `), ...first], ...rest]
+      const [first = [], ...rest] = readLines(item, bullet)
+      const { checked } = getAttributes(item)
+      const marker = start === null ? bullet : `${start + index}.`
+      const checkbox = checked === null ? '' : checked ? '☑ ' : '☐ '
+      return [[...createLine(`${marker} ${checkbox}`), ...first], ...rest]
     })
   if (block.type.spec.code)
     return block.textContent.split('\n').map((line) => createLine(line, [marks.code.create()]))
-  if (!block.isTextblock) return block.children.flatMap(readLines)
+  if (!block.isTextblock) return block.children.flatMap((child) => readLines(child, bullet))
   const lines: Node[][] = block.type === nodes.figure ? [[toInlineImage(block)], []] : [[]]
   for (const child of block.children) {
     if (child.type === nodes.lineBreak) lines.push([])
@@ -116,10 +119,15 @@ function findTextPosition(tr: Transaction, position: number): ResolvedPos {
   return Selection.near(tr.doc.resolve(boundary)).$from
 }
 
-function insertAt(tr: Transaction, $at: ResolvedPos, blocks: readonly Node[]): TextRange {
+function insertAt(
+  tr: Transaction,
+  $at: ResolvedPos,
+  blocks: readonly Node[],
+  bullet?: string,
+): TextRange {
   const { parent } = $at
   const [first = parent] = blocks
-  const lines = blocks.flatMap(readLines)
+  const lines = blocks.flatMap((block) => readLines(block, bullet))
   // A block that is flattened must not join the word before it.
   if (
     first.type !== nodes.paragraph &&
@@ -180,12 +188,15 @@ export function insertBlocks(
   tr: Transaction,
   range: TextRange,
   blocks: readonly Node[],
+  plainText = tr.doc.textBetween(range.from, range.to, '\n'),
 ): TextRange {
   if (blocks.length === 0) return range
   const movesCaret = tr.selection.to === range.to
   tr.delete(range.from, range.to)
   const content = storeFootnotes(tr, blocks)
-  const inserted = insertAt(tr, findTextPosition(tr, range.from), content)
+  // A dash may be a minus sign, so a flattened list has dashes only if its plain text does.
+  const bullet = /^[ \t>]*([-+])\s/m.exec(plainText)?.[1]
+  const inserted = insertAt(tr, findTextPosition(tr, range.from), content, bullet)
   if (movesCaret) tr.setSelection(Selection.near(tr.doc.resolve(inserted.to)))
   return inserted
 }

@@ -1,9 +1,11 @@
 /** Decides whether pasted text is Markdown, and escapes the signs that are not enough to tell. */
 
 import { applyEdits, type Edit } from '../../../../content/syntax/fences.ts'
-import { blockRanges } from '../../../../content/syntax/markdown-code.ts'
+import { blockRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
 import { containsTex } from '../../../../content/syntax/tex.ts'
 import { maskFormulas } from '../markdown/lex.ts'
+import { hideVerbatim } from './pasted-markup.ts'
+import { specialName } from './special-names.ts'
 
 const fence = /^[ \t>]*(?:```|~~~)/m
 const strongSigns = [
@@ -32,19 +34,24 @@ export const isMarkdownDocument = (text: string): boolean =>
 export const hasFormulas = (text: string): boolean =>
   containsTex(text.replace(/(?<!\$)\$[a-z]\$/i, ''))
 
+const hasUnderscoreBold = (text: string): boolean =>
+  text
+    .match(/(?<!\S)__\p{L}[^\n_]*__(?![\w(]|\.\w)/gu)
+    ?.some((found) => !specialName.test(found)) ?? false
+
 export const isMarkdown = (text: string): boolean =>
-  signs.some((sign) => sign.test(text)) || hasFormulas(text)
+  signs.some((sign) => sign.test(text)) || hasUnderscoreBold(text) || hasFormulas(text)
 
 const command =
   /^\s*(?:\$|npm|npx|git|sudo|cd|pip|curl|docker|echo|export|rm|mkdir|apt|brew) |^\w+=/m
 
-/** Escapes the signs of `> 50 kg` and `# of guests`, and the comments and backticks of a shell script. */
+/** Escapes the sign of `> 50 kg`, and the comments and backticks of a shell script. */
 function escapeWeakSigns(paragraph: string): string {
   if (/^(?: {4}|\t|<\w)/.test(paragraph)) return paragraph
   const isScript = /^#[ !]|^(?:export )?\w+=`/m.test(paragraph) && command.test(paragraph)
   if (isScript) return paragraph.replace(/^# |(?<!\\)`/gm, '\\$&')
   const isQuote = /^ *>(?! [-\p{Sc}]?\d)|^ *> \d+[.)] /mu.test(paragraph)
-  const weakSign = /^ *(?:[-*+] |\d+[.)] )?(?=# of |> [-\p{Sc}]?\d)/gmu
+  const weakSign = /^ *(?=> [-\p{Sc}]?\d)/gmu
   return isQuote ? paragraph : paragraph.replace(weakSign, '$&\\')
 }
 
@@ -73,9 +80,23 @@ function escapeSurplusPipes(text: string): string {
   )
 }
 
+/** Ends before the sign of `# of guests`, `- > 50 kg`, `- - 5 °C` or `- 3. Mai`, unless a nested list continues below. */
+const beforeLiteralSign =
+  /^[ \t>]*(?:(?=# of )|(?:[-*+]|\d+[.)]) +(?:(?=# of |>=? ?[-\p{Sc}]?\d|[-+] \d)|\d+(?=[.)] (?!.*\n[ \t>]+\d+[.)] ))))/gmu
+
+/** These signs are text even in a Markdown document. */
+function escapeLiteralSigns(text: string): string {
+  const visible = hideVerbatim(text)
+  const html = blockRanges(text, 'html')
+  return text.replace(beforeLiteralSign, (prefix, index: number) => {
+    const at = index + prefix.length
+    return visible[at] === text[at] && !isInside(html, at) ? `${prefix}\\` : prefix
+  })
+}
+
 /** Adds backslashes where valid syntax is more likely to be text. */
 export function escapeAmbiguous(text: string): string {
-  const escaped = escapeSurplusPipes(text)
+  const escaped = escapeLiteralSigns(escapeSurplusPipes(text))
   if (isMarkdownDocument(text) || fence.test(text) || hasFormulas(text)) return escaped
   return escaped.replace(/.+(?:\n.+)*/g, escapeWeakSigns)
 }

@@ -19,8 +19,9 @@ import {
 } from '../markdown/source-map.ts'
 import { writeEdit } from '../markdown/write-edit.ts'
 import { getAttributes, marks, nodes } from '../schema.ts'
+import { escapeDocument } from './escape-document.ts'
 import { insertBlocks } from './insert-blocks.ts'
-import { escapeAmbiguous, isMarkdownDocument } from './markdown-signs.ts'
+import { isMarkdownDocument } from './markdown-signs.ts'
 import { isFaithful, keepsSurroundings, listKeys } from './paste-check.ts'
 import { isValidSource } from './pasted-text.ts'
 import { isCellRange, parseCells, parsePlainText } from './plain-text.ts'
@@ -101,7 +102,7 @@ export function planSourcePaste(
   const { map, doc } = place
   for (const alternative of listAlternatives(blocks)) {
     const tr = startPaste(EditorState.create({ doc }), place.range)
-    const inserted = insertBlocks(tr, place.range, alternative)
+    const inserted = insertBlocks(tr, place.range, alternative, text.slice(range.from, range.to))
     const written =
       tr.docChanged && writeEdit(map, { before: doc, after: tr.doc, mapping: tr.mapping })
     if (!written || !isFaithful(tr, place.range, toDocument(written.map))) continue
@@ -155,7 +156,9 @@ function isColumn(text: string, $at: ResolvedPos): boolean {
 export function fillCells(state: EditorState, text: string, html: string): Transaction | undefined {
   const { $from } = state.selection
   if ($from.parent.type !== nodes.cell) return undefined
-  if (!isCellRange(text, html) && (html !== '' || !isColumn(text, $from))) return undefined
+  // In a table, `1.` before a tab is a rank or a date, and not a list marker.
+  const unnumbered = text.replace(/(?<=\d)\.\t/g, '\t')
+  if (!isCellRange(unnumbered, html) && (html !== '' || !isColumn(text, $from))) return undefined
   let filled: Transaction | undefined
   // The handler uses nothing else of the view, and ignores the event.
   const view = {
@@ -207,8 +210,24 @@ function isRenumbered(map: SourceMap, { from, to }: TextRange): boolean {
   )
 }
 
-/** Whether source that was pasted into the range in Markdown mode can stay as it is. */
-export function canStaySource(text: string, range: TextRange): boolean {
+/** Whether pasted lines end the footnote that they are in, or move the rest of the line out of its list or quote. */
+function leavesContainer($at: ResolvedPos, map: SourceMap, { from, to }: TextRange): boolean {
+  const pasted = map.text.slice(from, to)
+  if ($at.depth < 2 || !pasted.includes('\n') || map.text[from - 1] === '\n') return false
+  const { type } = $at.node(1)
+  const hasTextAfter = /^.*\S/.test(map.text.slice(to))
+  if (!hasTextAfter && (type !== nodes.footnote || pasted.startsWith('\n'))) return false
+  const doc = toDocument(map)
+  const end = toPosition(map, hasTextAfter ? to : from + pasted.trimEnd().length)
+  return doc.childAfter(end).node?.type !== type
+}
+
+/**
+ * Whether source that was pasted into the range in Markdown mode can stay as it is.
+ *
+ * @param isOwn - it was copied from a post, so only its effect on other text is checked.
+ */
+export function canStaySource(text: string, range: TextRange, isOwn = false): boolean {
   const pasted = text.slice(range.from, range.to)
   const place = locateRange(text, range)
   if (!place) return true
@@ -225,9 +244,22 @@ export function canStaySource(text: string, range: TextRange): boolean {
   const map = createSourceMap(text, 'auto')
   if (isRenumbered(map, range) || !keepsSurroundings(place.doc, place.range, toDocument(map)))
     return false
+  if (leavesContainer(place.doc.resolve(place.range.from), map, range)) return false
   const isInCode = place.doc.rangeHasMark(place.range.from, place.range.to, marks.code)
-  if (isInCode || /^<[a-z!][^]*>$/i.test(pasted.trim())) return true
-  return isMarkdownDocument(pasted) ? escapeAmbiguous(pasted) === pasted : isValidSource(pasted)
+  if (isOwn || isInCode || /^<[a-z!][^]*>$/i.test(pasted.trim())) return true
+  return isMarkdownDocument(pasted) ? escapeDocument(pasted) === pasted : isValidSource(pasted)
+}
+
+/** For a Markdown document that cannot stay as it is. @returns undefined if backslashes are not enough. */
+export function planEscapes(text: string, { from, to }: TextRange): SourceEdit | undefined {
+  const pasted = text.slice(from, to)
+  if (!isMarkdownDocument(pasted)) return undefined
+  const insert = escapeDocument(pasted)
+  const changes = [{ from, to, insert }]
+  const end = from + insert.length
+  const isEnough =
+    insert !== pasted && canStaySource(applyChanges(text, changes), { from, to: end })
+  return isEnough ? { changes, end } : undefined
 }
 
 /** Whether the pasted Markdown gives one of the post's link labels another URL. */

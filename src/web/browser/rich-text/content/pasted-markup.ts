@@ -10,6 +10,7 @@ import { codeRanges } from '../../../../content/syntax/markdown-code.ts'
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
 import { wildcard } from '../../../../content/syntax/text-pattern.ts'
 import { toReference } from '../markdown/escapes.ts'
+import { specialName } from './special-names.ts'
 
 export const needsNoEndTag = /^(?:br|hr|wbr|img|col|embed|source|track|input)$/
 
@@ -18,7 +19,7 @@ const verbatim = '\ufdd4'
 const mask = (text: string): string => text.replace(/\S/g, wildcard)
 const hide = (text: string): string => text.replace(/[^\s\ufdd3]/g, verbatim)
 
-function hideVerbatim(text: string): string {
+export function hideVerbatim(text: string): string {
   const formulas = findFormulas(text, containsTex(text)).map(
     ({ start, end }) => [start, end] as const,
   )
@@ -37,7 +38,7 @@ function hideVerbatim(text: string): string {
 }
 
 /** Enough for a list marker and the name of a month. */
-const lineStartChars = 32
+export const lineStartChars = 32
 
 interface List {
   readonly indent: number
@@ -45,7 +46,7 @@ interface List {
   readonly items: { readonly offset: number; readonly marker: string }[]
 }
 
-function findLists(text: string): List[] {
+export function findLists(text: string): List[] {
   const lists: List[] = []
   const open: List[] = []
   const lines = /^([ \t>]*)(?:([-*+•·]|\d{1,9}[.)])(?=[ \t]+\S)|[^\s>])/gm
@@ -109,8 +110,10 @@ const isInWord = (character = ''): boolean =>
 function maskEmphasis(paragraph: string): string {
   const characters = paragraph.split('')
   const open: Record<string, number[]> = {}
-  for (const { 0: run, index } of paragraph.matchAll(/\b__[a-z]+__\b|\*+|_+|~~+/g)) {
-    if (/[a-z]/.test(run)) continue
+  const prose = paragraph.replace(/\b__[a-z]+__\b(\(|\.\w)?/gi, (name, suffix?: string) =>
+    suffix || specialName.test(name) ? hide(name) : name,
+  )
+  for (const { 0: run, index } of prose.matchAll(/\*+|_+|~~+/g)) {
     const end = index + run.length
     const [before = ' ', after = ' '] = [paragraph[index - 1], paragraph[end]]
     const isDouble = run.length > 1
@@ -195,7 +198,8 @@ function maskEscapes(word: string, offset: number, text: string): string {
   )
 }
 
-function classify(text: string): string {
+/** Masks markup, and hides code, formulas and URLs. Offsets stay the same. */
+export function classify(text: string): string {
   const blocks = maskListMarkers(hideVerbatim(text).replace(ruleLine, mask))
     .replace(blockMarkers, (markers) => markers.replace(/\D+/g, mask))
     .replace(backslashContext, maskEscapes)

@@ -85,7 +85,9 @@ function parseList(lines: readonly string[]): readonly Node[] {
   const indent = Math.min(...lines.map((line) => line.search(/\S/)))
   const escaped = lines.map((line) => {
     const [marker = ''] = listMarker.exec(line) ?? []
-    const content = line.slice(marker.length).replace(/[\\`*_[\]<>&#~$|]/g, '\\$&')
+    const content = line
+      .slice(marker.length)
+      .replace(/[\\`*_[\]<>&#~$|]|^[-+](?= )|(?<=^\d{1,9})[.)](?= )/g, '\\$&')
     return (marker.replace(/[•·]/, '-').replace(/\s+$/, ' ') + content).slice(indent)
   })
   return parseMarkdown(preserveLines(escaped.join('\n')), false).children

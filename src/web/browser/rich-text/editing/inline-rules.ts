@@ -6,6 +6,7 @@ import type { Transaction } from 'prosemirror-state'
 
 import { containsTex, findFormulas } from '../../../../content/syntax/tex.ts'
 import { canAddCaptions, convertToFigures } from '../content/figures.ts'
+import { specialName } from '../content/special-names.ts'
 import { marks, nodes, schema } from '../schema.ts'
 import { addReference } from './footnotes.ts'
 import { createRule, type RuleEdit } from './rule.ts'
@@ -13,8 +14,6 @@ import { createRule, type RuleEdit } from './rule.ts'
 /** Chinese, Japanese and Thai have no spaces between words. */
 const wordStart = String.raw`(?<=^|[\s\ufffc"'*_~>|¿¡\p{Ps}\p{Pi}\p{Pd}\p{scx=Han}\p{scx=Hira}\p{scx=Kana}\p{sc=Thai}，：；！？])`
 const linkTarget = String.raw`\(((?:[^\s()\ufffc]|\([^\s()\ufffc]*\))+)(?: ["“]([^"”\ufffc]*)["”])?\)$`
-const specialName =
-  /^__(?:init|main|name|file|all|str|repr|dict|class|call|future|pycache|proto|tests|[A-Z]+)__$/
 
 /** What is between the asterisks of `(*,*)`, `*.js,*.css` and `(*a)^*`. */
 const notProse = /^\p{P}+$|^\.\w.*[,;|]$|[(^]$/u

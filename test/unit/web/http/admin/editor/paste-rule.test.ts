@@ -215,8 +215,9 @@ const rest = '\n\nThe [mill][1] costs $9 * 2.[^a]\n\n[1]: https://a.example/\n\n
 describe.each(modes)('pasting in %s', (_, paste) => {
   test.each(Object.entries(targets))('generated content keeps its words in %s', (name, target) => {
     const post = target + rest
-    // Items that are added to the target's list get numbers or checkboxes of their own.
-    const read = (markdown: string): string => readWords(markdown).replace(/\b1[01]\d\. |☐ /g, '')
+    // Items that are added to the target's list get numbers or checkboxes of their own, and flattened ones keep bullets.
+    const read = (markdown: string): string =>
+      readWords(markdown).replace(/\b1[01]\d\. |[☐•-] /g, '')
     const template = read(post.replace('‸', 'PASTE'))
     const findRest = (markdown: string) => /<p>The .*?<\/p>/.exec(render(markdown))?.[0]
     const restHtml = findRest(post)
@@ -226,7 +227,9 @@ describe.each(modes)('pasting in %s', (_, paste) => {
       const copied = isHtml ? sample : { text: sample.markdown }
       const { markdown, isConverted } = paste(post, copied)
       conversions += Number(isConverted)
-      const words = isConverted ? sample.words : copied.text.replace(/\s+/g, ' ')
+      const words = isConverted
+        ? sample.words
+        : copied.text.replace(/\s+/g, ' ').replaceAll('- ', '')
       expect(read(markdown), markdown).toBe(template.replace('PASTE', () => words))
       expect(findRest(markdown)).toBe(restHtml)
     })
@@ -241,6 +244,7 @@ describe.each(modes)('pasting in %s', (_, paste) => {
     '# of beds: 2\n# of baths: 1',
     '# Build\necho `pwd`',
     '1. > 8 years\n2. # of beds',
+    'Call __init__ or __add__(a)',
     '01. Intro\n02. Theme',
     '1989. The wall fell.\nSo it began.',
     '+ light\n- slow',
@@ -291,6 +295,9 @@ describe.each(modes)('pasting in %s', (_, paste) => {
     ['escapes with backslashes', '‸', '*a* 2*3 D:\\b\\.c', '*a* 2\\*3 D:\\b\\\\.c'],
     ['escapes a source block with backslashes', '‸', 'Size\n: 2*3*4', 'Size\n: 2\\*3\\*4'],
     ['escapes no asterisk in HTML', '‸', '## a\n\n<div>2*3</div>', '## a\n\n<div>2*3</div>'],
+    ['keeps dates in items', '‸', '- 2. Mai\n- 9. Mai', '- 2\\. Mai\n- 9\\. Mai'],
+    ['keeps signs in items', '‸', '## **a**\n\n- > 5\n- # of b', '## **a**\n\n- \\> 5\n- \\# of b'],
+    ['reads underscores as bold', '‸', 'a __bold__ b', 'a __bold__ b'],
     ['closes a fence', 'a‸\n\nb', '```\nc', 'a\n\n```\nc\n```\n\nb'],
     ['does not link existing text', '[x] ‸', '[a][x]\n\n[x]: /a', '[x] [a](/a)'],
     [
@@ -314,6 +321,15 @@ describe.each(modes)('pasting in %s', (_, paste) => {
     ['leaves the heading below it', '‸## a', '- b\n- c', '- b\n- c\n\n## a'],
   ])('%s', (_title, post, text, expected) => {
     expect(maskNewLabels(paste(post, { text }).markdown.trimEnd())).toBe(expected)
+  })
+
+  test.each([
+    [{ text: 'Low\n- 5\n- 3' }, 'Low - 5 - 3'],
+    [{ text: '- [x] a\n- [ ] b' }, '- ☑ a - ☐ b'],
+    [{ text: '5\n3', html: '<ul><li>5<li>3</ul>' }, '• 5 • 3'],
+  ])('keeps the list markers of %j in a cell and a caption', (copied, words) => {
+    for (const post of [targets['a cell'], '![](/a.png "Left ‸ right")'])
+      expect(readWords(paste(post, copied).markdown)).toContain(`Left ${words} right`)
   })
 
   test('formats a list in a caption', () => {
@@ -379,6 +395,11 @@ test.each([
   [false, '‸', '2. April\n9. April'],
   [false, '‸', '*Only* 2*3*4'],
   [false, '‸', '> 8 years'],
+  [true, '‸', '*a* and __bold__'],
+  [true, '- a ‸b', 'c\n- d'],
+  [false, '> a ‸b', 'c\n\nd'],
+  [false, 'a[^1]\n\n[^1]: b ‸c', 'd\n\ne'],
+  [false, 'a[^1]\n\n[^1]: b ‸', 'd\n\ne'],
   [false, '‸', '## A\n\n| a |\n|---|\n| b | c |'],
   [false, '1. a\n\n‸', '6. b\n7. c'],
   [false, '1. a\n‸', '6. b\n7. c'],
@@ -459,6 +480,7 @@ test.each([
 
 test.each([
   ['x', 'a\t1\nb\t2\nc\t3', 'A B a 1 b 2 c 3'],
+  ['x', '1.\ta\n2.\tb', 'A B 1. a 2. b'],
   ['x', '1\n2\n', 'A B 1 C 2 D'],
   ['', 'a\nb\n', 'A B a C b D'],
   ['x', 'a\nb\n', undefined],

@@ -93,7 +93,7 @@ describe('pasted text', () => {
     ['stays in a quote', '> x', 'a\nb', '> xa  \n> b'],
     ['adds only its first line to a heading', '## x', 'a\nb', '## xa\n\nb'],
     ['goes above a heading', '## ‸x', 'a\n\nb', 'a\n\nb\n\n## x'],
-    ['stays in a cell', table('‸'), '- 1|\n- 2', table('1\\|<br>2')],
+    ['stays in a cell', table('‸'), '- 1|\n- 2', table('- 1\\|<br>- 2')],
     ['adds a list item for each line', '- x\n- ', 'a\nb', '- x\n- a\n- b'],
     ['adds a list item for each bullet', '- x\n- ', '• a\n\n• b\n', '- x\n- a\n- b'],
     ['adds tasks to a task list', '- [x] x', 'a\nb', '- [x] xa\n- [ ] b'],
