@@ -87,13 +87,19 @@ describe.skipIf(!hasBrowser)("the editor's menus", { timeout: 60_000 }, () => {
     const update = await measure('#do-keep')
     expect((await measure('.standing > a')).y).toBeLessThan(update.y)
     expect((await measure('.tools button')).height).toBeGreaterThanOrEqual(44)
-    await press(page, 'Control+End', 'e', 'Control+Home')
+    await press(page, 'Control+End', 'ArrowDown', 'e', 'Control+Home')
     await findButton(page, 'Discard changes').waitFor()
     expect(await measure('#do-keep')).toEqual(update)
     const { x, y, height } = await measure('.source-block')
     await page.mouse.click(x + 200, y + height + 10, { delay: 50 })
     await press(page, 'd')
     expect(await readBody(page)).toBe('Go.\n\nEnded\n\n[a]: /a')
+  })
+
+  test('skips collapsed link definitions with Up and Down', async () => {
+    const page = await openPost('Go.\n\n[a]: /a\n\nEnd')
+    await press(page, 'ArrowDown', 'x', 'ArrowUp', 'y')
+    expect(await readBody(page)).toBe('Go.y\n\n[a]: /a\n\nxEnd')
   })
 
   test('expands link definitions before they can be changed', async () => {
@@ -103,9 +109,9 @@ describe.skipIf(!hasBrowser)("the editor's menus", { timeout: 60_000 }, () => {
     const name = 'Link definitions (2)'
     const waitFor = (expanded: boolean) => page.getByRole('button', { name, expanded }).waitFor()
     for (const [word, ...keys] of [
-      ['Go.', 'Delete', 'ArrowDown'],
+      ['Go.', 'Delete', 'ArrowRight'],
       ['Go.', 'Control+a'],
-      ['End', 'ArrowUp'],
+      ['End', 'Home', 'ArrowLeft'],
       ['/b\n\n', 'Backspace'],
     ]) {
       await placeCaretAfter(page, word!)

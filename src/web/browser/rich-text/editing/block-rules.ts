@@ -76,6 +76,11 @@ export const blockRules: readonly InputRule[] = [
   createMarkerRule(/^\[[ xX]?\]\s$/, startTask),
   createMarkerRule(/^>\s$/, startQuote),
   createMarkerRule(/^\[!(\w+)\]$/, startCallout),
+  // Drops the space after a callout's marker, which its closing bracket has already converted.
+  createMarkerRule(
+    /^\s$/,
+    ({ selection: { $from } }) => isCallout($from.node(-1)) && $from.index(-1) === 0,
+  ),
   createMarkerRule(/^```\s$/, (tr) => isOnEmptyLine(tr) && startCodeBlock(tr, '')),
   // Apple's keyboards replace two hyphens with a dash.
   createMarkerRule(/^(?:---|—-)$/, (tr) => isOnEmptyLine(tr) && applyCommand(tr, insertDivider)),

@@ -23,6 +23,7 @@ import {
   leaveEmptyLastLine,
   leaveMark,
   moveVertically,
+  skipLinkDefinitions,
 } from './navigation.ts'
 import { goToNextRow } from './tables.ts'
 
@@ -82,8 +83,8 @@ const handleKey = keydownHandler({
   ),
   'Shift-Tab': chainCommands(goToNextCell(-1), isInTable, indentCode(-1), outdentNestedItem),
   Escape: chainCommands(leaveBlock, leaveFootnote),
-  ArrowUp: chainCommands(leaveEmptyLastLine, moveVertically(-1)),
-  ArrowDown: moveVertically(1),
+  ArrowUp: chainCommands(leaveEmptyLastLine, moveVertically(-1), skipLinkDefinitions(-1)),
+  ArrowDown: chainCommands(moveVertically(1), skipLinkDefinitions(1)),
   ArrowLeft: leaveMark('left'),
   ArrowRight: leaveMark('right'),
   'Mod-Home': jumpToEdge(-1),

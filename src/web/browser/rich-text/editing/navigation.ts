@@ -1,7 +1,7 @@
 /** Ways out of tables, code, links and other formats that would otherwise hold the caret. */
 
 import { GapCursor } from 'prosemirror-gapcursor'
-import type { Mark, MarkType } from 'prosemirror-model'
+import type { Mark, MarkType, ResolvedPos } from 'prosemirror-model'
 import {
   AllSelection,
   NodeSelection,
@@ -165,6 +165,21 @@ export const goToEnd: Command = toCommand((tr) => {
   const isText = last !== null && isTextParagraph(last)
   return isText ? placeCaret(tr, end, -1) : insertParagraph(tr, end)
 })
+
+/** The browser's own caret would land in the middle of a collapsed URL. Left and Right still enter the block. */
+export function skipLinkDefinitions(direction: Direction): Command {
+  return (state, dispatch, view) => {
+    const findAdjacent = ($in: ResolvedPos) =>
+      Selection.findFrom(state.doc.resolve(direction < 0 ? $in.before() : $in.after()), direction)
+    const { $head } = state.selection
+    const next = $head.parent.isTextblock && findAdjacent($head)
+    if (!next || !isLinkDefinitions(next.$head.parent)) return false
+    if (!view?.endOfTextblock(direction < 0 ? 'up' : 'down')) return false
+    const edge = TextSelection.create(state.doc, direction < 0 ? $head.start() : $head.end())
+    dispatch?.(state.tr.setSelection(findAdjacent(next.$head) ?? edge).scrollIntoView())
+    return true
+  }
+}
 
 /** Goes to the start or end of the text, where the browser's own caret would enter link definitions. */
 export const jumpToEdge = (direction: Direction, extendsSelection = false): Command =>

@@ -72,3 +72,7 @@ export function countLinkDefinitions(source: string): number {
   const tokens = lex(source, undefined).tokens.filter(({ type }) => type !== 'space')
   return tokens.every(({ type }) => type === 'def') ? tokens.length : 0
 }
+
+/** The labels that a block of link definitions defines, even if some of its lines are invalid. */
+export const listLinkLabels = (source: string): string[] =>
+  /^\s*\[/.test(source) ? Object.keys(lex(source, undefined).definitions.links) : []

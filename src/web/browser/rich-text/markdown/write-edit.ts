@@ -7,6 +7,7 @@ import { nodes } from '../schema.ts'
 import { proposeChanges, type NodeEdit } from './candidates.ts'
 import { applyChanges, type Changes } from './changes.ts'
 import { areEquivalent, countUnchanged } from './compare.ts'
+import { listLinkLabels } from './lex.ts'
 import { createSourceBlock, listNodes } from './parse.ts'
 import {
   createSourceMap,
@@ -91,6 +92,9 @@ function writeTextBlock(
   if (isSource) {
     const text = applyChanges(map.text, changes)
     const pin = { from: block.from, to: block.to + text.length - map.text.length, isSource }
+    // Links elsewhere in the post have lost or gained their definition.
+    if (listLinkLabels(old.textContent).join() !== listLinkLabels(edited.textContent).join())
+      return { changes, map: createSourceMap(text, map.math, pin), isExact: false }
     const blocks = [createSourceBlock(text, pin)]
     const isExact = old.type === nodes.source
     return { changes, map: replaceBlocks(map, index, index + 1, { text, pin, blocks }), isExact }

@@ -83,8 +83,22 @@ describe('a callout', () => {
     expect(editor.markdown).not.toMatch(/note/i)
   })
 
+  test('drops the space that is typed after its marker', () => {
+    expect(new HeadlessEditor('').type('> [!TIP] Go early').markdown).toBe('> [!TIP]\n> Go early')
+  })
+
   test('quotes every selected line in Markdown mode', () => {
     const { changes } = markdown.insertCallout('note')('a\nb\nc', { from: 0, to: 3 })
     expect(applyChanges('a\nb\nc', changes)).toBe('> [!NOTE]\n> a\n> b\n\nc')
   })
+})
+
+test.each([
+  ['URL', '[a]: /a‸b', ' '],
+  ['label', '[a‸]: /ab', 'x'],
+])('a link is plain text while the %s of its definition is broken', (_, definition, key) => {
+  const editor = new HeadlessEditor(`See [a].\n\n${definition}`).type(key)
+  expect(editor.state.doc.child(0).textContent).toBe('See [a].')
+  expect(editor.type('⟨Backspace⟩').state.doc.child(0).textContent).toBe('See a.')
+  expect(editor.markdown).toBe('See [a].\n\n[a]: /ab')
 })
