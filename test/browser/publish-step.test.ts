@@ -119,10 +119,11 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await Promise.all([editor, contributor].map((page) => closeContext(page.context())))
   })
 
-  test('a contributor’s button says Update once the post is in review', async () => {
+  test('submitting for review shows a notice, and the button then says Update', async () => {
     const page = await edit('ines-lind', await createDraft())
     await button(page, 'Submit for review').click()
     await button(page, 'Update').waitFor()
+    expect(await page.textContent('#said')).toContain('Submitted for review.')
     expect(await button(page, 'Submit for review').count()).toBe(0)
     await closeContext(page.context())
   })

@@ -214,6 +214,7 @@ export async function buildSaveResponse(
   const locale = await negotiateLocale(context.web, context.c, sent.zone)
   const outcome = await buildSaveOutcome(context, saved, sent, action)
   const needsNotice =
+    action === 'submit' ||
     merge !== 'none' ||
     outcome.lostSlug !== undefined ||
     (action !== 'keep' && getDisplayStatus(post, nowMs) !== 'draft')
