@@ -48,6 +48,12 @@ test('the Published tab opens the date order, and the All tab leaves it', async 
   expect(await read(byDate)).toContain('href="/admin/posts?shelf=all"')
 })
 
+test('only the All tab says that drafts are listed first', async () => {
+  const hint = 'Drafts and scheduled posts are listed first.'
+  expect(await (await ann.get('/admin/posts')).text()).toContain(hint)
+  expect(await (await ann.get(byDate)).text()).not.toContain(hint)
+})
+
 test('sorting by date pages through every published post, after the drafts', async () => {
   expect(await listTitles(ann, byDate)).toEqual(titles)
   expect(await listTitles(ann, '/admin/posts?sort=date')).toEqual(['Draft', ...titles])
