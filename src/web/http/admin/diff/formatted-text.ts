@@ -72,7 +72,9 @@ function convertElement(node: HtmlElement, html: string, depth: number): readonl
     const url = readText(children) === attribs['href'] ? [] : expose('href')
     return [...wrap('inline', 'u'), ...url, ...expose('title')]
   }
-  if (/^h\d$/.test(name)) return wrap('block', 'p', ' class="heading"')
+  if (/^h\d$/.test(name) || attribs['class'] === 'alert-title')
+    return wrap('block', 'p', ' class="heading"')
+  if (attribs['class']?.startsWith('alert ')) return wrap('block', 'blockquote', ' class="callout"')
   if (attribs['class'] === 'footnotes') return wrap('block', 'div', ' class="notes"')
   if (otherBlocks.has(name)) return wrap('block', 'div')
   if (keptBlocks.has(name))

@@ -223,18 +223,28 @@ function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): C
 
 /** Radio buttons that select two revisions to compare. The newest two are preselected. */
 function Choices({ revision, displayNameOf, at }: RowProps): Child {
-  const { from, to } = useAdminMessages().history
-  const radio = (name: string, message: string, checked: boolean): Child => (
-    <input
-      type="radio"
-      form="compare"
-      name={name}
-      value={revision.id}
-      checked={checked}
-      aria-label={fill(message, { save: revisionLabel(revision, displayNameOf) })}
-    />
+  const { compare, history } = useAdminMessages()
+  const radio = (name: string, label: string, message: string, checked: boolean): Child => (
+    <label>
+      <input
+        type="radio"
+        form="compare"
+        name={name}
+        value={revision.id}
+        checked={checked}
+        aria-label={fill(message, { save: revisionLabel(revision, displayNameOf) })}
+      />
+      {label}
+    </label>
   )
-  return <>{[radio('a', from, at === 1), radio('b', to, at === 0)]}</>
+  return (
+    <>
+      {[
+        radio('a', compare.from, history.from, at === 1),
+        radio('b', compare.to, history.to, at === 0),
+      ]}
+    </>
+  )
 }
 
 function Row(props: RowProps): Child {

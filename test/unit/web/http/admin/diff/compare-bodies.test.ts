@@ -211,3 +211,9 @@ test('shows the changes beyond the rendering budget as Markdown, and omits none'
   expect(source).not.toBe('')
   expect((formatted + source).match(/<ins>New/g)).toHaveLength(500)
 })
+
+test('shows a callout as a box, and a change of its type in the title', async () => {
+  expect((await compare('> [!NOTE]\n> Rye', '> [!TIP]\n> Rye')).formatted).toBe(
+    '<blockquote class="callout"><p class="heading"><del>Note</del> <ins>Tip</ins></p><p>Rye</p></blockquote>',
+  )
+})

@@ -225,6 +225,12 @@ describe('open conflicts', () => {
 })
 
 describe('the revision history', () => {
+  test('gives its radio buttons visible labels', async () => {
+    const post = await saveConcurrently(await createPost(), { title: 'Sea' }, { body: 'Blue.' })
+    const html = await page(ana, path(post, 'history'))
+    expect(html).toMatch(/name="a"[^>]*>From<\/label><label><input[^>]*name="b"[^>]*>To</)
+  })
+
   test('shows each revision’s author, changed fields and parents', async () => {
     const post = await saveConcurrently(await createPost(), { title: 'Red sky' }, { tags: ['sky'] })
     const html = plainText(await page(ana, path(post, 'history')))
