@@ -138,12 +138,13 @@ interface ConflictProps {
   readonly formAction?: string
 }
 
-function Explanation({ postId, post, conflict: { saved, versions } }: ConflictProps): Child {
+function Explanation({ postId, post, conflict }: ConflictProps): Child {
+  const { saved, versions, hasLaterTyping } = conflict
   const messages = useAdminMessages().conflicts
   const hint = (text: Child): Child => <p class="when">{text}</p>
   if (versions.length < 2)
     return hint(fillWith(messages.seeHistory, { history: linkTo(historyPath(postId)) }))
-  if (saved === undefined) return hint(messages.chooseFirst)
+  if (saved === undefined) return hint(hasLaterTyping ? messages.laterTyping : messages.chooseFirst)
   if (!isInPlace(saved))
     return hint(fillWith(messages.edited, { text: linkTo(editorPath(postId)) }))
   return post?.status === 'published' ? hint(messages.intro) : null
@@ -165,7 +166,7 @@ function compareVersion(
 
 export function ConflictChoices(props: ConflictProps): Child {
   const { conflict, layout, formAction } = props
-  const { id, heading, original, versions, both, current } = conflict
+  const { id, heading, original, versions, both, current, hasLaterTyping } = conflict
   const passages = versions.flatMap(({ passage }) => passage ?? [])
   const compared = versions.map((option) => ({
     option,
@@ -177,6 +178,11 @@ export function ConflictChoices(props: ConflictProps): Child {
   )
   const identify = (name: string | number) => ({ id: `resolve-${id}-${name}`, formAction })
   const gap = <div class="gap" />
+  const currentColumn = current ? (
+    <Option {...identify('current')} option={current} others={passages} />
+  ) : (
+    layout.hasCurrent && gap
+  )
   return (
     <>
       <div class="conflict-heading">
@@ -188,15 +194,12 @@ export function ConflictChoices(props: ConflictProps): Child {
         ) : (
           layout.hasOriginal && <div class="gap no-original" />
         )}
+        {hasLaterTyping && currentColumn}
         {layout.columns.map((at) =>
           compared[at] ? <Option {...identify(at)} {...compared[at]} isVersion /> : gap,
         )}
         {both ? <Option {...identify('both')} option={both} others={[]} /> : layout.hasBoth && gap}
-        {current ? (
-          <Option {...identify('current')} option={current} others={passages} />
-        ) : (
-          layout.hasCurrent && gap
-        )}
+        {!hasLaterTyping && currentColumn}
       </div>
     </>
   )

@@ -29,7 +29,7 @@ import { loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { conflictName } from '../diff/diff-view.tsx'
 import { groupConflicts, joinEnds, omitOverlapped, type ConflictGroup } from './duplicates.ts'
-import { parsePassage, type Passage } from './passages.ts'
+import { parsePassage, repeatsImage, type Passage } from './passages.ts'
 import type { ResolveAction } from './resolution-form.ts'
 import { readAuthorNames } from './version-authors.ts'
 
@@ -55,6 +55,8 @@ export interface EditConflict {
   readonly both: ConflictOption | undefined
   /** The working copy's text, for an overlap. */
   readonly current?: ConflictOption
+  /** `current` has words that were typed after the overlap, and that the versions lack. */
+  readonly hasLaterTyping?: boolean
   /** Absent for an overlap. */
   readonly saved?: ConflictView
   /** `saved` joins several stored conflicts, so the user can only choose a side. */
@@ -112,6 +114,14 @@ function formatHeading({ locale }: AdminContext, names: readonly string[], field
   })
 }
 
+/** "Keep both" keeps whole lines, so two captions of one image would become two images. */
+function omitRepeatingOption(conflict: EditConflict): EditConflict {
+  const versions = conflict.versions.map(({ passage }) => passage)
+  return repeatsImage(conflict.both?.passage, versions)
+    ? { ...conflict, both: undefined }
+    : conflict
+}
+
 async function describeOverlap(
   context: AdminContext,
   copy: WorkingCopyView,
@@ -130,16 +140,22 @@ async function describeOverlap(
   })
   const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
   const subject = field === 'body' ? messages.samePassage : diff.fields.title
-  return {
+  // Only the store can tell later typing from words that the join has garbled.
+  const hasLaterTyping = 'isEdited' in overlap && overlap.isEdited === true
+  return omitRepeatingOption({
     id,
+    hasLaterTyping,
     heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
     original: base === undefined ? undefined : await renderPassage(context, copy, field, base),
     versions: await Promise.all(
       names.map((name, at) => offer(name, fill(useVersion, { name }), versions[at]?.text)),
     ),
-    both: canCombine ? await offer(messages.bothVersions, messages.keepBoth, combined) : undefined,
+    both:
+      canCombine && !hasLaterTyping
+        ? await offer(messages.bothVersions, messages.keepBoth, combined)
+        : undefined,
     current: await offer(messages.currentText, messages.keepCurrent),
-  }
+  })
 }
 
 async function describeSavedConflict(
@@ -180,7 +196,7 @@ async function describeSavedConflict(
   const replace = name === other ? messages.useThis : messages.useVersionBy
   const kind = (await web.layoutCache.settings()).kinds.find((each) => each.name === post.type)
   const subject = field === 'body' ? messages.samePassage : conflictName(saved, kind, locale.admin)
-  return {
+  return omitRepeatingOption({
     id,
     saved,
     isSplitMove,
@@ -205,7 +221,7 @@ async function describeSavedConflict(
     ],
     both:
       mayReplace && !isSplitMove && offersBoth(saved, post.body) ? await describeBoth() : undefined,
-  }
+  })
 }
 
 interface ListOptions {

@@ -4,6 +4,7 @@ import { DomUtils, parseDocument } from 'htmlparser2'
 
 import { diffTexts } from '../../../../../buckets/text/diff.ts'
 import type { Range } from '../../../../../buckets/text/hunks.ts'
+import { subtract } from '../../../../../buckets/text/similarity.ts'
 import { escapeHtml, oneLine, trimmedParts } from '../../../../common/text.ts'
 import { parseFormattedText, type FormattedNode } from '../diff/formatted-text.ts'
 
@@ -16,6 +17,8 @@ export interface Passage {
   readonly visible: string
   /** Identifies the rest of the source, such as URLs, comments and formatting. */
   readonly invisible: string
+  /** For a figure: the tags that have attributes, which are the same whether its source is Markdown or HTML. */
+  readonly figureTags?: string | undefined
 }
 
 /** A passage with more blocks is abridged. */
@@ -23,6 +26,8 @@ const blocksMax = 6
 
 /** List markers and table borders. The rendering shows what they mean. */
 const visibleSyntax = /^[ \t]*(?:[-*+]|\d+[.)]) |\|/gm
+
+const figureSource = /^(?:\[?!\[.*\)|<figure[^]*<\/figure>)$/
 
 function tokenize(node: FormattedNode): readonly Token[] {
   if (node.type === 'text') return [node]
@@ -52,7 +57,24 @@ export function parsePassage(source: string, html?: string): Passage {
   const visible = tokens.map((token) => ('text' in token ? token.text : '')).join('')
   const urls = html.match(/ (?:href|src)="[^#"][^"]*/g) ?? []
   const invisible = subtractCharacters(source.replace(visibleSyntax, ''), visible) + urls.join()
-  return { source, tokens, visible, invisible }
+  const isFigure = figureSource.test(source.trim()) && !/<!--|\n\n/.test(source)
+  const figureTags = isFigure ? html.match(/<\w+ [^>]*>/g)?.join('') : undefined
+  return { source, tokens, visible, invisible, figureTags }
+}
+
+const listImageUrls = (passage: Passage | undefined): readonly string[] =>
+  (passage?.tokens ?? []).flatMap((token) =>
+    'markup' in token ? (/^<img src="([^"]*)/.exec(token.markup)?.[1] ?? []) : [],
+  )
+
+/** Whether `combined` shows an image more often than any of the versions does. */
+export function repeatsImage(
+  combined: Passage | undefined,
+  versions: readonly (Passage | undefined)[],
+): boolean {
+  const urls = listImageUrls(combined)
+  const surpluses = versions.map((version) => new Set(subtract(urls, listImageUrls(version))))
+  return urls.some((url) => surpluses.every((surplus) => surplus.has(url)))
 }
 
 /** The parts of `text` that `other` lacks. */
@@ -114,6 +136,8 @@ function readBlocks({ tokens }: Passage): string {
 
 function hasInvisibleDifference(a: Passage, b: Passage): boolean {
   if (a.source === b.source || b.source.trim() === '') return false
+  if (a.figureTags !== undefined && a.figureTags === b.figureTags)
+    return JSON.stringify(a.tokens) === JSON.stringify(b.tokens)
   return a.invisible !== b.invisible || readBlocks(a) === readBlocks(b)
 }
 

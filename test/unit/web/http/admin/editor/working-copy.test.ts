@@ -212,6 +212,40 @@ describe('an edit conflict', () => {
     expect((await readPost()).body).toBe(body)
   })
 
+  test('leads with the current text, without “Keep both”, once its versions lack later typing', async () => {
+    const { anns, html } = await typeOverlap()
+    expect(html).not.toContain('Only the current text')
+    await anns.sync()
+    anns.set('body', edited('mistake'))
+    await anns.sync()
+    const page = await show(path)
+    expect(page).toMatch(/Only the current text.*Keep the current text.*Use Ann’s version/s)
+    expect(page).not.toContain('Keep both')
+  })
+
+  test.each(['typed', 'saved'])(
+    'in a %s caption shows no HTML source, and no “Keep both” that repeats the image',
+    async (how) => {
+      const figure = (caption: string) =>
+        `<figure><img src="/a.jpg" alt="Pier"><figcaption>${caption}</figcaption></figure>`
+      const [ours, theirs] = [figure('At <em>noon</em>'), figure('At <strong>dusk</strong>')]
+      await editByApi({ body: '![Pier](/a.jpg "At dawn")' })
+      if (how === 'saved') await saveConcurrently({ body: ours }, { body: theirs })
+      else {
+        const [anns, bens] = [await openTab(ann), await openTab(ben)]
+        anns.set('body', ours)
+        bens.set('body', theirs)
+        for (const tab of [anns, bens]) await tab.sync()
+      }
+      const page = await show(`${path}/conflicts`)
+      expect(page).toContain('<em><mark>noon</mark></em>')
+      expect(page).not.toContain('Keep both')
+      expect(
+        page.split(/Current text|Write a new version/)[0]?.replace(/<[^>]*>/g, ''),
+      ).not.toContain('figcaption')
+    },
+  )
+
   test('names the author of a saved version that the server has since merged', async () => {
     const tab = await openTab(ann)
     tab.set('body', edited('flaw'))
