@@ -256,6 +256,7 @@ describe.skipIf(!hasBrowser)('editor content', { timeout: 120_000 }, () => {
 
   test('edits an image together with a co-author, restores it with Undo, and moves it', async () => {
     const { page, post, keys } = await edit('![Loaf](/media/a.png)\n\nText')
+    await page.locator('#body [data-error="The image could not be loaded."]').waitFor()
     await page.locator('#body [alt=Loaf]').dblclick()
     await page.getByLabel('Alt text').fill('Rye')
     await fixture.change(post, { body: post.body.replace(')', ' "Fre")') }, 'ben')

@@ -12,7 +12,7 @@ import {
   toCommand,
 } from '../editing/edits.ts'
 import { getAttributes, marks, nodes, schema } from '../schema.ts'
-import { isGap, isMediaParagraph } from './media.ts'
+import { isGap, isMediaParagraph, readEmbed } from './media.ts'
 
 export const isFigureSelection = (selection: Selection): selection is NodeSelection =>
   selection instanceof NodeSelection && selection.node.type === nodes.figure
@@ -98,7 +98,7 @@ export const selectCaption = toCommand((tr) => {
   return true
 })
 
-/** Goes to the gallery's next caption or to a new paragraph, which is above the image if the caret starts the text. */
+/** Goes to the gallery's next caption, the text below or a new paragraph, which is above if the caret starts the text. */
 export const leaveCaption = toCommand((tr) => {
   const { $from, empty } = tr.selection
   if (isFigureSelection(tr.selection)) return openParagraph(tr, $from.after())
@@ -106,7 +106,11 @@ export const leaveCaption = toCommand((tr) => {
   if (empty && $from.index(-1) === 0 && isAtEdge($from, -1) && !isAtEdge($from, 1))
     return insertParagraph(tr, $from.before(-1))
   const next = $from.node(-1).maybeChild($from.index(-1) + 1)
-  return next
-    ? placeCaret(tr, $from.after() + next.nodeSize, -1)
-    : openParagraph(tr, $from.after(-1))
+  if (next) return placeCaret(tr, $from.after() + next.nodeSize, -1)
+  const end = $from.after(-1)
+  const below = tr.doc.nodeAt(end)
+  const textTypes = [nodes.paragraph, nodes.heading, nodes.list, nodes.quote]
+  const isText =
+    below && textTypes.includes(below.type) && !isMediaParagraph(below) && !readEmbed(below)
+  return isText ? placeCaret(tr, end) : openParagraph(tr, end)
 })

@@ -81,6 +81,9 @@ export const imageView: NodeViewConstructor = (initial, view, getPosition) => {
       document.getElementById('dialog-caption')?.focus()
     }
   }
+  image.onerror = () => {
+    frame.dataset['error'] = labels.imageFailed
+  }
   // An image has no height until it has loaded, and can then push the caret out of the window.
   image.onload = () => {
     const { selection, tr } = view.state

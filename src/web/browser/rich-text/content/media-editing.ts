@@ -17,7 +17,14 @@ import type { EditorView } from 'prosemirror-view'
 import { isComposing } from '../../shared/dom.ts'
 import { isAtEdge, toCommand } from '../editing/edits.ts'
 import { nodes } from '../schema.ts'
-import { editCaption, isFigureSelection, selectCaption, separateCaption } from './figures.ts'
+import {
+  canAddCaptions,
+  convertToFigures,
+  editCaption,
+  isFigureSelection,
+  selectCaption,
+  separateCaption,
+} from './figures.ts'
 import { isDisplayFormula, isGap, isMedia, isMediaParagraph, readEmbed } from './media.ts'
 
 export const isMediaSelection = (selection: Selection): selection is NodeSelection =>
@@ -165,11 +172,13 @@ function selectVertically(direction: -1 | 1): Command {
   return ({ selection, doc, tr }, dispatch, view) => {
     const { $from } = selection
     const isCaret = selection.empty || selection instanceof NodeSelection
-    if (!isCaret || !$from.parent.isTextblock || $from.parent.type === nodes.cell) return false
+    const isOnFigure = $from.parent.type === nodes.gallery
+    if (!isCaret || !(isOnFigure || $from.parent.isTextblock) || $from.parent.type === nodes.cell)
+      return false
     const boundary = direction < 0 ? $from.before() : $from.after()
     const next = Selection.findFrom(doc.resolve(boundary), direction)
     const entersObject = next !== null && isObject(next.$from.parent)
-    const isAtEdge = () => view?.endOfTextblock(direction < 0 ? 'up' : 'down')
+    const isAtEdge = () => isOnFigure || view?.endOfTextblock(direction < 0 ? 'up' : 'down')
     if (!next || !(isObject($from.parent) || (entersObject && isAtEdge()))) return false
     const isSelectable = entersObject && NodeSelection.isSelectable(next.$from.parent.child(0))
     dispatch?.(
@@ -187,19 +196,23 @@ function moveThroughFigures(direction: -1 | 1): Command {
     const { selection, doc, tr } = state
     const { $from } = selection
     const isOnImage = isFigureSelection(selection)
-    if (isOnImage && direction > 0) return editCaption(state, dispatch)
+    if (direction > 0 && editCaption(state, dispatch)) return true
     if (!isOnImage && (!$from.parent.isTextblock || $from.parent.type === nodes.cell)) return false
     const edge = direction < 0 ? $from.before() : $from.after()
     const entersOwnImage = direction < 0 && $from.parent.type === nodes.figure
     const next = entersOwnImage
       ? selection
       : Selection.findFrom(doc.resolve(isOnImage ? $from.pos : edge), direction)
-    if (next?.$from.parent.type !== nodes.figure) return false
+    if (!next) return false
+    // The binding keeps one empty caption open at a time, and a selected figure may have it.
+    const opensCaption = direction < 0 && !isOnImage && canAddCaptions(next.$from)
+    if (!opensCaption && next.$from.parent.type !== nodes.figure) return false
     const isAtLastLine = () =>
       selection.empty && view?.endOfTextblock(direction < 0 ? 'up' : 'down')
     if (!isMediaSelection(selection) && !isAtLastLine()) return false
     if (direction > 0 || entersOwnImage) selectFigure(tr, next.$from)
     else tr.setSelection(next)
+    if (opensCaption) convertToFigures(tr, next.$from)
     dispatch?.(tr.scrollIntoView())
     return true
   }

@@ -55,6 +55,15 @@ function toBlockCommand(edit: Edit): Command {
   })
 }
 
+/** A caption has no block formats. */
+const toFormatCommand =
+  (edit: Edit): Command =>
+  (state, dispatch) => {
+    const { $from, empty } = state.selection
+    const isInCaption = empty && $from.parent.type === nodes.figure
+    return !isInCaption && toBlockCommand(edit)(state, dispatch)
+  }
+
 /** Makes each selected line a paragraph of its own. */
 function splitLines(tr: Transaction): void {
   const { $from, $to } = tr.selection
@@ -69,7 +78,7 @@ function splitLines(tr: Transaction): void {
 }
 
 export const toggleHeading = (level: number): Command =>
-  toBlockCommand((tr) => {
+  toFormatCommand((tr) => {
     const { $from } = tr.selection
     if ($from.parent.type.spec.code) return false
     if ($from.parent.hasMarkup(nodes.heading, { level }))
@@ -80,7 +89,7 @@ export const toggleHeading = (level: number): Command =>
   })
 
 export const toggleList = (type: ListType): Command =>
-  toBlockCommand((tr) => {
+  toFormatCommand((tr) => {
     const { $from, $to } = tr.selection
     const isActive = readListType($from) === type && readListType($to) === type
     if (!isActive && setListType(tr, type)) return true
@@ -93,7 +102,7 @@ export const toggleList = (type: ListType): Command =>
     return applyCommand(tr, wrapInList(nodes.list)) && setListType(tr, type)
   })
 
-export const toggleQuote: Command = toBlockCommand((tr) => {
+export const toggleQuote: Command = toFormatCommand((tr) => {
   if (isEmptyParagraph(tr.selection.$from.parent) && isBesideMarker(tr.selection.$from))
     liftOutOfLists(tr)
   const { $from, $to } = tr.selection

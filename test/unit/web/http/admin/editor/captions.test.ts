@@ -54,6 +54,20 @@ test.each([
     '⟨ArrowDown⟩⟨ArrowDown⟩!',
     `a\n\n${titled('Hot!')}`,
   ],
+  ['Up enters an empty caption', '![Kiln](/a.jpg)\n\nb', '⟨ArrowUp⟩Hot', `${hot}\n\nb`],
+  ['Enter in a caption goes to the text below', `${titled('Hot‸')}\n\nb`, '\na', `${hot}\n\nab`],
+  [
+    'block formats do nothing in a caption',
+    hot,
+    '⟨Mod-Shift-8⟩⟨Mod-Alt-2⟩⟨Mod-Shift-.⟩!',
+    titled('Hot!'),
+  ],
+  [
+    'Up from a figure selects the image above',
+    `![](/b.jpg)\n\n${hot}`,
+    '⟨ArrowUp⟩⟨ArrowUp⟩⟨Delete⟩',
+    hot,
+  ],
   ['Up leaves a figure at the start of the post', hot, '⟨ArrowUp⟩⟨ArrowUp⟩a', `a\n\n${hot}`],
   ['typing does not replace a selected figure', hot, '⟨ArrowUp⟩b', `${hot}\n\nb`],
   ['Backspace does not join text to a caption', `${hot}\n\n‸b`, '⟨Backspace⟩', `${hot}\n\nb`],
@@ -180,6 +194,21 @@ test.each([bare, '![](</a.jpg>) ![](/b.jpg)', `[${bare}](/x)`, `> [!NOTE]\n> ${b
     expect(editor.placeAfter('En').type('!').markdown).toBe(`${image}\n\nEn!d`)
   },
 )
+
+test.each([
+  bare,
+  `${bare}\n\n${bare}`,
+  `${bare} ${bare}`,
+  `[${bare}](/x) [${bare}](/y)`,
+  '![Kiln][k]',
+  '[![*a*](</a.jpg> )][k]',
+  `> ${bare}`,
+  `${bare}{width=20}`,
+])('arrow keys write nothing on their way through %j', (image) => {
+  const editor = open(`Top‸\n\n${image}\n\nEnd\n\n[k]: /a.jpg`)
+  editor.type('⟨ArrowDown⟩'.repeat(4)).placeAfter('End').type('⟨ArrowUp⟩'.repeat(2))
+  expect(editor.undoManager.canUndo()).toBe(false)
+})
 
 test('Enter in an empty caption adds only a paragraph', () => {
   expect(open(bare).type(`${openCaption}\nb`).markdown).toBe(`${bare}\n\nb`)

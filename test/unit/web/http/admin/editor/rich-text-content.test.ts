@@ -160,12 +160,12 @@ test.each([
     '⟨Backspace⟩',
     'https://vimeo.com/1\n\na',
   ],
-  ['Up selects an image', `${image}\n\na`, '⟨ArrowUp⟩⟨Delete⟩', 'a'],
+  ['Up selects an image after its caption', `${image}\n\na`, '⟨ArrowUp⟩⟨ArrowUp⟩⟨Delete⟩', 'a'],
   [
-    'Down passes a selected image',
+    'Down goes from a selected image to its caption',
     `a‸\n\n${image}\n\nc`,
     '⟨ArrowDown⟩⟨ArrowDown⟩b',
-    `a\n\n${image}\n\nbc`,
+    'a\n\n![Loaf](/media/a.jpg "b")\n\nc',
   ],
   ['Delete removes an image within text', `a ‸${image}b`, '⟨Delete⟩', 'a b'],
 ])('%s', (_, source, keys, expected) => {
