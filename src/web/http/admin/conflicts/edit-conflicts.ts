@@ -140,8 +140,7 @@ async function describeOverlap(
   })
   const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
   const subject = field === 'body' ? messages.samePassage : diff.fields.title
-  // Only the store can tell later typing from words that the join has garbled.
-  const hasLaterTyping = 'isEdited' in overlap && overlap.isEdited === true
+  const hasLaterTyping = overlap.isEdited === true
   return omitRepeatingOption({
     id,
     hasLaterTyping,
