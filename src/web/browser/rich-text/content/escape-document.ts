@@ -6,11 +6,14 @@ import { blockRanges, isInside } from '../../../../content/syntax/markdown-code.
 import { escapeAmbiguous } from './markdown-signs.ts'
 import { classify, findLists, hideVerbatim, lineStartChars } from './pasted-markup.ts'
 
-/** A list that was edited by hand may repeat or skip a number. */
+/** A list that was edited by hand may repeat or skip a number. A ranking with a tie does both at once: 1, 1, 3. */
 function isMeantAsList(lines: readonly string[]): boolean {
   const numbers = lines.map((line) => Number.parseInt(line, 10))
   const countsUp = numbers.every((number, index) => number <= (numbers[index - 1] ?? -1) + 2)
-  return isListNumbering(lines) || (countsUp && !lines.every(startsWithMonth))
+  const hasTie = numbers.some(
+    (rank, index) => numbers[index + 1] === rank && numbers[index + 2] === rank + 2,
+  )
+  return isListNumbering(lines) || (countsUp && !hasTie && !lines.every(startsWithMonth))
 }
 
 function escapeNumbers(text: string): Edit[] {

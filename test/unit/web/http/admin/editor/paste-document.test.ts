@@ -11,6 +11,7 @@ const paste = (text: string) => [start + text, { from: 0, to: start.length + tex
 
 test.each([
   ['3. **a**\n2. b\n1. c', '3\\. **a**  \n2\\. b  \n1\\. c'],
+  ['1. a\n1. b\n3. c', '1\\. a  \n1\\. b  \n3\\. c'],
   ['1. Mai\n\n3. Mai', '1\\. Mai\n\n3\\. Mai'],
   ['*Only* 12*8*3 or w*h', '*Only* 12\\*8\\*3 or w\\*h'],
   ['D:\\My Files\\.cache', 'D:\\My Files\\\\.cache'],
@@ -24,7 +25,7 @@ test.each([
 })
 
 test.each([
-  '1. a\n2. b\n2. c\n4. d',
+  '1. a\n2. b\n2. c\n3. d\n5. e',
   '- 1. a\n  2. b',
   '```\n3. a\n2. 2*3*4\n- > 5\n```',
   '<div>\n2*3*4\n# of beds\n</div>',

@@ -387,7 +387,7 @@ test.each([
   [true, '1. a\n‸2. b', '2. c\n'],
   [true, '| a | b |\n|---|---|\n‸', '| c | d |'],
   [false, '| a | b |\n|---|---|\n| ‸ | c |', 'd|e'],
-  [true, '‸', '## A\n\n1. [b](/b)\n1. un*believ*able\n3. c'],
+  [true, '‸', '## A\n\n1. [b](/b)\n1. un*believ*able\n2. c'],
   [true, '‸', '# notes\n\n* _a_\nb \\* $c$'],
   [true, '‸', '<div>a</div>\n<script src="/a.js"></script>'],
   [true, '`a ‸`', '2*3*4'],
