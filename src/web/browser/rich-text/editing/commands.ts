@@ -55,15 +55,6 @@ function toBlockCommand(edit: Edit): Command {
   })
 }
 
-/** A caption has no block formats. */
-const toFormatCommand =
-  (edit: Edit): Command =>
-  (state, dispatch) => {
-    const { $from, empty } = state.selection
-    const isInCaption = empty && $from.parent.type === nodes.figure
-    return !isInCaption && toBlockCommand(edit)(state, dispatch)
-  }
-
 /** Makes each selected line a paragraph of its own. */
 function splitLines(tr: Transaction): void {
   const { $from, $to } = tr.selection
@@ -78,7 +69,7 @@ function splitLines(tr: Transaction): void {
 }
 
 export const toggleHeading = (level: number): Command =>
-  toFormatCommand((tr) => {
+  toBlockCommand((tr) => {
     const { $from } = tr.selection
     if ($from.parent.type.spec.code) return false
     if ($from.parent.hasMarkup(nodes.heading, { level }))
@@ -89,7 +80,7 @@ export const toggleHeading = (level: number): Command =>
   })
 
 export const toggleList = (type: ListType): Command =>
-  toFormatCommand((tr) => {
+  toBlockCommand((tr) => {
     const { $from, $to } = tr.selection
     const isActive = readListType($from) === type && readListType($to) === type
     if (!isActive && setListType(tr, type)) return true
@@ -102,7 +93,7 @@ export const toggleList = (type: ListType): Command =>
     return applyCommand(tr, wrapInList(nodes.list)) && setListType(tr, type)
   })
 
-export const toggleQuote: Command = toFormatCommand((tr) => {
+export const toggleQuote: Command = toBlockCommand((tr) => {
   if (isEmptyParagraph(tr.selection.$from.parent) && isBesideMarker(tr.selection.$from))
     liftOutOfLists(tr)
   const { $from, $to } = tr.selection

@@ -56,12 +56,7 @@ test.each([
   ],
   ['Up enters an empty caption', '![Kiln](/a.jpg)\n\nb', '⟨ArrowUp⟩Hot', `${hot}\n\nb`],
   ['Enter in a caption goes to the text below', `${titled('Hot‸')}\n\nb`, '\na', `${hot}\n\nab`],
-  [
-    'block formats do nothing in a caption',
-    hot,
-    '⟨Mod-Shift-8⟩⟨Mod-Alt-2⟩⟨Mod-Shift-.⟩!',
-    titled('Hot!'),
-  ],
+  ['a list starts below a caption', hot, '⟨Mod-Shift-8⟩a', `${hot}\n\n- a`],
   [
     'Up from a figure selects the image above',
     `![](/b.jpg)\n\n${hot}`,
