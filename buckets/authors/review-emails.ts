@@ -32,7 +32,11 @@ export function reversesUnseenOptOut(account: AuthorValue, change: ReviewEmailSe
   return change.isOn && heads.some((id) => !isOptIn(id) && !change.version.includes(id))
 }
 
-/** Check `reversesUnseenOptOut` first. @param nonce - a fresh id. */
+/**
+ * Replaces the setting, including any opt-out, so the caller must first check `reversesUnseenOptOut`.
+ *
+ * @param nonce - a fresh id.
+ */
 export function withReviewEmails(
   account: AuthorValue,
   { isOn, version }: ReviewEmailSetting,

@@ -74,7 +74,11 @@ export function openSubmissions(options: SubmissionOptions): () => Promise<reado
   }
 }
 
-/** Of concurrent submissions, such as from two tabs, the first counts. @throws StoreError */
+/**
+ * Finds the revision that put the draft in review. If two tabs submitted it concurrently, the earlier one counts.
+ *
+ * @throws StoreError
+ */
 async function findSubmittingRevision(
   history: History,
   { value, bases }: MergedPost,

@@ -58,7 +58,7 @@ function createBlockRenderer(renderer: Renderer, { body, math }: Body) {
     const input = [source, ...listDefinitions(source)].join('\n\n')
     charsLeft -= Math.max(input.length, blockCostMin[isHeavyPost(input) ? 'heavy' : 'light'])
     if (charsLeft < 0) return undefined
-    // Without an id, the cache serves the same block to every comparison.
+    // The post id is empty, so that all comparisons share the renderer's cached HTML of this block.
     const post = { id: '', revision: '', body: input, summary: '', ...(math && { math }) }
     const { html, isProvisional } = await renderer.render(post)
     // This block may have waited for a timeout, of the worker or for an image.

@@ -54,7 +54,7 @@ const toBlock = (children: readonly FormattedNode[]): Block => ({
 const getKey = ({ name, attributes, children }: Block): string =>
   JSON.stringify([name, attributes, children])
 
-const listWords = ({ children }: Block): string =>
+const joinLeafTexts = ({ children }: Block): string =>
   listLeaves(children)
     .map((leaf) => ('text' in leaf ? leaf.text : ''))
     .join(' ')
@@ -83,7 +83,7 @@ function diffChildren(
   // Equal values in different columns are unrelated.
   if (isRow && old.length === now.length)
     return joinHtml(now.map((cell, at) => diffBlock(old[at], cell, labels)))
-  const matches = [...alignBlocks(old, now, getKey, listWords)]
+  const matches = [...alignBlocks(old, now, getKey, joinLeafTexts)]
   const isSame = (match: Match<Block>): boolean => match.isSame
   const isOmitted = (at: number): boolean =>
     !isRow &&
