@@ -191,12 +191,18 @@ const timeWidth = String(timeMsMax).length
 /** The index prefix of erased posts and comments. No user-facing list queries it. */
 export const erasedPrefix = 'erased'
 
-/** Builds an index term that sorts newest first. @param prefix - groups terms, e.g. by status. */
+/**
+ * Builds an index term that sorts newest first.
+ * @param prefix - groups terms, e.g. by status.
+ */
 export function newestFirstTerm(prefix: string, ms: number, id: string): string {
   return oldestFirstTerm(prefix, timeMsMax - ms, id)
 }
 
-/** Builds an index term that sorts oldest first. @param ms - must not be negative. */
+/**
+ * Builds an index term that sorts oldest first.
+ * @param ms - must not be negative.
+ */
 export function oldestFirstTerm(prefix: string, ms: number, id: string): string {
   return `${prefix}/${timeDigits(ms)}/${id}`
 }
@@ -205,7 +211,10 @@ export function timeDigits(ms: number): string {
   return String(ms).padStart(timeWidth, '0')
 }
 
-/** The range of all terms with a prefix. @param after - an exclusive lower bound. */
+/**
+ * The range of all terms with a prefix.
+ * @param after - an exclusive lower bound.
+ */
 export function termRange(
   prefix: string,
   after?: string,

@@ -22,7 +22,10 @@ export const hasSeen = (displayedVersion: string, item: unknown): boolean =>
 export const toRegistersVersion = (registers: readonly { readonly clock: number }[]): string =>
   toVersion(registers.flatMap((register) => readHeads(register)))
 
-/** Also names the writes by id, so that a server can reverse them without reading them. @param registers - by name. */
+/**
+ * Also names the writes by id, so that a server can reverse them without reading them.
+ * @param registers - by name.
+ */
 export function toReversibleVersion(
   registers: Readonly<Record<string, { readonly clock: number }>>,
 ): string {

@@ -96,7 +96,10 @@ export function sortedUnique(elements: readonly string[]): readonly string[] {
   return [...new Set(elements)].sort(compareText)
 }
 
-/** The later of two registers. @param strictness - decides at equal clocks: the larger number wins. */
+/**
+ * The later of two registers.
+ * @param strictness - decides at equal clocks: the larger number wins.
+ */
 export function later<R extends { readonly clock: number }>(
   a: R,
   b: R,

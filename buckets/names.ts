@@ -81,8 +81,8 @@ export function tagKey(text: string): string {
 }
 
 /**
- * Derives keys and display names from entered tags. @param known - existing display names, used for tags entered as
- * keys.
+ * Derives keys and display names from entered tags.
+ * @param known - existing display names, used for tags entered as keys.
  */
 export function normaliseTags(entered: readonly string[], known: readonly string[] = []): Tagged {
   const names = new Map<string, string>()

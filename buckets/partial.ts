@@ -16,7 +16,10 @@ export const isPartialSchema: z.ZodExactOptional<z.ZodLiteral<true>> = z
   .literal(true)
   .exactOptional()
 
-/** Sets or clears the flag. @returns the same object if that changes nothing. */
+/**
+ * Sets or clears the flag.
+ * @returns the same object if that changes nothing.
+ */
 export function markPartial<T extends MaybePartial>(value: T, isPartial: boolean): T {
   if (isPartial === (value.isPartial === true)) return value
   const { isPartial: _flag, ...complete } = value

@@ -107,7 +107,8 @@ export function mergeRetractable<W extends Clocked>(
   b: Retractable<W>,
   strictness: (write: W) => number,
 ): Retractable<W> {
-  const [ours, theirs] = [unpack<W>(a), unpack<W>(b)]
+  const ours = unpack<W>(a)
+  const theirs = unpack<W>(b)
   const floor = Math.max(ours.floor, theirs.floor)
   const floorId = timeDigits(floor)
   const replaced = sortedUnique([...ours.replaced, ...theirs.replaced]).filter(

@@ -114,7 +114,8 @@ export function alwaysCountedRange({ month, nowMs }: CountContext): Bounds {
 }
 
 /**
- * Selects the dates outside `alwaysCountedRange`, ascending and unique. @param all - one listing's dates, in any order.
+ * Selects the dates outside `alwaysCountedRange`, ascending and unique.
+ * @param all - one listing's dates, in any order.
  */
 export function conditionalDates(
   all: Iterable<DateCount>,

@@ -190,7 +190,10 @@ export function findSegmentsToVerify({ range, segments }: PagePlan): readonly Se
     .slice(0, verifiedSegmentsMax)
 }
 
-/** Builds the page. @param read - the readable segments, by id. */
+/**
+ * Builds the page.
+ * @param read - the readable segments, by id.
+ */
 export function assemblePage<D>(
   directory: Directory<D>,
   plan: PagePlan,

@@ -32,7 +32,10 @@ const asPath = new RegExp(
 
 const mediaIdPattern = new RegExp(`^(?:${hash}|${shortHash})$`)
 
-/** Matches the start of a media URL in text. @param before - a pattern for what precedes `media/`. */
+/**
+ * Matches the start of a media URL in text.
+ * @param before - a pattern for what precedes `media/`.
+ */
 export function mediaUrlStartPattern(before: string): RegExp {
   const file = `(?:${hash}/|${stemPattern}${shortHash}${extensionPattern}(?![\\w-]))`
   return new RegExp(`(?<=[(<"'=\\s])${before}media/(?=${file})`, 'g')

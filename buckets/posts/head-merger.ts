@@ -377,7 +377,8 @@ export class HeadMerger {
         .filter((id) => this.#graph.known.get(id)?.parents.length === 0)
         .sort(revisionOrder(this.#graph))
         .map((id) => this.#planSide(id))
-    const [ours, theirs] = [roots(left), roots(right)]
+    const ours = roots(left)
+    const theirs = roots(right)
     const undated = ({ fields }: Side): RevisionFields => ({ ...fields, publishedAt: null })
     return () => {
       for (const one of ours.map((read) => read())) {

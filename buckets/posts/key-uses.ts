@@ -43,7 +43,10 @@ export function identifyKeyUse(
   return { last, next: `${use.request}.${hashRequest({ after: latest?.request })}` }
 }
 
-/** Records a use that stores no revision. @returns undefined if the post need not change. */
+/**
+ * Records a use that stores no revision.
+ * @returns undefined if the post need not change.
+ */
 export function recordKeyUse(value: PostValue, use: KeyUse): PostValue | undefined {
   const latest = listUses(value, use).at(-1)
   if (latest?.key !== use.key || hasInput(latest, use)) return undefined

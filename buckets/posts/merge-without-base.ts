@@ -17,7 +17,8 @@ import { mergeTags } from './retractions.ts'
 import { makeConflict, type OpenConflict } from './schema.ts'
 
 export function mergeWithoutBase(current: Side, stale: Side): Side {
-  const [ours, theirs] = [splitFields(current.fields), splitFields(stale.fields)]
+  const ours = splitFields(current.fields)
+  const theirs = splitFields(stale.fields)
   const merged = new Map<string, unknown>()
   const origins = new Map<string, string>()
   const conflicts = [...stale.conflicts, ...findBodyConflicts(current, stale)]

@@ -111,7 +111,10 @@ export function findSupersededHeads(
   )
 }
 
-/** The merge as a revision: the same on every server, at any time. @throws {AssertionError} on a pending view. */
+/**
+ * The merge as a revision: the same on every server, at any time.
+ * @throws {AssertionError} on a pending view.
+ */
 export function mergeRevision(merged: View): Revision {
   assert(!merged.isPending, 'a pending view must not be saved as a merge')
   return makeRevision({

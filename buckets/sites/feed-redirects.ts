@@ -24,7 +24,10 @@ export const encodeFeedRedirect = ({ path, format, tag = '' }: FeedRedirect): [s
   `${format} ${tag}`,
 ]
 
-/** Prefers an exact path, and then the longest pattern. @returns the redirect with `*` filled in. */
+/**
+ * Prefers an exact path, and then the longest pattern.
+ * @returns the redirect with `*` filled in.
+ */
 export function findFeedRedirect(
   stored: readonly { readonly at: string; readonly tag: string }[],
   path: string,

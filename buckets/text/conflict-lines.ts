@@ -40,7 +40,8 @@ export function listConflicts(
   const read = (side: SideName, at: Both<Range>): string => lines[side].slice(...at[side]).join('')
   const hasText = (each: Outcome): boolean =>
     ('pieces' in each ? each.pieces.length : rangeSize(each.region[each.shown])) > 0
-  const [firstText, lastText] = [outcomes.findIndex(hasText), outcomes.findLastIndex(hasText)]
+  const firstText = outcomes.findIndex(hasText)
+  const lastText = outcomes.findLastIndex(hasText)
   const isChange = (index: number): boolean => (outcomes[index]?.region.hunks.length ?? 0) > 0
   const wholeRegions = new Set(alignment.regions)
   const found: (TextConflict & Context & { readonly links: unknown })[] = []

@@ -101,7 +101,8 @@ export class ConflictPlacement {
 
   /** Finds where hidden lines belong if nothing is shown in their place. Their neighbours may come from either side. */
   #findGap(shown: Excerpt, hidden: Excerpt): Range | undefined {
-    const [a, b] = [this.#locateContent(shown), this.#locateContent(hidden)]
+    const a = this.#locateContent(shown)
+    const b = this.#locateContent(hidden)
     if (!a || !b) return undefined
     const common: Range = [Math.max(a[0], b[0]), Math.min(a[1], b[1])]
     // If the sides disagree, one of them moved the surrounding lines.

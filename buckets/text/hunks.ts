@@ -82,7 +82,8 @@ function listUnchanged(base: readonly string[], side: readonly string[], budget:
   }
   return [start, ...hunks].flatMap((before, at) => {
     const after = hunks[at]
-    const [from, to] = [before.base[1], after?.base[0] ?? base.length]
+    const from = before.base[1]
+    const to = after?.base[0] ?? base.length
     const run = base.slice(from, to)
     const certain: Range = [
       from + countRepeated(run, before),

@@ -85,15 +85,15 @@ function isUnmarkedList({ lines }: Paragraph): boolean {
 export function listParagraphs(text: string): readonly Paragraph[] {
   const paragraphs: Paragraph[] = []
   let openFence: string | undefined
-  let [previous, start, isInList] = ['', 0, false]
+  let previous = ''
+  let start = 0
+  let isInList = false
   for (const line of text.split('\n')) {
     if (isBlank(line)) previous = ''
     else {
-      const [fence, isItem, isIndented] = [
-        findFence(line),
-        listItem.test(line),
-        indentation.test(line),
-      ]
+      const fence = findFence(line)
+      const isItem = listItem.test(line)
+      const isIndented = indentation.test(line)
       if (isItem || previous === '') isInList = isItem || (isInList && isIndented)
       const isCode =
         (fence ?? openFence) !== undefined ||

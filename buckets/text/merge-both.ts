@@ -136,7 +136,8 @@ function keepBoth(alignment: Alignment, region: Region, combine: Combine): reado
 function findSurroundings(whole: string, part: string): readonly [string, string] | undefined {
   const at = whole.endsWith(part) ? whole.length - part.length : whole.indexOf(part)
   if (at < 0) return undefined
-  const [before, after] = [whole.slice(0, at), whole.slice(at + part.length)]
+  const before = whole.slice(0, at)
+  const after = whole.slice(at + part.length)
   return joinsTokens(before, part) || joinsTokens(part, after) ? undefined : [before, after]
 }
 

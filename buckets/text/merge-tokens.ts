@@ -68,7 +68,8 @@ export function mergePart(part: Three<string>): string | undefined {
 
 /** A sentence that keeps only half of its words may be a new one, to which the other side's edit does not apply. */
 function mayBeReplaced(base: string, side: string): boolean {
-  const [before, after] = [findWords(base), findWords(side)]
+  const before = findWords(base)
+  const after = findWords(side)
   const kept = countShared(before, after)
   return kept < before.length && 2 * kept <= Math.min(before.length, after.length)
 }
@@ -92,7 +93,8 @@ function findHunks(base: readonly string[], side: readonly string[], budget: Bud
   }))
   const findLast = (key: 'removed' | 'added'): ReadonlyMap<string, number> =>
     new Map(changes.flatMap((change, at) => change[key].map((word) => [word, at] as const)))
-  const [lastRemoved, lastAdded] = [findLast('removed'), findLast('added')]
+  const lastRemoved = findLast('removed')
+  const lastAdded = findLast('added')
   const joined: Hunk[] = []
   let reach = -1
   for (const [at, { hunk, removed, added }] of changes.entries()) {
@@ -113,8 +115,10 @@ function repeatsAnEdit(parts: readonly Three<string>[]): boolean {
         .filter((part) => part[side] !== part.base && part.earlier !== part.later)
         .filter((part) => mergeTrivially(part) !== undefined)
         .flatMap((part) => {
-          const [before, after] = [listWords(part.base), listWords(part[side])]
-          const [removed, added] = [subtract(before, after), subtract(after, before)]
+          const before = listWords(part.base)
+          const after = listWords(part[side])
+          const removed = subtract(before, after)
+          const added = subtract(after, before)
           return (removed.length === 0) === (added.length === 0)
             ? []
             : JSON.stringify([removed, added])

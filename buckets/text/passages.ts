@@ -30,7 +30,8 @@ export function describeChange(alignment: Alignment, region: Region, side: SideN
   // A moved unit is compared with itself, at both of its positions.
   const all = new Set([...alignment.unitsIn(region, side), ...alignment.unitsIn(region, 'base')])
   const units = [...all].filter(({ texts }) => texts[side] !== texts.base)
-  const [before, after] = [splitPassages(units, 'base'), splitPassages(units, side)]
+  const before = splitPassages(units, 'base')
+  const after = splitPassages(units, side)
   const counts = new Map<string, number>()
   const growth = (term: string): number => counts.get(term) ?? 0
   const count = (text: string, sign: number): Passage => {
@@ -71,7 +72,8 @@ export function findAlike(
 ): readonly (readonly [Passage, Passage])[] {
   const [from = [], to = []] = [sources, targets].map((list) => list.map(({ terms }) => terms))
   return findOverlaps(from, to).flatMap((overlap) => {
-    const [a, b] = [sources[overlap.from], targets[overlap.to]]
+    const a = sources[overlap.from]
+    const b = targets[overlap.to]
     if (!a || !b || a.region === b.region || overlap.containment < share) return []
     // A short passage next to a long one may have been split from it.
     const shorter = areAdjacent(a.region, b.region)

@@ -21,7 +21,8 @@ function refinePatch(
   budget: Budget,
 ): readonly Patch[] {
   const [from, to, text] = patch
-  const [old, next] = [split(before.slice(from, to)), split(text)]
+  const old = split(before.slice(from, to))
+  const next = split(text)
   const starts = [from]
   for (const token of old) starts.push((starts.at(-1) ?? from) + token.length)
   return (

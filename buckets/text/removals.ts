@@ -91,7 +91,8 @@ export function findExclusiveLines(lines: Lines): ReadonlySet<Unit> {
     later.map(({ text }) => findWords(text)),
   )
   for (const { from, to, similarity, containment, count } of overlaps) {
-    const [a, b] = [earlier[from], later[to]]
+    const a = earlier[from]
+    const b = later[to]
     if (!a || !b || (a.isOld && b.isOld)) continue
     if (similarity >= similarityMin || (containment === 1 && count >= partWordsMin))
       for (const { unit } of [a, b]) exclusive.delete(unit)

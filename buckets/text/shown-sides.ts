@@ -165,7 +165,8 @@ function listRuns(
 ): readonly Range[] {
   const outline = alignment.outlines[side]
   const runs: Range[] = []
-  let [from, depth] = [start, Infinity]
+  let from = start
+  let depth = Infinity
   for (let at = start; at <= end; at++) {
     const unit = alignment.units[side][at]
     if (unit && at < end && !(keepsFrames && outline.isFrame(at))) {
@@ -197,7 +198,8 @@ function mapPositions(
     .map(({ at }) => [at[source] ?? 0, at[target] ?? 0] as const)
   /** Where a range starts and ends in the target, if it does so at a position of the source. */
   const positions = new Map<number, { readonly start: number; readonly end: number }>()
-  let [from, to] = [region[source][0], region[target][0]]
+  let from = region[source][0]
+  let to = region[target][0]
   for (const [fromEnd, toEnd] of [...anchors, [region[source][1], region[target][1]] as const]) {
     for (let at = from; at <= fromEnd; at++) {
       const isExact = at === from || fromEnd - from === toEnd - to

@@ -9,7 +9,8 @@ import { limits } from './limits.ts'
 export function findMajoritySkew(skewsMs: readonly number[]): number | undefined {
   const majority = Math.floor(skewsMs.length / 2) + 1
   const descending = skewsMs.toSorted((a, b) => b - a)
-  const [aheadMs = 0, behindMs = 0] = [descending[majority - 1], descending.at(-majority)]
+  const aheadMs = descending[majority - 1] ?? 0
+  const behindMs = descending.at(-majority) ?? 0
   if (aheadMs > limits.clockSkewMsMax) return aheadMs
   return behindMs < -limits.clockSkewMsMax ? behindMs : undefined
 }

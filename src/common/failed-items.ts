@@ -34,7 +34,10 @@ export class FailedItems {
     this.#log = log
   }
 
-  /** @returns undefined if the item has failed. @throws any error that does not concern a single object. */
+  /**
+   * @returns undefined if the item has failed.
+   * @throws any error that does not concern a single object.
+   */
   async attempt<T>(key: string, work: () => Promise<T>): Promise<T | undefined> {
     try {
       const result = await work()

@@ -98,7 +98,10 @@ export class Issues {
     return found
   }
 
-  /** ISO 8601, with or without time and zone (default UTC). @returns it as UTC. */
+  /**
+   * ISO 8601, with or without time and zone (default UTC).
+   * @returns it as UTC.
+   */
   time(field: string, value: unknown): string | null {
     if (value === null) return null
     const ms = typeof value === 'string' ? parseTime(value) : undefined

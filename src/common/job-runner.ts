@@ -36,7 +36,10 @@ export interface JobDefinition {
   /** Checked on every server, without the lease. `run` must not rely on it: another server may do the work first. */
   readonly isDue?: () => boolean | Promise<boolean>
   readonly run: (run: JobRun) => void | Promise<void>
-  /** Subscribes to new work, which starts a run unless the job is resting. @returns the unsubscribe function. */
+  /**
+   * Subscribes to new work, which starts a run unless the job is resting.
+   * @returns the unsubscribe function.
+   */
   readonly onDue?: (wake: () => void) => () => void
   /** Logs a failure. By default, a `StoreError` is logged at debug level, and any other error is rethrown as a bug. */
   readonly onError?: (error: unknown) => void
@@ -97,7 +100,10 @@ export interface JobRunner {
 
 /** Whether the system clock agrees with the cluster. */
 export interface ClockCheck {
-  /** Measures the clock if it has jumped. @returns undefined if there is nothing to wait for. */
+  /**
+   * Measures the clock if it has jumped.
+   * @returns undefined if there is nothing to wait for.
+   */
   verify(): Promise<unknown> | undefined
   isCorrect(): boolean
 }

@@ -16,11 +16,17 @@ import { recurring, type Recurring } from './recurring.ts'
 export interface LeasedJob {
   /** Time of the last completion in epoch ms. 0 if there is none, or if a wrong clock put it in the future. */
   doneMs(): Promise<number>
-  /** Acquires or renews the lease. @returns whether this server holds it. */
+  /**
+   * Acquires or renews the lease.
+   * @returns whether this server holds it.
+   */
   acquire(): Promise<boolean>
   /** @internal Whether a primary quorum shows this server as the only holder, as on at most one side of a partition. */
   confirm(): Promise<boolean>
-  /** Records completion. @param atMs - defaults to now. */
+  /**
+   * Records completion.
+   * @param atMs - defaults to now.
+   */
   done(atMs?: number): Promise<void>
   /** Releases the lease without recording completion. */
   release(): Promise<void>
@@ -69,7 +75,10 @@ export class LeaseKeeper {
     return this.#clock.monotonicMs() < (this.#heldUntilMs ?? -Infinity)
   }
 
-  /** Competes for the lease until `leave`, even if the first attempt fails. Idempotent. @throws StoreError */
+  /**
+   * Competes for the lease until `leave`, even if the first attempt fails. Idempotent.
+   * @throws StoreError
+   */
   join(user: LeaseUser): Promise<void> {
     return this.#serialise(async () => {
       const isFirst = this.#users.size === 0

@@ -68,7 +68,10 @@ export interface Disk {
 
 /** A file that is read in full and replaced atomically. */
 export interface AtomicFile {
-  /** In shared memory, so that it can be passed to a thread. @returns undefined if there is no file. */
+  /**
+   * In shared memory, so that it can be passed to a thread.
+   * @returns undefined if there is no file.
+   */
   read(): Promise<Uint8Array | undefined>
   /** After a crash the file is either the old or the new one. Survives a power cut. */
   replace(bytes: Uint8Array): Promise<void>
@@ -189,7 +192,10 @@ export interface Thread {
 }
 
 export interface Threads {
-  /** The thread does not keep the process alive. @param file - the worker module, which receives `data`. */
+  /**
+   * The thread does not keep the process alive.
+   * @param file - the worker module, which receives `data`.
+   */
   start(
     file: URL,
     limits: { readonly stackMiB: number; readonly heapMiB: number; readonly data: unknown },
@@ -210,7 +216,10 @@ export interface Passwords {
   ): Promise<{ readonly isRight: boolean; readonly isDated: boolean }>
 }
 
-/** Explains why a password is weak, or returns undefined. @param known - the user's names and email addresses. */
+/**
+ * Explains why a password is weak, or returns undefined.
+ * @param known - the user's names and email addresses.
+ */
 export type CheckPasswordStrength = (
   password: string,
   known: readonly string[],
@@ -255,7 +264,10 @@ export interface FetchOptions {
 
 /** Downloads from the public internet, never from this machine or its network. */
 export interface Downloads {
-  /** @param url - http or https. @param bytesMax - larger files are rejected. */
+  /**
+   * @param url - http or https.
+   * @param bytesMax - larger files are rejected.
+   */
   get(url: string, bytesMax: number, options?: FetchOptions): Promise<Uint8Array | FetchFailure>
 }
 

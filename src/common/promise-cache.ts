@@ -24,7 +24,10 @@ export class PromiseCache<T> {
   readonly #ttlMs: number
   readonly #entries: LRUCache<string, CacheEntry<T>>
 
-  /** @param options.max - the maximum number of entries. @param options.ms - the time to live. */
+  /**
+   * @param options.max - the maximum number of entries.
+   * @param options.ms - the time to live.
+   */
   constructor(clock: Clock, options: { readonly max: number; readonly ms: number }) {
     this.#clock = clock
     this.#ttlMs = options.ms

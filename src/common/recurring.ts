@@ -4,7 +4,10 @@ import type { Clock, Timer } from './ports.ts'
 
 /** A periodic background task. */
 export interface Recurring {
-  /** Idempotent. @param delayMs - the delay before the first run. */
+  /**
+   * Idempotent.
+   * @param delayMs - the delay before the first run.
+   */
   start(delayMs?: number): void
   /** Runs the task immediately, unless it is already running. */
   runNow(): void
@@ -12,7 +15,10 @@ export interface Recurring {
   stop(): Promise<void>
 }
 
-/** @param pauseMs - the delay after each run. @param work - must not reject. */
+/**
+ * @param pauseMs - the delay after each run.
+ * @param work - must not reject.
+ */
 export function recurring(
   clock: Clock,
   pauseMs: () => number,

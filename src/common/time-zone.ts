@@ -83,7 +83,10 @@ export function monthIn(zone: string, ms: number): string {
   return new Date(wallMs(ms, zone)).toISOString().slice(0, 7)
 }
 
-/** The start and end of a local month, in epoch ms. @param month - `yyyy-mm`. */
+/**
+ * The start and end of a local month, in epoch ms.
+ * @param month - `yyyy-mm`.
+ */
 export function monthBounds(
   zone: string,
   month: string,

@@ -3,7 +3,8 @@
 /**
  * Creates a formatter for timestamps such as `Dec 26, 2017, 14:05 GMT+9`.
  *
- * @param language - a BCP 47 tag. @param timeZone - a valid IANA name.
+ * @param language - a BCP 47 tag.
+ * @param timeZone - a valid IANA name.
  */
 export function createTimestampFormat(language: string, timeZone: string): Intl.DateTimeFormat {
   return new Intl.DateTimeFormat(language, {

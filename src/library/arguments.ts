@@ -7,7 +7,10 @@ import { toWellFormedJson } from '../common/json.ts'
 import { limits } from '../common/limits.ts'
 import { isReservedName } from '../common/reserved-names.ts'
 
-/** @param name - the argument's name, for errors. @throws InvalidInputError */
+/**
+ * @param name - the argument's name, for errors.
+ * @throws InvalidInputError
+ */
 export function parseArgument<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
   if (value instanceof Promise)
     throw new InvalidInputError([{ field: name, message: 'is a promise; await it first' }])

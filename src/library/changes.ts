@@ -42,7 +42,9 @@ export function createChangeMethods(
       })
       return {
         changes: changes.map(({ type, id, postId, action }) => ({ type, id, postId, action })),
-        ...{ next, hasMore, isSettled },
+        next,
+        hasMore,
+        isSettled,
       }
     })
 
@@ -51,7 +53,8 @@ export function createChangeMethods(
     end: Interruption,
   ): AsyncGenerator<ChangePage> {
     while (!end.isInterrupted) {
-      const [token, startedMs] = [blog.changeLog.readToken('all'), clock.monotonicMs()]
+      const token = blog.changeLog.readToken('all')
+      const startedMs = clock.monotonicMs()
       // A retry would move `now`, and skip the changes in between.
       const reading =
         since === 'now'

@@ -50,7 +50,10 @@ export interface ContentStore extends Store {
       file: { readonly name: string; readonly bytes: Uint8Array | ArrayBuffer },
       options?: WriteOptions,
     ): Promise<StoredFile>
-    /** Newest first. @param query.find - terms that must occur in the file name. */
+    /**
+     * Newest first.
+     * @param query.find - terms that must occur in the file name.
+     */
     list(query?: Paging & { readonly find?: string | undefined }): Promise<MediaPage>
     /** Its URLs then return 404, even if posts use it. */
     delete(hash: string, options?: Pick<WriteOptions, 'by'>): Promise<void>

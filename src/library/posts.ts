@@ -32,16 +32,30 @@ const anything = z.unknown()
 /** Unknown fields are rejected, because a mistyped name would drop its text. */
 const fieldsSchema = z
   .strictObject({
-    ...{ title: anything, body: anything, summary: anything, slug: anything, status: anything },
-    ...{ tags: anything, tagNames: anything, kind: anything, author: anything, type: anything },
-    ...{ publishedAt: anything, relations: anything, data: anything },
+    title: anything,
+    body: anything,
+    summary: anything,
+    slug: anything,
+    status: anything,
+    tags: anything,
+    tagNames: anything,
+    kind: anything,
+    author: anything,
+    type: anything,
+    publishedAt: anything,
+    relations: anything,
+    data: anything,
     ...mapFlags(() => z.boolean()),
     webOnly: z.boolean(),
     language: z.string(),
     resolves: z.array(z.string()),
     // The store ignores these, so a post can be passed back as it was read.
-    ...{ id: anything, revision: anything, updatedAt: anything, conflicts: anything },
-    ...{ isPublic: anything, isPending: anything },
+    id: anything,
+    revision: anything,
+    updatedAt: anything,
+    conflicts: anything,
+    isPublic: anything,
+    isPending: anything,
   } satisfies Record<keyof Post | 'resolves', z.ZodType>)
   .partial()
 
@@ -79,9 +93,21 @@ function pickFields(fields: PostFields): Required<PostChange> {
   const { title, slug, summary, body, status, tags, kind, author, publishedAt } = fields
   const { language = '', relations = [], type = '', data = {}, webOnly = false } = fields
   return {
-    ...{ title, slug, summary, body, status, kind, author, publishedAt, tags },
+    title,
+    slug,
+    summary,
+    body,
+    status,
+    kind,
+    author,
+    publishedAt,
+    tags,
     tagNames: tagDisplayNames(fields),
-    ...{ language, relations, type, data, webOnly },
+    language,
+    relations,
+    type,
+    data,
+    webOnly,
     ...pickFlags(fields),
   }
 }

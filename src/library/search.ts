@@ -41,7 +41,9 @@ export function createSearchMethod(
     return {
       posts: results.map((each) => ({ ...toPost(each.post, clock), snippet: renderSnippet(each) })),
       next: encodeCursor(formatNextCursor(at, total)),
-      ...{ total, isLoose, meant },
+      total,
+      isLoose,
+      meant,
       incomplete: isCurrent === false || !state.isWhole || state.isFull || !blog.ring.isSteady(),
     }
   }

@@ -33,7 +33,10 @@ function parseAddress(text: string): NodeAddress {
   return { host, port }
 }
 
-/** Removes duplicates. @throws OperationError `BLOG_BAD_REQUEST` for an empty list or an invalid address. */
+/**
+ * Removes duplicates.
+ * @throws OperationError `BLOG_BAD_REQUEST` for an empty list or an invalid address.
+ */
 export function parseAddresses(texts: readonly string[]): readonly NodeAddress[] {
   const byName = new Map<string, NodeAddress>()
   for (const text of texts) {

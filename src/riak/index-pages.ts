@@ -88,8 +88,8 @@ export async function* groupIntoRanges(
 const comparedKeysMax = 20_000
 
 /**
- * Finds keys that have none of these index entries, as written by older versions. @param options.isWanted - filters
- * keys.
+ * Finds keys that have none of these index entries, as written by older versions.
+ * @param options.isWanted - filters keys.
  */
 export async function unindexedKeys(
   riak: RiakKv,

@@ -272,7 +272,10 @@ export interface RiakKv {
   connectionChanges?(): ReadonlyMap<string, number>
   /** Latencies per node. Absent if the backend has no addresses. */
   times?(): readonly NodeTimes[]
-  /** Subscribes to completed calls, for metrics. @returns the unsubscribe function. */
+  /**
+   * Subscribes to completed calls, for metrics.
+   * @returns the unsubscribe function.
+   */
   onCall?(listener: (call: CompletedCall) => void): () => void
   /** Requests sent so far, by kind. */
   counts(): Readonly<Record<string, number>>

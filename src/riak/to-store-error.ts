@@ -227,7 +227,8 @@ export function toStoreError(
   const operation = callKinds[call] === 'write' ? 'write' : 'read'
   const unmet = (unsatisfied.exec(text) ?? insufficient.exec(text))?.groups
   if (unmet !== undefined) {
-    const [required, answered] = [Number(unmet['required']), Number(unmet['answered'])]
+    const required = Number(unmet['required'])
+    const answered = Number(unmet['answered'])
     return new QuorumUnmetError({ operation, required, answered }, { node })
   }
   const rule = errorRules.find(({ pattern }) => pattern.test(text))

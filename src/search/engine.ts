@@ -291,7 +291,10 @@ function collectHighlightTerms(index: SearchIndex, { queryWords, phrases }: Plan
   }
 }
 
-/** The thread's side of `search-thread.ts`. @returns the function to call with each request. */
+/**
+ * The thread's side of `search-thread.ts`.
+ * @returns the function to call with each request.
+ */
 export function createSearchHandler(
   settings: WorkerSettings,
   clock: Clock,

@@ -159,7 +159,10 @@ export class SearchIndexer {
     await waitAtMost(clock, catchUpWaitMs, indexed, () => undefined)
   }
 
-  /** Waits for missed changes, unless reading them fails, and for queued ones. @returns whether all are indexed. */
+  /**
+   * Waits for missed changes, unless reading them fails, and for queued ones.
+   * @returns whether all are indexed.
+   */
   async flush(waitMs: number): Promise<boolean> {
     const isCurrent = () => this.#thread !== undefined && !this.#isBehind && !this.#isReadingMissed
     let unsubscribe = (): void => undefined

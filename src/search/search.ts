@@ -44,7 +44,10 @@ export interface Search {
   /** Saves the index. Idempotent. */
   stop(): Promise<void>
   state(): SearchIndexerState
-  /** @internal Waits until the built-in index has this process's writes. @returns false if it may lack some. */
+  /**
+   * @internal Waits until the built-in index has this process's writes.
+   * @returns false if it may lack some.
+   */
   flush?(waitMs: number): Promise<boolean>
   /**
    * @param query - at most `searchQueryCharsMax` characters; only the first `searchWordsMax` words are used.

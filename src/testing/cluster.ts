@@ -172,7 +172,10 @@ async function setUp(
   return token
 }
 
-/** Describes why the cluster is not settled yet. @throws Error if it never will be. */
+/**
+ * Describes why the cluster is not settled yet.
+ * @throws Error if it never will be.
+ */
 async function findObstacle(world: World): Promise<string | undefined> {
   const faults = describeFaults(world)
   if (faults.length > 0) throw new Error(`the cluster cannot settle while ${faults.join(' and ')}`)

@@ -57,7 +57,8 @@ export function createProxy<Root extends object>(
     return new Proxy(current(), {
       get(_target, key) {
         const read = (): unknown => Reflect.get(current(), key)
-        const [value, name] = [read(), `${path}.${String(key)}`]
+        const value = read()
+        const name = `${path}.${String(key)}`
         if (isObject(value)) return wrap(name, read as () => object)
         if (typeof value !== 'function' || key in Object.prototype) return value
         return (...args: unknown[]) =>

@@ -51,7 +51,10 @@ export class TimeDriver {
     if (this.#stopReason !== undefined) throw this.#stopReason
   }
 
-  /** Advances time until `work` has finished. @param describe - names the work if it times out. */
+  /**
+   * Advances time until `work` has finished.
+   * @param describe - names the work if it times out.
+   */
   call<T>(describe: () => string, work: () => Promise<T>): Promise<T> {
     return this.#track(this.#calls, (reject) => {
       const timer = this.#scheduler.after(callMsMax, () => {

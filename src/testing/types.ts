@@ -193,9 +193,15 @@ export interface TestCluster<
   partitionFromReplicas(server: HostRef, postId: string): Promise<readonly string[]>
   /** Delays Riak's responses to a server, or everything that a node sends, by up to `ms`. */
   delayResponses(host: HostRef, ms: number): Promise<void>
-  /** Loses such messages, which resets their connections. Their requests still take effect. @param percent - default 100. */
+  /**
+   * Loses such messages, which resets their connections. Their requests still take effect.
+   * @param percent - default 100.
+   */
   dropResponses(host: HostRef, percent?: number): Promise<void>
-  /** Adds a node and waits until it has its partitions. Servers do not connect to it directly. @returns its name. */
+  /**
+   * Adds a node and waits until it has its partitions. Servers do not connect to it directly.
+   * @returns its name.
+   */
   join(): Promise<string>
   /** Ends all partitions, delays and losses. Killed and paused hosts stay as they are. */
   heal(): Promise<void>
@@ -218,7 +224,10 @@ export interface TestCluster<
   skewClock(host: HostRef, ms: number): void
   /** Advances virtual time. */
   advance(ms: number): Promise<void>
-  /** Advances virtual time until the condition holds. @param timeoutMs - virtual; default 8 minutes. */
+  /**
+   * Advances virtual time until the condition holds.
+   * @param timeoutMs - virtual; default 8 minutes.
+   */
   waitFor(condition: () => boolean | Promise<boolean>, timeoutMs?: number): Promise<void>
   /**
    * Waits until handoff has finished, all replicas agree, and every server trusts "not found" again. A single node

@@ -78,7 +78,8 @@ export class WriteRecorder {
   #recordPosts({ posts }: Blog, server: Server): void {
     const original = { ...posts }
     posts.create = async (input, options) => {
-      const [label, request] = [this.#nextLabel(server), server.nextRequestId()]
+      const label = this.#nextLabel(server)
+      const request = server.nextRequestId()
       const result = await original.create(input, options)
       const { id } = result.post
       // A retried creation adds nothing to the first.

@@ -55,7 +55,10 @@ export function startImports(
   /** Concurrent export requests run one at a time. */
   const serialise = limitConcurrency(1)
 
-  /** @param signal - terminates the process. @returns its exit code. */
+  /**
+   * @param signal - terminates the process.
+   * @returns its exit code.
+   */
   const runCommand = async (
     args: readonly string[],
     listener: Listener,

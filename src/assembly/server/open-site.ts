@@ -127,7 +127,10 @@ export function openSite(
   }
 }
 
-/** Runs every stop function, even if one fails. @throws the first error. */
+/**
+ * Runs every stop function, even if one fails.
+ * @throws the first error.
+ */
 export async function closeAll(stops: readonly (() => unknown)[]): Promise<void> {
   const failures: unknown[] = []
   for (const stop of stops) {

@@ -30,7 +30,10 @@ const noSnapshot: AtomicFile = {
   replace: () => Promise.resolve(),
 }
 
-/** Loads the index in the background. @param requestCount - returns the server's request count. */
+/**
+ * Loads the index in the background.
+ * @param requestCount - returns the server's request count.
+ */
 export function startSearch(
   blog: Blog,
   environment: SearchEnvironment & { readonly dataFolder: string | undefined },

@@ -347,7 +347,10 @@ function readMailAccount({
   throw new CommandError('MAIL_FROM is missing: set it to the sender address for outgoing email', 2)
 }
 
-/** The base URL for links. @param boundPort - the port in use, if PORT is 0. */
+/**
+ * The base URL for links.
+ * @param boundPort - the port in use, if PORT is 0.
+ */
 export function publicUrl(environment: Environment, boundPort: number = environment.port): string {
   if (environment.url !== undefined) return environment.url
   const { host } = environment

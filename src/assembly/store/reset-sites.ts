@@ -7,7 +7,10 @@ import { scryptPasswords } from '../../common/adapters/scrypt-passwords.ts'
 import type { SystemPorts } from '../../common/adapters/system-ports.ts'
 import { openBlog } from '../../store/open-blog.ts'
 
-/** @param node - `host:port`. @throws StoreError */
+/**
+ * @param node - `host:port`.
+ * @throws StoreError
+ */
 export async function resetSites(node: string, { clock, random, log }: SystemPorts): Promise<void> {
   const ports = { clock, random, log }
   const passwords = scryptPasswords(random)

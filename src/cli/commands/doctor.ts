@@ -34,7 +34,10 @@ interface DoctorOptions {
   readonly all?: boolean
 }
 
-/** Prints each finding. @throws CommandError (1) if something is wrong. */
+/**
+ * Prints each finding.
+ * @throws CommandError (1) if something is wrong.
+ */
 export async function examine(request: StoreRequest, options: DoctorOptions): Promise<void> {
   const { environment, machine, terminal } = request
   const findings: NamedFinding[] = []

@@ -27,7 +27,10 @@ export async function listImports({ blog, terminal }: BlogCommand): Promise<void
   }
 }
 
-/** Only previews the result unless `yes` is set. @param id - defaults to the last import. */
+/**
+ * Only previews the result unless `yes` is set.
+ * @param id - defaults to the last import.
+ */
 export async function undo(
   { blog, terminal, machine }: BlogCommand,
   id: string | undefined,

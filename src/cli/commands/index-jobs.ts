@@ -14,7 +14,10 @@ export async function rebuildIndexes(command: BlogCommand): Promise<void> {
   await rebuildSearchIndex(command)
 }
 
-/** Prints each difference. @throws CommandError (1) if there is one. */
+/**
+ * Prints each difference.
+ * @throws CommandError (1) if there is one.
+ */
 export async function verifyIndexes(command: BlogCommand): Promise<void> {
   const { blog, terminal } = command
   const differences = await runJob(command, (onProgress) => blog.jobs.verify(onProgress))

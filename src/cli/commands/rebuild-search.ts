@@ -42,7 +42,10 @@ export async function rebuildSearchIndex(command: BlogCommand): Promise<void> {
   terminal.print(`${pluralise(posts, 'post')} in the new search index`)
 }
 
-/** Follows a later rebuild if that replaces this one. @returns the number of searchable posts. */
+/**
+ * Follows a later rebuild if that replaces this one.
+ * @returns the number of searchable posts.
+ */
 async function waitUntilLive(
   { machine: { clock } }: BlogCommand,
   indexes: SiteIndexes,

@@ -5,7 +5,10 @@ import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { describeDataLoss, findIncompleteNodes } from '../../store/blog/data-loss.ts'
 
-/** @param failure - begins the message. @throws CommandError (1) if a Riak node has lost data. */
+/**
+ * @param failure - begins the message.
+ * @throws CommandError (1) if a Riak node has lost data.
+ */
 export async function failOnDataLoss(blog: Blog, failure: string): Promise<void> {
   const nodes = await findIncompleteNodes(blog)
   if (nodes !== undefined) throw new CommandError(`${failure}: ${describeDataLoss(nodes)}`)

@@ -46,7 +46,10 @@ export interface ServeOptions extends CommandRuntime {
 /** Stops one server component. */
 type Stop = () => unknown
 
-/** Resolves when it was stopped by a signal. @throws CommandError if it cannot start. */
+/**
+ * Resolves when it was stopped by a signal.
+ * @throws CommandError if it cannot start.
+ */
 export async function serve(options: ServeOptions): Promise<void> {
   const shutdown = listenForShutdown(options.terminal)
   // Log the stack trace. `run-program.ts` prints only the message on the terminal.

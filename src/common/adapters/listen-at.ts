@@ -5,7 +5,10 @@ import type { AddressInfo, Server } from 'node:net'
 import { OperationError, systemCode } from '../errors.ts'
 import type { Listening } from '../ports.ts'
 
-/** @returns the bound address. @throws OperationError `BLOG_UNAVAILABLE` */
+/**
+ * @returns the bound address.
+ * @throws OperationError `BLOG_UNAVAILABLE`
+ */
 export function listenAt(
   server: Server,
   { host, port }: { readonly host: string; readonly port: number },

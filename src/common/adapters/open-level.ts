@@ -119,7 +119,10 @@ export interface WriteFailure {
   readonly advice: string
 }
 
-/** @param error - a system or LevelDB error. @returns undefined if it has another cause. */
+/**
+ * @param error - a system or LevelDB error.
+ * @returns undefined if it has another cause.
+ */
 export function diagnoseWriteFailure(folder: string, error: unknown): WriteFailure | undefined {
   const failure = writeFailures.find(([pattern]) => pattern.test(String(error)))
   if (failure === undefined) return undefined
@@ -133,7 +136,10 @@ export function diagnoseWriteFailure(folder: string, error: unknown): WriteFailu
 /** A view creates more files than this only through compaction, which would copy the store. */
 const viewFilesMax = 16
 
-/** Opens a read-only view. @throws Error if there is no temporary space for it either. */
+/**
+ * Opens a read-only view.
+ * @throws Error if there is no temporary space for it either.
+ */
 export async function openView(options: LevelOptions): Promise<Db> {
   let view = ''
   let failure: unknown

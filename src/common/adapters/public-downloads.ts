@@ -79,7 +79,8 @@ export function postWithoutRedirects(
     const url = allowedUrl(href, undefined, options)
     const response = await sendRequest(url, signal, { ...options, content })
     response.destroy()
-    const [status, retryAfter] = [response.statusCode ?? 0, response.headers['retry-after']]
+    const status = response.statusCode ?? 0
+    const retryAfter = response.headers['retry-after']
     if (status < 300 || retryAfter === undefined) return status
     return { reason: `the server returned ${status}`, isUnreachable: false, status, retryAfter }
   })

@@ -11,7 +11,10 @@ const responseTimeoutMs = 15_000
 /** After this long, a new webhook's host is accepted. Each connection checks it again. */
 const lookupTimeoutMs = 3_000
 
-/** Parses `host` or `host:port` entries, separated by commas. @returns undefined if one is invalid. */
+/**
+ * Parses `host` or `host:port` entries, separated by commas.
+ * @returns undefined if one is invalid.
+ */
 export function parseWebhookHosts(text: string): readonly string[] | undefined {
   const hosts: string[] = []
   for (const entry of text.split(/[\s,]+/).filter((each) => each !== '')) {
@@ -24,7 +27,10 @@ export function parseWebhookHosts(text: string): readonly string[] | undefined {
   return hosts
 }
 
-/** @param hosts - the result of `parseWebhookHosts`. @param overrides - for tests. */
+/**
+ * @param hosts - the result of `parseWebhookHosts`.
+ * @param overrides - for tests.
+ */
 export function createWebhookClient(
   hosts: readonly string[] = [],
   overrides: DownloadOptions = {},

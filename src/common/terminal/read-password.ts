@@ -13,8 +13,8 @@ export interface PasswordInput extends AsyncIterable<Buffer | string> {
 const bytesMax = 4_096
 
 /**
- * @param question - e.g. `Password for ana`. @throws CommandError (2) if the password is empty or the confirmation
- *   differs.
+ * @param question - e.g. `Password for ana`.
+ * @throws CommandError (2) if the password is empty or the confirmation differs.
  */
 export async function readPassword(
   question: string,

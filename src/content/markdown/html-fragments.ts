@@ -56,7 +56,10 @@ export function rebase(html: string, base: string): string {
   return mapUrls(bare, (value) => (value.startsWith('#') ? base + value : resolved(base, value)))
 }
 
-/** Resolves relative URLs, except fragments. @param url - the post's URL. */
+/**
+ * Resolves relative URLs, except fragments.
+ * @param url - the post's URL.
+ */
 export function resolveRelativeUrls(html: string, url: string): string {
   return mapUrls(html, (value) => (value.startsWith('#') ? value : resolved(url, value)))
 }

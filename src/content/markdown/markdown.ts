@@ -189,7 +189,10 @@ class LegacyIds {
     if (legacy !== id) this.#legacy.set(id, legacy)
   }
 
-  /** Adds anchors for legacy ids that are not in use. @param html - the output of `sanitize.ts`. */
+  /**
+   * Adds anchors for legacy ids that are not in use.
+   * @param html - the output of `sanitize.ts`.
+   */
   addTo(html: string): string {
     if (this.#legacy.size === 0) return html
     const taken = new Set([...html.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id))

@@ -101,7 +101,10 @@ const nestedPre: MarkedExtension = {
   },
 }
 
-/** @param markdown - with placeholders instead of formulas. @returns the extensions that it needs. */
+/**
+ * @param markdown - with placeholders instead of formulas.
+ * @returns the extensions that it needs.
+ */
 export function postSyntax(markdown: string, footnotes: Footnotes): readonly MarkedExtension[] {
   return [
     ...ifUsed(markdown, /<pre/i, nestedPre),

@@ -65,7 +65,10 @@ function startsQuotedNumber(after: string): boolean {
 
 const isElision = (after: string): boolean => elided.test(after) && !startsQuotedNumber(after)
 
-/** @param after - the following text, or empty before an element. @returns undefined to leave the quote unchanged. */
+/**
+ * @param after - the following text, or empty before an element.
+ * @returns undefined to leave the quote unchanged.
+ */
 function convertQuote(
   kind: 'isInDouble' | 'isInSingle',
   after: string,

@@ -88,7 +88,10 @@ export function escapeLinkText(text: string): string {
 export const texLikeBracket: RegExp =
   /\\\\(?:\\\[)?|(\\\[)(?!(?: |(?!\s)(?:\\[^\\[\]_<]|[^\\^_=<>+(]|="|(?<![\w'])\()*)\\\])/g
 
-/** Rewrites the escaped brackets that could be read as TeX, as in `\[n=24\]`. @param escaped - has no code spans. */
+/**
+ * Rewrites the escaped brackets that could be read as TeX, as in `\[n=24\]`.
+ * @param escaped - has no code spans.
+ */
 export const protectBrackets = (escaped: string, replacement = '&#91;'): string =>
   escaped.replace(texLikeBracket, (found, bracket?: string) => (bracket ? replacement : found))
 

@@ -24,7 +24,10 @@ export const toEdit = (found: RegExpExecArray, replacement: string | undefined):
   replacement,
 ]
 
-/** Replaces the matches of a global pattern outside `code`. @param replace - returns undefined to keep a match. */
+/**
+ * Replaces the matches of a global pattern outside `code`.
+ * @param replace - returns undefined to keep a match.
+ */
 export function replaceOutside(
   text: string,
   code: readonly Range[],

@@ -14,7 +14,10 @@ const depthMax = 3
 const typographic =
   /^(?:st|nd|rd|th|(?:e|er|[eè]?re|[eè]?me|lle|nde|de|ste|o)s?|TM|SM|[ªº]|[^\p{L}\p{N}]*|\[.*\])$/u
 
-/** @returns undefined unless the text has only digits and signs. @param name - `sup` or `sub`. */
+/**
+ * @returns undefined unless the text has only digits and signs.
+ * @param name - `sup` or `sub`.
+ */
 export function toScriptCharacters(name: string, text: string): string | undefined {
   const { characters } = name === 'sup' ? scripts.sup : scripts.sub
   const converted = Array.from(text, (character) => characters[baseline.indexOf(character)])

@@ -93,7 +93,8 @@ function isFormulaFragment(before: string, content: string, after: string): bool
 /**
  * Whether either of two dollar signs belongs to a price, a variable or a regex. Otherwise they delimit a formula.
  *
- * @param before - the character before the first sign. @param after - the text after the second sign.
+ * @param before - the character before the first sign.
+ * @param after - the text after the second sign.
  */
 function isLiteralDollar(before: string, content: string, after: string): boolean {
   if (isSentence(content)) return true

@@ -12,7 +12,8 @@ const ambiguityCharsMax = 2_000
 /** @returns the offset of each segment between wildcards, or undefined if the text does not match. */
 export function alignPattern(pattern: string, text: string): number[] | undefined {
   const offsets: number[] = []
-  let [earliest, latest] = [0, 0]
+  let earliest = 0
+  let latest = 0
   for (const [part] of pattern.matchAll(/\ufdd3+|[^\ufdd3]+/g)) {
     latest += part.length
     if (part.startsWith(wildcard)) continue

@@ -22,7 +22,10 @@ const depthMax = 20
 /** The end of `/sale–both` or `/shop’s`. */
 const lastWord = /^\p{Ll}+(?![\p{L}\p{N}_/#=-]|[.?]\w)/u
 
-/** @param text - starts with a URL. @returns where it ends at the latest. Trailing ASCII punctuation is included. */
+/**
+ * @param text - starts with a URL.
+ * @returns where it ends at the latest. Trailing ASCII punctuation is included.
+ */
 export function findUrlEnd(text: string): number {
   let depth = 0
   for (const { groups = {}, index } of text.matchAll(delimiters)) {

@@ -88,7 +88,10 @@ async function listModerators(blog: ModeratorMailOptions['blog'], unread: string
   return (await blog.authors.list(unread)).filter(isModerator)
 }
 
-/** Counts the comments that the next email to moderators will report. @throws StoreError */
+/**
+ * Counts the comments that the next email to moderators will report.
+ * @throws StoreError
+ */
 export async function countUnreportedComments(blog: ModeratorMailOptions['blog']): Promise<number> {
   const { length } = await blog.moderatorEmails.unsent()
   return length > 0 && (await listModerators(blog)).length > 0 ? length : 0

@@ -18,7 +18,10 @@ export interface ConcurrentSendOptions {
   readonly isOver: () => boolean
   /** Lists the keys to send. Called repeatedly while emails are being sent or are in flight. */
   readonly due: () => AsyncIterable<string> | Promise<readonly string[]> | readonly string[]
-  /** Never runs twice at a time for one key. @returns whether more may be due now. */
+  /**
+   * Never runs twice at a time for one key.
+   * @returns whether more may be due now.
+   */
   readonly send: (key: string) => Promise<boolean>
 }
 

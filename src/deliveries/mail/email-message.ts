@@ -25,7 +25,10 @@ export interface ReplyTemplates {
 export interface SubscriberTemplates {
   /** The confirmation email. It contains no user input, because the address may belong to someone else. */
   confirmation(subscriber: Subscriber): Promise<EmailMessage>
-  /** One full post or a digest. @returns a function that personalises the email for a reader. */
+  /**
+   * One full post or a digest.
+   * @returns a function that personalises the email for a reader.
+   */
   posts(posts: readonly PostView[]): Promise<(reader: string) => EmailMessage>
 }
 

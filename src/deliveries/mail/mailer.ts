@@ -48,7 +48,10 @@ export interface Mailer {
    * @throws EmailRejected, EmailDeferred, or another Error if the server is unavailable.
    */
   send(email: EmailMessage, to: string, signal?: AbortSignal): Promise<void>
-  /** Authenticates without sending. @throws Error */
+  /**
+   * Authenticates without sending.
+   * @throws Error
+   */
   verify(): Promise<void>
 }
 
@@ -80,7 +83,10 @@ export function openBulkMailer(account: MailAccount): BulkMailer {
   }
 }
 
-/** Sends one email at a time. @param keepAlive - reuses the connection for the next email. */
+/**
+ * Sends one email at a time.
+ * @param keepAlive - reuses the connection for the next email.
+ */
 async function openConnection(account: MailAccount, keepAlive: boolean): Promise<BulkMailer> {
   // Docker's `--env-file` keeps quotes. Nodemailer rejects them, and a trailing separator.
   const from = account.from.replace(/[,;]$/, '').replace(/^"(.*)"$/, '$1')

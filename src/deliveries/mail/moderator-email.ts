@@ -22,7 +22,10 @@ function hashIds(items: readonly { readonly id: string }[]): string {
   return sha256(ids.join(' ')).slice(0, 32)
 }
 
-/** @param submissions - must not be empty. @param displayNames - by username. */
+/**
+ * @param submissions - must not be empty.
+ * @param displayNames - by username.
+ */
 export function composeReviewEmail(
   submissions: readonly Submission[],
   displayNames: ReadonlyMap<string, string>,

@@ -75,7 +75,10 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
   /** Serialises confirmation emails per address. */
   const confirmations = new KeyedQueue()
 
-  /** @returns true if no retry is needed. @throws Error if the mail server is unavailable. */
+  /**
+   * @returns true if no retry is needed.
+   * @throws Error if the mail server is unavailable.
+   */
   const trySend = async (
     { comment }: PublishedComment,
     message: EmailMessage,

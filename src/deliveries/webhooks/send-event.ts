@@ -25,7 +25,8 @@ export async function sendEvent(
   { id, type, timestampMs, data, attempts }: WebhookEvent & { readonly attempts: number },
   signal?: AbortSignal,
 ): Promise<SendResult> {
-  const [atMs, startedMs] = [clock.nowMs(), clock.monotonicMs()]
+  const atMs = clock.nowMs()
+  const startedMs = clock.monotonicMs()
   const text = describeEvent(type, data['url'])
   const body = canonicalJson({ type, timestamp: new Date(timestampMs).toISOString(), text, data })
   const headers = {
@@ -51,7 +52,10 @@ function describeEvent(type: string, url: string | undefined): string {
   return url === undefined ? summary : `${summary}: ${url}`
 }
 
-/** Parses a number of seconds or a date (RFC 9110 §10.2.3). @returns 0 for an invalid value. */
+/**
+ * Parses a number of seconds or a date (RFC 9110 §10.2.3).
+ * @returns 0 for an invalid value.
+ */
 function parseRetryAfter(header: string, nowMs: number): number {
   const delayMs = /^\d+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - nowMs
   return delayMs > 0 ? Math.min(delayMs, retryAfterMsMax) : 0

@@ -108,7 +108,8 @@ export function createSender(
   }
 
   async function deliver(round: JobRun): Promise<void> {
-    const [token, startedMs] = [blog.changeLog.readToken(audience), clock.monotonicMs()]
+    const token = blog.changeLog.readToken(audience)
+    const startedMs = clock.monotonicMs()
     if (token !== undefined && idle?.token === token && startedMs < idle.untilMs) return
     idle = undefined
     let hasWork = true

@@ -49,7 +49,10 @@ export function createBackupCommands(
   ])
 }
 
-/** Converts CLI arguments to a control port command. @throws CommandError (1) with the usage text. */
+/**
+ * Converts CLI arguments to a control port command.
+ * @throws CommandError (1) with the usage text.
+ */
 export function parseBackupCommand(
   [verb, node = '', , file, scope = 'all', ...more]: readonly string[],
   absolute: (path: string) => string,

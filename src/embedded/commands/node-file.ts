@@ -164,7 +164,10 @@ export async function removeNodeFileAt(path: string, pid: number): Promise<void>
  * Protocol Buffers on P + 10·i + 7, HTTP on P + 10·i + 8, and the port for other nodes on P + 10·i + 9.
  */
 
-/** `2`, `dev2` or `dev2@127.0.0.1` → `dev2@127.0.0.1`. @throws CommandError (2) */
+/**
+ * `2`, `dev2` or `dev2@127.0.0.1` → `dev2@127.0.0.1`.
+ * @throws CommandError (2)
+ */
 export function parseNodeName(text: string): string {
   const name = /^\d{1,3}$/.test(text) ? `dev${Number(text)}` : text
   const full = name.includes('@') ? name : `${name}@127.0.0.1`

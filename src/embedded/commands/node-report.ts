@@ -129,7 +129,10 @@ function doneOrFailed(result: string): ConsoleResult {
   return result === 'done' ? plain(result) : failed([result])
 }
 
-/** Plans and commits all staged changes. @returns `done`, or the reason for failure. */
+/**
+ * Plans and commits all staged changes.
+ * @returns `done`, or the reason for failure.
+ */
 async function commitAll(node: EmbeddedRiakNode): Promise<string> {
   for (const op of ['plan', 'commit'] as const) {
     const result = await node.membership.callClaimant({ op })

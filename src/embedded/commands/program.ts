@@ -66,7 +66,10 @@ export function addRiakAdmin(
     })
 }
 
-/** @param args - the arguments after the script name. @returns the exit code. */
+/**
+ * @param args - the arguments after the script name.
+ * @returns the exit code.
+ */
 export async function runAdminCommand(
   args: readonly string[],
   { readEnvironment }: Pick<Host, 'readEnvironment'>,

@@ -100,7 +100,8 @@ function summary(
     const count = (moves: readonly Move[], wanted: HandoffKind): number =>
       moves.filter(({ kind, from, to }) => kind === wanted && [from, to].includes(node)).length
     const cell = (kind: HandoffKind): string => {
-      const [current, all] = [count(active, kind), count(known, kind)]
+      const current = count(active, kind)
+      const all = count(known, kind)
       return current + all === 0 ? ' ' : `${current} (${all === 0 ? 'Unknown' : all})`
     }
     return {

@@ -23,7 +23,10 @@ import { groupBy } from '../../common/group-by.ts'
 import { compareText } from '../../common/text.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
-/** `['dev1@127.0.0.1','dev2@127.0.0.1']`, wrapped as Riak wraps it. @param before - text on the same line. */
+/**
+ * `['dev1@127.0.0.1','dev2@127.0.0.1']`, wrapped as Riak wraps it.
+ * @param before - text on the same line.
+ */
 export function nodeList(before: string, names: readonly string[]): string {
   return `${before}${prettyTerm(names.map(atom), { column: before.length + 1 })}`
 }

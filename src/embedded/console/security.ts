@@ -135,7 +135,10 @@ function printRole(admin: SecurityAdmin, kind: 'group' | 'user', given: string):
   return ok(...printRoles(admin, kind, [role]))
 }
 
-/** `<permissions> on any|<type> [bucket] to|from <users>`. @returns undefined if the arguments are invalid. */
+/**
+ * `<permissions> on any|<type> [bucket] to|from <users>`.
+ * @returns undefined if the arguments are invalid.
+ */
 async function changeGrant(
   admin: SecurityAdmin,
   subcommand: 'grant' | 'revoke',

@@ -13,7 +13,10 @@ import {
 
 export type Column = readonly [title: string, width: number]
 
-/** @param rows - cells may span several lines. @returns an empty list if there are no rows. */
+/**
+ * @param rows - cells may span several lines.
+ * @returns an empty list if there are no rows.
+ */
 export function table(
   columns: readonly Column[],
   rows: readonly (readonly string[])[],
@@ -37,7 +40,10 @@ export function centred(text: string, width: number): string {
   return text.padStart(text.length + Math.floor((width - text.length) / 2)).padEnd(width)
 }
 
-/** Wraps a comma-separated list to fit a column. Riak reverses the names on each line. @param names - sorted. */
+/**
+ * Wraps a comma-separated list to fit a column. Riak reverses the names on each line.
+ * @param names - sorted.
+ */
 export function wrapNames(names: readonly string[], width: number): string {
   const lines: string[][] = []
   for (const name of names) {

@@ -15,7 +15,10 @@ import { compareText } from '../../common/text.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
 import type { RiakNode } from '../node/node.ts'
 
-/** @param vnodes - keyed by partition. @param size - the ring size. */
+/**
+ * @param vnodes - keyed by partition.
+ * @param size - the ring size.
+ */
 export function vnodeStatus(
   vnodes: ReadonlyMap<number, VnodeIdentity>,
   size: number,
@@ -45,7 +48,10 @@ export function vnodeStatus(
 
 const indexWidth = 49
 
-/** @param partitions - the partitions that this node owns. @param reports - one per vnode that has had an exchange. */
+/**
+ * @param partitions - the partitions that this node owns.
+ * @param reports - one per vnode that has had an exchange.
+ */
 export function aaeStatus(
   partitions: readonly number[],
   reports: readonly EntropyReport[],

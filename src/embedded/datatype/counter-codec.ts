@@ -66,15 +66,18 @@ function encodeSums(counter: PnCounter, getSum: (entry: CounterEntry) => bigint)
   return Buffer.concat([Buffer.of(sumTag, 1), encodeTerm(term)])
 }
 
-/** @param bytes - the bytes after the module name. @throws {TermError} */
+/**
+ * @param bytes - the bytes after the module name.
+ * @throws {TermError}
+ */
 export function readCounter(bytes: Buffer): PnCounter {
   const isCurrentVersion = bytes[0] === counterTag && bytes[1] === 2
   return isCurrentVersion ? readEntries(bytes.subarray(2), 3) : readLegacyCounter(bytes)
 }
 
 /**
- * Reads the legacy format, which stores increments and decrements separately, like version 1 of the typed form. @throws
- * {TermError}
+ * Reads the legacy format, which stores increments and decrements separately, like version 1 of the typed form.
+ * @throws {TermError}
  */
 export function readLegacyCounter(bytes: Buffer): PnCounter {
   if (bytes[0] !== counterTag || bytes[1] !== 1) throw new TermError('expected a counter')

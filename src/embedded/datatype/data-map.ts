@@ -190,8 +190,8 @@ interface Draft {
 }
 
 /**
- * @param operation - a list of removals and updates. @throws {NotPresentError} if a missing field is removed without a
- *   context.
+ * @param operation - a list of removals and updates.
+ * @throws {NotPresentError} if a missing field is removed without a context.
  */
 export function updateMap(map: DataMap, operation: Term, change: Change): DataMap {
   const { actor } = change

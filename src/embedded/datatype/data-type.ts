@@ -118,8 +118,8 @@ export const dataTypes: { readonly [F in DataForm]: DataType<DataStates[F]> } = 
 }
 
 /**
- * Returns the initial value of a data type. @param precision - HyperLogLog precision; merging reduces a higher one to
- * it.
+ * Returns the initial value of a data type.
+ * @param precision - HyperLogLog precision; merging reduces a higher one to it.
  */
 export function emptyData(
   form: DataForm,

@@ -45,7 +45,10 @@ function decompress(bytes: Uint8Array): Uint8Array {
   }
 }
 
-/** The pairs of a dictionary in either form. @throws {TermError} on anything else. */
+/**
+ * The pairs of a dictionary in either form.
+ * @throws {TermError} on anything else.
+ */
 export function readDictionary(
   term: Term | undefined,
 ): readonly (readonly [key: Term, value: Term])[] {

@@ -97,7 +97,10 @@ export type Deferred = ReadonlyMap<
 
 export const nothingDeferred: Deferred = new Map()
 
-/** Defers a removal if `clock` does not cover its context. @param names - empty to remove the entire value. */
+/**
+ * Defers a removal if `clock` does not cover its context.
+ * @param names - empty to remove the entire value.
+ */
 export function defer(
   deferred: Deferred,
   clock: VersionVector,

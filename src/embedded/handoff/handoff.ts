@@ -111,7 +111,10 @@ export async function runHandoff(
   }
 }
 
-/** Resolves once the receiver has stored all objects. @throws PeerError */
+/**
+ * Resolves once the receiver has stored all objects.
+ * @throws PeerError
+ */
 export function sendObjects(
   peers: Peers,
   { partition, to }: Omit<HandoffJob, 'kind'>,

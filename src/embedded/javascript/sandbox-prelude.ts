@@ -119,7 +119,11 @@ export const sandboxPrelude: string = `(function (global) {
         })
       })
     },
-    /** Stops at the first error. @param f - a function, or a built-in's name. @returns 1 on success */
+    /**
+     * Stops at the first error.
+     * @param f - a function, or a built-in's name.
+     * @returns 1 on success
+     */
     run: function (f, lists) {
       try {
         var found = typeof f === 'string' ? find(f) : [f, undefined]

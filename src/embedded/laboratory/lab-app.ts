@@ -86,7 +86,10 @@ export type LabOperation = (typeof labOperations)[number]
 /** Inspects and controls the cluster. */
 export interface LabNodes {
   inspect(): Promise<LabView>
-  /** @param nodes - one node, or one side of the partition for `cut`. @returns a status message. */
+  /**
+   * @param nodes - one node, or one side of the partition for `cut`.
+   * @returns a status message.
+   */
   act(
     operation: LabOperation,
     nodes: readonly string[],
@@ -95,7 +98,10 @@ export interface LabNodes {
 
 /** A collaborative editing session. */
 export interface LabCollaboration {
-  /** Applies an editor's form-encoded sync request. @returns the JSON-serialisable response. */
+  /**
+   * Applies an editor's form-encoded sync request.
+   * @returns the JSON-serialisable response.
+   */
   meet(node: string, by: string, report: string): Promise<unknown>
 }
 
@@ -147,7 +153,10 @@ const textCharsMax = 100_000
 /** Large enough for `textCharsMax` characters encoded as JSON. */
 const bodyBytesMax = 1_048_576
 
-/** Starts the Lab's HTTP server. @throws OperationError if the port is in use. */
+/**
+ * Starts the Lab's HTTP server.
+ * @throws OperationError if the port is in use.
+ */
 export function openLab(
   network: HttpNetwork,
   port: number,
@@ -160,7 +169,10 @@ export function openLab(
   )
 }
 
-/** @param port - the port that the Lab listens on. @returns the request handler. */
+/**
+ * @param port - the port that the Lab listens on.
+ * @returns the request handler.
+ */
 export function createLab(
   nodes: LabNodes,
   texts: Pick<LabTexts, 'read' | 'write' | 'settle' | 'script' | 'together'>,

@@ -97,7 +97,10 @@ export async function waitForNodeStart(
   throw new CommandError(`${shortName(name)} did not start: see ${log}`)
 }
 
-/** Resolves when the process has exited. @throws CommandError (1) on timeout. */
+/**
+ * Resolves when the process has exited.
+ * @throws CommandError (1) on timeout.
+ */
 export async function terminateNode(file: NodeFile, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
   // A paused process handles SIGTERM only after it is resumed.
   if (signal === 'SIGTERM') signalNode(file, 'SIGCONT')

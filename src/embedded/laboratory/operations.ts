@@ -99,7 +99,8 @@ async function startWith(
 /**
  * Kills a node before its data is wiped.
  *
- * @returns undefined if it is not running. @throws CommandError if it has no data or belongs to a blog server.
+ * @returns undefined if it is not running.
+ * @throws CommandError if it has no data or belongs to a blog server.
  */
 async function killBeforeWipe(
   lab: NodeCommandContext,

@@ -17,7 +17,10 @@ export async function showNodesAsJson(dataFolder: string, terminal: Terminal): P
   terminal.print(JSON.stringify(status, null, 2))
 }
 
-/** Waits until all members are connected and handoff has finished. @throws CommandError (1) after the timeout. */
+/**
+ * Waits until all members are connected and handoff has finished.
+ * @throws CommandError (1) after the timeout.
+ */
 export function waitUntilSettled(dataFolder: string, seconds: number): Promise<void> {
   return pollUntilSettled(() => inspectRunningCluster(dataFolder), seconds)
 }

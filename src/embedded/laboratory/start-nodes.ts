@@ -105,7 +105,10 @@ async function openLabPage(
   }
 }
 
-/** Reports nodes that fail to start and continues with the rest. @throws CommandError (1) if none starts. */
+/**
+ * Reports nodes that fail to start and continues with the rest.
+ * @throws CommandError (1) if none starts.
+ */
 async function startAll(
   { environment, settings, terminal }: StartNodesOptions,
   names: readonly string[],
@@ -134,7 +137,10 @@ export async function requireNodeReport(dataFolder: string, name: string): Promi
   throw new CommandError(`${shortName(name)} is not responding`)
 }
 
-/** Makes surplus members hand off their data and leave. @throws CommandError (1) if one cannot. */
+/**
+ * Makes surplus members hand off their data and leave.
+ * @throws CommandError (1) if one cannot.
+ */
 async function removeSurplusNodes(
   options: StartNodesOptions,
   children: ReadonlyMap<string, ChildProcess>,

@@ -32,7 +32,10 @@ export interface MapArgument {
   readonly object: RiakObject | undefined
 }
 
-/** @returns a list; anything else fails the job. @throws ErlangError */
+/**
+ * @returns a list; anything else fails the job.
+ * @throws ErlangError
+ */
 export type BuiltInMap = (input: MapArgument, arg: Term) => Term
 
 /** @throws ErlangError */
@@ -178,7 +181,8 @@ const reduceSort: BuiltInReduce = async (list, timeSlicer) => {
   let indexA = 0
   let indexB = 0
   while (merged.length < list.length) {
-    const [left, right] = [a[indexA], b[indexB]]
+    const left = a[indexA]
+    const right = b[indexB]
     const isLeft = right === undefined || (left !== undefined && compareTerms(left, right) <= 0)
     merged.push((isLeft ? a[indexA++] : b[indexB++]) ?? [])
     if (merged.length % stepsPerClockCheck === 0 && timeSlicer.isExpired()) await timeSlicer.next()

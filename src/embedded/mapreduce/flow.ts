@@ -118,7 +118,10 @@ export interface MapInput extends Location {
   readonly keyData: JsonValue | undefined
 }
 
-/** An exception fails the job with a Riak-style error. @param arg - the phase's argument, if any. */
+/**
+ * An exception fails the job with a Riak-style error.
+ * @param arg - the phase's argument, if any.
+ */
 export type MapFunction = (input: MapInput, arg: JsonValue | undefined) => readonly JsonValue[]
 
 /** Must support re-reduce: it is called again with its own output and further inputs, in any order. */

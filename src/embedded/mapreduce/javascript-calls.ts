@@ -61,7 +61,8 @@ export function errorTerm(error: JavascriptError): Term {
   const { fault, lineno } = error
   if (fault === 'timeout' || fault === 'overload') return atom(fault)
   if (fault === 'not-a-list') return atom('non_list_result')
-  const [message, source] = [Buffer.from(error.message), Buffer.from(error.source)]
+  const message = Buffer.from(error.message)
+  const source = Buffer.from(error.source)
   // In Riak the driver reports an `undefined` result, in a different format from the engine.
   const report =
     fault === 'undefined' ? { error: message, lineno: 0, source } : { lineno, message, source }

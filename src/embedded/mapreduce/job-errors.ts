@@ -54,7 +54,10 @@ function phaseFailed(members: Readonly<Record<string, Term>>): JobFailedError {
   return new JobFailedError({ kind: 'phase', details: structFrom(members) })
 }
 
-/** A function failed on an input. @param phase - its number, or `listkeys`. */
+/**
+ * A function failed on an input.
+ * @param phase - its number, or `listkeys`.
+ */
 export function inputFailed(
   phase: number | string,
   error: Term,
@@ -86,7 +89,8 @@ export function reduceFailed(phase: number, reason: Term): JobFailedError {
 }
 
 export function reduceExited(phase: number, reason: Term): JobFailedError {
-  const [error, none] = [printedBinary(reason), atom('null')]
+  const error = printedBinary(reason)
+  const none = atom('null')
   return phaseFailed({ phase, error, input: none, type: none, stack: none })
 }
 

@@ -88,7 +88,10 @@ export interface Job {
   readonly timeoutMs: number
 }
 
-/** Reads a bucket from a term: a name, or `{Type, Name}`. @returns undefined for anything else. */
+/**
+ * Reads a bucket from a term: a name, or `{Type, Name}`.
+ * @returns undefined for anything else.
+ */
 export function parseBucketTerm(term: Term | undefined): JobBucket | undefined {
   if (term instanceof Uint8Array) return { type: defaultType, bucket: term }
   const [type, bucket] = pairElements(term)
@@ -161,7 +164,10 @@ export function isNull(term: Term): boolean {
  * Source: basho/riak_kv src/riak_index.erl `parse_fields/1`.
  */
 
-/** Converts an index term to query text, with integers in decimal. @returns undefined if it is invalid. */
+/**
+ * Converts an index term to query text, with integers in decimal.
+ * @returns undefined if it is invalid.
+ */
 function termText(field: string, value: Term): Uint8Array | undefined {
   if (field.endsWith('_int')) {
     if (isInteger(value)) return Buffer.from(String(value))
@@ -171,7 +177,10 @@ function termText(field: string, value: Term): Uint8Array | undefined {
   return value instanceof Uint8Array ? value : undefined
 }
 
-/** @param terms - one for an exact match, two for a range. @throws JobFailedError listing all errors. */
+/**
+ * @param terms - one for an exact match, two for a range.
+ * @throws JobFailedError listing all errors.
+ */
 export function indexInputs(of: JobBucket, index: Term, terms: readonly Term[]): JobInputs {
   const rawName = binaryText(index) ?? ''
   const name = rawName.toLowerCase()

@@ -143,7 +143,10 @@ class JsonReader {
   }
 }
 
-/** @param from - its opening quote. @returns the index of its closing quote. */
+/**
+ * @param from - its opening quote.
+ * @returns the index of its closing quote.
+ */
 export function endOfString(text: string, from: number): number {
   for (let at = text.indexOf('"', from + 1); at !== -1; at = text.indexOf('"', at + 1)) {
     let slashes = 0

@@ -115,7 +115,10 @@ function charlistToString(list: readonly Term[]): string | undefined {
   return isText ? String.fromCodePoint(...(list as readonly number[])) : undefined
 }
 
-/** Returns the JSON as the iolist that Riak builds. @throws ErlangError */
+/**
+ * Returns the JSON as the iolist that Riak builds.
+ * @throws ErlangError
+ */
 export function jsonIolist(term: Term): Term {
   if (isInteger(term)) return chars(String(term))
   if (term instanceof Uint8Array) return iolistString(term)

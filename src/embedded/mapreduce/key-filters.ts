@@ -114,7 +114,8 @@ const between: FilterFactory = ([
   const [inclusive = booleanAtom(true)] = more.length === 1 ? more : []
   if (!isTrue(inclusive) && !isAtomNamed(inclusive, 'false')) throwInvalidFilter()
   return (value) => {
-    const [above, below] = [compareTerms(value, low), compareTerms(value, high)]
+    const above = compareTerms(value, low)
+    const below = compareTerms(value, high)
     return booleanAtom(isTrue(inclusive) ? above >= 0 && below <= 0 : above > 0 && below < 0)
   }
 }

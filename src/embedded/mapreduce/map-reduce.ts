@@ -141,7 +141,10 @@ export class JobRun {
     })
   }
 
-  /** The next results, `undefined` at the end. @throws JobFailedError, ErlangError; the job is then over, as after `abort`. */
+  /**
+   * The next results, `undefined` at the end.
+   * @throws JobFailedError, ErlangError; the job is then over, as after `abort`.
+   */
   async next(): Promise<JobResults | undefined> {
     this.#pending.shift()?.resume()
     if (!this.#hasBegun) void this.#run()

@@ -85,7 +85,10 @@ function invalidInput(term: Term): JobFailedError {
   return invalidJob('inputs', errorIolist(...head, term, '\n\n', ...inputFormats))
 }
 
-/** Checks one input of a list. @throws JobFailedError */
+/**
+ * Checks one input of a list.
+ * @throws JobFailedError
+ */
 export function keyInput(input: Term): Term {
   if (!isList(input)) throw invalidInput(input)
   const [bucket, key, keyData, type] = input
@@ -98,7 +101,10 @@ export function keyInput(input: Term): Term {
   return tuple(tuple(tuple(type, bucket), key), keyData)
 }
 
-/** Parses all input types except a key list, for which it returns undefined (see `keyInput`). @throws JobFailedError */
+/**
+ * Parses all input types except a key list, for which it returns undefined (see `keyInput`).
+ * @throws JobFailedError
+ */
 export function otherInputs(term: Term): JobInputs | undefined {
   if (term instanceof Uint8Array) {
     return { kind: 'bucket', of: { type: defaultType, bucket: term } }
@@ -147,7 +153,10 @@ function nameText(term: Term): string {
   throw new ErlangError(atom('badarg'))
 }
 
-/** `"bucket"`, or `["type","bucket"]`. @throws ErlangError */
+/**
+ * `"bucket"`, or `["type","bucket"]`.
+ * @throws ErlangError
+ */
 function jsonBucket(term: Term): JobBucket {
   const found = parseBucketTerm(isList(term) ? { tuple: term } : term)
   if (found !== undefined) return found

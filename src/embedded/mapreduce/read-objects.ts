@@ -36,7 +36,10 @@ interface PendingRead {
   object: RiakObject | undefined
 }
 
-/** @returns the objects in target order. @throws JobFailedError if a bucket type is unknown or no primary is up. */
+/**
+ * @returns the objects in target order.
+ * @throws JobFailedError if a bucket type is unknown or no primary is up.
+ */
 export async function readObjects(
   deps: JobDeps,
   targets: readonly MapTarget[],

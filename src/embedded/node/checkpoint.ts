@@ -29,7 +29,10 @@ export interface CheckpointSize {
 /** Greater than every key on the disk: all begin with a letter. */
 const keyUpperBound = Uint8Array.of(0xff)
 
-/** Disk errors propagate. @param into - an empty disk. The caller closes it, and deletes it on failure. */
+/**
+ * Disk errors propagate.
+ * @param into - an empty disk. The caller closes it, and deletes it on failure.
+ */
 export async function copyDisk(from: Disk, into: Disk): Promise<CheckpointSize> {
   const identities = metaKeys.allVnodes()
   let changes: DiskChange[] = []

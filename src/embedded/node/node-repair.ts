@@ -43,7 +43,10 @@ export interface NodeRepairOptions {
   readonly clock: Clock
   readonly log: Log
   readonly ring: () => RingState
-  /** Yields the keys missing from local partitions. @throws RiakError if full coverage is unavailable. */
+  /**
+   * Yields the keys missing from local partitions.
+   * @throws RiakError if full coverage is unavailable.
+   */
   readonly missing: () => AsyncGenerator<readonly Bkey[]>
   /** Reads all replicas of a key, so that read repair stores it here. */
   readonly repair: (at: Bkey) => Promise<void>
@@ -183,8 +186,8 @@ interface ReplicaSearch {
 }
 
 /**
- * Yields the keys that other nodes hold and this node should hold but lacks. @throws RiakError
- * `insufficient_vnodes_available` if some keys may exist only on nodes that are down.
+ * Yields the keys that other nodes hold and this node should hold but lacks.
+ * @throws RiakError `insufficient_vnodes_available` if some keys may exist only on nodes that are down.
  */
 export async function* findMissing(search: ReplicaSearch): AsyncGenerator<readonly Bkey[]> {
   for (const name of search.types) {

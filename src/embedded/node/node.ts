@@ -219,7 +219,10 @@ export class EmbeddedRiakNode {
     })
   }
 
-  /** Generates a base-62 key if none is given. @returns the key and, if requested, the object. */
+  /**
+   * Generates a base-62 key if none is given.
+   * @returns the key and, if requested, the object.
+   */
   async put(
     of: BucketId,
     key: Uint8Array | undefined,
@@ -372,7 +375,10 @@ export class EmbeddedRiakNode {
     await this.options.disk.close()
   }
 
-  /** Runs a request under admission control and records its statistics. @throws RiakError `overload` */
+  /**
+   * Runs a request under admission control and records its statistics.
+   * @throws RiakError `overload`
+   */
   private async admit<T>(fsm: Fsm, bytes: number, run: () => Promise<T>): Promise<T> {
     if (this.stopping !== undefined) throw new RiakError('all_nodes_down')
     const stats = this.statistics
@@ -402,14 +408,17 @@ export class EmbeddedRiakNode {
     return { type, bucket, key: key ?? makeKey(this.options.random.bytes(20)) }
   }
 
-  /** Merges an object from a backup with the stored one: newer data stays. @throws RiakError */
+  /**
+   * Merges an object from a backup with the stored one: newer data stays.
+   * @throws RiakError
+   */
   async restore(at: Bkey, object: RiakObject): Promise<void> {
     await this.write(at, object, { asis: true })
   }
 
   /**
-   * The shared path of all puts, updates and deletes. @param input - a complete object, or client content with its
-   * vector clock.
+   * The shared path of all puts, updates and deletes.
+   * @param input - a complete object, or client content with its vector clock.
    */
   private write(
     at: Bkey,

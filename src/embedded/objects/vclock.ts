@@ -91,7 +91,10 @@ export function mergeVclocks(a: Vclock, b: Vclock): Vclock {
   return a.length === 0 ? b : uniqueByActor([...a, ...b], later)
 }
 
-/** Adds an event of `actor`. @param timestamp - gregorian seconds. */
+/**
+ * Adds an event of `actor`.
+ * @param timestamp - gregorian seconds.
+ */
 export function increment(
   clock: Vclock,
   actor: Uint8Array,
@@ -173,7 +176,10 @@ export function encodeVclock(clock: Vclock): Uint8Array {
   return bytes
 }
 
-/** Reads a client's clock: deflated, or the plain term `{encode_raw, Clock}`. @throws {VclockError} */
+/**
+ * Reads a client's clock: deflated, or the plain term `{encode_raw, Clock}`.
+ * @throws {VclockError}
+ */
 export function decodeVclock(bytes: Uint8Array): Vclock {
   const raw = rawClock(bytes)
   if (raw !== undefined) return vclockFromTerm(raw)

@@ -269,7 +269,10 @@ export class Peers implements LinkOwner {
     return this.#callOnLink(link, to, service, request, timeoutMs)
   }
 
-  /** Calls a node that is not a member yet, using its network address. @throws PeerError */
+  /**
+   * Calls a node that is not a member yet, using its network address.
+   * @throws PeerError
+   */
   async callAt<Request, Reply>(
     address: PeerAddress,
     service: Service<Request, Reply>,

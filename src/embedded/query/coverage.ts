@@ -52,7 +52,9 @@ export class Deadline {
 }
 
 /**
- * Applies an overall timeout to a stream. @param timeoutMs - 0 or undefined disables it. @throws RiakError `timeout`.
+ * Applies an overall timeout to a stream.
+ * @param timeoutMs - 0 or undefined disables it.
+ * @throws RiakError `timeout`.
  */
 export async function* withStreamTimeout<T, R>(
   clock: Clock,

@@ -17,7 +17,10 @@ import { RiakError } from '../objects/requests.ts'
 /** A query rejected before any data is read. HTTP prefixes the message with `Invalid query: `. */
 export class InvalidQueryError extends RiakError {}
 
-/** @returns whether each term matches. @throws InvalidQueryError if matching times out. */
+/**
+ * @returns whether each term matches.
+ * @throws InvalidQueryError if matching times out.
+ */
 export type TermFilter = (terms: readonly Uint8Array[]) => readonly boolean[]
 
 /** Far longer than any realistic pattern. */

@@ -97,7 +97,10 @@ function toResult(object: RiakObject | undefined): NodeGetResult {
   return { kind: isDeleted(object) ? 'deleted' : 'found', object }
 }
 
-/** Evaluates the replies so far. @param replies - non-empty, in arrival order, at most one per vnode. */
+/**
+ * Evaluates the replies so far.
+ * @param replies - non-empty, in arrival order, at most one per vnode.
+ */
 export function evaluateRead(quorum: ReadQuorum, replies: readonly VnodeReply[]): ReadOutcome {
   const counts = countReplies(quorum, replies)
   if (isMet(quorum, counts)) {

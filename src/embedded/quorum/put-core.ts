@@ -37,8 +37,11 @@ export function evaluateWrite(quorum: WriteQuorum, events: readonly VnodeEvent[]
   const vnodesThat = (kind: PutEvent['kind']): PreflistEntry[] =>
     events.filter(({ event }) => event.kind === kind).map(({ from }) => from)
   const holders = vnodesThat('stored')
-  const [stored, primaries, nodes] = [holders.length, countPrimaries(holders), countNodes(holders)]
-  const [received, failed] = [vnodesThat('received').length, vnodesThat('failed').length]
+  const stored = holders.length
+  const primaries = countPrimaries(holders)
+  const nodes = countNodes(holders)
+  const received = vnodesThat('received').length
+  const failed = vnodesThat('failed').length
   const isStored = stored >= dw && primaries >= pw && nodes >= nodeConfirms
   if (isStored && received >= w) return { kind: 'met' }
   const hasEnded = stored + failed >= n

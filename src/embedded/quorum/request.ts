@@ -119,8 +119,8 @@ export function checkWrite(placement: Placement, options: NodePutOptions): Write
  */
 
 /**
- * @param requested - undefined or `default` selects the bucket property. @throws RiakError for an unknown symbolic
- *   value.
+ * @param requested - undefined or `default` selects the bucket property.
+ * @throws RiakError for an unknown symbolic value.
  */
 export function resolveQuorum(
   name: QuorumName,

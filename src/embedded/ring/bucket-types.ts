@@ -36,7 +36,8 @@ export type BucketTypeChange =
   | { readonly kind: 'refused'; readonly reason: string }
 
 /**
- * Creates and activates the types, or updates them if they are active. @throws Error naming the type that was rejected.
+ * Creates and activates the types, or updates them if they are active.
+ * @throws Error naming the type that was rejected.
  */
 export async function ensureBucketTypes(
   types: BucketTypes,

@@ -48,7 +48,10 @@ export class Buckets {
   private readonly resolved = new Map<string, BucketSettings>()
   private readonly serially = limitConcurrency(1)
 
-  /** @param metadata - already loaded. @param claimant - returns the cluster's claimant. */
+  /**
+   * @param metadata - already loaded.
+   * @param claimant - returns the cluster's claimant.
+   */
   constructor(metadata: ClusterMetadata, claimant: () => string) {
     this.metadata = metadata
     this.types = new BucketTypes(metadata, claimant)

@@ -101,7 +101,10 @@ export class ClusterMetadata {
     this.listeners.add(listener)
   }
 
-  /** Resolves once this node and all live members have stored the entry. @param props - undefined deletes it. */
+  /**
+   * Resolves once this node and all live members have stored the entry.
+   * @param props - undefined deletes it.
+   */
   async put(key: Uint8Array, props: BucketPropsMap | undefined): Promise<void> {
     const name = latin1(key)
     const updates = await this.serially(async () => {

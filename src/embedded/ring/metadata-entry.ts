@@ -59,7 +59,10 @@ export function mergeEntries(a: MetadataEntry, b: MetadataEntry): MetadataEntry 
   }
 }
 
-/** Resolves concurrent values into one set of properties. @returns undefined if the entry was deleted. */
+/**
+ * Resolves concurrent values into one set of properties.
+ * @returns undefined if the entry was deleted.
+ */
 export function resolveEntry({ values }: MetadataEntry): BucketPropsMap | undefined {
   const live = values.flatMap(({ props }) => (props === undefined ? [] : [props]))
   const [only] = live

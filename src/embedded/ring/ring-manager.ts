@@ -234,7 +234,10 @@ export class RingManager {
     return 'done'
   }
 
-  /** Routes a stage, plan, commit or clear request to the claimant. @throws ClaimantUnreachableError */
+  /**
+   * Routes a stage, plan, commit or clear request to the claimant.
+   * @throws ClaimantUnreachableError
+   */
   async callClaimant(request: ClaimantRequest): Promise<ClaimantResponse> {
     const { claimant } = this.state()
     if (claimant === this.self) return this.#staged.handle(request)

@@ -104,7 +104,10 @@ function markSeen(state: RingState, node: string): RingState {
   return { ...state, seen: sorted([...state.seen, [node, seen]]) }
 }
 
-/** Updates one member. Follow it with `recordRingChange`. @param actor - the node making the change. */
+/**
+ * Updates one member. Follow it with `recordRingChange`.
+ * @param actor - the node making the change.
+ */
 export function withMember(
   state: RingState,
   actor: string,
@@ -176,7 +179,10 @@ export function reconcile(local: RingState, remote: RingState, self: string): Re
   return { state: { ...local, seen }, change: 'seen' }
 }
 
-/** Restores `self` as a member after it was down or lost its disk. @param local - its previous ring. */
+/**
+ * Restores `self` as a member after it was down or lost its disk.
+ * @param local - its previous ring.
+ */
 export function rejoinRing(ring: RingState, local: RingState, self: string): RingState {
   const isKnown = local.cluster === ring.cluster
   const clock = isKnown ? mergeClocks(local.clock, ring.clock) : ring.clock

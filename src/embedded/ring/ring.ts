@@ -29,7 +29,10 @@ export function isRingSize(size: number): boolean {
   return Number.isInteger(size) && size >= 8 && size <= ringSizeMax && (size & (size - 1)) === 0
 }
 
-/** @param members - defaults to all owners. @throws {AssertionError} if an invariant is violated. */
+/**
+ * @param members - defaults to all owners.
+ * @throws {AssertionError} if an invariant is violated.
+ */
 export function makeRing(
   owners: readonly string[],
   claimant: string,

@@ -42,7 +42,10 @@ export interface RingAccess {
   readonly self: string
   readonly chooseClaim?: ChooseClaim | undefined
   ring(): RingState
-  /** Waits briefly for all members to agree on the ring. @returns false on timeout. */
+  /**
+   * Waits briefly for all members to agree on the ring.
+   * @returns false on timeout.
+   */
   converged(): Promise<boolean>
   change(next: (ring: RingState) => RingState): Promise<void>
 }

@@ -36,7 +36,8 @@ export const permissions: readonly string[] = [
 ]
 
 /**
- * Returns a role's direct and inherited grants. @param getGroups - returns the existing groups that a role belongs to.
+ * Returns a role's direct and inherited grants.
+ * @param getGroups - returns the existing groups that a role belongs to.
  */
 export function effectiveGrants(
   role: string,

@@ -106,7 +106,10 @@ export class Security {
     return record?.groups.filter((group) => groups.has(group)) ?? []
   }
 
-  /** @param record - its kind and names. @param props - undefined removes it. */
+  /**
+   * @param record - its kind and names.
+   * @param props - undefined removes it.
+   */
   async store(record: readonly string[], props: BucketPropsMap | undefined): Promise<void> {
     await this.#metadata.put(metaKeys.security(record), props)
   }

@@ -224,7 +224,10 @@ function writeInteger(value: number | bigint, writer: ByteWriter): void {
   }
 }
 
-/** @returns the one term that the bytes hold; its binaries are views into them. @throws {TermError} */
+/**
+ * @returns the one term that the bytes hold; its binaries are views into them.
+ * @throws {TermError}
+ */
 export function decodeTerm(bytes: Uint8Array, depthMax: number = depthMaxDefault): Term {
   try {
     const reader = new TermReader(bytes, depthMax)

@@ -106,7 +106,10 @@ class Layout {
     return first.text + this.#tail(group, from + 1, at.col, next)
   }
 
-  /** Lays out the remaining elements. @param start - the column at which new lines begin. */
+  /**
+   * Lays out the remaining elements.
+   * @param start - the column at which new lines begin.
+   */
   #tail(group: Group, from: number, start: number, at: Position): string {
     let text = ''
     let { col, width } = at

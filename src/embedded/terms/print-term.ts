@@ -61,9 +61,11 @@ function subtractUsed(limit: number, used: number): number {
 export function measureTerm(term: Term, limitChars: number = unlimited): MeasuredTerm {
   if (limitChars < 0) return measure(term, unlimited, unlimited)
   // Exponential search, then binary search, for the smallest depth that exceeds the limit.
-  let [lower, low] = [measure(term, 1, limitChars), 1]
+  let lower = measure(term, 1, limitChars)
+  let low = 1
   if (!lower.isTruncated || lower.length > limitChars) return lower
-  let [upper, high] = [measure(term, 5, limitChars, lower), 5]
+  let upper = measure(term, 5, limitChars, lower)
+  let high = 5
   while (upper.isTruncated && upper.length !== lower.length && upper.length <= limitChars) {
     ;[lower, low, high] = [upper, high, high + 2 * (high - low)]
     upper = measure(term, high, limitChars, lower)

@@ -70,7 +70,8 @@ export interface Riak {
   /**
    * Runs a `riak admin` command: `admin('security', 'revoke', 'riak_kv.put', 'on', 'any', 'from', 'ann')`.
    *
-   * @returns the output. @throws Error containing the output if the command fails.
+   * @returns the output.
+   * @throws Error containing the output if the command fails.
    */
   admin(...args: readonly string[]): Promise<string>
   stop(): Promise<void>
@@ -94,7 +95,10 @@ export async function startRiak(options: RiakOptions = {}): Promise<Riak> {
   return (await openTestRiak(options)).riak
 }
 
-/** Like `startRiak`, but also returns the nodes' internals. @param onIdentity - called when a certificate is needed. */
+/**
+ * Like `startRiak`, but also returns the nodes' internals.
+ * @param onIdentity - called when a certificate is needed.
+ */
 export async function openTestRiak(
   options: RiakOptions,
   onIdentity: (identity: TlsIdentity) => Promise<void> = () => Promise.resolve(),

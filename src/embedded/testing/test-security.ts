@@ -31,7 +31,10 @@ export class TestCertificates {
   #authority: Authority | undefined
   #identity: Promise<TlsIdentity> | undefined
 
-  /** @param host - the nodes' listen address. @param provided - replaces the generated server identity. */
+  /**
+   * @param host - the nodes' listen address.
+   * @param provided - replaces the generated server identity.
+   */
   constructor(random: Random, nowMs: number, host: string, provided: TlsIdentity | undefined) {
     this.#provided = provided
     this.#identity = provided && Promise.resolve(provided)
@@ -66,7 +69,10 @@ type Admin = (...args: readonly string[]) => Promise<string>
 
 const allGrants = `${permissions.join(',')} on any`
 
-/** @param admin - runs a `riak admin` command. @param isKnown - whether the user exists from an earlier run. */
+/**
+ * @param admin - runs a `riak admin` command.
+ * @param isKnown - whether the user exists from an earlier run.
+ */
 export async function createRiakUsers(
   { users }: SecurityOptions,
   admin: Admin,

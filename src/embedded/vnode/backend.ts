@@ -36,7 +36,10 @@ export interface StoredObject {
   readonly bytes: Uint8Array
 }
 
-/** The changes that replace an object and its index entries. @param bytes - undefined removes it. */
+/**
+ * The changes that replace an object and its index entries.
+ * @param bytes - undefined removes it.
+ */
 export function objectChanges(
   partition: number,
   at: Bkey,

@@ -42,7 +42,9 @@ const of = z.object({ type: bytes, bucket: bytes })
 export const bkeySchema: z.ZodType<Bkey> = of.extend({ key: bytes })
 const at = bkeySchema
 const replies = z.custom<readonly GetReply[]>()
-const [flag, number, bound] = [z.boolean(), z.number(), bytes.optional()]
+const flag = z.boolean()
+const number = z.number()
+const bound = bytes.optional()
 const settings = z.object({
   allowMult: flag,
   lastWriteWins: flag,
@@ -201,7 +203,8 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   }
 
   #serve(): void {
-    const [peers, local] = [this.#peers, this.#local]
+    const peers = this.#peers
+    const local = this.#local
     peers.handle(getService, (_from, { at, partitions }) => {
       const vnodes = partitions.map(this.#localVnode)
       return new Promise((resolve) => {
@@ -238,7 +241,10 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     return { partition, node: this.#peers.self }
   }
 
-  /** Exposes a local fold to peers. @returns a fold that works on a vnode of any node. */
+  /**
+   * Exposes a local fold to peers.
+   * @returns a fold that works on a vnode of any node.
+   */
   #paged<
     Entry extends Uint8Array | FoldedTerm,
     Fold extends { readonly after?: Entry | undefined },

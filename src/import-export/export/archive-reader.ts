@@ -63,13 +63,19 @@ function createZipReader(zip: ZipReader): ArchiveReader {
   return { ...zip, read: (name) => zip.read(folder + name) }
 }
 
-/** Reads the manifest of an archive. @throws ArchiveError */
+/**
+ * Reads the manifest of an archive.
+ * @throws ArchiveError
+ */
 export async function readArchiveManifest(archive: ArchiveReader): Promise<ReadManifest> {
   const chunks = await archive.read(manifestName)
   return chunks === undefined ? { kind: 'other' } : readManifest(await readSmallFile(chunks))
 }
 
-/** Reads the manifest of a folder or zip. @throws as `openArchive` does. */
+/**
+ * Reads the manifest of a folder or zip.
+ * @throws as `openArchive` does.
+ */
 export async function readManifestAt(path: string): Promise<ReadManifest> {
   const archive = await openArchive(path)
   return readArchiveManifest(archive).finally(() => archive.close())

@@ -3,7 +3,10 @@
 export interface ArchiveReader {
   /** Messages about entries that were ignored. */
   readonly warnings: readonly string[]
-  /** @returns undefined if the file does not exist. @throws ArchiveError */
+  /**
+   * @returns undefined if the file does not exist.
+   * @throws ArchiveError
+   */
   read(name: string): Promise<AsyncIterable<Uint8Array> | undefined>
   close(): Promise<void>
 }

@@ -10,7 +10,8 @@ const exportLineCharsMax = 4_194_304
 const encoder = new TextEncoder()
 
 /**
- * Batches lines into blocks, because one write per line would be slow. @param lines - must include their line feeds.
+ * Batches lines into blocks, because one write per line would be slow.
+ * @param lines - must include their line feeds.
  */
 export async function* encodeLines(
   lines: Iterable<string> | AsyncIterable<string>,

@@ -162,7 +162,10 @@ export function parsePostFile(text: string): ParsedPostFile | string {
   return { id: ringpost.id, revision: ringpost.revision, workingCopy: ringpost.workingCopy, fields }
 }
 
-/** The fields that somebody has changed in a file. @param base - the post as exported. */
+/**
+ * The fields that somebody has changed in a file.
+ * @param base - the post as exported.
+ */
 export function changedFields(read: ParsedPostFile, base: ExportedPost): Partial<PostFields> {
   const written = parsePostFile(formatPostFile(base))
   if (typeof written === 'string') return {}

@@ -39,7 +39,10 @@ export class DestinationInUseError extends Error {
 
 const ownerSchema = z.looseObject({ pid: z.int().min(1) })
 
-/** @param options.replace - allows replacing an existing export. @throws DestinationInUseError or a system error. */
+/**
+ * @param options.replace - allows replacing an existing export.
+ * @throws DestinationInUseError or a system error.
+ */
 export async function openWorkspace(
   destination: string,
   options: { readonly replace: boolean; readonly isAlive: (pid: number) => boolean },
@@ -96,7 +99,10 @@ async function removeStaleWorkspace(
   await rm(folder, { recursive: true, force: true })
 }
 
-/** @returns what the destination holds. @throws DestinationInUseError if it must not be replaced. */
+/**
+ * @returns what the destination holds.
+ * @throws DestinationInUseError if it must not be replaced.
+ */
 async function checkDestination(
   target: string,
   destination: string,

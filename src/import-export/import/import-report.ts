@@ -104,7 +104,10 @@ export function listNotes({ noted }: Pick<ImportReport, 'noted'>): readonly stri
   ]
 }
 
-/** The summary, followed by the remaining notes or the way to list them. @param all - for a report in the admin. */
+/**
+ * The summary, followed by the remaining notes or the way to list them.
+ * @param all - for a report in the admin.
+ */
 export function formatNotes(
   report: Pick<ImportReport, 'noted' | 'incomplete'>,
   isVerbose: boolean,

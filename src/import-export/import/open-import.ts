@@ -231,7 +231,10 @@ async function isTumblrFolder(path: string): Promise<boolean> {
   )
 }
 
-/** @returns undefined if the zip has XML files, whose content determines the format. @throws SourceError */
+/**
+ * @returns undefined if the zip has XML files, whose content determines the format.
+ * @throws SourceError
+ */
 async function detectZipFormat(path: string): Promise<ImportFormat | undefined> {
   const zip = await openZip(path).catch(() => undefined)
   await zip?.close()

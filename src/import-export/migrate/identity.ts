@@ -45,7 +45,10 @@ async function findUserData(
   return storedSettings.some((name) => value?.[name] !== undefined) ? at : undefined
 }
 
-/** Only reads, because the target may turn out to be the source. @throws MigrationError */
+/**
+ * Only reads, because the target may turn out to be the source.
+ * @throws MigrationError
+ */
 export async function checkStores(stores: Stores, siteNames: readonly string[]): Promise<void> {
   const { source, target, clock } = stores
   let hasData = false

@@ -25,7 +25,10 @@ const validityMs = 5_000
 export const takeoverMs = 15_000
 
 export interface Lock {
-  /** Call this before each write. @throws MigrationError if the lock was lost or released. */
+  /**
+   * Call this before each write.
+   * @throws MigrationError if the lock was lost or released.
+   */
   assertHeld(): Promise<void>
   release(): Promise<void>
 }

@@ -61,7 +61,10 @@ export async function authenticate(plain: Socket, options: AuthOptions): Promise
   return secured
 }
 
-/** Sends a request, reads the response and pauses the socket. @returns Riak's error text, if any. */
+/**
+ * Sends a request, reads the response and pauses the socket.
+ * @returns Riak's error text, if any.
+ */
 function roundTrip(socket: Socket, frame: Buffer, expected: number): Promise<string | undefined> {
   const decoder = new ResponseDecoder()
   return new Promise((resolve, reject) => {

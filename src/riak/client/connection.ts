@@ -49,7 +49,10 @@ export interface Exchange<T = unknown> {
   readonly isSent?: boolean
   /** Called when the node has sent nothing on any connection for a while. */
   onUnresponsive?(): void
-  /** Called if the connection is reusable. @returns a follow-up exchange to run on it. */
+  /**
+   * Called if the connection is reusable.
+   * @returns a follow-up exchange to run on it.
+   */
   next?(result: ExchangeResult<T>): Exchange | undefined
   end(result: ExchangeResult<T>): void
 }
@@ -89,7 +92,10 @@ export interface PooledConnection {
   sinceMs: number
 }
 
-/** Interprets a response message. @returns undefined if more messages follow. */
+/**
+ * Interprets a response message.
+ * @returns undefined if more messages follow.
+ */
 export function interpretResponse(
   request: PbRequest<unknown>,
   code: number,

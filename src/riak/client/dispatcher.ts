@@ -102,7 +102,10 @@ export class Dispatcher {
     this.#changedAtMs = this.#clock.monotonicMs()
   }
 
-  /** Resolves once each node has been tried. @throws OperationError if none responds. */
+  /**
+   * Resolves once each node has been tried.
+   * @throws OperationError if none responds.
+   */
   async start(options: { readonly mayBeDown: boolean }): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.start()))
     if (this.#up === 0 && !options.mayBeDown) throw this.#unreachableError()
@@ -246,7 +249,10 @@ export class Dispatcher {
     this.#startAttempt(job, pool)
   }
 
-  /** Lets the job wait a moment for another node. @returns false if there is none. */
+  /**
+   * Lets the job wait a moment for another node.
+   * @returns false if there is none.
+   */
   #park(job: Job): boolean {
     if (job.parkTimer !== undefined) return false
     const others = this.#pools.filter((pool) => pool.isUp && this.#rank(job, pool) < lastRank)
@@ -398,7 +404,10 @@ export class Dispatcher {
       this.#startAttempt(attempt.job, other)
   }
 
-  /** Retries on another node after a miss that stored nothing. @returns false if all nodes have been tried. */
+  /**
+   * Retries on another node after a miss that stored nothing.
+   * @returns false if all nodes have been tried.
+   */
   #retryOnNextNode({ job, pool }: Attempt): boolean {
     if (job.state === 'settled' || !job.recordMiss(pool, this.#pools)) return false
     if (job.pendingAttempts.length === 0) this.#enqueue(job, this.#retries)

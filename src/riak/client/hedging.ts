@@ -133,11 +133,13 @@ export class HedgingPolicy {
   times(addresses: readonly string[]): readonly NodeTimes[] {
     const summarise = (kind: CallKind, node: number): LatencySummary | undefined => {
       const latency = this.#statsByKind.get(kind)?.latencies[node]
-      const [median, slow] = [latency?.quantile(0.5), latency?.quantile(0.95)]
+      const median = latency?.quantile(0.5)
+      const slow = latency?.quantile(0.95)
       return median === undefined || slow === undefined ? undefined : { median, slow }
     }
     return addresses.map((address, node) => {
-      const [reads, writes] = [summarise('get', node), summarise('put', node)]
+      const reads = summarise('get', node)
+      const writes = summarise('put', node)
       return { address, ...(reads && { reads }), ...(writes && { writes }) }
     })
   }
@@ -228,7 +230,10 @@ export class LatencyHistogram {
     this.#total /= 2
   }
 
-  /** @param share - between 0 and 1. @returns the latency in ms, or undefined if there are too few samples. */
+  /**
+   * @param share - between 0 and 1.
+   * @returns the latency in ms, or undefined if there are too few samples.
+   */
   quantile(share: number): number | undefined {
     if (this.#total < samplesMin) return undefined
     let sum = 0

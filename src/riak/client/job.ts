@@ -28,7 +28,11 @@ export interface Call<T = unknown> {
   readonly owners?: readonly string[] | undefined
   /** Looks up `owners` before a write is hedged. */
   readonly findOwners?: (() => Promise<Call['owners']>) | undefined
-  /** Builds the request for one attempt. @param timeoutMs - the remaining time. @throws for unsupported options. */
+  /**
+   * Builds the request for one attempt.
+   * @param timeoutMs - the remaining time.
+   * @throws for unsupported options.
+   */
   readonly request: (timeoutMs: number) => PbRequest<T>
 }
 
@@ -91,7 +95,10 @@ export class Job {
     return (isOwner ? Number(isAvoided) : 2) + late / (late + 1)
   }
 
-  /** Records that a node could not serve the call. @returns whether to try another. */
+  /**
+   * Records that a node could not serve the call.
+   * @returns whether to try another.
+   */
   recordMiss(pool: NodePool, pools: readonly NodePool[]): boolean {
     // A node is tried twice only if all others were busy.
     if (this.#missedBy.includes(pool)) return false

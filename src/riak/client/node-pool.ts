@@ -167,7 +167,10 @@ export class NodePool {
     })
   }
 
-  /** Sends a request on an idle connection. Call it only if `hasFree()`. @returns the connection, for `abandon`. */
+  /**
+   * Sends a request on an idle connection. Call it only if `hasFree()`.
+   * @returns the connection, for `abandon`.
+   */
   send(exchange: Exchange): PooledConnection {
     const link = this.#idle.pop()
     assert(link !== undefined, 'send() requires a free connection')
@@ -194,7 +197,10 @@ export class NodePool {
     this.#enter('up', '')
   }
 
-  /** Excludes the node after verification. @param isForeign - false if verification merely timed out. */
+  /**
+   * Excludes the node after verification.
+   * @param isForeign - false if verification merely timed out.
+   */
   reject(reason: string, isForeign: boolean): void {
     if (this.#verification === 'needed' || this.#state === 'stopped') return
     const hasChanged = this.isDown && isForeign && !this.isStranger
@@ -211,7 +217,10 @@ export class NodePool {
     this.#suspect()
   }
 
-  /** Opens one more connection. @returns false if the node may not have another one now. */
+  /**
+   * Opens one more connection.
+   * @returns false if the node may not have another one now.
+   */
   grow(): boolean {
     if (this.#state !== 'up' || this.#clock.monotonicMs() < this.#growAfterMs) return false
     if (this.#links.size >= riakConnectionsPerNodeMax) return false
@@ -275,7 +284,10 @@ export class NodePool {
     return link
   }
 
-  /** Closes a connection. @returns the request that was in flight on it. */
+  /**
+   * Closes a connection.
+   * @returns the request that was in flight on it.
+   */
   #close(link: PooledConnection): Exchange | undefined {
     const { exchange } = link
 

@@ -42,7 +42,8 @@ function single<N extends MessageName, A extends MessageName, T>(
 }
 
 /**
- * A request with a streamed response, whose last message has `done` set. @param extract - returns one message's items.
+ * A request with a streamed response, whose last message has `done` set.
+ * @param extract - returns one message's items.
  */
 function streamed<N extends MessageName, A extends MessageName, T>(
   name: N,

@@ -83,7 +83,10 @@ export const measureByteLists = ({ blocks, head }: ByteLists): number =>
 const blockAt = ({ blocks }: ByteLists, address: number): Uint8Array =>
   blocks[address >>> blockBits] ?? noBytes
 
-/** Allocates a slice for a list. A slice never spans two blocks. @returns its address. */
+/**
+ * Allocates a slice for a list. A slice never spans two blocks.
+ * @returns its address.
+ */
 function addSlice(lists: ByteLists, list: number, size: number): number {
   const remaining = blockBytes - (lists.used & offsetMask)
   const address = lists.used + (remaining < size ? remaining : 0)

@@ -91,7 +91,10 @@ export class Cursor {
     return true
   }
 
-  /** Advances to this document or the next one after it. @returns whether the requested document contains the term. */
+  /**
+   * Advances to this document or the next one after it.
+   * @returns whether the requested document contains the term.
+   */
   seek(document: number): boolean {
     while (this.document < document) if (!this.next()) return false
     return this.document === document

@@ -201,7 +201,8 @@ export class SearchIndex {
           places,
         })
       }
-      const [spellings, kept] = [this.vocabulary.spellings.get(term), next.vocabulary.find(word)]
+      const spellings = this.vocabulary.spellings.get(term)
+      const kept = next.vocabulary.find(word)
       if (spellings !== undefined && kept !== undefined)
         next.vocabulary.spellings.set(kept, spellings)
       if (term % 64 === 0) yield
@@ -220,7 +221,10 @@ export class SearchIndex {
     return first === undefined ? this.cutoff : { id: first.id, shownFromMs: first.shownFromMs }
   }
 
-  /** Marks the post's previous document as dead. @returns the new document number. */
+  /**
+   * Marks the post's previous document as dead.
+   * @returns the new document number.
+   */
   #add(document: Document): number {
     const before = this.#numbers.get(document.id)
     if (before !== undefined) {
@@ -258,7 +262,10 @@ class TermCollector {
   readonly spellings: Map<string, string> = new Map()
   #position = 0
 
-  /** Call it with the text, then the title, then each tag: positions must ascend. @returns the number of words. */
+  /**
+   * Call it with the text, then the title, then each tag: positions must ascend.
+   * @returns the number of words.
+   */
   read(text: string, field: number): number {
     const first = field === inText ? 0 : titleStart
     // Leave a gap, so that two tags are not successive words.

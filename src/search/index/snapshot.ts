@@ -73,7 +73,10 @@ function markOutdated(snapshot: Snapshot): Snapshot {
   return { ...snapshot, documents, facts: { ...snapshot.facts, markMs: 0 } }
 }
 
-/** Never throws. @returns an error message unless the snapshot is intact and matches this site and format. */
+/**
+ * Never throws.
+ * @returns an error message unless the snapshot is intact and matches this site and format.
+ */
 export function decodeSnapshot(
   saved: Uint8Array,
   site: string,

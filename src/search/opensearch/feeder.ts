@@ -93,7 +93,10 @@ export class OpenSearchFeeder implements JobGroup {
     return this.#jobs.once()
   }
 
-  /** Creates an empty index, which the holder of the lease fills and activates. @throws OpenSearchError, StoreError */
+  /**
+   * Creates an empty index, which the holder of the lease fills and activates.
+   * @throws OpenSearchError, StoreError
+   */
   async beginRebuild(): Promise<SiteIndex> {
     return this.#create(
       (await this.#indexes.list()).at(-1),

@@ -148,7 +148,8 @@ function matchWord(
 /** A name matches by its parts or as one word. Text without spaces has a term for the last character of each run. */
 function matchPhrase(phrase: Phrase, words: readonly ParsedWord[]): object {
   const steps = phrase.flatMap(({ queryWord, mayFollowLetter }) => {
-    const [before, token] = [words[queryWord - 1]?.token, words[queryWord]?.token]
+    const before = words[queryWord - 1]?.token
+    const token = words[queryWord]?.token
     const tail = mayFollowLetter ? Array.from(before?.parts[0] ?? '').slice(-1) : []
     return token === undefined ? [] : [{ token, tail }]
   })

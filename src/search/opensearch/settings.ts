@@ -13,7 +13,10 @@ export interface OpenSearchSettings extends OpenSearchAddress {
   readonly prefix: string
 }
 
-/** @param text - one or more URLs. The credentials of one apply to all. @returns undefined if it is invalid. */
+/**
+ * @param text - one or more URLs. The credentials of one apply to all.
+ * @returns undefined if it is invalid.
+ */
 export function parseOpenSearchUrls(text: string): OpenSearchAddress | undefined {
   const nodes: string[] = []
   let login: OpenSearchAddress['login']
@@ -22,7 +25,8 @@ export function parseOpenSearchUrls(text: string): OpenSearchAddress | undefined
     // An `@` in the path is the rest of a password with an unencoded `/`.
     if (url === undefined || url.search + url.hash !== '' || /[@,]/.test(url.pathname + url.host))
       return undefined
-    const [username, password] = [tryDecodeUri(url.username), tryDecodeUri(url.password)]
+    const username = tryDecodeUri(url.username)
+    const password = tryDecodeUri(url.password)
     if (username === undefined || password === undefined) return undefined
     if (username !== '') login ??= { username, password }
     nodes.push(url.origin + url.pathname.replace(/\/+$/, ''))

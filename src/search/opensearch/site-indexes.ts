@@ -153,7 +153,10 @@ export class SiteIndexes {
     await this.send({ method: 'POST', path: '/_aliases', body, response: acknowledged })
   }
 
-  /** OpenSearch caches the response until the index changes. @param name - of an index, or by default the alias. */
+  /**
+   * OpenSearch caches the response until the index changes.
+   * @param name - of an index, or by default the alias.
+   */
   async status(name: string = this.alias): Promise<IndexStatus> {
     const aggs = {
       posts: { value_count: { field: 'publishedMs' } },
@@ -239,7 +242,10 @@ export class SiteIndexes {
     }
   }
 
-  /** Sends a write whose condition cannot hold. @throws OpenSearchError if the index rejects it for another reason. */
+  /**
+   * Sends a write whose condition cannot hold.
+   * @throws OpenSearchError if the index rejects it for another reason.
+   */
   async assertWritable(index: SiteIndex): Promise<void> {
     const condition = { if_seq_no: Number.MAX_SAFE_INTEGER, if_primary_term: 1 }
     await this.#bulk(index, [{ index: { _id: progressId, ...condition } }, {}], false)

@@ -51,7 +51,9 @@ function join(
   count: number,
 ): readonly SpacingVariant[] {
   const queryWords = Array.from({ length: count }, (_, at) => from + at)
-  let [term, spelling, isStemmed] = ['', '', false]
+  let term = ''
+  let spelling = ''
+  let isStemmed = false
   for (const at of queryWords) {
     const word = words[at]
     if (word === undefined || !isBoundary(term, word.term)) return []
@@ -70,7 +72,8 @@ function listPartitions(
   if (count === 1) return isPart(term) ? [[term]] : []
   const partitions: string[][] = []
   for (let at = 1; at < term.length; at++) {
-    const [left, right] = [term.slice(0, at), term.slice(at)]
+    const left = term.slice(0, at)
+    const right = term.slice(at)
     if (!isPart(left) || !isBoundary(left, right)) continue
     for (const rest of listPartitions(right, count - 1, isPart)) partitions.push([left, ...rest])
   }

@@ -48,7 +48,10 @@ const normaliseLabel = (label: string): string => label.trim().replace(/\s+/g, '
 const removeDroppedLines = (text: string): string =>
   /\*\[|<\/?[A-Z]|\{/.test(text) ? text.replace(droppedLine, '') : text
 
-/** Replaces links and images with their text. @param isDefined - whether a label has a link definition. */
+/**
+ * Replaces links and images with their text.
+ * @param isDefined - whether a label has a link definition.
+ */
 function removeLinkTargets(text: string, isDefined: (label: string) => boolean): string {
   const edits: Edit[] = []
   const open: Edit[] = []
@@ -125,7 +128,8 @@ export function removeHiddenText(markdown: string): string {
   function protectLiterals(block: Block): string {
     const protectEscapes = (from: number, to: number): string =>
       text.slice(from, to).replace(escape, protect)
-    let [masked, at] = ['', block.start]
+    let masked = ''
+    let at = block.start
     for (const [start, end] of findCodeInBlock(text, block).map(toRange)) {
       masked += protectEscapes(at, start) + protect(text.slice(start, end))
       at = end

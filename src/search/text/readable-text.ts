@@ -70,7 +70,10 @@ export function readableText(markdown: string, hasMath = false): string {
   return removeFormatting(prepareMarkdown(markdown, hasMath))
 }
 
-/** @param prepared - any part of the result of `prepareMarkdown`. @returns one line. */
+/**
+ * @param prepared - any part of the result of `prepareMarkdown`.
+ * @returns one line.
+ */
 export function removeFormatting(prepared: string): string {
   return prepared
     .replace(softBreaks, '')

@@ -121,8 +121,28 @@ export function stemPrefix(stem: string): string {
 
 /** The folded Cyrillic letters whose Latin spelling contains each letter. */
 const serbianCyrillic: Readonly<Record<string, string>> = {
-  ...{ a: 'а', b: 'б', c: 'цчћ', d: 'дђџ', e: 'е', f: 'ф', g: 'г', h: 'х', i: 'и', j: 'ј', k: 'к' },
-  ...{ l: 'лљ', m: 'м', n: 'нњ', o: 'о', p: 'п', r: 'р', s: 'сш', t: 'т', u: 'у', v: 'в', z: 'зж' },
+  a: 'а',
+  b: 'б',
+  c: 'цчћ',
+  d: 'дђџ',
+  e: 'е',
+  f: 'ф',
+  g: 'г',
+  h: 'х',
+  i: 'и',
+  j: 'ј',
+  k: 'к',
+  l: 'лљ',
+  m: 'м',
+  n: 'нњ',
+  o: 'о',
+  p: 'п',
+  r: 'р',
+  s: 'сш',
+  t: 'т',
+  u: 'у',
+  v: 'в',
+  z: 'зж',
 }
 
 /** The stemmer transliterates Cyrillic, and shortens `ije` and `je` to `e`, and `dj` to `đ`. */

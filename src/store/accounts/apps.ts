@@ -47,7 +47,10 @@ export async function readAppAccount(
   return isSame ? account : undefined
 }
 
-/** Merges a token into any that has the same secret. @returns the result, including concurrent writes. */
+/**
+ * Merges a token into any that has the same secret.
+ * @returns the result, including concurrent writes.
+ */
 async function storeToken(
   { objects, queue, clock, revocations }: AppsOptions,
   { name, account, generation }: Pick<AuthorView, 'name' | 'account' | 'generation'>,

@@ -66,7 +66,10 @@ export async function readUnrevoked(
   return options.revocations.has(id) ? undefined : value
 }
 
-/** Revokes a token or session. @returns whether it exists. */
+/**
+ * Revokes a token or session.
+ * @returns whether it exists.
+ */
 export function revokeCredential(
   core: CredentialOptions,
   kind: TokenValue['kind'],

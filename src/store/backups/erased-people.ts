@@ -11,7 +11,10 @@ import {
 import { isIdSince } from '../../common/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** @param identity - an email address or an account name. @returns ids of the erasures of that person. */
+/**
+ * @param identity - an email address or an account name.
+ * @returns ids of the erasures of that person.
+ */
 export async function readErasures(
   { objects }: StoreCore,
   identity: string,

@@ -68,7 +68,10 @@ function clearVisitor(value: CommentValue): CommentValue {
   return check === undefined ? value : { ...value, check: { ...check, visitor: null } }
 }
 
-/** Encodes quarantined bytes as JSON. @param key - computed if undefined. */
+/**
+ * Encodes quarantined bytes as JSON.
+ * @param key - computed if undefined.
+ */
 export function toQuarantineRecord(key: string | undefined, value: QuarantineValue): ExportRecord {
   const { bytes, ...header } = value
   const base64 = Buffer.from(bytes).toString('base64')

@@ -74,7 +74,8 @@ async function undoComment(
   if (!isDryRun) {
     const decision = { status, by: systemActors.importer, returnsTo: before?.clock ?? 0 }
     const written = await commentSource.update(key, (value, nowMs) => {
-      const [judged, clock] = [textHash(value.text), nextClock(nowMs, [commentClock(value)])]
+      const judged = textHash(value.text)
+      const clock = nextClock(nowMs, [commentClock(value)])
       return isUntouched(value) ? moderate(value, { ...decision, judged, clock }) : value
     })
     if (written !== undefined) await commentDeriver.derive(written.value)

@@ -31,7 +31,10 @@ export function normalisePassword(password: string): string {
   return password.normalize('NFC')
 }
 
-/** Checks length only, not strength. @returns whether the length is allowed. */
+/**
+ * Checks length only, not strength.
+ * @returns whether the length is allowed.
+ */
 export function checkPasswordLength(issues: Issues, password: string): boolean {
   const count = charCount(normalisePassword(password))
   if (count < limits.passwordCharsMin) {

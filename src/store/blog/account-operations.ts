@@ -57,7 +57,10 @@ export interface Tokens {
       }
     | undefined
   >
-  /** Revokes the token. Other servers notice within seconds. @returns false if it does not exist. */
+  /**
+   * Revokes the token. Other servers notice within seconds.
+   * @returns false if it does not exist.
+   */
   revoke(id: string, options?: WriteTuning): Promise<boolean>
 }
 
@@ -126,7 +129,10 @@ export interface Authors {
   verify(name: string, password: string): Promise<AuthorView | undefined>
   /** @returns undefined if the account does not exist, as do the methods below. */
   change(name: string, profile: Partial<AuthorProfile>, by: string): Promise<AuthorView | undefined>
-  /** Revokes all the account's sessions, as do `setRole` and `close`. @throws InvalidInputError */
+  /**
+   * Revokes all the account's sessions, as do `setRole` and `close`.
+   * @throws InvalidInputError
+   */
   setPassword(name: string, password: string, by: string): Promise<AuthorView | undefined>
   /**
    * @internal Stores a user's own changes in one write.
@@ -143,7 +149,10 @@ export interface Authors {
     /** @internal A reset link is also revoked by a new email address. */
     options?: { readonly isReset?: boolean },
   ): Promise<AuthorView | undefined>
-  /** @internal @throws UnseenRetractionError if it would reverse an opt-out that `version` does not name. */
+  /**
+   * @internal
+   * @throws UnseenRetractionError if it would reverse an opt-out that `version` does not name.
+   */
   setReviewEmails(name: string, change: ReviewEmailSetting): Promise<AuthorView | undefined>
   /** Reopens a closed account. With `reopen: false`, a closed account is returned unchanged. */
   setRole(
@@ -182,13 +191,16 @@ export interface Sessions {
     token: string,
   ): Promise<{ readonly id: string; readonly account: AuthorView } | undefined>
   /**
-   * Revokes a session immediately on this server and within 5 s on others. @returns false if the account does not own
-   * it.
+   * Revokes a session immediately on this server and within 5 s on others.
+   * @returns false if the account does not own it.
    */
   revoke(name: string, id: string): Promise<boolean>
   /** @internal Revokes the session with this cookie value, if any, whatever the state of its account. */
   signOut(token: string): Promise<void>
-  /** Revokes all of an account's sessions. @returns undefined if the account does not exist. */
+  /**
+   * Revokes all of an account's sessions.
+   * @returns undefined if the account does not exist.
+   */
   revokeAll(name: string, by: string): Promise<AuthorView | undefined>
   /** Newest first. */
   list(account: AuthorView): Promise<readonly SessionView[]>
@@ -237,15 +249,24 @@ export interface Apps {
     app: AppGrant,
     secret?: string,
   ): Promise<{ readonly id: string; readonly token: string } | undefined>
-  /** @internal Like `grant`, but repeating the secret returns the same token. @returns undefined if it is revoked. */
+  /**
+   * @internal Like `grant`, but repeating the secret returns the same token.
+   * @returns undefined if it is revoked.
+   */
   create(account: AuthorView, app: AppGrant, secret: string): ReturnType<Apps['grant']>
-  /** @internal Uses up a secret as `grant` does, without issuing a token. @returns false if it was reused. */
+  /**
+   * @internal Uses up a secret as `grant` does, without issuing a token.
+   * @returns false if it was reused.
+   */
   consume(
     identity: Pick<AuthorView, 'name' | 'account' | 'generation'>,
     app: AppGrant,
     secret: string,
   ): Promise<boolean>
-  /** @internal Revokes an app token of this user. @returns false if the user has no such token. */
+  /**
+   * @internal Revokes an app token of this user.
+   * @returns false if the user has no such token.
+   */
   revoke(name: string, id: string): Promise<boolean>
   /** @internal Revokes a token, if it exists, whatever the state of its account. */
   revokeToken(token: string): Promise<void>

@@ -99,8 +99,9 @@ export interface DraftSave {
 /** Autosaves, written every few seconds and never shown to readers. A delayed autosave cannot replace a newer one. */
 export interface Drafts {
   /**
-   * Accepts incomplete input, such as a missing title. @param author - an account or token name. @throws
-   * InvalidInputError
+   * Accepts incomplete input, such as a missing title.
+   * @param author - an account or token name.
+   * @throws InvalidInputError
    */
   save(postId: string, author: string, save: DraftSave, options?: WriteTuning): Promise<DraftView>
   /** @returns undefined if there is no autosave. */

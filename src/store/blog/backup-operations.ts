@@ -75,7 +75,10 @@ export interface Backups {
   steadyCluster(): { readonly downNode: string | undefined } | undefined
   /** @internal Whether the cluster is steady after a new probe of the ring. */
   verifySteady(): Promise<boolean>
-  /** Streams a file's bytes. @throws OperationError if a chunk cannot be read. */
+  /**
+   * Streams a file's bytes.
+   * @throws OperationError if a chunk cannot be read.
+   */
   mediaChunks(value: MediaValue): AsyncIterable<Uint8Array>
   /**
    * Restores an object by merging it like a sibling, then updates its derived objects. Idempotent.
@@ -95,7 +98,10 @@ export interface Backups {
   undoRestore(steps: readonly ImportStep[], isDryRun: boolean): Promise<ImportUndoCounts>
   /** Returns a post's fields at the given heads, or undefined if a head is missing. */
   fieldsAt(id: string, heads: readonly string[]): Promise<PostFields | undefined>
-  /** Restores a media file. @throws InvalidInputError if the bytes do not match the record's hash. */
+  /**
+   * Restores a media file.
+   * @throws InvalidInputError if the bytes do not match the record's hash.
+   */
   restoreMedia(record: ExportRecord, bytes: Uint8Array): Promise<RestoreOutcome>
   /** Start time of the last complete export on any machine, in epoch ms, if known. */
   exportedAtMs(): Promise<number | undefined>
@@ -119,7 +125,9 @@ export interface LoggedImport {
 /** The log of imports that can be undone. */
 export interface ImportLog {
   /**
-   * Call before the first write. @param id - the entry id, random by default. @returns a function that records the end.
+   * Call before the first write.
+   * @param id - the entry id, random by default.
+   * @returns a function that records the end.
    */
   begin(name: string, sinceMs: number, id?: string): Promise<() => Promise<void>>
   /** Records steps after `begin`. While nodes are down, no object is recorded as new, because it may exist on them. */

@@ -185,7 +185,10 @@ export interface Posts {
    * @throws StoreError. The next call retries the remaining posts.
    */
   flushListings(): Promise<void>
-  /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
+  /**
+   * Reads a post of any status.
+   * @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist.
+   */
   read(id: string, options?: AuthorReadTuning): Promise<PostView | undefined>
   /**
    * @internal Whether the post belongs to this username (`../posts/ownership.ts`). Reads only if the byline matches it.
@@ -218,7 +221,10 @@ export interface Posts {
   revisionAt(id: string, revision: string): Promise<RevisionView | undefined>
   /** The last past version that was listed for readers, within the latest 20 revisions. */
   lastListed(id: string): Promise<PostFields | undefined>
-  /** Lists open conflicts with both sides' content. @returns undefined if the post does not exist. */
+  /**
+   * Lists open conflicts with both sides' content.
+   * @returns undefined if the post does not exist.
+   */
   conflicts(id: string, options?: AuthorReadTuning): Promise<readonly ConflictView[] | undefined>
   /**
    * @internal The post and its conflicts as they were at these heads.
@@ -229,7 +235,10 @@ export interface Posts {
     id: string,
     heads: readonly string[],
   ): Promise<{ readonly post: PostView; readonly conflicts: readonly ConflictView[] } | undefined>
-  /** Reads the stored siblings and their merge. @returns undefined if the post does not exist or was erased. */
+  /**
+   * Reads the stored siblings and their merge.
+   * @returns undefined if the post does not exist or was erased.
+   */
   siblings(id: string, options?: ReadTuning): Promise<PostSiblings | undefined>
 }
 
@@ -279,7 +288,10 @@ export interface Listings {
     options?: ReadTuning,
   ): Promise<ListingPage>
   tags(): Promise<readonly TagCount[]>
-  /** Newest first. @param timeZone - an IANA name; default UTC. */
+  /**
+   * Newest first.
+   * @param timeZone - an IANA name; default UTC.
+   */
   months(timeZone?: string): Promise<readonly { readonly month: string; readonly count: number }[]>
 }
 
@@ -367,7 +379,10 @@ export interface PostScan {
    * scan.
    */
   restoredAtMs(): Promise<number>
-  /** Reads posts concurrently with the page quorum. @returns posts by id, omitting missing and unreadable ones. */
+  /**
+   * Reads posts concurrently with the page quorum.
+   * @returns posts by id, omitting missing and unreadable ones.
+   */
   readMany(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostUpdate>>
   /** @deprecated Use `blog.events.on('seen', …)`. */
   onSeen(listener: (update: PostUpdate) => void): () => void
@@ -441,7 +456,10 @@ export interface Blog {
   readonly monitoring: Monitoring
   readonly otherSites: OtherSites
   siblings(): SiblingState
-  /** The approximate total of spam comments. @returns undefined if the counter is unavailable. */
+  /**
+   * The approximate total of spam comments.
+   * @returns undefined if the counter is unavailable.
+   */
   spamReport(): Promise<{ readonly killed: number } | undefined>
   /** @throws OperationError `BLOG_UNSETTLED` if this server has never seen them and "not found" is unreliable. */
   settings(options?: ReadTuning): Promise<SiteSettings>

@@ -332,7 +332,10 @@ export interface SpamReports {
   counted(): number | undefined
   /** False if `waiting` recently found no report and nothing has changed since. */
   mayBeWaiting(): boolean
-  /** Subscribes to reports queued on this server. @returns an unsubscribe function. */
+  /**
+   * Subscribes to reports queued on this server.
+   * @returns an unsubscribe function.
+   */
   onDue(listener: () => void): () => void
 }
 
@@ -402,7 +405,10 @@ export interface ReplyNotifications {
   choicesOf(reader: string): Promise<ReaderChoices>
   /** Records that a confirmation request was just sent. */
   asked(reader: string): Promise<void>
-  /** @param postId - undefined if the post no longer exists. @returns the updated preferences. */
+  /**
+   * @param postId - undefined if the post no longer exists.
+   * @returns the updated preferences.
+   */
   choose(
     reader: string,
     choice: ReaderChoice,
@@ -421,7 +427,10 @@ export interface ReplyNotifications {
     topic: ModeratorTopic,
     progress: ModeratorNotificationState,
   ): Promise<void>
-  /** Subscribes to notifications queued on this server. @returns an unsubscribe function. */
+  /**
+   * Subscribes to notifications queued on this server.
+   * @returns an unsubscribe function.
+   */
   onDue(listener: () => void): () => void
 }
 
@@ -441,7 +450,10 @@ export interface Submission {
 export interface ModeratorEmails {
   /** @internal Up to 500 submissions of the last five days that are still in review, whether emailed or not. */
   submissions(): Promise<readonly Submission[]>
-  /** Starts reporting new comments if no server has. @returns false if that must wait for the cluster to settle. */
+  /**
+   * Starts reporting new comments if no server has.
+   * @returns false if that must wait for the cluster to settle.
+   */
   enable(): Promise<boolean>
   /** Up to 500 comments that some moderator has not been emailed about. Empty before `enable`. */
   unsent(): Promise<readonly QueuedComment[]>
@@ -460,7 +472,10 @@ export interface SentMentions {
   sinceMs(): Promise<number | undefined>
   /** Changes before this time, in epoch ms, are never announced. */
   floorMs(): Promise<number>
-  /** Reads a quorum. @returns undefined if the post is missing, erased or unreadable. */
+  /**
+   * Reads a quorum.
+   * @returns undefined if the post is missing, erased or unreadable.
+   */
   readPost(id: string): Promise<PostView | undefined>
   /** Ids of posts whose `dueMs` has come. */
   due(): Promise<readonly string[]>

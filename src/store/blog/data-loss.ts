@@ -7,7 +7,10 @@ export async function hasFullCoverage(blog: Pick<Blog, 'health' | 'ring'>): Prom
   return (await blog.health()).isSettled && blog.ring.isSteady()
 }
 
-/** Checks the disks now. @returns undefined unless a node is known to have lost data. */
+/**
+ * Checks the disks now.
+ * @returns undefined unless a node is known to have lost data.
+ */
 export async function findIncompleteNodes({
   ring,
 }: Pick<Blog, 'ring'>): Promise<readonly string[] | undefined> {

@@ -68,7 +68,10 @@ export interface RunningErasure extends ErasureRecord {
 }
 
 export interface Erasures {
-  /** Previews an erasure without writing. @returns undefined if the target is known not to exist. */
+  /**
+   * Previews an erasure without writing.
+   * @returns undefined if the target is known not to exist.
+   */
   preview(target: ErasureTarget, options?: PreviewOptions): Promise<ErasurePreview | undefined>
   /**
    * Permanently removes content, names, email and IP addresses, and all revisions. Idempotent.

@@ -11,7 +11,10 @@ interface Passage {
 /** Text that moved may also have been reworded. */
 export const movedSimilarityMin = 0.6
 
-/** Pairs the most similar passages of two versions. @returns the pairs whose positions differ. */
+/**
+ * Pairs the most similar passages of two versions.
+ * @returns the pairs whose positions differ.
+ */
 export function findMoves<T extends Passage>(
   sources: readonly T[],
   targets: readonly T[],
@@ -27,7 +30,8 @@ export function findMoves<T extends Passage>(
   const paired = new Set<T>()
   const moves: [T, T][] = []
   for (const { from, to, isLocal } of matches) {
-    const [source, target] = [sources[from], targets[to]]
+    const source = sources[from]
+    const target = targets[to]
     if (!source || !target || paired.has(source) || paired.has(target)) continue
     paired.add(source).add(target)
     if (!isLocal) moves.push([source, target])

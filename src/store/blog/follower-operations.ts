@@ -63,10 +63,14 @@ export interface ChangeSubscription {
   /**
    * Delivers every change since the checkpoint, and advances it if the cluster is healthy.
    *
-   * @returns `isComplete` if every batch was handled, apart from `failedKeys`, and the cluster was steady. @throws StoreError
+   * @returns `isComplete` if every batch was handled, apart from `failedKeys`, and the cluster was steady.
+   * @throws StoreError
    */
   catchUp(options?: CatchUpOptions): Promise<{ readonly isComplete: boolean }>
-  /** Delivers only new entries among the most recent, with one query per type and no checkpoint. @throws StoreError */
+  /**
+   * Delivers only new entries among the most recent, with one query per type and no checkpoint.
+   * @throws StoreError
+   */
   catchUpRecent(): Promise<void>
   /** Whether a fault or a replication outage has ended, so that `catchUp` has late writes to look for. */
   isRecheckDue(): boolean
@@ -75,6 +79,9 @@ export interface ChangeSubscription {
 export interface ChangeFollower {
   /** Delivers changes at least once, whenever the subscription is asked to catch up. Starts no background work. */
   follow(consumer: ChangeConsumer): ChangeSubscription
-  /** A checkpoint that servers share, by default within one data centre. @param key - such as `sweep/mark`. */
+  /**
+   * A checkpoint that servers share, by default within one data centre.
+   * @param key - such as `sweep/mark`.
+   */
   storedCheckpoint(key: string, per?: 'centre' | 'site'): CheckpointStore
 }

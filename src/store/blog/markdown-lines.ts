@@ -71,7 +71,8 @@ function normalise(kind: Line['kind'], text: string, opener: string | undefined)
 function listLines({ units, gaps }: SplitText): readonly Line[] {
   const lines: Line[] = []
   for (let at = 0; at < units.length; at++) {
-    const [previous, gap = ''] = [lines.at(-1), gaps[at]]
+    const previous = lines.at(-1)
+    const gap = gaps[at] ?? ''
     const above = isParagraphBreak(gap) ? undefined : previous
     let text = units[at] ?? ''
     const before = getOpenerAfter(previous)
@@ -111,7 +112,8 @@ const continuesParagraph = (line: Line | undefined): boolean =>
 function separate(upper: Line, lower: Line): string {
   if (lower.previous?.key === upper.key) return lower.gap
   if (upper.next?.key === lower.key) return upper.next.gap
-  const [open = '', needed = ''] = [getOpenerAfter(upper), getOpenerAfter(lower.previous)]
+  const open = getOpenerAfter(upper) ?? ''
+  const needed = getOpenerAfter(lower.previous) ?? ''
   const start = needed || lower.header?.text
   if (findFence(open) !== findFence(needed) || (lower.header && !isInTable(upper))) {
     const closing = /^[ \t>]*[`~$]+/.exec(open)?.[0]

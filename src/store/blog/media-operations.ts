@@ -65,9 +65,15 @@ export interface Media {
    * @param fileId - here and below, the file's hash or the hash prefix in its short URL.
    */
   open(fileId: string): Promise<OpenMedia | undefined>
-  /** Marks a file as deleted, even if posts use it. Its bytes stay stored. @returns undefined for an unknown file. */
+  /**
+   * Marks a file as deleted, even if posts use it. Its bytes stay stored.
+   * @returns undefined for an unknown file.
+   */
   remove(fileId: string, by: string): Promise<MediaFile | undefined>
-  /** Scans posts for a few seconds. @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid. */
+  /**
+   * Scans posts for a few seconds.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid.
+   */
   usage(fileId: string, cursor?: string): Promise<MediaUsage>
   /** Adds redirects from the paths that the file had on the site it was imported from. */
   addRedirects(hash: string, formerPaths: readonly string[]): Promise<void>
@@ -75,7 +81,10 @@ export interface Media {
   findByFormerPath(path: string): Promise<MediaFile | undefined>
   /** Reads up to `mediaChunkBytesMax` leading bytes, enough to detect the file type. */
   beginning(fileId: string): Promise<Uint8Array | undefined>
-  /** Reads a resized image stored by `storeResized`, if there is one. @param format - defaults to WebP. */
+  /**
+   * Reads a resized image stored by `storeResized`, if there is one.
+   * @param format - defaults to WebP.
+   */
   readResized(fileId: string, width: number, format?: 'jpeg'): Promise<Uint8Array | undefined>
   /**
    * Caches a resized image, unless it exceeds `mediaChunkBytesMax`. Resized images are not exported, and are erased

@@ -44,9 +44,15 @@ export interface ListedServer extends ServerIdentity {
 }
 
 export interface ServerRegistry {
-  /** Writes a heartbeat every minute. @returns a function that stops and unregisters the server. */
+  /**
+   * Writes a heartbeat every minute.
+   * @returns a function that stops and unregisters the server.
+   */
   register(server: ServerIdentity): () => Promise<void>
-  /** The servers with a heartbeat in the last hour, sorted by name. @throws StoreError */
+  /**
+   * The servers with a heartbeat in the last hour, sorted by name.
+   * @throws StoreError
+   */
   list(): Promise<readonly ListedServer[]>
 }
 
@@ -55,12 +61,21 @@ export interface Monitoring {
   status(): StoreStatus
   /** How far the system clock is ahead of most Riak nodes, or behind if negative. Undefined within ten minutes. */
   clockSkewMs(): number | undefined
-  /** Subscribes to the calls of the Riak client, which all sites share. @returns the unsubscribe function. */
+  /**
+   * Subscribes to the calls of the Riak client, which all sites share.
+   * @returns the unsubscribe function.
+   */
   onRiakCall(listener: (call: CompletedCall) => void): () => void
   readonly servers: ServerRegistry
-  /** Counts comments with unsent reply notifications, including those awaiting a retry. @throws StoreError */
+  /**
+   * Counts comments with unsent reply notifications, including those awaiting a retry.
+   * @throws StoreError
+   */
   replyBacklog(): Promise<number>
-  /** Counts unsent webmentions, including those awaiting a retry. @throws StoreError */
+  /**
+   * Counts unsent webmentions, including those awaiting a retry.
+   * @throws StoreError
+   */
   webmentionBacklog(): Promise<number>
 }
 
@@ -104,6 +119,9 @@ export interface Ring {
   state(): RingState
   /** @internal Whether index queries are as complete as the reachable nodes allow (`objects/cluster-state.ts`). */
   isSteady(): boolean
-  /** @internal Updates `incompleteNodes` now. @returns false if the check failed. */
+  /**
+   * @internal Updates `incompleteNodes` now.
+   * @returns false if the check failed.
+   */
   checkDisks(): Promise<boolean>
 }

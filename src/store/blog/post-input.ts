@@ -120,7 +120,10 @@ function checkFields(
   return Object.fromEntries(found.filter(([, value]) => value !== undefined))
 }
 
-/** @param mode - `whole`: a title is required; `change`: only given fields are checked. @throws InvalidInputError */
+/**
+ * @param mode - `whole`: a title is required; `change`: only given fields are checked.
+ * @throws InvalidInputError
+ */
 export function checkPostInput(input: PostInput, mode: 'whole' | 'change'): CheckedPost {
   const issues = new Issues()
   const fields = mode === 'whole' ? { ...input, title: input.title ?? '' } : input
@@ -129,7 +132,10 @@ export function checkPostInput(input: PostInput, mode: 'whole' | 'change'): Chec
   return checked
 }
 
-/** The fields of a draft whose text is still only in its working copy (`CreateOptions.isEmpty`). @throws InvalidInputError */
+/**
+ * The fields of a draft whose text is still only in its working copy (`CreateOptions.isEmpty`).
+ * @throws InvalidInputError
+ */
 export function checkEmptyDraft({ title: _title, ...input }: PostInput): CheckedPost {
   const issues = new Issues()
   const checked = checkFields(issues, input, editableChecks)

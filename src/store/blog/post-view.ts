@@ -79,7 +79,10 @@ export interface Relations {
   namesOf(post: Pick<PostView, 'id' | 'slug'> & Partial<PostView>): Promise<readonly string[]>
   /** @param limit - how many `others` are returned. */
   to(targets: readonly string[], limit: number): Promise<RelatedPosts>
-  /** Finds the previous and next parts of a series. @param targets - the series. */
+  /**
+   * Finds the previous and next parts of a series.
+   * @param targets - the series.
+   */
   beside(
     targets: readonly string[],
     part: Pick<PostView, 'id' | 'publishedAt'> & { readonly relations: readonly Relation[] },

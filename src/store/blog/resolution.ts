@@ -162,7 +162,8 @@ function findRepeatedRestores(
   const passages = restores.map(({ words }) => words)
   return new Set(
     findOverlaps(passages, passages).flatMap(({ from, to, similarity }) => {
-      const [first, second] = [restores[from], restores[to]]
+      const first = restores[from]
+      const second = restores[to]
       if (!first || !second || from >= to || similarity < movedSimilarityMin) return []
       // Similar lines are distinct if one revision has both, or each has its own original in the base.
       const isApart =
@@ -217,15 +218,14 @@ interface Replacement {
 /** @returns the number of lines between two conflicts in their base, or a negative number unless the first precedes the second. */
 function countBaseLinesBetween(upper?: OpenConflict, lower?: OpenConflict): number {
   if (!upper?.range || !lower?.range || upper.base !== lower.base) return -1
-  const [above, below] = [upper.range.base, lower.range.base]
+  const above = upper.range.base
+  const below = lower.range.base
   return above[0] < below[1] ? below[0] - above[1] : -1
 }
 
 function compareLastFirst(a: Replacement, b: Replacement): number {
-  const [[aFrom, aTo], [bFrom, bTo]] = [
-    a.stored?.range?.base ?? a.at,
-    b.stored?.range?.base ?? b.at,
-  ]
+  const [aFrom, aTo] = a.stored?.range?.base ?? a.at
+  const [bFrom, bTo] = b.stored?.range?.base ?? b.at
   return b.at[0] - a.at[0] || b.at[1] - a.at[1] || bFrom - aFrom || bTo - aTo
 }
 

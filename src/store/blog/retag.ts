@@ -149,7 +149,8 @@ async function retagPosts(
   const counts = { changed: 0, failed: 0 }
   const visited = new Set<string>()
   const [, first = '0', firstPosition = ''] = retagCursorPattern.exec(cursor) ?? []
-  let [index, position] = [Number(first), firstPosition]
+  let index = Number(first)
+  let position = firstPosition
   for (let source = sources[index]; source !== undefined; source = sources[index]) {
     const { ids, next } = await readCandidates(blog, source, { tag, by }, position || undefined)
     await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
@@ -171,7 +172,8 @@ export async function renameTag(
   request: RetagRequest,
   name: string,
 ): Promise<RetagResult> {
-  const [from, to] = [request.tag, tagKey(name)]
+  const from = request.tag
+  const to = tagKey(name)
   // The redirect is stored before the first save, because a retry may find no post left to rename.
   let redirect: Promise<unknown> | undefined
   return retagPosts(context, request, async () => {
@@ -194,7 +196,10 @@ export interface Renamed {
   readonly cursor?: string | undefined
 }
 
-/** Finds what the user's rename did to a post, from its history. @returns the change that reverses it. */
+/**
+ * Finds what the user's rename did to a post, from its history.
+ * @returns the change that reverses it.
+ */
 async function findInverse(
   { posts }: Blog,
   id: string,

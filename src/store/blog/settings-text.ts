@@ -85,7 +85,10 @@ function parseLink(line: string): SiteSettings['stuff'][number] {
   return { name: line.slice(0, Math.max(0, at)).trim(), url: line.slice(at + 1) }
 }
 
-/** Allows thousands separators. @returns NaN for invalid input. */
+/**
+ * Allows thousands separators.
+ * @returns NaN for invalid input.
+ */
 function parseInteger(text: string): number {
   const digits = text.trim().replace(/(?<=\d)[ ,.'_](?=\d{3}(?:\D|$))/g, '')
   return /^\d{1,15}$/.test(digits) ? Number(digits) : Number.NaN

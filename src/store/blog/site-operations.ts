@@ -14,8 +14,8 @@ export interface OtherSite {
 /** The registry of additional sites, stored in the primary site. Empty on a single-site server. */
 export interface OtherSites {
   /**
-   * Lists sites by name, returning the same array until they change. A stale replica never removes a site. @throws
-   * StoreError
+   * Lists sites by name, returning the same array until they change. A stale replica never removes a site.
+   * @throws StoreError
    */
   list(): Promise<readonly OtherSite[]>
   /** The value for `seen` in `add`. Read it before the list that is displayed. */
@@ -32,7 +32,10 @@ export interface OtherSites {
     firstUrl?: string,
     options?: DisplayedVersion,
   ): Promise<OtherSite>
-  /** Unregisters a site without deleting its data. @returns false if it is not registered. */
+  /**
+   * Unregisters a site without deleting its data.
+   * @returns false if it is not registered.
+   */
   remove(name: string, by: string): Promise<boolean>
 }
 
@@ -64,13 +67,22 @@ export interface Views {
 export interface LocalState {
   /** Loads the state, and saves it to this file from now on. Never throws. */
   load(file: AtomicFile): Promise<void>
-  /** Discards the caches after a restore or a reset, then updates and saves the state. @throws StoreError */
+  /**
+   * Discards the caches after a restore or a reset, then updates and saves the state.
+   * @throws StoreError
+   */
   sync(): Promise<void>
   /** Never throws. */
   save(): Promise<void>
-  /** Time of the last cache reset in epoch ms, or 0. @throws StoreError */
+  /**
+   * Time of the last cache reset in epoch ms, or 0.
+   * @throws StoreError
+   */
   resetAtMs(): Promise<number>
-  /** Makes all servers discard their caches and search indexes of this site and its other sites. @returns their names. */
+  /**
+   * Makes all servers discard their caches and search indexes of this site and its other sites.
+   * @returns their names.
+   */
   reset(): Promise<readonly string[]>
   /**
    * Compares a server's state file with the store.

@@ -88,9 +88,15 @@ export interface Subscribers {
   ): Promise<{ readonly subscriber: Subscriber | undefined; readonly isConfirmed: boolean }>
   /** Queues a confirmation email regardless of the current subscription, at most once a day and three times a month. */
   requestConfirmation(email: string, frequency: Frequency): Promise<void>
-  /** Subscribes to confirmation emails queued on this server. @returns an unsubscribe function. */
+  /**
+   * Subscribes to confirmation emails queued on this server.
+   * @returns an unsubscribe function.
+   */
   onAsked(listener: () => void): () => void
-  /** Sets the subscription. @returns undefined for an unknown subscriber. */
+  /**
+   * Sets the subscription.
+   * @returns undefined for an unknown subscriber.
+   */
   choose(
     reader: string,
     subscription: Subscription,
@@ -108,7 +114,10 @@ export interface Subscribers {
     options?: { readonly note?: RecordImportSteps; readonly isDryRun?: boolean },
   ): Promise<boolean>
   count(state: SubscriberState): Promise<number>
-  /** Orders by state, then newest first. @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid. */
+  /**
+   * Orders by state, then newest first.
+   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid.
+   */
   page(
     request: {
       readonly state?: SubscriberState
@@ -182,7 +191,10 @@ export interface DeliveryRecord {
 }
 
 export interface DeliveryRecords {
-  /** All counts are 0 for a post that was not emailed. @throws OperationError `BLOG_UNSETTLED` */
+  /**
+   * All counts are 0 for a post that was not emailed.
+   * @throws OperationError `BLOG_UNSETTLED`
+   */
   read(postId: string): Promise<DeliveryRecord>
   /**
    * Reads the counts of past attempts with one read per post, without counting the subscribers who are still queued.
@@ -215,7 +227,10 @@ export interface Newsletter {
     /** @internal */
     pace?: Pace,
   ): Promise<void>
-  /** Predicts what `announce` decides if these posts are saved now. @throws OperationError `BLOG_UNSETTLED` */
+  /**
+   * Predicts what `announce` decides if these posts are saved now.
+   * @throws OperationError `BLOG_UNSETTLED`
+   */
   forecast(
     posts: readonly (PostFields & { readonly id: string })[],
   ): Promise<readonly EmailForecast[]>

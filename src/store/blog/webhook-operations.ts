@@ -53,7 +53,10 @@ export interface WebhookDispatch {
   readonly lease: LeasedJob
   /** The webhooks with their secrets. Some may be missing while nodes are down. */
   targets(): Promise<readonly StoredWebhook[]>
-  /** Reports webhooks created through this server. @returns the unsubscribe function. */
+  /**
+   * Reports webhooks created through this server.
+   * @returns the unsubscribe function.
+   */
   readonly onCreated: (listener: () => void) => () => void
   /** Reads this data centre's outbox. A missing one is replaced, and starts with a resync. */
   openOutbox(id: string): Promise<OpenOutbox>
@@ -72,7 +75,10 @@ export interface Webhooks {
   list(): Promise<readonly WebhookView[]>
   /** @throws OperationError `BLOG_UNSETTLED` if it is not found but may exist. */
   get(id: string): Promise<WebhookView | undefined>
-  /** Permanent and idempotent. @returns false if the webhook never existed. */
+  /**
+   * Permanent and idempotent.
+   * @returns false if the webhook never existed.
+   */
   delete(id: string): Promise<boolean>
   deliveries(id: string): Promise<WebhookDeliveries>
   /** The number of queued events of all webhooks. */

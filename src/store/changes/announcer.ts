@@ -63,7 +63,10 @@ export class Announcer {
     this.#context = context
   }
 
-  /** Compares objects with their records and announces the differences. @throws StoreError, PaceStopped */
+  /**
+   * Compares objects with their records and announces the differences.
+   * @throws StoreError, PaceStopped
+   */
   async check(sources: readonly string[], repeat: Repeat = 'none'): Promise<void> {
     const comments = sources.filter((source) => !isPostSource(source))
     await this.#checkInBatches(sources.filter(isPostSource), repeat)
@@ -114,7 +117,8 @@ export class Announcer {
 
   async #announce(sources: readonly string[], repeat: Repeat): Promise<readonly Written[]> {
     const { store, clock } = this.#context
-    const [phase, hadFault] = [store.phase(), store.hasFault()]
+    const phase = store.phase()
+    const hadFault = store.hasFault()
     const planned = await mapConcurrent(sources, limits.storeConcurrency, (source) =>
       this.#plan(source, repeat).catch((error: unknown) => {
         if (!isSingleObjectError(error)) throw error

@@ -61,7 +61,10 @@ export class FeedStore {
     return verdict
   }
 
-  /** Pauses after a timeout. @returns whether to retry: no fault is known, and the timeouts have not lasted too long. */
+  /**
+   * Pauses after a timeout.
+   * @returns whether to retry: no fault is known, and the timeouts have not lasted too long.
+   */
   async hold(): Promise<boolean> {
     const { clock } = this.#core
     if (this.hasFault()) return false
@@ -120,7 +123,8 @@ export class FeedStore {
     // `~` sorts after every source, and `!` before every character of an id.
     const toBound = ({ order, source = '~' }: Position): string =>
       `${feedTerm(this.name, index, order, source)}!`
-    const [from, to] = [toBound(range.after), toBound(range.until)]
+    const from = toBound(range.after)
+    const to = toBound(range.until)
     if (from >= to) return []
     const { entries } = await this.#core.riak.queryIndex({
       type: feedRecords.type,

@@ -27,7 +27,8 @@ export async function readPage(
   const skipsScans =
     cursor.position.source !== undefined && !(isRewindPending && store.isReliable())
   const progress = skipsScans ? 'skipped' : await reconciler.catchUp(acceptsDelay)
-  const [wasReliable, hadFault] = [store.isReliable(), store.hasFault()]
+  const wasReliable = store.isReliable()
+  const hadFault = store.hasFault()
   // Rewinding before the unconfirmed records are repeated lists them twice, and so does reading the repeats first.
   const mayRewind = wasReliable && !skipsScans && reconciler.hasRepeated()
   const mayBeRepeating =

@@ -63,7 +63,10 @@ export class Reconciler {
     return this.#hasRepeated
   }
 
-  /** Announces the writes that precede this call. @returns `running` if that takes too long. */
+  /**
+   * Announces the writes that precede this call.
+   * @returns `running` if that takes too long.
+   */
   async catchUp(acceptsDelay: boolean): Promise<'done' | 'running' | StoreError> {
     const { clock } = this.#context
     this.#behindSinceMs = clock.monotonicMs() - this.lagMs()
@@ -94,7 +97,8 @@ export class Reconciler {
 
   /** The last recent scan, unless a change may have happened or become due since. */
   findReusableScan(): Scan | undefined {
-    const [last, version] = [this.#reusable, this.#readReliableVersion()]
+    const last = this.#reusable
+    const version = this.#readReliableVersion()
     if (last === undefined || last.version !== version) return undefined
     return this.#context.clock.nowMs() < last.dueMs ? last.scan : undefined
   }
@@ -142,7 +146,9 @@ export class Reconciler {
 
   async #scanDeep(): Promise<void> {
     const { clock, store } = this.#context
-    const [last, phase, startedMs] = [this.#lastDeepScan, store.phase(), clock.monotonicMs()]
+    const last = this.#lastDeepScan
+    const phase = store.phase()
+    const startedMs = clock.monotonicMs()
     // Only a healthy cluster confirms records, so every earlier scan would repeat them all. A node can lack data for
     // days, so that phase repeats them once.
     const shouldRepeat = phase === 'healthy' || (phase === 'incomplete' && last?.phase !== phase)

@@ -101,7 +101,8 @@ export class Scanner {
     type: SourceType,
     entries: readonly IndexEntry[],
   ): Promise<readonly IndexEntry[]> {
-    const [first, until] = [entries[0], entries.at(-1)]
+    const first = entries[0]
+    const until = entries.at(-1)
     if (first === undefined || until === undefined) return []
     // A prefix of the first source sorts just before it. A truncated result only causes additional reads.
     const after = { order: first.order, source: first.source.slice(0, -1) }

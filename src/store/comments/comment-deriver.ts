@@ -50,8 +50,8 @@ export class CommentDeriver {
   }
 
   /**
-   * @param options.isSeen - false if readers see no change, which skips cache invalidation. @returns whether anything
-   *   was written.
+   * @param options.isSeen - false if readers see no change, which skips cache invalidation.
+   * @returns whether anything was written.
    */
   async derive(
     value: CommentValue,
@@ -72,7 +72,11 @@ export class CommentDeriver {
     return isWritten
   }
 
-  /** Reads, merges and derives a comment. @param key - `<post>/<comment>`. @returns undefined if it is not found. */
+  /**
+   * Reads, merges and derives a comment.
+   * @param key - `<post>/<comment>`.
+   * @returns undefined if it is not found.
+   */
   async rederive(
     key: string,
   ): Promise<{ readonly value: CommentValue; readonly isWritten: boolean } | undefined> {

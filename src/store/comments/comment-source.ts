@@ -96,7 +96,10 @@ export class CommentSource {
     return (await this.#read(key, purpose, tuning))?.value
   }
 
-  /** Like `read`, but returns undefined only if the key is absent. @throws OperationError `BLOG_UNSETTLED` */
+  /**
+   * Like `read`, but returns undefined only if the key is absent.
+   * @throws OperationError `BLOG_UNSETTLED`
+   */
   async find(key: string, purpose: ReadPurpose): Promise<CommentValue | undefined> {
     const found = await this.#core.objects.find(commentBucket, key, purpose, `comment ${key}`)
     return this.#cacheKey(key, found)?.value
@@ -129,7 +132,8 @@ export class CommentSource {
   }
 
   /**
-   * Stores a comment unless it exists. @param initial - may be a promise, so that its reads overlap with this method's.
+   * Stores a comment unless it exists.
+   * @param initial - may be a promise, so that its reads overlap with this method's.
    */
   create(
     key: string,
@@ -156,7 +160,10 @@ export class CommentSource {
     })
   }
 
-  /** Stores an imported comment. @param transform - merges it with the stored comment, if any. */
+  /**
+   * Stores an imported comment.
+   * @param transform - merges it with the stored comment, if any.
+   */
   restore(
     key: string,
     transform: (known: CommentValue | undefined) => CommentValue | Promise<CommentValue>,
@@ -243,7 +250,10 @@ export function toCommentView(value: CommentValue): CommentView {
   }
 }
 
-/** @param clock - the clock of the last edit or decision. @returns ISO 8601 UTC. */
+/**
+ * @param clock - the clock of the last edit or decision.
+ * @returns ISO 8601 UTC.
+ */
 export function updatedAt(createdAtMs: number, clock: number): string {
   // The clock of a new comment is one step later than its time.
   const isNew = clock <= nextClock(createdAtMs, [])

@@ -84,7 +84,10 @@ export function openComments(options: CommentsOptions): Comments {
     return classifyCommentTarget(found?.merged?.post, clock.nowMs(), { isSettled })
   }
 
-  /** Holds a comment whose post is unreadable. @returns undefined if the comment is rejected. */
+  /**
+   * Holds a comment whose post is unreadable.
+   * @returns undefined if the comment is rejected.
+   */
   const admit = async (postId: string, add: AddOptions): Promise<AddOptions | undefined> => {
     const target = await readTarget(postId).catch(ignoreStoreError)
     if (target === 'gone' || target === 'hidden') return undefined

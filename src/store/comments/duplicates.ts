@@ -95,7 +95,8 @@ export async function findDuplicates(
 
 /**
  * Deletes a retry that got an id of its own because the original was not found. One that has been edited or moderated
- * is kept. @returns the deleted comment, which is `value` or its duplicate, or undefined if there is none.
+ * is kept.
+ * @returns the deleted comment, which is `value` or its duplicate, or undefined if there is none.
  */
 export async function deleteDuplicate(
   options: Options,
@@ -115,7 +116,8 @@ export async function deleteDuplicate(
   if (retry === undefined) return undefined
   return options.source.update(`${retry.postId}/${retry.id}`, (current, nowMs) => {
     if (!isUntouched(current)) return current
-    const [judged, clock] = [textHash(current.text), nextClock(nowMs, [commentClock(current)])]
+    const judged = textHash(current.text)
+    const clock = nextClock(nowMs, [commentClock(current)])
     return moderate(current, { status: 'deleted', by: systemActors.server, judged, clock })
   })
 }

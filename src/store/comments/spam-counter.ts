@@ -40,7 +40,10 @@ export class SpamCounter {
     void counting.finally(() => this.#running.delete(counting))
   }
 
-  /** Uses a short timeout, because every page waits for it. @returns undefined if the counter is unavailable. */
+  /**
+   * Uses a short timeout, because every page waits for it.
+   * @returns undefined if the counter is unavailable.
+   */
   async read(): Promise<{ readonly killed: number } | undefined> {
     const { riak, cluster } = this.#core
     try {

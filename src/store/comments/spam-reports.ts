@@ -70,10 +70,8 @@ export function openSpamReports(
 
   return {
     async waiting() {
-      const [started, announcedBefore] = [
-        { version: peekVersion(), ms: clock.monotonicMs() },
-        announced,
-      ]
+      const started = { version: peekVersion(), ms: clock.monotonicMs() }
+      const announcedBefore = announced
       emptyAt = undefined
       const { entries, isMore } = await queryUntil(reportField, Number.MAX_SAFE_INTEGER)
       const nowMs = clock.nowMs()

@@ -60,7 +60,10 @@ export async function deleteAccounts(
   await removeObjects(options, authorBucket.type, names)
 }
 
-/** Revokes API tokens and deletes sessions, including any restored from an old disk. @returns how many changed. */
+/**
+ * Revokes API tokens and deletes sessions, including any restored from an old disk.
+ * @returns how many changed.
+ */
 export async function eraseTokens(
   core: CredentialOptions,
   belongsToPerson: (value: TokenValue) => boolean,

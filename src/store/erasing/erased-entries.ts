@@ -107,7 +107,10 @@ function toTombstone<D>({ id, sort, clock }: Entry<D>, nowMs: number): Entry<D> 
   return { id, sort, clock: Math.max(clock + 1, nowMs), version: '', present: false, data: null }
 }
 
-/** @param names - the names of listings of posts. @returns how many objects were written or deleted. */
+/**
+ * @param names - the names of listings of posts.
+ * @returns how many objects were written or deleted.
+ */
 export async function removeFromListings(
   options: EntriesOptions,
   names: readonly string[],
@@ -156,7 +159,10 @@ async function pruneTagCatalog(
   return written
 }
 
-/** @param keys - keys of the bucket `slugs`. @returns how many were written or deleted. */
+/**
+ * @param keys - keys of the bucket `slugs`.
+ * @returns how many were written or deleted.
+ */
 export async function releaseSlugs(
   core: StoreCore,
   keys: readonly string[],

@@ -59,8 +59,8 @@ export async function findAccounts(
 }
 
 /**
- * @param person.id - the erasure id. Comments written with knowledge of the erasure are excluded. @returns comment
- *   keys.
+ * @param person.id - the erasure id. Comments written with knowledge of the erasure are excluded.
+ * @returns comment keys.
  */
 export async function findComments(
   options: PersonOptions,

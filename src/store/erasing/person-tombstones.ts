@@ -18,7 +18,10 @@ import {
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 
-/** Idempotent: what the person has chosen since the erasure stays. @returns how many objects were written. */
+/**
+ * Idempotent: what the person has chosen since the erasure stays.
+ * @returns how many objects were written.
+ */
 export async function writeTombstones(
   core: StoreCore,
   { id, atMs, identities }: ErasureValue,
@@ -59,7 +62,10 @@ export async function writeTombstones(
   return written
 }
 
-/** Also replaces siblings, whose bytes can still hold personal data. @returns 1 if it wrote, otherwise 0. */
+/**
+ * Also replaces siblings, whose bytes can still hold personal data.
+ * @returns 1 if it wrote, otherwise 0.
+ */
 function replace<T>(
   { objects, queue }: StoreCore,
   bucket: Bucket<T>,

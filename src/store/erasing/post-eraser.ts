@@ -211,7 +211,10 @@ async function tombstoneComments(
   return tombstoned.filter((isWritten) => isWritten).length
 }
 
-/** Scans the full threads of the affected posts. @returns the number of objects written. */
+/**
+ * Scans the full threads of the affected posts.
+ * @returns the number of objects written.
+ */
 async function removeFromThreads(
   core: StoreCore & Pick<Lists, 'threads'>,
   keys: readonly string[],
@@ -252,7 +255,10 @@ function tombstoneComment(core: StoreCore, key: string): Promise<boolean> {
   })
 }
 
-/** Deletes the posts' quarantined values. @returns how many were deleted. */
+/**
+ * Deletes the posts' quarantined values.
+ * @returns how many were deleted.
+ */
 async function emptyQuarantine(core: StoreCore, isErased: IsErased): Promise<number> {
   const { riak, site, objects } = core
   let removed = 0

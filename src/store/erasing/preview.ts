@@ -35,7 +35,10 @@ export interface ErasurePlan {
   readonly preview: ErasurePreview
   /** How many files the erased posts link to. */
   readonly filesMax: number
-  /** Scans all posts. @returns how many of those files nothing else uses, or undefined if an outage prevents it. */
+  /**
+   * Scans all posts.
+   * @returns how many of those files nothing else uses, or undefined if an outage prevents it.
+   */
   readonly countFiles: () => Promise<number | undefined>
   /** The fields that the erasure record needs to find the target again. */
   readonly scope: Pick<ErasureValue, 'target' | 'identities' | 'accounts'>

@@ -65,7 +65,10 @@ export function scheduleErasures(
   return options.jobRunner.define('resume-erasures', { run: ({ pace }) => poll(pace) })
 }
 
-/** @param nextStage - for an erasure whose attempt reaches all nodes. @returns how many objects were written. */
+/**
+ * @param nextStage - for an erasure whose attempt reaches all nodes.
+ * @returns how many objects were written.
+ */
 async function resume(
   options: EraserOptions,
   records: readonly ErasureValue[],
@@ -94,7 +97,10 @@ async function resume(
   return written
 }
 
-/** Reapplies all erasures, for data that an old disk or a backup has restored. @returns how many objects were written. */
+/**
+ * Reapplies all erasures, for data that an old disk or a backup has restored.
+ * @returns how many objects were written.
+ */
 export async function reapplyErasures(options: EraserOptions, pace: Pace): Promise<number> {
   const records = await listRecords(options)
   const verified = records.filter(isVerified)

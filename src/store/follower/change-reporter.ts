@@ -37,7 +37,10 @@ export class ChangeReporter {
     })
   }
 
-  /** @param isEachPostWanted - reports every post individually, even in a bulk change. @throws StoreError */
+  /**
+   * @param isEachPostWanted - reports every post individually, even in a bulk change.
+   * @throws StoreError
+   */
   async report(changes: Changes, isEachPostWanted: boolean): Promise<void> {
     const { clock, events } = this.#options
     const nowMs = clock.monotonicMs()

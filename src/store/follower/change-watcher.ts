@@ -144,7 +144,10 @@ export class Watcher implements ChangeWatcher {
   readonly onMany = (listener: () => void): (() => void) =>
     this.#options.events.on('many', () => listener())
 
-  /** Keeps the watcher active. @returns a number that grows with each change, or undefined if one may be missed. */
+  /**
+   * Keeps the watcher active.
+   * @returns a number that grows with each change, or undefined if one may be missed.
+   */
   readVersion(): number | undefined {
     return this.isCurrent() ? this.#version : undefined
   }
@@ -240,7 +243,10 @@ export class Watcher implements ChangeWatcher {
     return this.#serially(() => this.#shared.read())
   }
 
-  /** Joins a poll in progress, unless that relies on more than the caller does. @returns whether it succeeded. */
+  /**
+   * Joins a poll in progress, unless that relies on more than the caller does.
+   * @returns whether it succeeded.
+   */
   async #poll(reliance: Reliance): Promise<boolean> {
     while (this.#inFlight !== undefined) {
       const { reliance: running, succeeded } = this.#inFlight

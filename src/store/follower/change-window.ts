@@ -59,7 +59,8 @@ export class ChangeWindow {
   /** @throws StoreError */
   async scan(mustBeDeep: boolean): Promise<NewEntries> {
     const { clock } = this.#core
-    const [startedMs, atMs] = [clock.nowMs(), clock.monotonicMs()]
+    const startedMs = clock.nowMs()
+    const atMs = clock.monotonicMs()
     const isDeep = mustBeDeep || atMs >= this.#deepDueMs
     const { fromMs } = isDeep ? this.#deep : this.#shallow
     const entries = await this.#query(fromMs)

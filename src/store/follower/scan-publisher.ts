@@ -42,7 +42,11 @@ export class ScanPublisher {
     )
   }
 
-  /** Scans and publishes, if that is due. @returns whether it found changes. @throws StoreError */
+  /**
+   * Scans and publishes, if that is due.
+   * @returns whether it found changes.
+   * @throws StoreError
+   */
   async run(isFast: boolean): Promise<boolean> {
     const { clock, cluster } = this.#context
     const startedMs = clock.monotonicMs()

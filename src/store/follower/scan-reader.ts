@@ -61,7 +61,11 @@ export class ScanReader {
     return this.#latest !== undefined && !this.#isContinuous(this.#latest.scan)
   }
 
-  /** Closes a gap. @param scanDeep - this server's own scan. Returns whether it was complete. @throws StoreError */
+  /**
+   * Closes a gap.
+   * @param scanDeep - this server's own scan. Returns whether it was complete.
+   * @throws StoreError
+   */
   async resync(scanDeep: () => Promise<boolean>): Promise<void> {
     const scan = this.#latest?.scan
     if (!(await scanDeep()) || scan === undefined) return
@@ -77,7 +81,9 @@ export class ScanReader {
     const value = (await objects.read(sharedScans, this.#key, 'merge'))?.value
     if (value === undefined) return
     const { scan, demand } = value
-    const [before, reported, previousReadMs] = [this.#latest, this.#reported, this.#readMs]
+    const before = this.#latest
+    const reported = this.#reported
+    const previousReadMs = this.#readMs
     if (reported !== undefined && this.#isContinuous(scan)) {
       await this.#report(scan.changes.filter(({ sequence }) => sequence > reported.sequence))
       this.#reported = scan
@@ -93,7 +99,10 @@ export class ScanReader {
     return this.#context.clock.monotonicMs() - this.#demandSeenMs < demandLastsMs
   }
 
-  /** Requests fast scans, unless a server has recently done so. @throws StoreError */
+  /**
+   * Requests fast scans, unless a server has recently done so.
+   * @throws StoreError
+   */
   async demandFastScans(): Promise<void> {
     const { objects, clock } = this.#context
     const nowMs = clock.monotonicMs()

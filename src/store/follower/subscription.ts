@@ -117,8 +117,10 @@ export class Subscription implements ChangeSubscription {
   }> {
     const { clock, cluster } = this.#context
     const { types, checkpoint, comparesEntries = false } = this.#consumer
-    const [startedMs, nowMs] = [clock.monotonicMs(), clock.nowMs()]
-    const [wasSteady, startMode] = [cluster.isSteady(), this.#observeMode()]
+    const startedMs = clock.monotonicMs()
+    const nowMs = clock.nowMs()
+    const wasSteady = cluster.isSteady()
+    const startMode = this.#observeMode()
     const [confirmed, importedMs, notBeforeMs = 0] = await pace(() =>
       Promise.all([checkpoint.read(), this.#readImportedMs(), this.#consumer.notBeforeMs?.()]),
     )
@@ -315,7 +317,8 @@ export class Subscription implements ChangeSubscription {
 
   #isHealingRecheckDue(): boolean {
     const { clock, cluster } = this.#context
-    const [nowMs, mode] = [clock.monotonicMs(), this.#observeMode()]
+    const nowMs = clock.monotonicMs()
+    const mode = this.#observeMode()
     if (mode === 'provisional') return this.#healingRecheckMs < this.#seenDegradedMs
     if (mode !== 'recheck' || nowMs < this.#nextRecheckMs) return false
     const returnedMs = nowMs - (cluster.failureAgeMs() ?? 0)

@@ -52,7 +52,10 @@ export class ContentBackfill {
     })
   }
 
-  /** @returns whether the index is complete. @throws OperationError `BLOG_UNSETTLED` during the first run. */
+  /**
+   * @returns whether the index is complete.
+   * @throws OperationError `BLOG_UNSETTLED` during the first run.
+   */
   async waitUntilUsable(): Promise<boolean> {
     if (this.#isDue()) {
       // The job logs a failure.

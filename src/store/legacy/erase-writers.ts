@@ -21,7 +21,10 @@ interface Options extends StoreCore {
 
 type IsErased = (account: string) => boolean
 
-/** @param key - `together/<post>/<revision>`. @returns whether anything was erased. */
+/**
+ * @param key - `together/<post>/<revision>`.
+ * @returns whether anything was erased.
+ */
 export async function eraseWritersAt(
   options: Options,
   key: string,

@@ -188,7 +188,10 @@ export class SavedStates {
     return Y.createDocFromSnapshot(this.#doc, Y.decodeSnapshot(state), newDoc())
   }
 
-  /** Returns the base snapshot of a form's body and the edits since. @returns undefined if the base is unknown. */
+  /**
+   * Returns the base snapshot of a form's body and the edits since.
+   * @returns undefined if the base is unknown.
+   */
   diffFromBase(
     baseRevisions: readonly string[],
     { body, mark }: { readonly body: string; readonly mark: string },

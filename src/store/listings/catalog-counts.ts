@@ -86,7 +86,10 @@ export class CatalogCounts {
     if (mode !== 'batched') await storing
   }
 
-  /** Reads and counts a listing. @returns whether the catalog was wrong. */
+  /**
+   * Reads and counts a listing.
+   * @returns whether the catalog was wrong.
+   */
   async recount(name: string): Promise<boolean> {
     const at = locateInCatalog(name)
     if (at === undefined) return false

@@ -146,7 +146,10 @@ export class ListingWriter<D> {
     return this.#add(name, { id, sort }, renew, mode, 0)
   }
 
-  /** Writes all `batched` entries. @throws the first error; entries that were not written wait for the next `flush`. */
+  /**
+   * Writes all `batched` entries.
+   * @throws the first error; entries that were not written wait for the next `flush`.
+   */
   async flush(): Promise<void> {
     const batched = [...this.#pending].filter(([, { isDue }]) => !isDue)
     const failures: unknown[] = []

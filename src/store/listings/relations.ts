@@ -217,7 +217,10 @@ export function currentMemberships(
   return [...deriveMemberships(fields), ...related]
 }
 
-/** The post's sort position in a target's listing. @param relations - its relations to that target. */
+/**
+ * The post's sort position in a target's listing.
+ * @param relations - its relations to that target.
+ */
 export function relationSortMs(relations: readonly Relation[], publishedMs: number): number {
   const part = relations.find(({ type }) => type === partOf)
   if (part !== undefined) {

@@ -289,7 +289,10 @@ function compareClaims(
   })
 }
 
-/** @param ids - the tags or months to compare. @param counts - entry counts of the listings that exist. */
+/**
+ * @param ids - the tags or months to compare.
+ * @param counts - entry counts of the listings that exist.
+ */
 function compareCatalog(
   object: string,
   ids: Iterable<string>,

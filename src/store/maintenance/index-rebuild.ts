@@ -79,7 +79,10 @@ function findSuspectSources({ expected, inspections, claims }: RangeComparison):
   return [...new Set([...keys, ...claims.differences.map(({ id }) => id), ...claims.contested])]
 }
 
-/** Repairs what rederiving the sources cannot. @returns the number of writes. */
+/**
+ * Repairs what rederiving the sources cannot.
+ * @returns the number of writes.
+ */
 async function repairListing(
   options: IndexJobsOptions,
   inspection: ListingInspection,

@@ -46,7 +46,10 @@ export interface MaintenanceOptions extends StoreCore, Lists {
   readonly follower: ChangeFollower
   readonly isSingleNode: boolean
   readonly settle: () => Promise<void>
-  /** Erases data that an old disk has reintroduced. @returns the number of objects written. */
+  /**
+   * Erases data that an old disk has reintroduced.
+   * @returns the number of objects written.
+   */
   readonly eraseAgain: (pace: Pace) => Promise<number>
   /** Adds the index entries that earlier releases did not write. */
   readonly backfill: (rederiver: Rederiver, pace: Pace, shouldStop: () => boolean) => Promise<void>

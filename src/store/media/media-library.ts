@@ -78,7 +78,10 @@ export async function libraryDifferences(
   }))
 }
 
-/** Rewrites unindexed files with their index entries. @returns how many were written. */
+/**
+ * Rewrites unindexed files with their index entries.
+ * @returns how many were written.
+ */
 export async function backfillLibraryIndex(library: Library, pace: Pace): Promise<number> {
   const { objects } = library
   let written = 0

@@ -44,7 +44,10 @@ const contentTypePattern = /^[\w.+-]+\/[\w.+-]+(?:\s*;\s*[\w-]+=[\w.+-]+)*$/
 export interface StoredMedia extends Media {
   /** Stores an exported file, skipping the validation in `put`. */
   restore(bytes: Uint8Array, value: MediaValue): Promise<Stored>
-  /** Yields the chunks in order. @throws OperationError `BLOG_UNSETTLED` if one is not found. */
+  /**
+   * Yields the chunks in order.
+   * @throws OperationError `BLOG_UNSETTLED` if one is not found.
+   */
   chunks(value: MediaValue): AsyncIterable<Uint8Array>
 }
 

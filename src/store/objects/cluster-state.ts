@@ -30,11 +30,17 @@ import { describeDataLoss } from '../blog/data-loss.ts'
 
 /** The checks that the ring monitor makes on demand. Each gives up after a short wait. */
 export interface RingChecks {
-  /** Probes the ring, unless a probe has started since this monotonic time. @returns false if it gave up. */
+  /**
+   * Probes the ring, unless a probe has started since this monotonic time.
+   * @returns false if it gave up.
+   */
   probeSince(atMs: number, waitMs?: number): Promise<boolean>
   /** @returns undefined if it gave up. */
   findOwners(at: Location): Promise<KeyOwners | undefined>
-  /** Reads the disk canaries, unless that has started since this monotonic time. @returns false if it failed. */
+  /**
+   * Reads the disk canaries, unless that has started since this monotonic time.
+   * @returns false if it failed.
+   */
   checkDisksSince(atMs: number): Promise<boolean>
 }
 
@@ -170,7 +176,11 @@ export class ClusterState {
     return this.#checks.checkDisksSince(this.#clock.monotonicMs() - maxAgeMs)
   }
 
-  /** For a scan of all keys. @param failure - begins the message. @throws OperationError `BLOG_UNSETTLED` */
+  /**
+   * For a scan of all keys.
+   * @param failure - begins the message.
+   * @throws OperationError `BLOG_UNSETTLED`
+   */
   async assertNoDataLoss(failure: string): Promise<void> {
     await this.checkDisks()
     const nodes = this.listIncompleteNodes()
@@ -237,7 +247,10 @@ export class ClusterState {
     throw unsettled(subject, this.phase() === 'incomplete' ? 'a node has lost data' : undefined)
   }
 
-  /** Call it after a lookup found an id absent. @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED` */
+  /**
+   * Call it after a lookup found an id absent.
+   * @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED`
+   */
   assertAbsenceIsFinal(kind: string, id: string): void {
     if (!hasFault(this.snapshot())) return
     throw this.isSteady() ? new ProvisionalAbsenceError(kind, id) : unsettled(`${kind} ${id}`)

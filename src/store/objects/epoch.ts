@@ -17,7 +17,8 @@ export function readEpoch(objects: Objects): Promise<number> {
  * Raises one watermark above both, even if this clock is behind.
  *
  * @param knownEpoch - an epoch that the store may have lost.
- * @returns the new epoch. @throws StoreError
+ * @returns the new epoch.
+ * @throws StoreError
  */
 export async function startEpoch(
   { objects, clock }: Pick<StoreCore, 'objects' | 'clock'>,

@@ -147,7 +147,10 @@ export class Lease implements LeasedJob {
     return this.#clock.monotonicMs() < this.#validUntilMs && !isHeldByOther(snapshot)
   }
 
-  /** Claims a lease that appears to be free. @returns whether this server won it. */
+  /**
+   * Claims a lease that appears to be free.
+   * @returns whether this server won it.
+   */
   async #compete(free: Snapshot, untilMs: number): Promise<boolean> {
     let snapshot = free
     let hasWon = false

@@ -219,7 +219,10 @@ export class Objects {
     }
   }
 
-  /** Like `read`, but throws if the value is unparsable. @throws OperationError `BLOG_UNREADABLE_VALUE` */
+  /**
+   * Like `read`, but throws if the value is unparsable.
+   * @throws OperationError `BLOG_UNREADABLE_VALUE`
+   */
   async readSource<T>(
     bucket: Bucket<T>,
     key: string,

@@ -42,13 +42,19 @@ export class Watermarks {
     return parseWatermarks(found?.value)
   }
 
-  /** Raises each watermark unless it is already as high. @throws StoreError */
+  /**
+   * Raises each watermark unless it is already as high.
+   * @throws StoreError
+   */
   async raise(marks: WatermarkValues): Promise<void> {
     await this.#objects.mergeInto(catalogs, this.#key, encodeWatermarks(marks))
   }
 }
 
-/** The highest of several single watermarks. @throws StoreError */
+/**
+ * The highest of several single watermarks.
+ * @throws StoreError
+ */
 export async function readLatest(objects: Objects, keys: readonly string[]): Promise<number> {
   const times = await Promise.all(keys.map((key) => new Watermark(objects, key).read('merge')))
   return Math.max(...times)

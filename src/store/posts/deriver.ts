@@ -254,7 +254,10 @@ export class PostDeriver {
     return isWritten
   }
 
-  /** Claims the post's slug, or else another. @param fallback - tried before the numbered slugs. */
+  /**
+   * Claims the post's slug, or else another.
+   * @param fallback - tried before the numbered slugs.
+   */
   async #claim(start: MergedPost, first: ClaimOptions, fallback?: string): Promise<DeriveResult> {
     const requestedSlug = start.view.fields.slug
     let merged = start
@@ -316,7 +319,10 @@ export class PostDeriver {
     return { ...result, isWritten: true }
   }
 
-  /** Saves a slug that the store chose. @param previous - what becomes of the slug that it replaces. */
+  /**
+   * Saves a slug that the store chose.
+   * @param previous - what becomes of the slug that it replaces.
+   */
   async #changeSlug(
     merged: MergedPost,
     slug: string,

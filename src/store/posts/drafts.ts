@@ -182,7 +182,10 @@ function toDraftView(value: DraftValue): DraftView | undefined {
   return versions.length === 0 ? undefined : { postId, author, versions }
 }
 
-/** @returns the fields that were sent. @throws InvalidInputError */
+/**
+ * @returns the fields that were sent.
+ * @throws InvalidInputError
+ */
 function checkSave(postId: string, save: DraftSave): Partial<EditableFields> {
   const { id, fields, basedOn, replaces, keeps = [] } = save
   const issues = new Issues()

@@ -28,7 +28,8 @@ export class EmptyThreads {
   }
 
   /**
-   * @param isFresh - this request created the post, so the read is skipped. @returns whether the thread was written.
+   * @param isFresh - this request created the post, so the read is skipped.
+   * @returns whether the thread was written.
    */
   async open(postId: string, isFresh: boolean): Promise<boolean> {
     if (this.#known.get(postId) === true) return false
@@ -48,7 +49,10 @@ export class EmptyThreads {
     this.#deferred.add(postId)
   }
 
-  /** Called before comments are written to a thread. @returns whether the post is new, without thread or comments. */
+  /**
+   * Called before comments are written to a thread.
+   * @returns whether the post is new, without thread or comments.
+   */
   async takeNew(postId: string): Promise<boolean> {
     if (this.#deferred.delete(postId)) return true
     // Wait for a write in progress, because concurrent puts would create siblings.

@@ -55,7 +55,10 @@ export class ErasedPosts {
     return !isClean || removed > 0
   }
 
-  /** Deletes the records that the registry declares as deleted with their post. @returns how many there were. */
+  /**
+   * Deletes the records that the registry declares as deleted with their post.
+   * @returns how many there were.
+   */
   async clean(id: string): Promise<number> {
     this.#history.forget(id)
     let removed = 0

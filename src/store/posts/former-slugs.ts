@@ -61,7 +61,10 @@ function listFormerClaims({ slug, value }: SlugLookup, ownId: string): readonly 
     .slice(0, claimantsMax)
 }
 
-/** Finds the first claimant that has been public. @param sinceMs - when the competing claim began. */
+/**
+ * Finds the first claimant that has been public.
+ * @param sinceMs - when the competing claim began.
+ */
 async function findPublicOwner(
   { source, slug, nowMs }: SlugLookup,
   claims: readonly Claim[],

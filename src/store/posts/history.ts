@@ -59,7 +59,10 @@ export class History {
     this.#cluster = cluster
   }
 
-  /** @returns undefined if the revision is missing or unparsable. @throws StoreError */
+  /**
+   * @returns undefined if the revision is missing or unparsable.
+   * @throws StoreError
+   */
   async revision(postId: string, id: string): Promise<Revision | undefined> {
     const key = `${postId}/${id}`
     const known = this.#snapshots.get(key)
@@ -70,7 +73,10 @@ export class History {
     return revision
   }
 
-  /** Like `revision`, but looks among the post's heads first. @throws StoreError */
+  /**
+   * Like `revision`, but looks among the post's heads first.
+   * @throws StoreError
+   */
   async find(value: PostValue, id: string): Promise<Revision | undefined> {
     const head = value.heads.find((version) => version.id === id)
     if (head !== undefined && !isReference(head)) return head
@@ -99,8 +105,8 @@ export class History {
   }
 
   /**
-   * Stores a revision unless this server already has. @param options.isNew - skips the read for a just-created
-   * revision.
+   * Stores a revision unless this server already has.
+   * @param options.isNew - skips the read for a just-created revision.
    */
   async acknowledge(
     postId: string,
@@ -118,7 +124,10 @@ export class History {
     this.#cache(key, revision)
   }
 
-  /** Stores a revision from an export. @returns whether it was new. */
+  /**
+   * Stores a revision from an export.
+   * @returns whether it was new.
+   */
   async restore(postId: string, revision: Revision): Promise<boolean> {
     const key = `${postId}/${revision.id}`
     const { isWritten } = await this.#objects.mergeInto(revisionBucket, key, revision)
@@ -197,8 +206,9 @@ export class History {
   }
 
   /**
-   * Builds a substitute for a lost revision. @returns undefined for a head with no readable ancestor, to avoid showing
-   * an empty post. @throws StoreError
+   * Builds a substitute for a lost revision.
+   * @returns undefined for a head with no readable ancestor, to avoid showing an empty post.
+   * @throws StoreError
    */
   async #substitute(value: PostValue, id: string): Promise<Revision | undefined> {
     const versions = new Map(

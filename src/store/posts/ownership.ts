@@ -124,7 +124,11 @@ export class PostOwnership {
     return isRenamed ? 'uncertain' : 'assigned'
   }
 
-  /** Follows the byline back through the history. @returns undefined if a revision is lost. @throws StoreError */
+  /**
+   * Follows the byline back through the history.
+   * @returns undefined if a revision is lost.
+   * @throws StoreError
+   */
   async #findOrigin({ value, view }: MergedPost): Promise<BylineOrigin | undefined> {
     const toKey = (ids: readonly string[]): string => `${value.id}/${ids.join()}`
     let ids: readonly string[] = value.heads.map(({ id }) => id)

@@ -63,7 +63,10 @@ export class PostSource {
     return found && this.#toReadPost(found)
   }
 
-  /** Like `read`, but returns undefined only if the key is absent. @throws OperationError `BLOG_UNSETTLED` */
+  /**
+   * Like `read`, but returns undefined only if the key is absent.
+   * @throws OperationError `BLOG_UNSETTLED`
+   */
   async find(id: string, purpose: ReadPurpose, tuning?: ReadTuning): Promise<ReadPost | undefined> {
     const found = await this.#objects.find(postBucket, id, purpose, `post ${id}`, tuning)
     return found && this.#toReadPost(found)

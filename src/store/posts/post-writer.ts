@@ -179,7 +179,8 @@ export class PostWriter {
       }
       // Heads that the stored post has replaced may not be among this store's revisions yet.
       await this.#history.acknowledgeAll(id, droppedHeads([imported], next.value))
-      const [before, after] = [headIds(known), headIds(next.value)]
+      const before = headIds(known)
+      const after = headIds(next.value)
       if (before.join() !== after.join()) {
         await recordSteps?.([{ kind: 'post', id, before: earlier ?? before, after }])
       }
@@ -207,8 +208,9 @@ export class PostWriter {
   }
 
   /**
-   * The post's view at these heads. @param loadedHeads - heads that need not be stored yet. @throws OperationError
-   * `BLOG_UNSETTLED`
+   * The post's view at these heads.
+   * @param loadedHeads - heads that need not be stored yet.
+   * @throws OperationError `BLOG_UNSETTLED`
    */
   async viewAt(
     value: PostValue,

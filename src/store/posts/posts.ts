@@ -151,7 +151,10 @@ export function openPosts(options: PostsOptions): Posts {
   }
 }
 
-/** @param staysUntitled - the title is empty in both the input and its base. @throws InvalidInputError */
+/**
+ * @param staysUntitled - the title is empty in both the input and its base.
+ * @throws InvalidInputError
+ */
 function checkSave(
   id: string,
   input: PostInput,

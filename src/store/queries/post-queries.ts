@@ -14,7 +14,10 @@ import { resolveTagFilter, type TagSources } from './tag-filter.ts'
 
 interface PostQueryOptions extends Omit<QueryContext, 'query' | 'tuning'> {
   readonly slugs: Slugs
-  /** @returns whether the content index is complete. @throws OperationError `BLOG_UNSETTLED` until it is usable. */
+  /**
+   * @returns whether the content index is complete.
+   * @throws OperationError `BLOG_UNSETTLED` until it is usable.
+   */
   readonly waitForContentIndex: () => Promise<boolean>
   readonly tagSources: TagSources
 }

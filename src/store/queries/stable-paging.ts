@@ -149,7 +149,10 @@ async function checkPosts(
   return { moved: results.flatMap((rows) => rows ?? []), isIncomplete: results.includes(undefined) }
 }
 
-/** Lists the saves of posts with the query's status, newest first. @returns undefined if the index is unavailable. */
+/**
+ * Lists the saves of posts with the query's status, newest first.
+ * @returns undefined if the index is unavailable.
+ */
 async function listSaves(
   { riak, site, clock, cluster, query }: QueryContext,
   sinceMs: number,
@@ -190,11 +193,15 @@ async function findMove(
   const revision = await readRevisionAt(context, merged, snapshotMs)
   const former = revision && toFormerView(merged.post, revision)
   if (former === undefined || !matchesPost(query, former, clock.nowMs())) return []
-  const [position, currentPosition] = [scan.locate(former), scan.locate(merged.post)]
+  const position = scan.locate(former)
+  const currentPosition = scan.locate(merged.post)
   return position === currentPosition ? [] : [{ position, currentPosition, post: merged.post }]
 }
 
-/** @returns undefined if the post did not exist yet. @throws StoreError */
+/**
+ * @returns undefined if the post did not exist yet.
+ * @throws StoreError
+ */
 async function readRevisionAt(
   { history }: QueryContext,
   { value }: MergedPost,

@@ -90,7 +90,10 @@ export class DataCentres {
     return since.length === 0 ? undefined : Math.min(...since) - limits.sweepOverlapMs
   }
 
-  /** Reads and writes heartbeats, at most once a minute. @throws StoreError */
+  /**
+   * Reads and writes heartbeats, at most once a minute.
+   * @throws StoreError
+   */
   async exchange(): Promise<void> {
     const { localName, clock, marks } = this.#options
     if (clock.monotonicMs() - this.#readMs < heartbeatIntervalMs) return

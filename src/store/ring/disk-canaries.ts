@@ -85,7 +85,10 @@ export class DiskCanaries {
     this.#hasChanged = true
   }
 
-  /** Checks the canaries at most once a minute, ignoring unreachable ones. @throws StoreError */
+  /**
+   * Checks the canaries at most once a minute, ignoring unreachable ones.
+   * @throws StoreError
+   */
   async check(): Promise<void> {
     const { clock, watermarks } = this.#options
     const now = clock.monotonicMs()
@@ -104,7 +107,10 @@ export class DiskCanaries {
     await mapConcurrent(due, limits.storeConcurrency, (canary) => this.#increment(canary))
   }
 
-  /** Reads the canaries, unless that has started since this monotonic time. It writes nothing. @returns false if it failed. */
+  /**
+   * Reads the canaries, unless that has started since this monotonic time. It writes nothing.
+   * @returns false if it failed.
+   */
   async readSince(atMs: number): Promise<boolean> {
     if (this.#readMs <= atMs) await this.#readAll().catch(ignoreStoreError)
     return this.#readMs >= atMs

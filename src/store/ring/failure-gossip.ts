@@ -55,7 +55,10 @@ export class FailureGossip {
     this.#options = options
   }
 
-  /** At most one read and one write a minute, and a write when a node fails or returns. @throws StoreError */
+  /**
+   * At most one read and one write a minute, and a write when a node fails or returns.
+   * @throws StoreError
+   */
   async exchange(): Promise<void> {
     await this.#receive()
     await this.#publish()
@@ -95,7 +98,8 @@ export class FailureGossip {
   /** What this server has observed since its last write. */
   #encodeFailures(): readonly Mark[] {
     const { clock, cluster } = this.#options
-    const [snapshot, nowMs] = [cluster.snapshot(), clock.nowMs()]
+    const snapshot = cluster.snapshot()
+    const nowMs = clock.nowMs()
     const listLocal = (prefix: string, nodes: ReadonlyMap<string, Observation>): Mark[] =>
       [...nodes].map(([node, { localMs }]) => [prefix + node, localMs])
     const observed: readonly Mark[] = [
@@ -112,7 +116,10 @@ export class FailureGossip {
       })
   }
 
-  /** Adopts the stored outages that are still being watched. @returns this server's account of all outages. */
+  /**
+   * Adopts the stored outages that are still being watched.
+   * @returns this server's account of all outages.
+   */
   async #reconcileOutages(): Promise<readonly Mark[]> {
     const { cluster, readNodeTimeMs } = this.#options
     if (cluster.listDownNodes().length === 0 && this.#listEndedOutages().length === 0) return []

@@ -34,7 +34,10 @@ export class RingView {
   #nextCandidate = 0
   #round = 0
 
-  /** Keys for the next probe. @param explored - how many to use for discovering partitions. */
+  /**
+   * Keys for the next probe.
+   * @param explored - how many to use for discovering partitions.
+   */
   nextKeys(explored: number): readonly string[] {
     this.#present = new Set()
     // One failing key is enough to follow an outage, which then costs no more probes than a healthy ring.

@@ -68,7 +68,10 @@ const buildChecks = (thisYear: number): Checks => ({
   kinds: checkContentTypes,
 })
 
-/** Validates the fields that are present. @throws InvalidInputError */
+/**
+ * Validates the fields that are present.
+ * @throws InvalidInputError
+ */
 export function checkSettings(change: SettingsChange, nowMs: number): SettingsChange {
   const issues = new Issues()
   const checked = Object.entries(buildChecks(new Date(nowMs).getUTCFullYear())).flatMap(

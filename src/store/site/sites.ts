@@ -81,9 +81,15 @@ export interface StoredSite extends Pick<
    * is down can distinguish defaults from unreachable settings.
    */
   initialize(): Promise<void>
-  /** Merges settings from an export. @returns whether anything changed. */
+  /**
+   * Merges settings from an export.
+   * @returns whether anything changed.
+   */
   restore(value: SiteValue, recordSteps?: RecordImportSteps): Promise<boolean>
-  /** Undoes an import step. @returns the number of settings reverted. */
+  /**
+   * Undoes an import step.
+   * @returns the number of settings reverted.
+   */
   undo(step: SettingsStep, isDryRun: boolean): Promise<number>
   /** The tag redirects as of the last read or write of the settings. */
   readonly cachedTagRedirects: () => ReadonlyMap<string, string>
@@ -290,7 +296,10 @@ export function listChangedSettings(
 
 type Setting = Register<unknown>
 
-/** The stored form of a write that replaces `previous`. @param name - null for a content type or origin. */
+/**
+ * The stored form of a write that replaces `previous`.
+ * @param name - null for a content type or origin.
+ */
 function supersede(
   name: StoredSetting | null,
   previous: Setting | undefined,

@@ -52,7 +52,10 @@ export function openPostCandidates(options: PostCandidateOptions): PostCandidate
   let query: CandidateQuery
   let isFirstPass = true
 
-  /** Adds or removes a candidate. @returns its date if it is one. */
+  /**
+   * Adds or removes a candidate.
+   * @returns its date if it is one.
+   */
   const update = async (id: string, merged: MergedPost | undefined) => {
     const dateMs = Date.parse(merged?.post.publishedAt ?? '')
     // A post from a faster clock is not public yet, but is not indexed as scheduled either.

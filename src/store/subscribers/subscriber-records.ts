@@ -32,7 +32,10 @@ export const byRestore = '(restore)'
 
 export const emptySubscriber: SubscriberValue = { schema: 1, email: '', toldMs: 0, askedMs: [] }
 
-/** @param register - creates a register newer than all stored ones. @returns undefined to skip the write. */
+/**
+ * @param register - creates a register newer than all stored ones.
+ * @returns undefined to skip the write.
+ */
 export type Change = (
   stored: SubscriberValue,
   register: <T>(value: T, by?: string) => Register<T>,

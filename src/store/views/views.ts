@@ -216,7 +216,8 @@ export function openViews(
     useJournals(local) {
       journals = local
       for (const { name, text } of local.left()) {
-        const [active, journal] = [readJournal(text), local.begin(name)]
+        const active = readJournal(text)
+        const journal = local.begin(name)
         if (active === undefined) journal.remove()
         else tallies = [{ ...active, journal }, ...tallies]
       }

@@ -108,7 +108,8 @@ export function readAddedBase(doc: Y.Doc, vector: Vector): Base {
 
 /** Call inside the step's transaction. */
 export function recordStep(doc: Y.Doc, base: Base): void {
-  const [previous, step] = [findLastStep(doc), String(doc.clientID)]
+  const previous = findLastStep(doc)
+  const step = String(doc.clientID)
   doc.getMap('steps').set(step, previous)
   doc.getMap('bases').delete(previous)
   doc.getMap('bases').set(step, canonicalJson(base))

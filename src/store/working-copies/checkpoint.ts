@@ -23,7 +23,8 @@ export class Checkpoint {
   readonly stored: Omit<StoredDocument, 'epoch'>
 
   constructor(doc: Y.Doc, writers: readonly string[]) {
-    const [whole, since] = [Y.encodeStateAsUpdate(doc), encodeVector(doc)]
+    const whole = Y.encodeStateAsUpdate(doc)
+    const since = encodeVector(doc)
     this.bytes = whole.length
     this.#doc = doc
     this.#writers = writers

@@ -46,13 +46,15 @@ export function listDeletedText(doc: Y.Doc, patches: readonly Patch[]): readonly
   const body = doc.getText('body')
   const text = body.toJSON()
   const deletions: DeletedText[] = []
-  let [start, next] = [0, 0]
+  let start = 0
+  let next = 0
   for (const { id, length, deleted } of Y.getTypeChildren(body)) {
     if (deleted) continue
     const end = start + length
     const isImported = doc.getMap('steps').has(String(id.client))
     for (let patch = patches[next]; patch && patch[0] < end; patch = patches[++next]) {
-      const [from, to] = [Math.max(patch[0], start), Math.min(patch[1], end)]
+      const from = Math.max(patch[0], start)
+      const to = Math.min(patch[1], end)
       if (from < to)
         deletions.push([id.client, id.clock + from - start, text.slice(from, to), isImported])
       if (patch[1] > end) break
@@ -133,7 +135,8 @@ export function planRevert(
   const body = doc.getText('body').toJSON()
   /** `offset` is a position in `reverted`, which omits unsaved text. */
   const restored: { index: number; char: string; offset: number | undefined }[] = []
-  let [index, reverted] = [0, '']
+  let index = 0
+  let reverted = ''
   for (const { id, length, deleted: isDeleted } of Y.getTypeChildren(doc.getText('body'))) {
     const savedEnd = getSavedEnd(id.client)
     if (!isDeleted)

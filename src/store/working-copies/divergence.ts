@@ -39,7 +39,8 @@ const selectWords = (text: string, isSelected: (at: number) => boolean): readonl
 export function lacksSavedText(copy: string, saved: string, merged: string): boolean {
   const missing = findSurplus(saved, copy)
   if (missing.size === 0) return false
-  const [copyLacks, mergedLacks] = [diffCharacters(saved, copy), diffCharacters(saved, merged)]
+  const copyLacks = diffCharacters(saved, copy)
+  const mergedLacks = diffCharacters(saved, merged)
   return selectWords(saved, (at) => copyLacks(at) && mergedLacks(at)).some((word) =>
     missing.has(word),
   )
@@ -62,7 +63,8 @@ export function hasMisplacedText(copy: string, saved: string): boolean {
  */
 export function repeatsRetainedText(copy: string, edit: Change, merge: Change): boolean {
   const shown = new Set(listWords(edit.from))
-  const [added, extra] = [findSurplus(merge.to, merge.from), findSurplus(merge.to, edit.to)]
+  const added = findSurplus(merge.to, merge.from)
+  const extra = findSurplus(merge.to, edit.to)
   return copy.split('\n').some((line) => {
     const retained = listWords(line).filter((word) => !shown.has(word))
     const repeated = retained.filter((word) => added.has(word) && extra.has(word))

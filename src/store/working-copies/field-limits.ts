@@ -35,7 +35,8 @@ export const isListField = (name: string): boolean => itemLimits.has(name)
 
 /** @returns the post's limit, if the value is too large even for a working copy. */
 export function findExceededLimit(name: string, value: string): Reason | undefined {
-  const [itemsMax, charsMax = Infinity] = [itemLimits.get(name), charLimits.get(name)]
+  const itemsMax = itemLimits.get(name)
+  const charsMax = charLimits.get(name) ?? Infinity
   const isTooLong = (text: string): boolean => text.length > headroom * charsMax
   if (itemsMax === undefined)
     return isTooLong(value) ? reason('tooLong', { count: charsMax }) : undefined
@@ -49,7 +50,10 @@ function reject(field: string, message: string): never {
   throw new InvalidInputError([{ field, message }])
 }
 
-/** @param current - the names of the fields that have unsaved changes already. @throws InvalidInputError */
+/**
+ * @param current - the names of the fields that have unsaved changes already.
+ * @throws InvalidInputError
+ */
 export function requireFieldsFit(added: readonly FieldEntry[], current: readonly string[]): void {
   const groups = groupBy(added, ([name]) => name)
   if (new Set([...current, ...groups.keys()]).size > Math.max(fieldsMax, current.length))

@@ -39,7 +39,10 @@ interface Dependencies {
   readonly clock: Clock
 }
 
-/** Omits revisions that are not found. @throws StoreError */
+/**
+ * Omits revisions that are not found.
+ * @throws StoreError
+ */
 async function readRevisions(
   history: History,
   { value }: MergedPost,
@@ -49,7 +52,10 @@ async function readRevisions(
   return read.filter((revision) => revision !== undefined)
 }
 
-/** @returns undefined if a revision is not found, or if the revisions cannot be merged yet. @throws StoreError */
+/**
+ * @returns undefined if a revision is not found, or if the revisions cannot be merged yet.
+ * @throws StoreError
+ */
 export async function readSavedContent(
   history: History,
   post: MergedPost | undefined,

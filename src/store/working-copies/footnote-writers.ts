@@ -49,7 +49,8 @@ type Authorship = ReadonlyMap<string, readonly unknown[]>
 /** Call before the base advances: a save clears `writers`, and an outside edit can give a footnote other ids. */
 export function readFootnoteWriters(doc: Y.Doc): Authorship {
   const text = doc.getText('body').toJSON()
-  const [footnotes, entries] = [findFootnotes(text), [...readEntries(doc).values()]]
+  const footnotes = findFootnotes(text)
+  const entries = [...readEntries(doc).values()]
   const ids = footnotes.length > 0 ? listIds(doc) : []
   const findAccount = ({ client, clock }: Y.ID): unknown =>
     entries.find(
@@ -69,14 +70,16 @@ function planEntries(
   authors: Authorship,
   savedBody: string,
 ): ReadonlyMap<string, Entry> {
-  const [text, entries] = [doc.getText('body').toJSON(), new Map<string, Entry>()]
+  const text = doc.getText('body').toJSON()
+  const entries = new Map<string, Entry>()
   if (authors.size === 0) return entries
   const isUnsaved = markUnsavedFootnotes(text, savedBody)
   const ids = isUnsaved.includes(1) ? listIds(doc) : []
   for (const { start, end } of findFootnotes(text)) {
     const accounts = authors.get(text.slice(start, end)) ?? []
     // The blank lines that were omitted with it belong to the author of its label.
-    let [from, to] = [start, end]
+    let from = start
+    let to = end
     while (isUnsaved[from - 1] === 1 && /\s/.test(text.charAt(from - 1))) from--
     while (isUnsaved[to] === 1 && /\s/.test(text.charAt(to))) to++
     // Those between two footnotes belong to the second.
@@ -101,7 +104,8 @@ function planEntries(
 
 /** Call after the base has advanced to `savedBody`. */
 export function recordFootnoteWriters(doc: Y.Doc, authors: Authorship, savedBody: string): void {
-  const [previous, next] = [readEntries(doc), planEntries(doc, authors, savedBody)]
+  const previous = readEntries(doc)
+  const next = planEntries(doc, authors, savedBody)
   for (const key of previous.keys()) if (!next.has(key)) getEntries(doc).delete(key)
   for (const [key, entry] of next)
     if (!isSameJson(entry, previous.get(key) ?? null)) getEntries(doc).set(key, entry)

@@ -104,7 +104,8 @@ function omitDeletedText(
 ): FieldValues {
   const known = new Set(last.edits)
   const texts = textNames.map((name) => {
-    const [text = '', submitted = ''] = [shown[name], values[name]]
+    const text = shown[name] ?? ''
+    const submitted = values[name] ?? ''
     const repeated = wordPatches(text, submitted).filter((patch) => known.has(hash(name, patch)))
     const remaining = wordPatches(text, replayed[name] ?? '').filter(([from, to]) =>
       repeated.some((patch) => patch[0] <= to && from <= patch[1]),
@@ -202,13 +203,15 @@ export async function receiveForm(
   if (doc === undefined || formatVersion(epoch, doc) !== displayed.version)
     throw new InvalidInputError([{ field: 'displayed', message: 'is invalid; reload the editor' }])
   const { document } = state
-  const [ours, theirs] = [parseEpoch(document?.epoch ?? epoch), parseEpoch(epoch)]
+  const ours = parseEpoch(document?.epoch ?? epoch)
+  const theirs = parseEpoch(epoch)
   if (ours.discards > theirs.discards) return 'discarded'
 
   const { zone } = values
   const shown = readValues(doc, zone)
   const edits = findChanges(shown, values)
-  const [page, request] = [hash(account, form.page), hash(displayed.version, edits)]
+  const page = hash(account, form.page)
+  const request = hash(displayed.version, edits)
   const current = decode(document?.encode() ?? '')
   const earlier = listSubmissions(current, page)
   const repeated = earlier.filter((each) => each.request === request)

@@ -47,7 +47,8 @@ export const listWords = (text: string): string[] =>
 
 function listChanges(from: string, to: string): readonly Change[] {
   const lines = [...from.matchAll(/[^\n]+/g)]
-  const [before, after] = [lines.map(([line]) => line), to.match(/[^\n]+/g) ?? []]
+  const before = lines.map(([line]) => line)
+  const after = to.match(/[^\n]+/g) ?? []
   return (diffTokens(before, after, { steps: stepsMax }) ?? []).map(({ base, side }) => {
     const old = groupBy(before.slice(...base).flatMap(listWords), (word) => word)
     const words = after.slice(...side).flatMap(listWords)
@@ -70,7 +71,8 @@ function narrowToInsertion(text: string, patch: Patch): Patch {
 
 function listSavedWords(line: string, offset: number, { sources }: AttributedText): Word[] {
   const words: Word[] = []
-  let [at, spaceBefore] = [offset, '']
+  let at = offset
+  let spaceBefore = ''
   for (const token of splitWords(line)) {
     const clients = sources.slice(at, (at += token.length))
     const text = token
@@ -105,10 +107,14 @@ export function findMergeBase(
 ): string {
   const patches = wordPatches(from, copy.text).map((patch) => narrowToInsertion(from, patch))
   const changes = patches.length === 0 ? [] : listChanges(from, to)
-  let [base, copied, shift] = ['', 0, 0]
+  let base = ''
+  let copied = 0
+  let shift = 0
   for (const [start, end, inserted] of patches) {
     const nearby = changes.filter((change) => change.start <= start && start <= change.end)
-    let [offset, retained, lineBreaks] = [start + shift, '', '']
+    let offset = start + shift
+    let retained = ''
+    let lineBreaks = ''
     shift += inserted.length - (end - start)
     for (const line of nearby.length === 0 ? [] : splitLines(inserted)) {
       const words = listSavedWords(line, offset, copy)

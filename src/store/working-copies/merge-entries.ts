@@ -61,7 +61,8 @@ export function mergeEntries(entries: readonly FieldEntry[], from: Base, to: Bas
     const [name, ours] = entry
     const base = readFieldBase(entry)
     const [current, saved] = formatBases(base?.zone ?? dateZone)
-    const [known, theirs] = [current[name] ?? '', saved[name] ?? '']
+    const known = current[name] ?? ''
+    const theirs = saved[name] ?? ''
     const old =
       base === undefined || base.seen.includes(hashFieldValue(name, known)) ? known : base.value
     const oldKind = base?.kind ?? current['kind']

@@ -89,7 +89,8 @@ export function mergeAroundFootnotes(
   attributed: AttributedText,
   hiddenLines: readonly string[],
 ): MergedTexts {
-  const [copy, to] = [content.changes.body, edit.changes]
+  const copy = content.changes.body
+  const to = edit.changes
   // The post list publishes a saved draft without its working copy.
   const isPublication = from.status !== 'published' && to.status === 'published'
   const saved = isPublication && removeUnusedFootnotes(from.body) === to.body ? to.body : from.body

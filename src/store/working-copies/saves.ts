@@ -122,7 +122,8 @@ async function traceAncestry(
   const graph = buildRevisionGraph(post.value, post.bases)
   const ancestors = new Set([...save.basedOn, ...collectAncestors(graph, save.basedOn)])
   const included = [...save.basedOn]
-  let [isSuperseded, repeatsText] = [false, false]
+  let isSuperseded = false
+  let repeatsText = false
   for (const { id, parents } of [...graph.known.values()].sort(byClock)) {
     if (ancestors.has(id) || !parents.every((parent) => ancestors.has(parent))) continue
     const lookup = await lookUp(history.find(post.value, id))

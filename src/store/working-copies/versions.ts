@@ -28,7 +28,8 @@ export function parseEpoch(epoch: string): Generation & { readonly clock: number
  * that started from the older revision wins, because the other was started by a server that could not find it.
  */
 export function compareEpochs(a: string, b: string): number {
-  const [left, right] = [parseEpoch(a), parseEpoch(b)]
+  const left = parseEpoch(a)
+  const right = parseEpoch(b)
   return (
     left.discards - right.discards ||
     left.compactions - right.compactions ||
@@ -64,9 +65,11 @@ export function includesVector(whole: Vector, part: Vector): boolean {
 }
 
 export function includesVersion(version: string, earlier: string): boolean {
-  const [whole, part] = [parseVersion(version), parseVersion(earlier)]
+  const whole = parseVersion(version)
+  const part = parseVersion(earlier)
   if (whole === undefined || part === undefined) return false
   if (whole.epoch === part.epoch) return includesVector(whole.vector, part.vector)
-  const [after, before] = [parseEpoch(whole.epoch), parseEpoch(part.epoch)]
+  const after = parseEpoch(whole.epoch)
+  const before = parseEpoch(part.epoch)
   return after.discards === before.discards && after.compactions > before.compactions
 }

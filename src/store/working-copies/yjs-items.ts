@@ -64,7 +64,8 @@ export function deleteByClient(
   for (const { id, length, deleted } of Y.getTypeChildren(sequence)) {
     if (deleted) continue
     const [from, to] = getRange(id.client) ?? [0, 0]
-    const [start, end] = [Math.max(from - id.clock, 0), Math.min(to - id.clock, length)]
+    const start = Math.max(from - id.clock, 0)
+    const end = Math.min(to - id.clock, length)
     if (start < end) deletions.push([index + start, end - start])
     index += length
   }
@@ -76,7 +77,8 @@ export function revertInsertions(text: Y.Text, isReverted: (client: number) => b
   const content = text.toJSON()
   const isAnchored = (id: Y.ID | null | undefined): boolean => !!id && isReverted(id.client)
   const patches: Patch[] = []
-  let [from, to] = [0, 0]
+  let from = 0
+  let to = 0
   let previous: Y.Item | undefined
   for (const item of Y.getTypeChildren(text)) {
     if (item.deleted) continue

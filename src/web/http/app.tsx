@@ -97,7 +97,10 @@ export function createApp({ firstApp, ...deps }: AppDeps): AppWithParts {
   return Object.assign(app, { parts }, createLifecycle(deps, parts, app.fetch))
 }
 
-/** Creates the first administrator. @returns the link to set a password, or undefined if an account already has one. */
+/**
+ * Creates the first administrator.
+ * @returns the link to set a password, or undefined if an account already has one.
+ */
 export async function inviteFirstAdmin(
   app: AppWithParts,
   name: string,

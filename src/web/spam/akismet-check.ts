@@ -65,7 +65,10 @@ export function createAkismetCheck(options: {
     if (breaker.succeeded()) log.write('info', 'Akismet has recovered')
   }
 
-  /** Updates the circuit breaker. @param valid - matches the valid responses to this call. */
+  /**
+   * Updates the circuit breaker.
+   * @param valid - matches the valid responses to this call.
+   */
   const recordHealth = (response: AkismetResponse, valid: RegExp): ClassifiedResponse => {
     const classified = classifyResponse(response)
     if (classified.kind === 'refused') onRejection(classified.reason)

@@ -32,7 +32,11 @@ export class SiteMaintenanceScheduler {
     this.#nextMs = options.clock.monotonicMs() + siteRoundFirstMs
   }
 
-  /** Starts the runs that are due. @param inactive - sorted by name. @param count - the total number of sites. */
+  /**
+   * Starts the runs that are due.
+   * @param inactive - sorted by name.
+   * @param count - the total number of sites.
+   */
   step(inactive: readonly OtherSite[], count: number): void {
     const lateMs = this.#options.clock.monotonicMs() - this.#nextMs
     if (this.#running !== undefined || lateMs < 0 || inactive.length === 0) return

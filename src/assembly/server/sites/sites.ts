@@ -81,7 +81,10 @@ export class Sites implements FetchHandler {
     if (!this.#isStopped) this.#poller.start()
   }
 
-  /** Makes an in-process request to a site as an anonymous reader. @param path - includes the query string. */
+  /**
+   * Makes an in-process request to a site as an anonymous reader.
+   * @param path - includes the query string.
+   */
   async ask({ url }: OtherSite, path: string): Promise<Response> {
     const incoming = { headers: { host: new URL(url).host }, url: path, socket: {} }
     return this.fetch(new Request(url + path), { incoming })

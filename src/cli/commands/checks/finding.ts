@@ -113,7 +113,10 @@ export function toSingleLine(text: string): string {
   return line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line
 }
 
-/** Truncates a long list of findings. @param more - formats the note about the omitted ones. */
+/**
+ * Truncates a long list of findings.
+ * @param more - formats the note about the omitted ones.
+ */
 export function truncateFindings(findings: Findings, more: (count: number) => string): Findings {
   const rest = findings.length - limits.checkNamedMax
   return rest > 0 ? [...findings.slice(0, limits.checkNamedMax), note(more(rest))] : findings

@@ -37,7 +37,10 @@ export function assessNodes(
   })
 }
 
-/** Embedded nodes report themselves as Riak, so only their names suggest a Lab. @returns undefined for other clusters. */
+/**
+ * Embedded nodes report themselves as Riak, so only their names suggest a Lab.
+ * @returns undefined for other clusters.
+ */
 export function adviseLabRestart(
   reachable: readonly Pick<ReachableNode, 'node'>[],
 ): string | undefined {

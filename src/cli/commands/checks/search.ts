@@ -60,7 +60,8 @@ async function checkSnapshot(path: string): Promise<Findings> {
 
 async function readIndexFacts(indexes: SiteIndexes): Promise<SearchIndexFacts> {
   const all = await indexes.list()
-  const [live, newest] = [all.findLast(({ isLive }) => isLive), all.at(-1)]
+  const live = all.findLast(({ isLive }) => isLive)
+  const newest = all.at(-1)
   if (live !== undefined) await indexes.assertWritable(live)
   // Another service may also respond with an empty list, but not with this error.
   else

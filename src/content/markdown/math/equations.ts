@@ -66,7 +66,10 @@ export class Equations {
       if (number !== undefined) this.#numbers.set(id, number.slice(0, referenceCharsMax))
   }
 
-  /** Replaces the margins with one cell in the last column. @returns the number, without parentheses. */
+  /**
+   * Replaces the margins with one cell in the last column.
+   * @returns the number, without parentheses.
+   */
   #numberRow(row: MathNode, columns: number): string | undefined {
     const cells = listChildren(row)
     if (!isMargin(cells[0])) return undefined

@@ -27,7 +27,8 @@ export function acceptLenientTokens(expander: Expander): void {
     const needsBraces = isScript && (operator.test(text) || wrapper.test(text))
     isScript = expander.mode === 'math' && (text === '_' || text === '^')
     if (needsBraces) {
-      const [open, close] = [withText(token, '{'), withText(token, '}')]
+      const open = withText(token, '{')
+      const close = withText(token, '}')
       const argument = wrapper.test(text) ? [close, ...expander.consumeArg().tokens, open] : []
       expander.pushTokens([close, ...argument, token])
       return open

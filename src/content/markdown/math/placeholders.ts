@@ -32,7 +32,10 @@ export class MathPlaceholders {
     this.#markdown = markdown
   }
 
-  /** @param hasMath - the post's `math` setting. @returns the Markdown with placeholders. */
+  /**
+   * @param hasMath - the post's `math` setting.
+   * @returns the Markdown with placeholders.
+   */
   extract(hasMath: boolean): string {
     const text = this.#markdown
     let output = ''
@@ -60,7 +63,10 @@ export class MathPlaceholders {
     )
   }
 
-  /** Replaces placeholders with MathML, except in attributes and code. @param html - the output of `sanitize.ts`. */
+  /**
+   * Replaces placeholders with MathML, except in attributes and code.
+   * @param html - the output of `sanitize.ts`.
+   */
   render(html: string): string {
     if (this.#prefix === undefined) return html
     const parts = html

@@ -22,7 +22,10 @@ const hueCount = 12
 /** A colour whose channels differ by less is a grey. */
 const chromaMin = 24
 
-/** Temml resolves xcolor's names, and leaves those of CSS. @returns undefined for `transparent` and unknown names. */
+/**
+ * Temml resolves xcolor's names, and leaves those of CSS.
+ * @returns undefined for `transparent` and unknown names.
+ */
 function resolveColour(value: unknown): string | undefined {
   if (typeof value !== 'string') return undefined
   const name = value.toLowerCase()

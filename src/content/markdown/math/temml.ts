@@ -60,7 +60,10 @@ interface Temml {
 const require = createRequire(import.meta.url)
 let temml: Temml | undefined
 
-/** Throws if the TeX is invalid. @param macros - receives the global definitions. */
+/**
+ * Throws if the TeX is invalid.
+ * @param macros - receives the global definitions.
+ */
 export function parseTex(tex: string, isDisplay: boolean, macros: Record<string, Macro>): MathNode {
   // Loaded on first use, because most blogs have no math.
   temml ??= require('temml') as Temml

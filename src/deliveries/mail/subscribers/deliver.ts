@@ -48,7 +48,10 @@ export interface DeliveryTask {
   readonly connections: () => number
   /** Lists the ids of the subscribers who are due. */
   readonly due: () => AsyncIterable<string>
-  /** @param isConfirmed - the subscriber was read from a primary quorum. @returns whether more may be due. */
+  /**
+   * @param isConfirmed - the subscriber was read from a primary quorum.
+   * @returns whether more may be due.
+   */
   readonly send: (
     subscriber: Subscriber,
     deliver: Deliver,
@@ -82,7 +85,10 @@ function describeFailure(error: unknown): Failure {
   }
 }
 
-/** The caller holds the lease. @throws StoreError */
+/**
+ * The caller holds the lease.
+ * @throws StoreError
+ */
 export async function deliverAll(
   { blog, openMailer, clock, log }: SubscriberMailOptions,
   { isOver, signal }: JobRun,

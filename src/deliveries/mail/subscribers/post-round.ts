@@ -194,7 +194,10 @@ export class PostRound {
     )
   }
 
-  /** Records whether an email has to wait. @param isConfirmed - its subscriber and posts were read from primary quorums. */
+  /**
+   * Records whether an email has to wait.
+   * @param isConfirmed - its subscriber and posts were read from primary quorums.
+   */
   #stallUnless(isConfirmed: boolean, schedule: RoundSchedule): boolean {
     if ((isConfirmed && schedule.isConfirmed) || !this.#mustWait(schedule)) return false
     this.#isStalled = true

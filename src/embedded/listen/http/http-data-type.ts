@@ -229,7 +229,10 @@ function registerValue(op: Term): Term {
 
 type Step = readonly [name: 'add' | 'remove', elements: readonly Uint8Array[]]
 
-/** Parses `add`, `remove`, `add_all`, `remove_all` and `update`. @param rootOp - quoted in error messages. */
+/**
+ * Parses `add`, `remove`, `add_all`, `remove_all` and `update`.
+ * @param rootOp - quoted in error messages.
+ */
 function parseSetSteps(kind: DataKind, op: Term, rootOp: Term): readonly Step[] {
   const pairs = structMembers(op) ?? (op === rootOp || !isList(op) ? undefined : op)
   if (pairs === undefined) throw invalid(kind, rootOp)
@@ -277,7 +280,10 @@ function parseFieldName(text: string): FieldName {
   return { name, kind: kind as FieldKind }
 }
 
-/** Encodes the value as JSON. @throws CrashError if a string is not UTF-8, as Riak's encoder does. */
+/**
+ * Encodes the value as JSON.
+ * @throws CrashError if a string is not UTF-8, as Riak's encoder does.
+ */
 function dataJson(value: DataValue | MapEntry): string {
   switch (value.kind) {
     case 'map': {

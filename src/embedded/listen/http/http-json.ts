@@ -14,7 +14,10 @@ export function riakJson(value: unknown): string {
 
 const decoder = new TextDecoder('utf-8', { fatal: true })
 
-/** Decodes a name. @throws CrashError if it is not UTF-8, as Riak's encoder does. */
+/**
+ * Decodes a name.
+ * @throws CrashError if it is not UTF-8, as Riak's encoder does.
+ */
 export function jsonText(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes)
@@ -53,7 +56,10 @@ export class ListJson {
   }
 }
 
-/** Indents by four spaces. An empty list spans two lines. @param json - the output of `riakJson`. */
+/**
+ * Indents by four spaces. An empty list spans two lines.
+ * @param json - the output of `riakJson`.
+ */
 export function prettyJson(json: string): string {
   let depth = 0
   const newLine = (): string => `\n${' '.repeat(depth * 4)}`

@@ -49,7 +49,10 @@ export interface HttpListenerOptions {
 /** The `Server` header, which lets clients distinguish this node from Riak's MochiWeb. */
 const serverName = 'Ringpost'
 
-/** `close` lets in-flight requests finish. @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
+/**
+ * `close` lets in-flight requests finish.
+ * @throws OperationError `BLOG_UNAVAILABLE` if the port is in use.
+ */
 export function startHttpListener(options: HttpListenerOptions): Promise<Listening> {
   const { host, port } = options
   const at = {

@@ -191,7 +191,10 @@ const bufferedBytesMax = 1_048_576
 /** Output is buffered into chunks of about this size. */
 const chunkBytes = 65_536
 
-/** Collects all results of a job. @throws JobFailedError, or ErlangError if they cannot be encoded as JSON. */
+/**
+ * Collects all results of a job.
+ * @throws JobFailedError, or ErlangError if they cannot be encoded as JSON.
+ */
 async function bufferedResponse(run: JobRun): Promise<HttpResponse> {
   const byPhase = new Map<number, Rows[]>()
   for (let results = await run.next(); results !== undefined; results = await run.next()) {

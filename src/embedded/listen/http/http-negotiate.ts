@@ -73,7 +73,10 @@ function noMediaType(): CrashTerm {
   return crashIn(['webmachine_util', 'media_type_match', 2])
 }
 
-/** @returns the type to send, if one is acceptable. @throws CrashTerm if a type is not `type/subtype`. */
+/**
+ * @returns the type to send, if one is acceptable.
+ * @throws CrashTerm if a type is not `type/subtype`.
+ */
 export function chooseMediaType(
   provided: readonly string[],
   accept: string | undefined,

@@ -312,7 +312,10 @@ export class HttpObject implements HttpResource {
   }
 }
 
-/** Riak stores the decoded term. A binary loses its framing, and other terms read back unchanged. @throws CrashError */
+/**
+ * Riak stores the decoded term. A binary loses its framing, and other terms read back unchanged.
+ * @throws CrashError
+ */
 function unwrapTerm(body: Uint8Array): Uint8Array {
   try {
     const term = decodeTerm(body)

@@ -188,7 +188,10 @@ const unsatisfied = /^\{(r|pr|w|dw|pw|node_confirms)_val_unsatisfied,(\d+),(\d+)
 const hookFailure = /^\{precommit_fail,(.*)\}$/s
 const violation = /^\{n_val_violation,(\d+)\}$/
 
-/** Writes the message to `reply` and returns the status. @param type - the request's bucket type, as Latin-1. */
+/**
+ * Writes the message to `reply` and returns the status.
+ * @param type - the request's bucket type, as Latin-1.
+ */
 export function writeRiakError(error: RiakError, reply: Reply, type: string): number {
   const { text } = error
   switch (text) {

@@ -104,7 +104,10 @@ export interface AuthContext {
   readonly authFailureDelayMs: number
   /** The client's address, without the port. */
   readonly address: string
-  /** Pauses reading. @returns a function that starts TLS and resolves to the client certificate's common name. */
+  /**
+   * Pauses reading.
+   * @returns a function that starts TLS and resolves to the client certificate's common name.
+   */
   prepareTls(): Promise<() => Promise<string | undefined>>
   /** Sends the reason, then closes. */
   reject(text: string): void

@@ -34,7 +34,10 @@ export interface PbListener extends Listening {
   readonly heldBytes: number
 }
 
-/** `close` lets in-flight requests finish. @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
+/**
+ * `close` lets in-flight requests finish.
+ * @throws OperationError `BLOG_UNAVAILABLE` if the port is in use.
+ */
 export async function startPbListener(options: PbListenerOptions): Promise<PbListener> {
   const connections = new Set<PbConnection>()
   let heldBytes = 0

@@ -89,7 +89,10 @@ function matchesVclock(clientClock: Uint8Array, vclock: Vclock, bytes: Uint8Arra
   )
 }
 
-/** The content of a put; the node sets vtag, dates and `deleted`. @throws CrashError for a put without content. */
+/**
+ * The content of a put; the node sets vtag, dates and `deleted`.
+ * @throws CrashError for a put without content.
+ */
 function decodeContent(content: Message<'RpbContent'> | undefined): ObjectContent {
   if (content === undefined) {
     throw functionClause('riak_pb_kv_codec', 'decode_content', '[undefined]')

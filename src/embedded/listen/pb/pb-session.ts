@@ -29,7 +29,10 @@ export interface Session {
   readonly node: RiakNode
   /** The client ID is stored and returned but otherwise unused, because vnodes are the actors in vector clocks. */
   clientId: Uint8Array
-  /** Checks permissions. Absent while security is disabled. @throws PermissionError if the user lacks any. */
+  /**
+   * Checks permissions. Absent while security is disabled.
+   * @throws PermissionError if the user lacks any.
+   */
   demand?: (...permissions: readonly Permission[]) => void
 }
 
@@ -46,7 +49,10 @@ export interface FrameStream {
  */
 export type Handler = (session: Session, body: Uint8Array) => Buffer | Promise<Buffer> | FrameStream
 
-/** Decodes the body. @throws CrashError if it is malformed, as Riak does. */
+/**
+ * Decodes the body.
+ * @throws CrashError if it is malformed, as Riak does.
+ */
 export function decodeRequest<N extends MessageName>(name: N, body: Uint8Array): Messages[N] {
   try {
     return decodeMessage(name, body)

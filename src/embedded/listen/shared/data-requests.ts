@@ -24,7 +24,10 @@ export function datatypeProps(
   }
 }
 
-/** Decodes a client's causal context. @throws RiakError if it is invalid (a Riak vnode would crash). */
+/**
+ * Decodes a client's causal context.
+ * @throws RiakError if it is invalid (a Riak vnode would crash).
+ */
 export function readContext(bytes: Uint8Array | undefined): VersionVector | undefined {
   if (bytes === undefined) return undefined
   try {

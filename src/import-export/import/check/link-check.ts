@@ -10,7 +10,11 @@ import { findings, type Note } from '../text/notes.ts'
 import { postPath } from '../text/slugs.ts'
 import type { CheckedPost } from './content-check.ts'
 
-/** Whether the blog serves a decoded path. @param isImported - finds the posts of this run. @throws StoreError */
+/**
+ * Whether the blog serves a decoded path.
+ * @param isImported - finds the posts of this run.
+ * @throws StoreError
+ */
 export type IsServed = (
   path: string,
   isImported: (locator: PostLocator) => boolean,

@@ -10,7 +10,10 @@ import { SourceError } from '../source/import-source.ts'
 const chunkBytes = 4_096
 const rowBytesMax = 262_144
 
-/** Yields the trimmed cells of each row that is not blank. @throws SourceError */
+/**
+ * Yields the trimmed cells of each row that is not blank.
+ * @throws SourceError
+ */
 export async function* streamCsv(
   utf8: Uint8Array,
   delimiter: string,

@@ -57,7 +57,10 @@ function detectDayFirst(cell: string): boolean | undefined {
   return Number(first) > 12 ? true : Number(second) > 12 ? false : undefined
 }
 
-/** A date without a time zone is UTC. @returns undefined if it is unreadable or ambiguous. */
+/**
+ * A date without a time zone is UTC.
+ * @returns undefined if it is unreadable or ambiguous.
+ */
 function parseDate(cell: string, isDayFirst: boolean | undefined): number | undefined {
   if (cell.length > dateCharsMax) return undefined
   // Go writes both the offset and the zone: `+0000 UTC`.
@@ -66,7 +69,10 @@ function parseDate(cell: string, isDayFirst: boolean | undefined): number | unde
   return ms >= 0 ? ms : undefined
 }
 
-/** Reads the file once, to learn what its columns hold. @throws SourceError */
+/**
+ * Reads the file once, to learn what its columns hold.
+ * @throws SourceError
+ */
 export async function openSubscriberFile(
   name: string,
   bytes: Uint8Array,

@@ -100,7 +100,8 @@ export class ColumnProfile {
 
   /** @returns undefined if the column does not indicate a subscription status. */
   statusReader(): StatusReader | undefined {
-    const [name, kinds] = [this.#name, this.#kinds]
+    const name = this.#name
+    const kinds = this.#kinds
     if (unrelatedName.test(name)) return undefined
     if (mentionsBounce.test(name)) return (value) => readOptOut(value, 'dropped')
     const isNegated = negatedName.test(name) && emailTopic.test(name)

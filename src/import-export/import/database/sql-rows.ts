@@ -186,7 +186,10 @@ function parseLiteral(text: string, from: number, end: number): string | undefin
   return /^NULL$/i.test(word) ? undefined : word
 }
 
-/** @param at - the offset of the opening quote. @returns the offset after the closing quote. */
+/**
+ * @param at - the offset of the opening quote.
+ * @returns the offset after the closing quote.
+ */
 function endOfQuote(text: string, at: number): number | undefined {
   const quote = text[at] ?? ''
   const delimiter = quote === '`' ? /`/g : quote === '"' ? /["\\]/g : /['\\]/g
@@ -221,7 +224,10 @@ const escapes: Readonly<Record<string, string>> = {
   b: '',
 }
 
-/** Returns a copy, because a substring would keep the entire buffer in memory. @param value - includes its quotes. */
+/**
+ * Returns a copy, because a substring would keep the entire buffer in memory.
+ * @param value - includes its quotes.
+ */
 function parseQuoted(value: string): string {
   const escapePattern = value.startsWith('"') ? /\\([^])|""/g : /\\([^])|''/g
   const unescape = (fullMatch: string, char?: string): string =>

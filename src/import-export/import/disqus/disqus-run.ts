@@ -29,7 +29,8 @@ const bufferedCommentsMax = 5_000
 const bufferedCharsMax = 16_777_216
 
 /**
- * The report counts comments, not posts. @throws ImportStoppedError, or SourceError if the file is not a Disqus export.
+ * The report counts comments, not posts.
+ * @throws ImportStoppedError, or SourceError if the file is not a Disqus export.
  */
 export function importDisqus(
   path: string,

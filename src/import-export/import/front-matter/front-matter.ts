@@ -154,7 +154,10 @@ const nameLine = /^ {0,3}(?:\.\. )?([A-Za-z][\w-]*(?: [\w-]+){0,2}):(?:[ \t]+(.*
 const continuationLine = /^(?: {2}|\t)[ \t]*([^\s-].*)$/
 const item = /^[ \t]*-[ \t]+(\S.*)$/
 
-/** @param text - has no leading blank lines. @returns undefined if there is no front matter. */
+/**
+ * @param text - has no leading blank lines.
+ * @returns undefined if there is no front matter.
+ */
 function readUndelimited(text: string): FrontMatter | undefined {
   const comment = /^<!--[ \t]*(?![ \t])\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
   const inner =

@@ -142,7 +142,10 @@ function isDeep(source: string): boolean {
   return /(?:[-?:] ){100}/.test(source)
 }
 
-/** @returns undefined for invalid YAML. @throws where aliases expand without bound. */
+/**
+ * @returns undefined for invalid YAML.
+ * @throws where aliases expand without bound.
+ */
 function parseStrictYaml(source: string): unknown {
   const document = parseDocument(source, { schema: 'failsafe', logLevel: 'error' })
   if (document.errors.length > 0) return undefined

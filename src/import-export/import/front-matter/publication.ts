@@ -89,7 +89,10 @@ const draftPath = new RegExp(
   'iu',
 )
 
-/** @param path - relative to the imported folder. @param notes - receives the reason if the post becomes a draft. */
+/**
+ * @param path - relative to the imported folder.
+ * @param notes - receives the reason if the post becomes a draft.
+ */
 export function resolveStatus(
   metadata: MetadataTable,
   path: string,

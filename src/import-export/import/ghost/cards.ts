@@ -23,7 +23,10 @@ export interface BodyPart {
 /** These cards appear only in emails, or start the members-only section. */
 const skippedCards = new Set(['email', 'email-cta', 'paywall'])
 
-/** @param text - reads a payload field as a string. @returns HTML. */
+/**
+ * @param text - reads a payload field as a string.
+ * @returns HTML.
+ */
 type Card = (text: (name: string) => string, payload: JsonObject) => string
 
 const paragraph = (inner: string): string => elementHtml('p', inner)

@@ -111,7 +111,10 @@ function joinToPosts(
 const configBytesMax = 4_194_304
 
 export interface GhostFiles {
-  /** The export itself. @throws SourceError if it is missing or too large. */
+  /**
+   * The export itself.
+   * @throws SourceError if it is missing or too large.
+   */
   readonly json: () => Promise<string>
   /** Reads a redirects or routes file next to the export. */
   readonly readConfig: (name: string) => Promise<string | undefined>

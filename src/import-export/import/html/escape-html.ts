@@ -74,7 +74,10 @@ export function escapeMinimal(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')
 }
 
-/** Renders a table from HTML cells. @param headRows - the number of header rows. */
+/**
+ * Renders a table from HTML cells.
+ * @param headRows - the number of header rows.
+ */
 export function tableHtml(rows: readonly (readonly string[])[], headRows: number): string {
   const lines = rows.map((row, at) => {
     const name = at < headRows ? 'th' : 'td'

@@ -134,7 +134,10 @@ export function tableRows(table: HtmlElement): readonly (readonly HtmlElement[])
   return table.children.every(visit) && rows.length > 0 ? rows : undefined
 }
 
-/** Blogger and old editors write a captioned image as a two-row table. @returns whether the table was converted. */
+/**
+ * Blogger and old editors write a captioned image as a two-row table.
+ * @returns whether the table was converted.
+ */
 export function turnIntoFigure(table: HtmlElement): boolean {
   const rows = tableRows(table) ?? []
   const [image, captionContent, other] = rows.flat()

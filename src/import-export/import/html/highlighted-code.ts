@@ -47,7 +47,8 @@ function findCodeCells(table: HtmlElement): HtmlElement[] | undefined {
   const hasPre = (cell: HtmlElement): boolean =>
     flattenElements([cell]).some(({ name }) => name === 'pre')
   function isCodeRow(row: readonly HtmlElement[]): boolean {
-    const [gutters, code] = [row.slice(0, -1), row.at(-1)]
+    const gutters = row.slice(0, -1)
+    const code = row.at(-1)
     if (code === undefined || !gutters.every(hasOnlyDigits)) return false
     const classes = attribute(code, 'class')
     if (codeCellClass.test(classes)) return true

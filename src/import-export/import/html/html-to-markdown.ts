@@ -287,7 +287,8 @@ function splitEdges(text: string): readonly [before: string, words: string, afte
 
 /** A code span has no formatting, so a superscript or subscript gets a span of its own. */
 function renderCodeElement({ children }: HtmlElement, context: Context): string {
-  let [output, code] = ['', '']
+  let output = ''
+  let code = ''
   for (const child of children) {
     const script = context.flavour === 'post' && asElement(child, 'sup', 'sub')
     if (script) {

@@ -94,7 +94,10 @@ export function separateLists(blocks: readonly string[]): readonly string[] {
   return output
 }
 
-/** @param first - the prefix for the first line. @param rest - the prefix for the other lines. */
+/**
+ * @param first - the prefix for the first line.
+ * @param rest - the prefix for the other lines.
+ */
 export function prefixLines(text: string, first: string, rest: string): string {
   if (text === '') return ''
   return text

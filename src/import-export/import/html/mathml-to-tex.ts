@@ -62,7 +62,8 @@ const listChildren = ({ children }: HtmlElement): HtmlElement[] =>
 
 /** Brackets around fractions and tables grow with them. */
 function convertRow(children: readonly HtmlElement[], parts: readonly string[]): string {
-  const [open = '', close = ''] = [parts[0], parts.at(-1)]
+  const open = parts[0] ?? ''
+  const close = parts.at(-1) ?? ''
   if (
     !/^(?:[([|]|\\\{|\\Vert|\\langle)$/.test(open) ||
     children[0]?.attribs['stretchy'] === 'false'

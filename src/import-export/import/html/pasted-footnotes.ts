@@ -80,7 +80,10 @@ function replaceWithText(element: HtmlElement, text: string): void {
   Object.assign(element, { name: 'span', attribs: {}, children: createText(text) })
 }
 
-/** Items without a label keep their numbers. @param labels - by the id of the item. */
+/**
+ * Items without a label keep their numbers.
+ * @param labels - by the id of the item.
+ */
 function markDefinitions(list: HtmlElement, labels: ReadonlyMap<string, number>): void {
   const { before: output, items } = readList(list)
   for (const { element, number, type } of items) {

@@ -210,7 +210,10 @@ const keepLetters = (text: string): string =>
     .toUpperCase()
     .replace(/[^\p{L}\p{N}\ufdd3]/gu, '')
 
-/** Adds the word boundaries that only the plain text has. @returns undefined if that has other words. */
+/**
+ * Adds the word boundaries that only the plain text has.
+ * @returns undefined if that has other words.
+ */
 function addBoundaries(parts: readonly Part[], text: string): string | undefined {
   const words = text.split(/\s+/).map(keepLetters)
   const letters = parts.map(({ shown, plain }) => keepLetters(plain ?? shown))

@@ -57,7 +57,10 @@ function withGalleryClass(tag: string, isNested: boolean): string {
   return isGallery ? `${/^<\w+/.exec(tag)?.[0] ?? ''} class="gallery">` : tag
 }
 
-/** Drops an invalid email or website. @param name - may contain HTML. */
+/**
+ * Drops an invalid email or website.
+ * @param name - may contain HTML.
+ */
 export function commentAuthor(
   name: string,
   email: string,

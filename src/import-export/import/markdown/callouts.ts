@@ -131,7 +131,10 @@ function convertContainers(text: string, literals: Literals): string {
   return output.join('\n')
 }
 
-/** Parses the callout that a line opens, if any. @param hasContent - whether the following lines are indented. */
+/**
+ * Parses the callout that a line opens, if any.
+ * @param hasContent - whether the following lines are indented.
+ */
 function parseOpening(line: string, column: number, hasContent: boolean): OpenCallout | undefined {
   const [isFenced, within = '', raw = ''] = fencedBox.exec(line) ?? []
   if (isFenced !== undefined) {

@@ -97,7 +97,10 @@ export function rewritePageLinks(
   })
 }
 
-/** @param path - the path of the linking file. @param notes - receives unresolved links. */
+/**
+ * @param path - the path of the linking file.
+ * @param notes - receives unresolved links.
+ */
 export function rewriteFileLinks(
   text: string,
   path: string,

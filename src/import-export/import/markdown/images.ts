@@ -69,7 +69,10 @@ export async function findImage(
   return importedFile(file, contentType)
 }
 
-/** Tries the locations that site generators use, most likely first. @param inside - the target's path from the root. */
+/**
+ * Tries the locations that site generators use, most likely first.
+ * @param inside - the target's path from the root.
+ */
 export async function locateFile(
   folder: SourceFolder,
   path: string,

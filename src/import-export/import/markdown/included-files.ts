@@ -27,7 +27,10 @@ const includeDirective =
   /\{\{< *include +([^\s<>]{1,300}) *>\}\}|\{%-? *include_relative +([^\s%]{1,300}) *-?%\}|<!-- *@include: *([^\s>]{1,300}) *-->|^[ \t]*--8<-- +"([^"\n]{1,300})"|\{\{#include +([^\s}]{1,300})\}\}|<([A-Z]\w{0,99})\b[^<>]{0,300}\/>/gm
 const partial = /^import +(\w+) +from +['"]([^'"\n]+\.mdx?)['"]/gm
 
-/** Nested includes are not expanded. @param path - the path of the including file. */
+/**
+ * Nested includes are not expanded.
+ * @param path - the path of the including file.
+ */
 export async function expandIncludes(
   folder: SourceFolder,
   path: string,

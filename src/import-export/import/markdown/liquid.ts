@@ -168,7 +168,10 @@ export class LiquidScope {
     this.#context = new Context(variables, engine.options, { sync: true }, { liquid: engine })
   }
 
-  /** @param expression - such as `page.title | upcase`. @returns undefined if it is invalid or has no printable value. */
+  /**
+   * @param expression - such as `page.title | upcase`.
+   * @returns undefined if it is invalid or has no printable value.
+   */
   evaluate(expression: string): string | undefined {
     if (unsupported.test(expression) || ++this.#steps > stepsMax) return undefined
     return attempt(() => {

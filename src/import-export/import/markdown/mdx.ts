@@ -51,7 +51,10 @@ export function hasJsx(text: string): boolean {
   return jsxAttribute.test(text) && jsxAttribute.test(new Literals('markdown').mask(text))
 }
 
-/** @param text - masked (`literals.ts`). @param notes - receives the components that were skipped. */
+/**
+ * @param text - masked (`literals.ts`).
+ * @param notes - receives the components that were skipped.
+ */
 export function convertMdx(text: string, notes: Note[]): string {
   const files = new Map<string, string>()
   const plain = replaceMatches(text, moduleLine, ([line]) => {
@@ -66,7 +69,10 @@ export function convertMdx(text: string, notes: Note[]): string {
 const codeComponent =
   /^([ \t]*)<CodeBlock\b([^<>]{0,500})>\s*\{`((?:[^`\\]|\\[^]){1,20000})`\}\s*<\/CodeBlock>[ \t]*$/gm
 
-/** Converts code components to fenced code, which later steps leave unchanged. @param text - not masked. */
+/**
+ * Converts code components to fenced code, which later steps leave unchanged.
+ * @param text - not masked.
+ */
 export function convertCodeComponents(text: string): string {
   if (!text.includes('<CodeBlock')) return text
   const fenced = literalRanges(text, ['fenced'], 'mdx')
@@ -256,7 +262,8 @@ const charsMax = 10_000
 /**
  * Reads one JSX tag; expressions in braces are not parsed.
  *
- * @param at - offset of its `<`. @returns undefined if there is no tag.
+ * @param at - offset of its `<`.
+ * @returns undefined if there is no tag.
  */
 function readTag(text: string, at: number): JsxTag | undefined {
   const [opening, slash = '', name = ''] =
@@ -291,7 +298,10 @@ function readTag(text: string, at: number): JsxTag | undefined {
   return undefined
 }
 
-/** @param at - offset of the opening brace. @returns the offset of the closing one; -1 where there is none. */
+/**
+ * @param at - offset of the opening brace.
+ * @returns the offset of the closing one; -1 where there is none.
+ */
 function endOfBraces(text: string, at: number): number {
   let depth = 0
   for (let index = at; index < text.length; index++) {

@@ -91,7 +91,10 @@ export const isNotebook = (path: string): boolean => /\.ipynb$/i.test(path)
 /** ANSI colour codes. */
 const colour = /\x1b\[[\d;]*m/g
 
-/** @param range - the cells to include, as for `slice`. @returns undefined if the file is not a notebook. */
+/**
+ * @param range - the cells to include, as for `slice`.
+ * @returns undefined if the file is not a notebook.
+ */
 export function notebookToMarkdown(
   json: string,
   range: readonly [from?: number, to?: number | undefined] = [],

@@ -38,7 +38,10 @@ export function parseOldSiteUrl(urls: readonly string[]): OldSiteUrl {
 
 export const withScheme = (url: string): string => url.replace(/^\/\//, 'https://')
 
-/** Removes the old site's origin from a URL. @returns undefined for the URL of another site. */
+/**
+ * Removes the old site's origin from a URL.
+ * @returns undefined for the URL of another site.
+ */
 export function stripOrigin(target: string, { hosts, basePath }: OldSiteUrl): string | undefined {
   const url = parseUrl(withScheme(target))
   if (url === undefined) return target

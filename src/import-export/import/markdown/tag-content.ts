@@ -129,7 +129,8 @@ function figure(named: ReadonlyMap<string, string>): string | undefined {
   const source = named.get('src')
   if (source === undefined) return undefined
   const lines = ['title', 'caption', 'description', 'credits', 'credit', 'attr'].map((name) => {
-    const [text, url] = [named.get(name)?.replace(/\s+/g, ' ').trim(), named.get(`${name}link`)]
+    const text = named.get(name)?.replace(/\s+/g, ' ').trim()
+    const url = named.get(`${name}link`)
     return text && url ? markdownLink(text, url) : text
   })
   const caption = [...new Set(lines)].filter(Boolean).join(' – ')

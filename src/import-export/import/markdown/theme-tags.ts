@@ -184,7 +184,10 @@ function foldTitle(args: string): string {
  *     {% include tip.html content="Bring salt." %}       ──▶  Bring salt.
  */
 
-/** @param file - such as `alerts/tip.html`. @returns undefined for an unknown include. */
+/**
+ * @param file - such as `alerts/tip.html`.
+ * @returns undefined for an unknown include.
+ */
 export function convertInclude(
   file: string,
   named: ReadonlyMap<string, string>,

@@ -170,7 +170,10 @@ export function fromLocalTime(localTime: string | undefined, zone: string): OldD
     : { local: toSqlDate(iso), utc: toSqlDate(moment) }
 }
 
-/** @param seconds - Unix time. @param zone - the site's time zone. */
+/**
+ * @param seconds - Unix time.
+ * @param zone - the site's time zone.
+ */
 export function fromUnixTime(seconds: string, zone: string): OldDate {
   const ms = Number(seconds) * 1_000
   if (seconds === '' || !(Math.abs(ms) < 8e15)) return {}

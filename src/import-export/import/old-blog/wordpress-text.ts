@@ -245,7 +245,10 @@ function expandPatterns(text: string, shared: SharedBlocks, notes: Note[]): stri
   return expanded
 }
 
-/** Removes all block comments. @param notes - receives the blocks that only WordPress can render. */
+/**
+ * Removes all block comments.
+ * @param notes - receives the blocks that only WordPress can render.
+ */
 function stripBlockComments(text: string, notes: Note[]): string {
   const hasBlocks = /<!--\s*wp:/.test(text)
   const dynamic = new Set<string>()

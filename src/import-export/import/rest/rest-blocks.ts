@@ -76,7 +76,8 @@ const measureIndent = (line: string): number => /^ */.exec(line)?.[0].length ?? 
 
 /** The lines from `at` on that are indented or blank, without their indentation. */
 function indented(lines: Lines, at: number, least = 1): { lines: Lines; end: number } {
-  let [end, next] = [at, at]
+  let end = at
+  let next = at
   let width = Number.POSITIVE_INFINITY
   for (; next < lines.length; next += 1) {
     const line = lines[next] ?? ''
@@ -249,9 +250,19 @@ export const alertEnd = '\uE013'
 
 const code = /^(?:code|code-block|sourcecode|prompt|parsed-literal|highlight)$/
 const alertTypes: Readonly<Record<string, string>> = {
-  ...{ note: 'NOTE', seealso: 'NOTE', admonition: 'NOTE', todo: 'NOTE', topic: 'NOTE' },
-  ...{ tip: 'TIP', hint: 'TIP', important: 'IMPORTANT', warning: 'WARNING', attention: 'WARNING' },
-  ...{ caution: 'CAUTION', danger: 'CAUTION', error: 'CAUTION' },
+  note: 'NOTE',
+  seealso: 'NOTE',
+  admonition: 'NOTE',
+  todo: 'NOTE',
+  topic: 'NOTE',
+  tip: 'TIP',
+  hint: 'TIP',
+  important: 'IMPORTANT',
+  warning: 'WARNING',
+  attention: 'WARNING',
+  caution: 'CAUTION',
+  danger: 'CAUTION',
+  error: 'CAUTION',
 }
 const quotes = /^(?:epigraph|highlights|pull-quote)$/
 /** Directives that only matter to the site generator. */
@@ -265,7 +276,10 @@ const embedPrefixes: typeof videoUrlPrefixes = {
   gist: 'https://gist.github.com/',
 }
 
-/** @param argument - the rest of the first line. @param lines - the indented content. */
+/**
+ * @param argument - the rest of the first line.
+ * @param lines - the indented content.
+ */
 function directiveHtml(
   rawName: string,
   argument: string,

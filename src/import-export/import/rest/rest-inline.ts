@@ -38,8 +38,12 @@ const inlineMarkup = new RegExp(
 const codeRoles =
   /(?:^|:)(?:code|literal|file|kbd|command|envvar|option|func|class|meth|mod|attr|data|obj|exc|program|samp|term)$/
 const elements: Readonly<Record<string, string>> = {
-  ...{ sub: 'sub', subscript: 'sub', sup: 'sup', superscript: 'sup' },
-  ...{ emphasis: 'em', strong: 'strong' },
+  sub: 'sub',
+  subscript: 'sub',
+  sup: 'sup',
+  superscript: 'sup',
+  emphasis: 'em',
+  strong: 'strong',
 }
 
 export function inlineHtml(text: string, references: References): string {

@@ -48,7 +48,8 @@ function gridTable(lines: readonly string[], from: number, first: string): TextT
 function simpleTable(lines: readonly string[], from: number, first: string): TextTable | undefined {
   const starts = [...first.matchAll(/=+/g)].map(({ index }) => index)
   const rows: string[][] = []
-  let [headRows, closed] = [0, 0]
+  let headRows = 0
+  let closed = 0
   let at = from + 1
   for (; at < lines.length; at += 1) {
     const line = lines[at]?.trimEnd() ?? ''

@@ -30,13 +30,19 @@ export const isRest = (path: string, text: string): boolean =>
 /** Also consumes the blank line after the marker, so that the alert's text follows directly. */
 const alertMarker = new RegExp(`${alertStart}(\\w+)${alertEnd}(?:\\n[ >]*>[ \\t]*(?=\\n))?`, 'g')
 
-/** @param source - has LF line endings. @param notes - receives unsupported directives. */
+/**
+ * @param source - has LF line endings.
+ * @param notes - receives unsupported directives.
+ */
 export function restToMarkdown(source: string, notes: Note[] = []): string {
   const { head, title, rest } = extractMetadata(source.replace(/\t/g, '        '))
   const text = {
     ...collectReferences(rest),
     notes,
-    ...{ levels: [], firstLevel: title === '' ? 1 : 2, depth: 0, definitions: { notes: 0 } },
+    levels: [],
+    firstLevel: title === '' ? 1 : 2,
+    depth: 0,
+    definitions: { notes: 0 },
   }
   const body = htmlToMarkdown(
     removeHiddenElements(blocksHtml(rest.split('\n'), text), 'html', notes),

@@ -104,7 +104,10 @@ export class ImportStoppedError extends Error {
 
 /** What the content check needs from the web layer. */
 interface CheckOptions {
-  /** Renders a body as its page does. @param math - the post's `math` setting. */
+  /**
+   * Renders a body as its page does.
+   * @param math - the post's `math` setting.
+   */
   readonly render: (markdown: string, math: boolean) => Promise<Rendering>
   readonly isServed: IsServed
 }

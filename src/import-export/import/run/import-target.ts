@@ -114,7 +114,10 @@ export class ImportTarget {
     return (await this.#withRetry(() => this.#blog.postScan.readMany([id]))).get(id)?.post
   }
 
-  /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
+  /**
+   * Stores one file at a time, because each may be large.
+   * @returns the number of files new to this run.
+   */
   saveFiles(files: readonly ImportedFile[], onDifference: DifferenceListener): Promise<number> {
     return this.#serially(async () => {
       const before = this.#stored.size
@@ -172,7 +175,8 @@ export class ImportTarget {
   /**
    * Finds the post's earlier version among the stored posts with its key, starting with `first` at the number `from`.
    *
-   * @returns its number, or the first unused one. @throws SourceError if only the user can decide.
+   * @returns its number, or the first unused one.
+   * @throws SourceError if only the user can decide.
    */
   async #chooseNumber(
     post: SourcePost,
@@ -183,7 +187,8 @@ export class ImportTarget {
     if (post.localKey === undefined) return from
     const candidates: Candidate[] = []
     for (let last: Imported | undefined = first; last !== undefined;) {
-      const [{ fields }, number] = [last, from + candidates.length]
+      const { fields } = last
+      const number = from + candidates.length
       if (isSame(keepGuesses(post, wanted, fields), fields)) return number
       const runs = await this.#findRuns(numberedId(post.id, number))
       candidates.push({ fields, runs, sharesFiles: await this.#savedSample(runs.flat()) })
@@ -456,7 +461,10 @@ export interface Imported {
 
 const revisionPageSize = 100
 
-/** Finds the newest imported revision, skipping later edits by authors. @returns undefined if there is none. */
+/**
+ * Finds the newest imported revision, skipping later edits by authors.
+ * @returns undefined if there is none.
+ */
 export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
   for await (const { id: revisionId, by: saver } of listRevisions(posts, id)) {
     if (saver !== by) continue

@@ -40,7 +40,10 @@ export interface AstroEntry extends SiteFile {
   readonly id: string
 }
 
-/** @param config - the collections' configuration. @returns a function that gives the reason, if there is one. */
+/**
+ * @param config - the collections' configuration.
+ * @returns a function that gives the reason, if there is one.
+ */
 export async function createEntryCheck(
   folder: SiteFolder,
   config: Script,
@@ -99,7 +102,10 @@ function readSchemaDefaults(config: Script): Values {
   return fromRecord(Object.fromEntries(defaults))
 }
 
-/** Resolves `getStaticPaths` for a collection with only this entry. @returns no result if the route does not load it. */
+/**
+ * Resolves `getStaticPaths` for a collection with only this entry.
+ * @returns no result if the route does not load it.
+ */
 function checkRoute(
   route: Script,
   entry: AstroEntry,
@@ -113,10 +119,8 @@ function checkRoute(
     callGenerator: (name, [collection, filter]) => {
       if (name !== 'getCollection') return undefined
       if ((asString(collection) ?? entry.collection) !== entry.collection) return fromItems([])
-      const [id, data] = [
-        fromPrimitive(entry.id),
-        resolver.merge(defaults, fromMetadata(entry.metadata)),
-      ]
+      const id = fromPrimitive(entry.id)
+      const data = resolver.merge(defaults, fromMetadata(entry.metadata))
       const item = fromRecord(
         { id, slug: id, data, collection: fromPrimitive(entry.collection) },
         unknown,

@@ -176,7 +176,10 @@ function readCollectionNames(loaders: readonly CallExpression[]): ReadonlyMap<st
   )
 }
 
-/** Without a known route, the collection's name is assumed. @param folder - the content folder that has the file. */
+/**
+ * Without a known route, the collection's name is assumed.
+ * @param folder - the content folder that has the file.
+ */
 function locateEntry(
   { names, routes }: Astro,
   folder: string,

@@ -127,10 +127,8 @@ export async function readEleventyConfig(folder: SiteFolder): Promise<EleventyCo
       readOption('templateFormats'),
     ].find((values) => !values.every(isNullish)) ?? unset
   const addedFormats = listItems(readArguments('addTemplateFormats'))
-  const [suffixes, baseName] = [
-    readArguments('setDataFileSuffixes'),
-    readArguments('setDataFileBaseName'),
-  ]
+  const suffixes = readArguments('setDataFileSuffixes')
+  const baseName = readArguments('setDataFileBaseName')
   const usesGitignore = isTruthy(readArguments('setUseGitIgnore')) !== false
   const ignorePaths = [
     '.eleventyignore',

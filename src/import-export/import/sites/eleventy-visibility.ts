@@ -111,10 +111,8 @@ function checkData(
     arguments: [, extensions, callback],
   } of config.preprocessors) {
     if (hasExtension(resolver.resolve(extensions), file.path) === false) continue
-    const [callee, args] = [
-      resolver.resolve(callback),
-      [data, [{ kind: 'primitive', value: file.body } as const]],
-    ]
+    const callee = resolver.resolve(callback)
+    const args = [data, [{ kind: 'primitive', value: file.body } as const]]
     const isSkipped = isExactly(resolver.call(callee, args), false)
     if (isSkipped !== false)
       return isSkipped

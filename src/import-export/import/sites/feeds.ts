@@ -44,7 +44,10 @@ const feedMarkup = [
 /** The name of a file whose markup comes from a layout, an include or a library. */
 const feedOutput = /\.(?:xml|rss|atom|json)\b/
 
-/** Finds feeds by their markup or name. @param isBuilt - whether the generator renders the file. */
+/**
+ * Finds feeds by their markup or name.
+ * @param isBuilt - whether the generator renders the file.
+ */
 export async function findFeedTemplates(
   folder: Pick<SourceFolder, 'paths' | 'readData'>,
   isBuilt: (path: string) => boolean,

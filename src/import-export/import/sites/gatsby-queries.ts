@@ -25,7 +25,10 @@ import {
 
 const token = /"(?:[^"\\\n]|\\.)*"|#.*|[\w$.-]+|[^\s,]/g
 
-/** @param query - has `*` for unknown parts. @returns the filters of the fields that list Markdown files, by alias. */
+/**
+ * @param query - has `*` for unknown parts.
+ * @returns the filters of the fields that list Markdown files, by alias.
+ */
 export function parseFilters(query: string): ReadonlyMap<string, Values> {
   const tokens = (query.match(token) ?? []).filter((text) => !text.startsWith('#'))
   const filters = new Map<string, Values>()
@@ -47,7 +50,8 @@ export function parseFilters(query: string): ReadonlyMap<string, Values> {
 
 /** One token, or a pair of brackets with their content. */
 function takeValue(tokens: readonly string[], start: number): readonly string[] {
-  let [end, depth] = [start, 0]
+  let end = start
+  let depth = 0
   do {
     const text = tokens[end++] ?? ''
     depth += Number(/^[{[(]/.test(text)) - Number(/^[}\])]/.test(text))

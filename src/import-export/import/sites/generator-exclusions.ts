@@ -51,10 +51,16 @@ import {
 } from './site.ts'
 import { listAncestors } from './sections.ts'
 
-/** @param path - relative to the content folder. @returns the reason if the file may not have been built. */
+/**
+ * @param path - relative to the content folder.
+ * @returns the reason if the file may not have been built.
+ */
 type CheckFile = (path: string, metadata: MetadataTable, file: SiteFile) => string | undefined
 
-/** @param config - has a table if it is YAML. @param root - the content folder. */
+/**
+ * @param config - has a table if it is YAML.
+ * @param root - the content folder.
+ */
 export type ReadExclusions = (
   config: DataFile & { readonly table: MetadataTable | undefined },
   folder: SiteFolder,
@@ -226,7 +232,10 @@ function isDraftByDefault(metadata: MetadataTable, defaults: MetadataTable): boo
   return isTrue(merged.get('draft')) || getString(merged, 'published') === 'false'
 }
 
-/** @param names - of the file that has the front matter defaults of its folder. @param key - overrides them. */
+/**
+ * @param names - of the file that has the front matter defaults of its folder.
+ * @param key - overrides them.
+ */
 async function readFolderDrafts(
   folder: SiteFolder,
   root: string,
@@ -291,7 +300,8 @@ export function readDocusaurusExclusions(
       const isDisabled =
         !script.text.includes(`content-${plugin}`) &&
         preset.some((item) => isExactly([item], false))
-      const [exclude, include] = [getProperty(options, 'exclude'), getProperty(options, 'include')]
+      const exclude = getProperty(options, 'exclude')
+      const include = getProperty(options, 'include')
       const check = (path: string): string | undefined =>
         isDisabled
           ? `the ${plugin} plugin is disabled`

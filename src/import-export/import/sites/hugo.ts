@@ -246,7 +246,10 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   }
 }
 
-/** Hugo's Open Graph template looks for these names in a page bundle. @returns file names by folder. */
+/**
+ * Hugo's Open Graph template looks for these names in a page bundle.
+ * @returns file names by folder.
+ */
 function findPreviewImages(paths: readonly string[]): ReadonlyMap<string, string> {
   const images = paths.filter(isImagePath).map((path) => posix.parse(path))
   const found = [/feature/i, /cover|thumbnail/i].flatMap((name) =>

@@ -346,7 +346,10 @@ function isExcluded(path: string, config: MetadataTable): boolean {
   })
 }
 
-/** Covers the patterns that `isExcluded` does not. @returns the reason why the file was not published. */
+/**
+ * Covers the patterns that `isExcluded` does not.
+ * @returns the reason why the file was not published.
+ */
 function findExcludingPattern(path: string, { config, isHexo }: Jekyll): string | undefined {
   if (isHexo) {
     const skipped = getStrings(config, 'skip_render').some((pattern) => matchesGlob(pattern, path))

@@ -72,7 +72,8 @@ function rowToMetadata(row: TableRow): MetadataTable {
 }
 
 function whyUnpublished(row: TableRow): string | undefined {
-  const [status, audience] = [row.get('status'), row.get('emailtype')]
+  const status = row.get('status')
+  const audience = row.get('emailtype')
   if ((row.get('publishdate') ?? row.get('date')) === '') return 'it has no publication date'
   if (status && !/^(?:sent|imported|publish(?:ed)?|public|live)$/i.test(status))
     return `its status is ${status}`

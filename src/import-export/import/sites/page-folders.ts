@@ -185,7 +185,8 @@ function convertKirbyTags(text: string): string {
     }
     const target = first.trim()
     if (name === 'image') {
-      const [alt, caption] = [getAttribute('alt') || getAttribute('title'), getAttribute('caption')]
+      const alt = getAttribute('alt') || getAttribute('title')
+      const caption = getAttribute('caption')
       const link = /^\S+$/.exec(getAttribute('link'))?.[0]
       if (caption !== '') return `\n\n${figureMarkdown({ source: target, alt, caption, link })}\n\n`
       const image = `![${alt}](${formatDestination(target)})`

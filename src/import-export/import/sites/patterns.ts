@@ -20,7 +20,10 @@ export function fillPattern(
   return url?.replace(/\/{2,}/g, '/')
 }
 
-/** Replaces every match with its value. @returns undefined if any match has no value. */
+/**
+ * Replaces every match with its value.
+ * @returns undefined if any match has no value.
+ */
 export function replaceAllOrFail(
   text: string,
   pattern: RegExp,
@@ -30,7 +33,10 @@ export function replaceAllOrFail(
   return edits.some(([, , value]) => value === undefined) ? undefined : applyEdits(text, edits)
 }
 
-/** A part of a date, by the names that Hugo and Jekyll use. @param localTime - local time: `2013-03-11T16:00:00`. */
+/**
+ * A part of a date, by the names that Hugo and Jekyll use.
+ * @param localTime - local time: `2013-03-11T16:00:00`.
+ */
 export function datePart(token: string, localTime: string | undefined): string | undefined {
   const [, year = '', month = '', day = '', hour = '', minute = '', second = ''] =
     /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(localTime ?? '') ?? []
@@ -70,7 +76,10 @@ export function datePart(token: string, localTime: string | undefined): string |
   return parts[token]
 }
 
-/** Formats a date by its year, month and day. @returns undefined for other directives, and without a date. */
+/**
+ * Formats a date by its year, month and day.
+ * @returns undefined for other directives, and without a date.
+ */
 export function strftime(format: string, localTime: string | undefined): string | undefined {
   const names: Readonly<Record<string, string>> = {
     Y: 'year',
@@ -116,7 +125,10 @@ function matchesCharacter(part: string, char: string): boolean {
   return ranges.some(([, from = '', to = from]) => from <= char && char <= to) !== isNegated
 }
 
-/** The string literals in a script's lists. @param lists - a global pattern whose first group is a list's content. */
+/**
+ * The string literals in a script's lists.
+ * @param lists - a global pattern whose first group is a list's content.
+ */
 export function readListedStrings(script: string, lists: RegExp): readonly string[] {
   return [...script.matchAll(lists)].flatMap(([, list = '']) =>
     [...list.matchAll(/["'`]([^"'`]+)["'`]/g)].map(([, text = '']) => text),

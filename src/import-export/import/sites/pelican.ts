@@ -83,10 +83,8 @@ function listPelicanFeeds(config: string): readonly OldFeed[] {
       const pattern = value === undefined ? defaultFeeds[name] : readSetting(value, name)
       if (value === undefined ? pattern === undefined : /=\s*(?:None|False|''|"")/.test(value))
         return []
-      const [format, tag] = [
-        guessFeedFormat(name),
-        /^(?:CATEGORY|TAG)/.test(name) ? '*' : undefined,
-      ]
+      const format = guessFeedFormat(name)
+      const tag = /^(?:CATEGORY|TAG)/.test(name) ? '*' : undefined
       // Authors and categories share a default pattern, so the site's author needs an exact path.
       const author = name.startsWith('AUTHOR') ? readSetting(config, 'AUTHOR') : undefined
       return ['*', ...(author && pattern ? [slugify(author)] : [])].map((slug) => ({
@@ -199,7 +197,8 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
   const found = await readConfigFile(folder, ['conf.py'])
   if (found === undefined) return undefined
   const { text: program, hiddenReason } = await inlineImports(folder, [found])
-  const [origin, config] = [found.path, `${found.text}\n${program}`]
+  const origin = found.path
+  const config = `${found.text}\n${program}`
   // Sphinx's configuration has the same name.
   const isNikola =
     /^(?:POSTS|BLOG_TITLE)\s*=/m.test(config) ||

@@ -26,7 +26,8 @@ export async function inlineImports(
   const inline = async (file: DataFile): Promise<string> => {
     seen.add(file.path)
     hiddenReason ??= file.hiddenReason
-    let [text, end] = ['', 0]
+    let text = ''
+    let end = 0
     for (const { 0: statement, index, groups = {} } of file.text.matchAll(importStatement)) {
       const { indent, module = '', names = '*' } = groups
       const stem = groups['file'] ?? module.replace(/^\.+/, '').replaceAll('.', '/')

@@ -37,7 +37,8 @@ export function applyOperator(operator: string, left: Values, right: Values): Va
       const truth = areEqual(a, b, operator.length === 3)
       return fromTruth(operator.startsWith('!') ? negate(truth) : truth)
     }
-    const [first, second] = [asString([a]), asString([b])]
+    const first = asString([a])
+    const second = asString([b])
     if (operator === 'in') {
       const found = first === undefined ? unknown : getProperty([b], first, () => [])
       return fromTruth(found.length > 0 && (isExactly(found, undefined) === false || undefined))
@@ -189,7 +190,8 @@ export function applyMethod(
     if (/^is(?:After|Before)$/.test(name) && getOnly(first)?.kind === 'date')
       return applyOperator(name === 'isAfter' ? '>' : '<', [subject], first)
   }
-  const [text, argument] = [asString([subject]), asString(first)]
+  const text = asString([subject])
+  const argument = asString(first)
   if (text !== undefined && args.length < 2) {
     if (name === 'toLowerCase' || name === 'toUpperCase' || name === 'trim')
       return fromPrimitive(text[name]())

@@ -14,7 +14,11 @@ import { findInitializer, findVariable } from './script-variables.ts'
 const computedPermalink = '{% computed %}'
 const stepsMax = 300
 
-/** The URL of the pages that are built. @param permalink - a string or a function. @returns undefined if it sets none. */
+/**
+ * The URL of the pages that are built.
+ * @param permalink - a string or a function.
+ * @returns undefined if it sets none.
+ */
 export function translatePermalink(permalink: Values): string | undefined {
   const templates = permalink.flatMap((item) => {
     const closure = getClosure(item)

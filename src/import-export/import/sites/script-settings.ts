@@ -23,7 +23,10 @@ import { describeUnknown, describeUnreadable, normalizeFolder } from './site.ts'
 
 type Modules = Pick<Script, 'modules'>
 
-/** The calls that a production build may reach. @param name - matches the callee, such as `config.ignores.add`. */
+/**
+ * The calls that a production build may reach.
+ * @param name - matches the callee, such as `config.ignores.add`.
+ */
 export function findCalls({ modules }: Modules, name: RegExp): readonly CallExpression[] {
   const resolver = new Resolver()
   return modules
@@ -86,7 +89,10 @@ export const listStrings = (values: Values): readonly string[] =>
 export const listUnknown = (values: Values): Values =>
   listItems(values).filter(({ kind }) => kind !== 'primitive')
 
-/** @param globs - the value of an exclusion setting. @returns the reason if an unknown one may match the path. */
+/**
+ * @param globs - the value of an exclusion setting.
+ * @returns the reason if an unknown one may match the path.
+ */
 export function findUnknownExclusion(
   setting: string,
   globs: Values,
@@ -102,7 +108,10 @@ export function findUnknownExclusion(
 export const checkExclusions = (setting: string, globs: Values, path: string): string | undefined =>
   findExclusion(listStrings(globs), path) ?? findUnknownExclusion(setting, globs, path)
 
-/** Checks a setting that lists the files to build, in which `!` excludes. @returns the reason if the path may be left out. */
+/**
+ * Checks a setting that lists the files to build, in which `!` excludes.
+ * @returns the reason if the path may be left out.
+ */
 export function checkInclusions(setting: string, globs: Values, path: string): string | undefined {
   if (listUnknown(globs).length > 0) return describeUnknown(setting)
   const isLeftOut = globs.some((alternative) => {
@@ -138,7 +147,8 @@ export function toMetadata(object: Values): {
   readonly metadata: MetadataTable
   readonly isComplete: boolean
 } {
-  let [count, isComplete] = [0, true]
+  let count = 0
+  let isComplete = true
   const convert = (values: Values, depth: number): MetadataValue | undefined => {
     const item = ++count > dataValuesMax || depth > dataDepthMax ? undefined : getOnly(values)
     if (item?.kind === 'primitive') return isNullish(item) ? undefined : String(item.value)
@@ -163,7 +173,10 @@ export function toMetadata(object: Values): {
   return { metadata: isTable(metadata) ? metadata : new Map(), isComplete }
 }
 
-/** Reads an object, or a list of variables. @returns unknown for any other code. */
+/**
+ * Reads an object, or a list of variables.
+ * @returns unknown for any other code.
+ */
 export function readDeclarations(code: string): Values {
   const resolver = new Resolver()
   const object = parseScript({ path: '', text: `export default ${code}` })

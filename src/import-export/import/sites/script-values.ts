@@ -114,7 +114,10 @@ export const getClosure = (value: Value | undefined): Closure | undefined =>
 export const isNullish = (item: Value): boolean =>
   item.kind === 'primitive' && (item.value ?? null) === null
 
-/** Whether the test has the same result for all alternatives, and which. @param ifTruthy - the result for an unknown but truthy value. */
+/**
+ * Whether the test has the same result for all alternatives, and which.
+ * @param ifTruthy - the result for an unknown but truthy value.
+ */
 export function testAll(values: Values, test: (value: Value) => Truth, ifTruthy?: boolean): Truth {
   const results = values.map((value) =>
     value.kind === 'unknown' ? value.isTruthy && ifTruthy : test(value),

@@ -78,7 +78,8 @@ export interface SectionOptions {
   /**
    * Front matter that a file inherits from its sections and the configuration.
    *
-   * @param path - relative to the content folder. @param file - relative to the imported folder.
+   * @param path - relative to the content folder.
+   * @param file - relative to the imported folder.
    */
   readonly inherited?: (path: string, language: string | undefined, file: string) => MetadataTable
   /** The old URL, without a slash at its beginning. */

@@ -74,7 +74,10 @@ interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
   readonly configs: readonly string[]
   /** The default content folder. */
   readonly folder?: string
-  /** Reads the template folders, relative to the site's root. @param root - the content folder. */
+  /**
+   * Reads the template folders, relative to the site's root.
+   * @param root - the content folder.
+   */
   readonly listTemplateFolders?: (
     config: MetadataTable | undefined,
     root: string,

@@ -89,7 +89,10 @@ export interface Site {
   readonly hasWikiLinks?: boolean
   /** An Obsidian vault: notes link to each other by name. */
   readonly isVault?: boolean
-  /** Parses a custom front matter format. @returns undefined to use the standard parser. */
+  /**
+   * Parses a custom front matter format.
+   * @returns undefined to use the standard parser.
+   */
   readonly readMetadata?: (text: string, path: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined
@@ -108,7 +111,10 @@ export interface Site {
   /** Configured folders of layouts and partials, whose files are not pages. */
   readonly templateFolders?: readonly string[]
   readonly feeds?: readonly OldFeed[]
-  /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
+  /**
+   * Derives a post's id in the old feeds from its old URL.
+   * @param day - the local date, such as `2013-03-11`.
+   */
   readonly buildFeedId?: (url: URL, day: string) => string
   /** @returns a skip reason if the file is neither a post nor a page. */
   classify(text: SiteFile): ClassifiedFile | string
@@ -181,7 +187,10 @@ export function isNavigationFile(path: string, body: string): boolean {
   )
 }
 
-/** @param built - the site's languages; empty if they are unknown. @returns the reason if the language was not built. */
+/**
+ * @param built - the site's languages; empty if they are unknown.
+ * @returns the reason if the language was not built.
+ */
 export function checkLanguage(
   language: string | undefined,
   built: readonly string[],

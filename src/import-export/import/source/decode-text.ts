@@ -9,7 +9,10 @@ import { readFile, stat } from 'node:fs/promises'
 import { limits } from '../../../common/limits.ts'
 import { SourceError, type EncodingHint } from './import-source.ts'
 
-/** @param codePage - the fallback encoding. @returns undefined if the text cannot be decoded. */
+/**
+ * @param codePage - the fallback encoding.
+ * @returns undefined if the text cannot be decoded.
+ */
 export function decodeText(bytes: Uint8Array, codePage?: string): string | undefined {
   const text = tryDecode(bytes, detectEncoding(bytes))
   if (text !== undefined || codePage === undefined || isDamaged(bytes)) return text
@@ -56,7 +59,8 @@ function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 
   if (!start.includes(0)) return isIso2022Jp(bytes) ? 'iso-2022-jp' : 'utf-8'
   const zerosAt = (parity: number): number =>
     start.filter((byte, at) => byte === 0 && at % 2 === parity).length
-  const [even, odd] = [zerosAt(0), zerosAt(1)]
+  const even = zerosAt(0)
+  const odd = zerosAt(1)
   // A UTF-8 file may contain a few stray zero bytes.
   if (even + odd < Math.min(8, bytes.length / 8)) return 'utf-8'
   if (odd > 4 * even) return 'utf-16le'
@@ -148,7 +152,10 @@ function isIso2022Jp(bytes: Uint8Array): boolean {
   return isEscaped && bytes.every((byte) => byte < 128)
 }
 
-/** Reads a single-document export such as JSON. @throws SourceError if it is too large to load. */
+/**
+ * Reads a single-document export such as JSON.
+ * @throws SourceError if it is too large to load.
+ */
 export async function readExportText(path: string): Promise<string> {
   const bytes = await readExportBytes(path, 'this type of export')
   return detectDecoder(bytes)
@@ -156,13 +163,19 @@ export async function readExportText(path: string): Promise<string> {
     .replace(/^\uFEFF/, '')
 }
 
-/** @param description - names the format in the error. @throws SourceError if the file is too large to load. */
+/**
+ * @param description - names the format in the error.
+ * @throws SourceError if the file is too large to load.
+ */
 export async function readExportBytes(path: string, description: string): Promise<Uint8Array> {
   assertSize(path, (await stat(path)).size, description)
   return readFile(path)
 }
 
-/** @param description - names the format in the error. @throws SourceError if the size exceeds the limit. */
+/**
+ * @param description - names the format in the error.
+ * @throws SourceError if the size exceeds the limit.
+ */
 export function assertSize(path: string, bytes: number, description: string): void {
   if (bytes <= limits.jsonExportBytesMax) return
   const mib = Math.ceil(bytes / 1_048_576)

@@ -50,7 +50,8 @@ export const fetchNothing: FetchedMedia = {
  * Skips files that an earlier run stored with the post: `keepGuesses` finds them by their names. Where two files of
  * the post have one name, both are downloaded again.
  *
- * @param storedBody - the stored body. @param body - the imported body.
+ * @param storedBody - the stored body.
+ * @param body - the imported body.
  */
 export function skipStoredMedia(
   fetched: FetchedMedia,
@@ -65,7 +66,8 @@ export function skipStoredMedia(
       ),
       fileNameFromUrl,
     )
-  const [stored, wanted] = [byName(storedBody, true), byName(body, false)]
+  const stored = byName(storedBody, true)
+  const wanted = byName(body, false)
   return {
     ...fetched,
     fetch: (url, notes) => {

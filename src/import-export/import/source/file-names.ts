@@ -70,7 +70,10 @@ export function nameFromPath(path: string): string {
 const indexName =
   /^(?:(?:\d{4}-\d\d-\d\d-|_)?index(?:\.(?![jt]s)[a-z]{2}(?:-[a-z]{2,4})?)?(?:\.html)?\.\w+|(?:readme|\+page)\.(?!html)\w+|page\.mdx)$/i
 
-/** `blog/Hello/index.html` → `hello`. @param trim - removes anything else that is not part of the slug. */
+/**
+ * `blog/Hello/index.html` → `hello`.
+ * @param trim - removes anything else that is not part of the slug.
+ */
 export const slugFromPath = (path: string, trim = (name: string): string => name): string =>
   slugFromImportedName(trim(nameFromPath(path)))
 
@@ -102,7 +105,10 @@ export function isIgnoredName(name: string): boolean {
   return name.startsWith('.') || name === 'node_modules' || name === '_site'
 }
 
-/** @param names - paths of regular files. @param unreadable - further files, which are reported. */
+/**
+ * @param names - paths of regular files.
+ * @param unreadable - further files, which are reported.
+ */
 export function classifyFiles(
   names: Iterable<string>,
   unreadable: readonly SourceFile[] = [],

@@ -92,7 +92,10 @@ export interface ImportedFile {
   readonly contentType: string
   /** The file's paths on the old site, without leading or trailing slashes. */
   readonly oldPaths?: readonly string[]
-  /** Reads the file lazily, so that only one is in memory. @throws SourceError if it is missing or has changed. */
+  /**
+   * Reads the file lazily, so that only one is in memory.
+   * @throws SourceError if it is missing or has changed.
+   */
   bytes(): Promise<Uint8Array>
 }
 
@@ -198,7 +201,10 @@ export interface ImportSource {
   readonly isFetching?: boolean
   /** Unit of the first pass's progress. */
   readonly progressUnit: 'files' | 'bytes'
-  /** The first pass: reads the source and reports what cannot be imported. @throws SourceError if it is unreadable. */
+  /**
+   * The first pass: reads the source and reports what cannot be imported.
+   * @throws SourceError if it is unreadable.
+   */
   plan(listener: SourceListener, blog: TargetBlog): Promise<ImportPlan>
   /** Closes open files. */
   close?(): Promise<void>
@@ -215,7 +221,10 @@ export class SourceError extends Error {
   }
 }
 
-/** Builds the fields by which feed readers recognise a post. @param feedId - empty if unknown. */
+/**
+ * Builds the fields by which feed readers recognise a post.
+ * @param feedId - empty if unknown.
+ */
 export function feedIdentity(
   feedId: string,
   revisedAt: string | undefined,

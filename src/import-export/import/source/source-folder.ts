@@ -26,11 +26,17 @@ import { spawn } from 'node:child_process'
 
 export interface SourceFolder extends FolderListing {
   readText(path: string): Promise<ReadText>
-  /** Reads a configuration or data file. @returns undefined if it is missing or cannot be decoded. */
+  /**
+   * Reads a configuration or data file.
+   * @returns undefined if it is missing or cannot be decoded.
+   */
   readData(path: string): Promise<string | undefined>
   /** When a file was committed, where the folder is a repository. */
   getCommitTimes?(path: string): Promise<CommitTimes | undefined>
-  /** Finds a media file. @returns undefined if it is not inside the folder. */
+  /**
+   * Finds a media file.
+   * @returns undefined if it is not inside the folder.
+   */
   find(path: string): Promise<FoundFile | undefined>
   /** Whether the path is a symbolic link. Its target may be missing or outside the folder. */
   isLink?(path: string): boolean
@@ -45,7 +51,10 @@ export type ReadText =
 export interface FoundFile {
   readonly name: string
   readonly byteLength: number
-  /** SHA-256, hex; read as a stream. @throws SourceError if the file is gone. */
+  /**
+   * SHA-256, hex; read as a stream.
+   * @throws SourceError if the file is gone.
+   */
   hash(): Promise<string>
   /** @throws SourceError if the file is gone, or has changed since `hash` read it. */
   bytes(): Promise<Uint8Array>
@@ -222,7 +231,10 @@ export function tooLarge(bytes: number): ReadText {
   }
 }
 
-/** @param size - the file's size, as far as is known. @returns undefined for more than `textBytesMax`. */
+/**
+ * @param size - the file's size, as far as is known.
+ * @returns undefined for more than `textBytesMax`.
+ */
 function readAll(file: number, size: number): Uint8Array | undefined {
   // The extra byte detects growth. A maximum-size buffer per file would strain the garbage collector.
   const bytes = Buffer.allocUnsafe(size + 1)
@@ -329,7 +341,10 @@ const safeGitEnv = {
 }
 const settings = ['core.fsmonitor=false', 'core.hooksPath=/dev/null', 'log.showSignature=false']
 
-/** @param root - absolute. @returns times by path in the folder; empty if git or a repository is missing. */
+/**
+ * @param root - absolute.
+ * @returns times by path in the folder; empty if git or a repository is missing.
+ */
 async function commitTimes(root: string): Promise<ReadonlyMap<string, CommitTimes>> {
   const log = ['log', '--relative', '--name-only', '--no-renames', '--no-merges', '-z']
   const git = spawn(

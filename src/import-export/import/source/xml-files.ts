@@ -25,7 +25,8 @@ export interface XmlFile {
   /** The size in bytes, which is an estimate for compressed files. */
   readonly byteLength: number
   /**
-   * @param damaged - called if the data is truncated or fails its checksum. @throws SourceError if nothing is readable.
+   * @param damaged - called if the data is truncated or fails its checksum.
+   * @throws SourceError if nothing is readable.
    */
   chunks(damaged?: () => void): AsyncIterable<Uint8Array>
 }

@@ -107,7 +107,10 @@ export class XmlReader {
     return this.#parts.splice(0)
   }
 
-  /** Ends the open tree. @returns whether it is a record, which is reported as broken. */
+  /**
+   * Ends the open tree.
+   * @returns whether it is a record, which is reported as broken.
+   */
   #abortTree(reason: string): boolean {
     const [tree] = this.#open
     this.#dom = new DomHandler()

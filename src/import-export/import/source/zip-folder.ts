@@ -32,7 +32,10 @@ export async function openFolder(path: string, codePage?: string): Promise<Sourc
   return (isZip ? openZipFolder : openSourceFolder)(path, codePage)
 }
 
-/** @param codePage - as for `openSourceFolder`. @throws ArchiveError */
+/**
+ * @param codePage - as for `openSourceFolder`.
+ * @throws ArchiveError
+ */
 async function openZipFolder(path: string, codePage?: string): Promise<SourceFolder> {
   const zip = await openNestedZips(path)
   const readEntry = async (file: ZipEntry): Promise<Uint8Array> => {
@@ -208,7 +211,8 @@ export interface UnpackedFile {
 }
 
 /**
- * @returns undefined unless the zip holds exactly one `.txt` or `.json` file. @throws ArchiveError if it is corrupt.
+ * @returns undefined unless the zip holds exactly one `.txt` or `.json` file.
+ * @throws ArchiveError if it is corrupt.
  */
 export async function extractSingleFile(path: string): Promise<UnpackedFile | undefined> {
   const zip = await openZip(path).catch(() => undefined)

@@ -30,8 +30,24 @@ const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
 /** RFC 2822 §4.3, and European zones; other names are ambiguous. */
 const zoneMinutes: ReadonlyMap<string, number> = new Map(
   Object.entries({
-    ...{ z: 0, utc: 0, gmt: 0, ut: 0, wet: 0, bst: 1, cet: 1, cest: 2, eet: 2, eest: 3 },
-    ...{ est: -5, edt: -4, cst: -6, cdt: -5, mst: -7, mdt: -6, pst: -8, pdt: -7 },
+    z: 0,
+    utc: 0,
+    gmt: 0,
+    ut: 0,
+    wet: 0,
+    bst: 1,
+    cet: 1,
+    cest: 2,
+    eet: 2,
+    eest: 3,
+    est: -5,
+    edt: -4,
+    cst: -6,
+    cdt: -5,
+    mst: -7,
+    mdt: -6,
+    pst: -8,
+    pdt: -7,
   }).map(([name, hours]) => [name, hours * 60]),
 )
 

@@ -54,7 +54,10 @@ export function findDestinations(text: string): readonly Destination[] {
   })
 }
 
-/** Replaces destinations. @param newTarget - returns undefined to keep one. */
+/**
+ * Replaces destinations.
+ * @param newTarget - returns undefined to keep one.
+ */
 export function replaceDestinations(
   text: string,
   newTarget: (target: string) => string | undefined,
@@ -73,7 +76,10 @@ export const extractPdfFragment = (target: string): string =>
 export const findLinkTargets = (text: string): ReadonlySet<string> =>
   new Set(findDestinations(text).map(({ target }) => target))
 
-/** Builds an escaped Markdown link. Prefix it with `!` for an image. @param title - an image's caption. */
+/**
+ * Builds an escaped Markdown link. Prefix it with `!` for an image.
+ * @param title - an image's caption.
+ */
 export function markdownLink(label: string, target: string, title = ''): string {
   const titled = title === '' ? '' : ` "${title.replace(/\s+/g, ' ').replace(/["\\]/g, '\\$&')}"`
   return `[${escapeLabel(label)}](<${target.replace(/[<>\n]/g, '')}>${titled})`

@@ -89,7 +89,10 @@ function findLiterals(text: string, syntax: Syntax): readonly Literal[] {
   return lastSearch.literals
 }
 
-/** For steps that need offsets in the original text. @param kinds - all by default. */
+/**
+ * For steps that need offsets in the original text.
+ * @param kinds - all by default.
+ */
 export function literalRanges(
   text: string,
   kinds?: readonly LiteralKind[],

@@ -79,7 +79,10 @@ export class CountedNotes {
   }
 }
 
-/** Reports that a post is imported as a draft. @param description - the category of post, in the plural. */
+/**
+ * Reports that a post is imported as a draft.
+ * @param description - the category of post, in the plural.
+ */
 export function noteDraft(description: string, notes: Note[]): 'draft' {
   notes.push({ kind: `${description}, imported as drafts`, text: 'imported as a draft' })
   return 'draft'

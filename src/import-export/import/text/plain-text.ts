@@ -17,7 +17,10 @@ const unprintable = /[\u0000-\u0008\u000c\u000e-\u001f\u007f]|\p{Surrogate}/gu
 /** Patterns that scan past whitespace take quadratic time on runs this long. */
 const longWhitespace = /\s{1000,}/g
 
-/** LF line ends, NFC, no control characters. @param notes - receives what was removed. */
+/**
+ * LF line ends, NFC, no control characters.
+ * @param notes - receives what was removed.
+ */
 export function sanitizeText(text: string, notes: Note[]): string {
   let removed = 0
   const bounded = text.replace(longWhitespace, (run) => (run.includes('\n') ? '\n\n' : ' '))
@@ -39,7 +42,10 @@ export function sanitizeText(text: string, notes: Note[]): string {
   return clean.normalize('NFC')
 }
 
-/** Normalises a title to one line, or `""` if it is blank. @param notes - receives a note if it is truncated. */
+/**
+ * Normalises a title to one line, or `""` if it is blank.
+ * @param notes - receives a note if it is truncated.
+ */
 export function titleLine(text: string, notes: Note[]): string {
   const line = oneLine(text)
   if (isBlank(line)) return ''
@@ -53,7 +59,10 @@ export function titleLine(text: string, notes: Note[]): string {
 
 const firstWordsMax = 60
 
-/** Returns the post's title, falling back to its first words. @param getPlainText - returns the body without markup. */
+/**
+ * Returns the post's title, falling back to its first words.
+ * @param getPlainText - returns the body without markup.
+ */
 export function postTitle(text: string, notes: Note[], getPlainText: () => string): string {
   const title = titleLine(sanitizeText(text, notes), notes)
   if (title !== '') return title
@@ -87,7 +96,10 @@ export function truncate(text: string, charsMax: number): string {
 const noCategory =
   /^(?:uncategori[sz]ed|non class[ée]|sin categor[ií]a|sem categoria|senza categoria|geen categorie|bez kategorii|okategoriserade|без рубрики|без категорії|χωρίς κατηγορία|chưa phân loại|ไม่มีหมวดหมู่|غير مصنف|دسته‌بندی نشده|未分類|未分类|미분류|미지정)$/i
 
-/** @param names - display names. @param notes - receives tags that were truncated or dropped. */
+/**
+ * @param names - display names.
+ * @param notes - receives tags that were truncated or dropped.
+ */
 export function importTags(names: readonly string[], notes: Note[]): Tagged {
   const namesByKey = new Map<string, string>()
   for (const name of names) {

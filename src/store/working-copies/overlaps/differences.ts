@@ -31,7 +31,8 @@ function mapFour<T>(create: (name: Name) => T): Four<T> {
 /** Cuts the texts at the paragraphs that all of them share. */
 function listSpans(paragraphs: Paragraphs): readonly Span[] {
   const hunks = versionNames.flatMap((name) => {
-    const [base, side] = [paragraphs.joined, paragraphs[name]]
+    const base = paragraphs.joined
+    const side = paragraphs[name]
     const all = diffTokens(base, side, { steps: stepsMax }) ?? [trimCommonEnds({ base, side })]
     return all.map((hunk) => ({ ...hunk, name }))
   })
@@ -84,7 +85,8 @@ function joinSpans(
     ends[first] = Math.max(ends[first] ?? 0, ...touched.map(([, to]) => to))
   }
   const joined: Span[] = []
-  let [first, end] = [0, 0]
+  let first = 0
+  let end = 0
   for (const [at, span] of spans.entries()) {
     end = Math.max(end, ends[at] ?? 0)
     if (at + 1 < end) continue
@@ -108,10 +110,8 @@ export function listDifferences(joined: string, merged: MergedSides): readonly P
     // With its neighbours, a version that lacks the passage also lacks one paragraph break.
     const [from, to] = span.joined
     const first = Math.max(0, from - 1)
-    const [before, after] = [
-      paragraphs.joined.slice(first, from),
-      paragraphs.joined.slice(to, to + 1),
-    ]
+    const before = paragraphs.joined.slice(first, from)
+    const after = paragraphs.joined.slice(to, to + 1)
     const read = mapFour((name) =>
       before.concat(paragraphs[name].slice(...span[name]), after).join(paragraphBreak),
     )

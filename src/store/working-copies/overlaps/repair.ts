@@ -148,7 +148,8 @@ export function planRepair(
   if (patches.every(([, , text]) => text === '')) return { patches, insertions: [] }
   const joined = segments.map((each) => each.joined).join('')
   const repaired = patchText(joined, patches)
-  const [isPatched, isInserted] = [new Uint8Array(joined.length), new Uint8Array(repaired.length)]
+  const isPatched = new Uint8Array(joined.length)
+  const isInserted = new Uint8Array(repaired.length)
   let shift = 0
   const added = patches.map(([from, to, text]) => {
     const start = from + shift

@@ -149,7 +149,10 @@ export class Client {
     return response
   }
 
-  /** Calls the store directly, as a command does. @throws ServerDown */
+  /**
+   * Calls the store directly, as a command does.
+   * @throws ServerDown
+   */
   store<T>(work: (blog: Blog) => Promise<T>): Promise<T> {
     return this.server.store(work)
   }

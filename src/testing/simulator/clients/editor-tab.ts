@@ -29,7 +29,10 @@ export const asEdit =
   (request) =>
     actor.send(new Write(actor.label), request, { what: 'a change to a working copy', mayReject })
 
-/** Sends each request once, to the client's own server. @throws UnexpectedResponse */
+/**
+ * Sends each request once, to the client's own server.
+ * @throws UnexpectedResponse
+ */
 export const directly =
   (client: Client): Send =>
   async (request) =>

@@ -33,7 +33,10 @@ export class Observer extends Client {
     return new Observer(server, { report: this.report, isSettled, views: this.#views })
   }
 
-  /** Follows permanent redirects. @returns undefined if the resource is absent, or hidden from this client. */
+  /**
+   * Follows permanent redirects.
+   * @returns undefined if the resource is absent, or hidden from this client.
+   */
   async find(path: string, headers?: HeaderMap): Promise<HttpResponse | undefined> {
     const response = await this.get(path, headers)
     const { status } = response

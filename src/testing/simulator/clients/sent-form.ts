@@ -24,7 +24,8 @@ export function sentForm(
   const fields = new URLSearchParams()
   for (const [tag] of form.matchAll(/<input [^>]*>/g)) {
     const attributes = parseAttributes(tag)
-    const [name, value = ''] = [attributes.get('name'), attributes.get('value')]
+    const name = attributes.get('name')
+    const value = attributes.get('value') ?? ''
     const isCheckable = /^(?:checkbox|radio)$/.test(attributes.get('type') ?? '')
     const isChecked = attributes.has('checked') || options.tick?.includes(value) === true
     if (name !== undefined && (!isCheckable || isChecked)) fields.append(name, value)

@@ -90,7 +90,8 @@ export class SharedWindow {
   async save({ posts, collaboration }: Blog): Promise<PostView | undefined> {
     const { id } = this.#post
     // A browser submits both in one form, so typing during the save changes neither.
-    const [mark, body] = [this.mark(), this.text.toJSON()]
+    const mark = this.mark()
+    const body = this.text.toJSON()
     const ifMatch = this.#was.split('.')
     const { writers, resolves } = await collaboration.prepareSave(id, mark, ifMatch)
     const how = {

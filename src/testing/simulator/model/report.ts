@@ -47,7 +47,10 @@ export class Report {
   readonly violations: Violation[] = []
   readonly names: Names = new Names()
 
-  /** Records a violation unless the rule holds. @param detail - a sentence that names the affected write first. */
+  /**
+   * Records a violation unless the rule holds.
+   * @param detail - a sentence that names the affected write first.
+   */
   require(holds: boolean, invariant: Invariant, rule: string, detail: string): void {
     if (holds) return
     const known = this.violations.find((violation) => violation.rule === rule)

@@ -54,7 +54,8 @@ export class TextModel {
   check(report: Report, name: string, text: string, conflictText: string): void {
     for (const [word, { insertions, removals, isResolved }] of this.#markers) {
       const count = text.split(word).length - 1
-      const [writers, removers] = [listLabels(insertions), listLabels(removals)]
+      const writers = listLabels(insertions)
+      const removers = listLabels(removals)
       if (insertions.length === 1) {
         report.require(
           count <= 1,

@@ -38,7 +38,8 @@ function diffLines(before: readonly string[], after: readonly string[]): readonl
   const everything: Hunk = { base: [0, before.length], side: [0, after.length] }
   const hunks = diffTokens(before, after, { steps: stepsMax }) ?? [everything]
   return hunks.flatMap(({ base, side }) => {
-    const [removed, added] = [before.slice(...base), after.slice(...side)]
+    const removed = before.slice(...base)
+    const added = after.slice(...side)
     return [
       ...removed.map((line, at) => `- ${excerpt(line, added[at])}`),
       ...added.map((line, at) => `+ ${excerpt(line, removed[at])}`),
@@ -57,7 +58,10 @@ function truncate(
   return shown.length < lines.length ? [...shown, `and ${lines.length - shown.length} more`] : shown
 }
 
-/** Compares two values, each given as its siblings. @returns the removed (`-`) and added (`+`) lines. */
+/**
+ * Compares two values, each given as its siblings.
+ * @returns the removed (`-`) and added (`+`) lines.
+ */
 export function diffValues(
   before: readonly string[],
   after: readonly string[],

@@ -14,7 +14,10 @@ const laneHeight = 19
 /** Shorter states are only writes that are still replicating. */
 const stateMsMin = 20
 
-/** A node can hold several replicas of an object. @returns the one that has seen the most writes. */
+/**
+ * A node can hold several replicas of an object.
+ * @returns the one that has seen the most writes.
+ */
 function findNewest(replicas: readonly Replica[], node: string): Replica | undefined {
   const countWrites = ({ clock }: Replica): number =>
     clock.reduce((sum, counter) => sum + counter, 0)

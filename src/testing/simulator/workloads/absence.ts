@@ -91,7 +91,8 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
   }
 
   async function read(actor: Actor, object: ObjectRef, path: string): Promise<void> {
-    const [key, startMs] = [`${actor.server.name} ${path}`, world.scheduler.nowMs]
+    const key = `${actor.server.name} ${path}`
+    const startMs = world.scheduler.nowMs
     const { response, mayLookAbsent } = await actor.lookUp(object, path)
     actor.trace(`${actor.server.name} ${String(response)}`)
     if (response.isSuccess || response.status >= 500) return

@@ -78,7 +78,8 @@ export const changes: Workload = defineWorkload(weights, async ({ world, client,
   const { updatedAt } = (await client.get(`/api/posts/${draft.id}`, token)).parse(savedSchema)
   const wallClockOffsetMs = Date.parse(updatedAt) - world.scheduler.nowMs
 
-  const [anonymous, authenticated] = [new FeedFollower({}), new FeedFollower(token)]
+  const anonymous = new FeedFollower({})
+  const authenticated = new FeedFollower(token)
   // The other feed is first read during the faults, or after them.
   await anonymous.poll(() => client)
   const { next: firstCursor } = (await client.get('/api/changes')).parse(cursorSchema)

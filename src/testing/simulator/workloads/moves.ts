@@ -46,7 +46,9 @@ export class MoveRace {
 
   /** Makes the next author's edit. Nobody confirms the publish step, which could restore the word deliberately. */
   async edit(actor: Actor, tabNumber: number): Promise<void> {
-    const [{ choose }, base, page] = [actor, this.#base, this.#pages.shift()]
+    const { choose } = actor
+    const base = this.#base
+    const page = this.#pages.shift()
     if (page === undefined) return
     const isMove = this.#isMoveNext ?? choose.oneIn(2)
     this.#isMoveNext = !isMove
@@ -59,7 +61,8 @@ export class MoveRace {
           ['', `\n\n${passage}`],
         ]
       : [[` ${this.#word}`, this.#replacement]]
-    const [body, send] = [edits.reduce(applyEdit, base.body), asEdit(actor)]
+    const body = edits.reduce(applyEdit, base.body)
+    const send = asEdit(actor)
     const client = choose.one(['editor', 'editor', 'editor', 'form', 'API'])
     const updates = client !== 'API' && choose.oneIn(3)
     actor.trace(

@@ -15,7 +15,8 @@ const weights = {
   enableNewsletter: 1,
   submitPost: 1,
 }
-const [moderator, commenter] = ['moderator@example.org', 'commenter@example.org']
+const moderator = 'moderator@example.org'
+const commenter = 'commenter@example.org'
 /** Stays below the hourly limit of reply emails. */
 const commentsMax = 6
 const submissionsMax = 3
@@ -38,8 +39,9 @@ export const notifications: Workload<World> = defineWorkload(
       })
     })
     assert(parent !== undefined, 'the post accepts comments')
-    /** By body. */
-    const [held, replies] = [new Map<string, Write>(), new Map<string, Write>()]
+    // Both maps are keyed by body.
+    const held = new Map<string, Write>()
+    const replies = new Map<string, Write>()
     /** By title. */
     const submissions = new Map<string, Write>()
 

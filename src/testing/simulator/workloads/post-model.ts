@@ -62,7 +62,8 @@ export class PostModel {
   }
 
   recordSave(label: string, base: Version, change: Partial<PostFields>): Write<Aspect> {
-    const [before, after] = [base.post, { ...base.post, ...change }]
+    const before = base.post
+    const after = { ...base.post, ...change }
     const key = JSON.stringify(after)
     const known = this.#saves.get(key)
     if (known !== undefined) return known
@@ -92,7 +93,10 @@ export class PostModel {
     this.history.add(label, { retracts })
   }
 
-  /** Holds at all times, also during faults. @param content - of a response to an anonymous reader. */
+  /**
+   * Holds at all times, also during faults.
+   * @param content - of a response to an anonymous reader.
+   */
   checkPrivacy(report: Report, content: string): void {
     for (const word of findMarkers(content)) {
       const origin = this.text.origin(word)

@@ -138,11 +138,9 @@ async function checkReversible(
 
 export const posts: Workload = defineWorkload(weights, async (fixture) => {
   const { token, session } = fixture
-  const [first, second, erasable] = [
-    await publishDraft(fixture, 0),
-    await publishDraft(fixture, 1),
-    await publishDraft(fixture, 2),
-  ]
+  const first = await publishDraft(fixture, 0)
+  const second = await publishDraft(fixture, 1)
+  const erasable = await publishDraft(fixture, 2)
   const choosePost = ({ choose }: Actor): PostModel =>
     choose.one([first, first, first, second, second, erasable])
 
@@ -363,11 +361,16 @@ function listFields({ revision: _revision, body, ...fields }: Post): Record<stri
   return { ...fields, ...Object.fromEntries(paragraphs) }
 }
 
-/** For the trace. @returns an empty string if no field differs. */
+/**
+ * For the trace.
+ * @returns an empty string if no field differs.
+ */
 function formatChanges(prefix: string, before: Post, after: Post): string {
-  const [old, current] = [listFields(before), listFields(after)]
+  const old = listFields(before)
+  const current = listFields(after)
   const changes = Object.keys({ ...old, ...current }).flatMap((name) => {
-    const [from, to] = [JSON.stringify(old[name] ?? ''), JSON.stringify(current[name] ?? '')]
+    const from = JSON.stringify(old[name] ?? '')
+    const to = JSON.stringify(current[name] ?? '')
     return from === to ? [] : `${name} ${from} → ${to}`
   })
   return changes.length === 0 ? '' : `, ${prefix} ${changes.join('; ')}`

@@ -95,7 +95,10 @@ function type(author: Author, { client }: EditorTab): void {
   model.durable.add(passage)
 }
 
-/** @param to - the chosen text. @returns the edit to send. */
+/**
+ * @param to - the chosen text.
+ * @returns the edit to send.
+ */
 function recordChoice(model: ReplacementModel, overlap: Overlap, to: string) {
   model.intended.add(findPassage(to))
   for (const { text } of overlap.versions) if (text !== to) model.rejected.add(findPassage(text))
@@ -110,7 +113,8 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
   const sessions = [fixture.session, await signInCoauthor(fixture)] as const
   const unused: (readonly [Author, Author])[] = []
   for (const replacement of fields.flatMap((field) => words.map((each) => ({ ...each, field })))) {
-    const [slug, title] = [`retyped-${unused.length}`, formatPassage(replacement.from)]
+    const slug = `retyped-${unused.length}`
+    const title = formatPassage(replacement.from)
     const base = await createPost(client, token, slug, { slug, title, body: formatBody(title) })
     const model = new ReplacementModel(base.id, replacement)
     const load = async (side: 0 | 1): Promise<Author> => {
@@ -249,7 +253,8 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
         const post = deletionPosts.pop()
         if (post === undefined) return
         const load = () => EditorPage.load(actor, actor.choose.one(sessions), post.id)
-        const [send, line] = [directly(actor), `Call ${actor.word}.\n\n`]
+        const send = directly(actor)
+        const line = `Call ${actor.word}.\n\n`
         const writer = (await load()).openTab(++tabCount)
         writer.client.body.insert(0, line)
         await writer.sync(send)

@@ -17,7 +17,10 @@ const saveSchema = z.union([
   z.object({ confirm: z.literal(true) }),
 ])
 
-/** Resolves the overlaps that are open now. @param choose - by default, the text stays as it is. */
+/**
+ * Resolves the overlaps that are open now.
+ * @param choose - by default, the text stays as it is.
+ */
 export function resolveOverlaps(
   client: Client,
   postId: string,

@@ -12,7 +12,9 @@ import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
 const subscriber = 'restore-subscriber@example.org'
-const [oldTitle, lostTitle, newTitle] = ['before-checkpoint', 'after-checkpoint', 'after-restore']
+const oldTitle = 'before-checkpoint'
+const lostTitle = 'after-checkpoint'
+const newTitle = 'after-restore'
 const postsMax = 4
 const deliveryMsMax = 180_000
 const dayMs = 86_400_000

@@ -117,7 +117,8 @@ class SharedPost {
 
   async check(observer: Observer): Promise<void> {
     const { report } = observer
-    const [path, { token }] = [`/api/posts/${this.id}`, this.#fixture]
+    const path = `/api/posts/${this.id}`
+    const { token } = this.#fixture
     const post = (await observer.get(path, token)).parse(postSchema)
     const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema).text
     const { copy, snapshots } = await observer.store((blog) => this.read(blog))

@@ -77,7 +77,10 @@ export abstract class ClientHost<P extends ClientProcess = ClientProcess> {
     return { server, sequence }
   }
 
-  /** Runs `work` in the host's process. @throws ServerDown */
+  /**
+   * Runs `work` in the host's process.
+   * @throws ServerDown
+   */
   run<T>(work: (process: P) => Promise<T>): Promise<T> {
     const current = this.#current
     return new Promise((resolve, reject) => {

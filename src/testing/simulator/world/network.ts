@@ -102,11 +102,9 @@ export class Network {
   }
 
   #route(from: string, to: string): Route {
-    const [name, outgoing, incoming] = [
-      routeName(from, to),
-      routeName(from, '*'),
-      routeName('*', to),
-    ]
+    const name = routeName(from, to)
+    const outgoing = routeName(from, '*')
+    const incoming = routeName('*', to)
     const lookUp = (values: ReadonlyMap<string, number>): number =>
       Math.max(values.get(outgoing) ?? 0, values.get(incoming) ?? 0)
     return {

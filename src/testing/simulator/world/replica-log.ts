@@ -96,7 +96,9 @@ export class ReplicaLog {
   record(node: string, change: DiskChange): void {
     if (latin1(change.key.subarray(0, 1)) !== 'o') return
     const key = new KeyReader(change.key)
-    const [type, bucket, name] = [latin1(key.part()), latin1(key.part()), latin1(key.rest())]
+    const type = latin1(key.part())
+    const bucket = latin1(key.part())
+    const name = latin1(key.rest())
     const isCustom = this.customTypes.has(decodeName(type)) && !bucket.startsWith('~')
     // Buckets such as `~doctor` belong to no site.
     if (!isCustom && !bucket.startsWith('~'))

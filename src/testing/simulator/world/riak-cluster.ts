@@ -115,7 +115,10 @@ export class RiakCluster {
     await startPbListener({ ...ports, node: node.riak, port: pbPort })
   }
 
-  /** Wipes a stopped node's disk. @returns false if it holds the only replica of a write, and is left intact. */
+  /**
+   * Wipes a stopped node's disk.
+   * @returns false if it holds the only replica of a write, and is left intact.
+   */
   async wipe(node: ClusterNode): Promise<boolean> {
     const others = this.members.filter((other) => other !== node).map(({ disk }) => disk)
     if (!(await isReplicated(node.disk, others))) return false

@@ -8,7 +8,10 @@ import type { Host, Process } from './host.ts'
 export interface Route {
   /** Calls `deliver` after the network's latency, or after the route is unblocked. */
   transmit(deliver: () => void): void
-  /** Records a message. @returns false if it is lost, which resets the connection. */
+  /**
+   * Records a message.
+   * @returns false if it is lost, which resets the connection.
+   */
   admit(bytes: Uint8Array): boolean
 }
 

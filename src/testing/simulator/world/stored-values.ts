@@ -10,7 +10,10 @@ import { utf8 } from '../../../common/bytes.ts'
 
 const defaults = new Map<string, unknown>(Object.entries(defaultFields))
 
-/** The heads as JSON without default values, with their ids as in the trace. @returns undefined if the value is not a post. */
+/**
+ * The heads as JSON without default values, with their ids as in the trace.
+ * @returns undefined if the value is not a post.
+ */
 function formatPost(text: string): string | undefined {
   try {
     const heads = postSchema.parse(JSON.parse(text)).heads.map((head) => {

@@ -28,7 +28,10 @@ export interface Server {
   nextRequestId(): RequestId
   /** @throws ServerDown */
   fetch(path: string, init: RequestInit): Promise<readonly [response: Response, body: string]>
-  /** Calls the store directly, as a command does. @throws ServerDown */
+  /**
+   * Calls the store directly, as a command does.
+   * @throws ServerDown
+   */
   store<T>(work: (blog: Blog) => Promise<T>): Promise<T>
 }
 

@@ -7,7 +7,10 @@ import { body } from './body.ts'
 export interface DialogOptions {
   readonly title: string
   readonly content: readonly Node[]
-  /** Without it, the dialog has no Done button. @returns false to keep the dialog open. */
+  /**
+   * Without it, the dialog has no Done button.
+   * @returns false to keep the dialog open.
+   */
   readonly apply?: () => boolean
   readonly remove?: (() => void) | undefined
 }

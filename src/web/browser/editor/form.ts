@@ -104,7 +104,10 @@ function toSentence(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1) + (/[.!?。！？।؟]$/.test(text) ? '' : '.')
 }
 
-/** Shows errors beside their fields. @returns the first invalid field. */
+/**
+ * Shows errors beside their fields.
+ * @returns the first invalid field.
+ */
 export function showFieldErrors(errors: readonly FieldError[]): HTMLElement | null {
   for (const error of form.querySelectorAll('.field > .error')) error.remove()
   for (const input of form.querySelectorAll('[aria-invalid]')) input.removeAttribute('aria-invalid')

@@ -95,7 +95,10 @@ function showRichText(): boolean {
   }
 }
 
-/** Each mode is the fallback for the other. @returns false if neither could be opened. */
+/**
+ * Each mode is the fallback for the other.
+ * @returns false if neither could be opened.
+ */
 async function showText(text: Y.Text, asMarkdown: boolean): Promise<boolean> {
   body.setText(text)
   if ((asMarkdown && showMarkdown()) || showRichText()) return true

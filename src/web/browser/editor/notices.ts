@@ -25,7 +25,10 @@ export function readConflictStatus(): string | undefined {
   return document.querySelector('#closes-on-update')?.textContent
 }
 
-/** Expands the edit conflicts and moves the focus to them. @returns false if there are none. */
+/**
+ * Expands the edit conflicts and moves the focus to them.
+ * @returns false if there are none.
+ */
 export function focusConflicts(): boolean {
   const conflicts = findConflicts()
   if (conflicts === null) return false
@@ -63,7 +66,8 @@ function replaceParts(parts: Fields): void {
 
 export function showPartsAndNotices(parts: Fields | undefined): void {
   if (parts === undefined) return
-  const [restoreCaret, barHeight] = [saveCaretPosition(), bar.offsetHeight]
+  const restoreCaret = saveCaretPosition()
+  const barHeight = bar.offsetHeight
   replaceParts(parts)
   if (bar.offsetHeight !== barHeight) restoreCaret()
 }

@@ -98,7 +98,10 @@ function findTitle([heading, next]: readonly Node[], { from }: TextRange): strin
   return isText && isAtStart && (titleField.value.trim() || title) === title ? title : undefined
 }
 
-/** Replaces the pasted text, as an undo step of its own. @returns false if that would break the rule for pasting. */
+/**
+ * Replaces the pasted text, as an undo step of its own.
+ * @returns false if that would break the rule for pasting.
+ */
 function replacePasted(range: TextRange, all: readonly Node[]): boolean {
   const title = findTitle(all, range)
   const blocks = title === undefined ? all : all.slice(1)

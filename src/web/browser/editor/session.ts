@@ -218,7 +218,10 @@ export class Session {
     await this.sync()
   }
 
-  /** Removes the tasks that must not be retried. @returns whether there were any. */
+  /**
+   * Removes the tasks that must not be retried.
+   * @returns whether there were any.
+   */
   #abandonTasks(): boolean {
     const count = this.#tasks.length
     for (const { abandon } of this.#tasks) this.#outcome = abandon?.() ?? this.#outcome

@@ -14,8 +14,9 @@ import { calloutTools, type Tool } from './tools.ts'
 
 const { insert: title } = messages.editorScript
 const gapPx = 6
-/** Both cut an item in half, which shows that the list scrolls. */
-const [heightPxMin, heightPxMax] = [96, 348]
+// Both heights cut an item in half, which shows that the list scrolls.
+const heightPxMin = 96
+const heightPxMax = 348
 
 const list = createElement('div', {
   id: 'slash-menu',

@@ -147,7 +147,10 @@ export function insertFile(file: StoredFile, to = readSelection().to): number {
   return insertMarkdown({ from: to, to }, `${toMarkdown(file)}\n\n`).to
 }
 
-/** Adds an image beside the one at a position. @returns the position for the next one. */
+/**
+ * Adds an image beside the one at a position.
+ * @returns the position for the next one.
+ */
 export function addToGallery(file: StoredFile, to = readSelection().to): number {
   const next = editRichText((tr) => {
     const $to = tr.doc.resolve(to)

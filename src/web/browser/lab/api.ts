@@ -50,7 +50,10 @@ export interface Post {
 /** A read that reaches a node just as it is paused must not stop the polling. */
 const readTimeoutMs = 5_000
 
-/** Sends a POST if there is a body, otherwise a GET. @throws with the server's message if the request fails. */
+/**
+ * Sends a POST if there is a body, otherwise a GET.
+ * @throws with the server's message if the request fails.
+ */
 export async function request<T>(path: string, body?: object): Promise<T> {
   // Without `no-store`, Chromium's cache holds a GET until an earlier one for the same URL has a response.
   const response = await fetch(

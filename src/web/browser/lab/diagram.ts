@@ -49,7 +49,8 @@ function drawRing(state: ClusterState, side: readonly ClusterNode[], x: number):
     .map(({ name }) => name)
   const segments = owners.map((owner, partition) => {
     const hasPost = partitions.includes(partition)
-    const [inner, outer] = [ringRadius - 11, ringRadius + (hasPost ? 10 : 0)]
+    const inner = ringRadius - 11
+    const outer = ringRadius + (hasPost ? 10 : 0)
     const corner = (offset: number, radius: number) =>
       toPoint(x, (partition + offset) / owners.length, radius)
     const points = [corner(0, inner), corner(0, outer), corner(1, outer), corner(1, inner)].join(

@@ -40,14 +40,18 @@ export class History {
     addEventListener('resize', () => this.#renderControls())
   }
 
-  /** Adds an entry if anything has happened. @param events - what the user has done since the previous call. */
+  /**
+   * Adds an entry if anything has happened.
+   * @param events - what the user has done since the previous call.
+   */
   record(snapshot: Snapshot, events: readonly Message[]): void {
     const last = this.#entries.at(-1)
     if (last === undefined) {
       this.#add(snapshot, [{ tone: 'neutral', text: 'Page opened' }])
       return
     }
-    const [before, after] = [last.snapshot.cluster, snapshot.cluster]
+    const before = last.snapshot.cluster
+    const after = snapshot.cluster
     const messages = [
       ...events,
       ...listChanges(before, after),

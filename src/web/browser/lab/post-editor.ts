@@ -167,7 +167,9 @@ export class PostEditor {
 
   /** @returns the event for the history. */
   async #save(): Promise<Message> {
-    const [body, by, quorums] = [this.#draft, this.#name, readQuorums('w', 'pw')]
+    const body = this.#draft
+    const by = this.#name
+    const quorums = readQuorums('w', 'pw')
     this.isSaving = true
     this.#saveStatus = { tone: 'neutral', text: 'Saving…' }
     this.render()

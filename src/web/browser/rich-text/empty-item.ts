@@ -9,7 +9,8 @@ export function removeEmptyItem(view: EditorView | undefined): void {
   const { tr } = view.state
   const { $head, empty } = tr.selection
   if (!empty || $head.depth < 3 || $head.parent.childCount > 0) return
-  const [item, list] = [$head.node(-1), $head.node(-2)]
+  const item = $head.node(-1)
+  const list = $head.node(-2)
   const isLast = list.childCount > 1 && $head.index(-2) === list.childCount - 1
   if (item.type !== nodes.item || item.childCount > 1 || !isLast) return
   tr.delete($head.before(-1), $head.after(-1))

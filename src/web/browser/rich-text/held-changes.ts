@@ -21,17 +21,22 @@ export class HeldChanges {
   /** Records changes that only the shared text has. */
   hold(changes: Changes): void {
     for (const { from, to, insert } of [...changes].reverse()) {
-      const [start, end] = [this.#findIndex(from, onlyShown), this.#findIndex(to, onlyShown)]
+      const start = this.#findIndex(from, onlyShown)
+      const end = this.#findIndex(to, onlyShown)
       const deleted = this.#alignment.slice(start, end).replaceAll(onlyShared, '')
       this.#replace(start, end, onlyShown.repeat(deleted.length) + onlyShared.repeat(insert.length))
     }
   }
 
-  /** Records changes of the shown text. @returns the same for the shared text, sparing what only it has. */
+  /**
+   * Records changes of the shown text.
+   * @returns the same for the shared text, sparing what only it has.
+   */
   rebase(changes: Changes): Changes {
     const rebased: TextChange[] = []
     for (const { from, to, insert } of [...changes].reverse()) {
-      const [start, end] = [this.#findIndex(from, onlyShared), this.#findIndex(to, onlyShared)]
+      const start = this.#findIndex(from, onlyShared)
+      const end = this.#findIndex(to, onlyShared)
       const offset = this.#countBefore(start, onlyShown)
       const covered = this.#alignment.slice(start, end).replaceAll(onlyShown, '')
       const deletions = Array.from(covered.matchAll(/=+/g), ({ 0: run, index }) => ({

@@ -8,17 +8,24 @@ import { isEquivalent } from './markdown/compare.ts'
 import { toOffset, toPosition, type SourceMap } from './markdown/source-map.ts'
 import { nodes } from './schema.ts'
 
-/** Whether the changes delete all of the text block that contains the selection. @param map - before the changes. */
+/**
+ * Whether the changes delete all of the text block that contains the selection.
+ * @param map - before the changes.
+ */
 export function deletesBlock(map: SourceMap, changes: Changes, selection: Selection): boolean {
   const { $from, $to } = selection
   if (!(selection instanceof TextSelection) || !$from.sameParent($to)) return false
   // Any new line would look like a copy of an empty one.
   if ($from.parent.childCount === 0 && $from.parent.type !== nodes.figure) return false
-  const [start, end] = [toOffset(map, $from.start()), toOffset(map, $from.end())]
+  const start = toOffset(map, $from.start())
+  const end = toOffset(map, $from.end())
   return changes.some(({ from, to }) => from < to && from <= start && end <= to)
 }
 
-/** Finds the same selection in an inserted copy of its block. @param map - after the changes, as is `doc`. */
+/**
+ * Finds the same selection in an inserted copy of its block.
+ * @param map - after the changes, as is `doc`.
+ */
 export function findMovedSelection(
   map: SourceMap,
   changes: Changes,

@@ -14,7 +14,10 @@ export interface OpenCaption {
   readonly close: TextChange
 }
 
-/** Adds an empty title to the image that ends at the position. @returns undefined unless that results in `wanted`. */
+/**
+ * Adds an empty title to the image that ends at the position.
+ * @returns undefined unless that results in `wanted`.
+ */
 export function addEmptyTitle(
   current: SourceMap,
   position: number,

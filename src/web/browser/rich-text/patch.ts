@@ -34,14 +34,18 @@ function findHunks<T>(
     else if (removed) hunk.oldTo += count
     else {
       hunks.push(hunk)
-      const [oldFrom, from] = [hunk.oldTo + count, hunk.to + count]
+      const oldFrom = hunk.oldTo + count
+      const from = hunk.to + count
       hunk = { oldFrom, oldTo: oldFrom, from, to: from }
     }
   }
   return [...hunks, hunk].filter(({ oldFrom, oldTo, from, to }) => oldFrom < oldTo || from < to)
 }
 
-/** Works backwards, so that earlier positions stay valid. @param start - the position of the old node's content. */
+/**
+ * Works backwards, so that earlier positions stay valid.
+ * @param start - the position of the old node's content.
+ */
 function patchContent(transform: Transform, old: Node, next: Node, start: number): void {
   if (old.isTextblock) {
     const hunks = findHunks(listInlineKeys(old, true), listInlineKeys(next, true), Object.is)
@@ -63,7 +67,8 @@ function patchContent(transform: Transform, old: Node, next: Node, start: number
     const position = positionAt(oldFrom + edited)
     transform.replaceWith(position, positionAt(oldTo), next.children.slice(from + edited, to))
     for (let index = edited - 1, end = position; index >= 0; index--) {
-      const [before, after] = [old.child(oldFrom + index), next.child(from + index)]
+      const before = old.child(oldFrom + index)
+      const after = next.child(from + index)
       end -= before.nodeSize
       if (getMarkupKey(before) !== getMarkupKey(after))
         transform.setNodeMarkup(end, null, after.attrs)

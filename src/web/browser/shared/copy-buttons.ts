@@ -3,7 +3,10 @@
 import { createElement } from './dom.ts'
 import { messages } from './messages.ts'
 
-/** @param select - selects the text for the fallback, which is needed over plain HTTP. @returns whether it was copied. */
+/**
+ * @param select - selects the text for the fallback, which is needed over plain HTTP.
+ * @returns whether it was copied.
+ */
 export async function copyText(text: string, select?: () => void): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text)

@@ -34,7 +34,10 @@ export function readDelta(delta: YTextEvent['delta']): TextChange[] {
   return changes
 }
 
-/** Applies changes as one Yjs transaction. @param changes - in ascending order, with offsets in the current text. */
+/**
+ * Applies changes as one Yjs transaction.
+ * @param changes - in ascending order, with offsets in the current text.
+ */
 export function writeChanges(text: Text, changes: readonly TextChange[], origin: object): void {
   text.doc?.transact(() => {
     for (const { from, to, insert } of changes.toReversed()) {

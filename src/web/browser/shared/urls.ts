@@ -16,7 +16,10 @@ export const formatDestination = (url: string): string =>
     .replaceAll('(', '%28')
     .replaceAll(')', '%29')
 
-/** Completes what a user enters as a link, such as `www.example.org`. @returns undefined if it is not a URL. */
+/**
+ * Completes what a user enters as a link, such as `www.example.org`.
+ * @returns undefined if it is not a URL.
+ */
 export function completeUrl(input: string): string | undefined {
   const text = input.trim().replace(/^https?:\/\/(?=https?:\/\/)/i, '')
   if (/^(?:https?:\/\/[^\s/]+(?:\/|$)|(?:mailto|tel):\S|\.{0,2}\/|#\S)/i.test(text)) return text

@@ -2,5 +2,8 @@
 
 export const { log: print, warn } = console
 
-/** Text styles, which Yjs passes among the arguments. */
-export const [BOLD, UNBOLD, ORANGE, RED] = ['', '', '', '']
+// Text styles, which Yjs passes among the arguments.
+export const BOLD = ''
+export const UNBOLD = ''
+export const ORANGE = ''
+export const RED = ''

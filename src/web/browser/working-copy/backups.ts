@@ -91,7 +91,10 @@ async function upload(writer: string, backup: Backup): Promise<void> {
   removeBackup(backup)
 }
 
-/** A backup that cannot be uploaded stays for the next page load. @returns whether any was uploaded. */
+/**
+ * A backup that cannot be uploaded stays for the next page load.
+ * @returns whether any was uploaded.
+ */
 export async function uploadBackups(writer: string, backups: readonly Backup[]): Promise<boolean> {
   const results = await Promise.allSettled(backups.map((backup) => upload(writer, backup)))
   return results.some(({ status }) => status === 'fulfilled')

@@ -33,9 +33,13 @@ function joinTitles(text: Y.Text): TextChange[] {
 function removeRepeatedHtml(text: Y.Text): TextChange[] {
   const seen = new Map<string, { readonly client: number; readonly from: number }>()
   const changes: TextChange[] = []
-  let [end, previousClient, isInFigure] = [0, -1, false]
+  let end = 0
+  let previousClient = -1
+  let isInFigure = false
   for (const item of Y.getTypeChildren(text)) {
-    const [source, from, { client }] = [readItem(item), end, item.id]
+    const source = readItem(item)
+    const from = end
+    const { client } = item.id
     end += source.length
     isInFigure = /<\/?fig/.test(source) || (isInFigure && !source.includes('\n\n'))
     if (isInFigure && /^(?:<(?![^]*<img[^]*<\/figure)[^]*>|&?#?\w+;)$/.test(source)) {

@@ -51,7 +51,9 @@ export function writeCaptionSyntax(
 
 /** Whether somebody else has since added to a line that has the syntax. Adds the copies that Redo has made to `keys`. */
 export function isShared(text: Y.Text, doc: Y.Doc, { keys, vector }: CaptionSyntax): boolean {
-  let [hasSyntax, hasNewText, result] = [false, false, false]
+  let hasSyntax = false
+  let hasNewText = false
+  let result = false
   // A restored copy precedes its original.
   for (const item of Y.getTypeChildren(text).toReversed()) {
     const { id, length, redone } = item

@@ -55,7 +55,8 @@ function indexSteps(steps: readonly Step[], set: 'insertions' | 'deletions'): Ma
 
 /** Lists the visible, restorable and remotely deleted characters, and adds them to their steps. */
 function readCharacters(text: Y.Text, steps: readonly Step[], remote: RemoteDeletions) {
-  const [insertions, deletions] = [indexSteps(steps, 'insertions'), indexSteps(steps, 'deletions')]
+  const insertions = indexSteps(steps, 'insertions')
+  const deletions = indexSteps(steps, 'deletions')
   const items = Y.getTypeChildren(text)
   // A restored copy precedes its original, and takes its place in the step that inserted it.
   for (const { id, length, redone } of items.toReversed()) {
@@ -69,7 +70,8 @@ function readCharacters(text: Y.Text, steps: readonly Step[], remote: RemoteDele
     const stored = content instanceof Y.ContentString ? content.str : ''
     for (let at = 0; at < length; at++) {
       const key = characterKey(id, at)
-      const [insertedBy, deletedBy] = [insertions.get(key), deletions.get(key)]
+      const insertedBy = insertions.get(key)
+      const deletedBy = deletions.get(key)
       const { value = stored[at] ?? ' ', time: remoteTime } = remote.get(key) ?? {}
       if (deleted && !remoteTime && (!deletedBy || deletedBy === insertedBy)) continue
       const character = { index: characters.length, value, insertedBy, deletedBy, remoteTime }
@@ -107,12 +109,14 @@ function findMoves(steps: readonly Step[]) {
           return { step, characters, words: findWords(line) }
         })
     })
-  const [cuts, pastes] = [listLines('deleted'), listLines('inserted')]
+  const cuts = listLines('deleted')
+  const pastes = listLines('inserted')
   const moves = findOverlaps(
     cuts.map(({ words }) => words),
     pastes.map(({ words }) => words),
   ).flatMap(({ from, to, count, similarity, containment }) => {
-    const [cut, paste] = [cuts[from]?.step, pastes[to]]
+    const cut = cuts[from]?.step
+    const paste = pastes[to]
     const isCopy = count < 3 ? similarity === 1 : similarity >= 0.5 || containment === 1
     if (!cut || !paste || !isCopy) return []
     if (paste.characters.some(({ deletedBy }) => deletedBy === cut)) return []

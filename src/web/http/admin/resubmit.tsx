@@ -43,8 +43,8 @@ function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): 
 }
 
 /**
- * Bounds the escaping work: these pages need no session, and escaping 6 MB of quotes takes over a second. @throws
- * WebError
+ * Bounds the escaping work: these pages need no session, and escaping 6 MB of quotes takes over a second.
+ * @throws WebError
  */
 function limitEscaping(form: URLSearchParams): void {
   const special = /[&<>"']/g
@@ -123,7 +123,10 @@ export function reselectFilesPage(context: GuestContext, isSignedOut: boolean): 
   })
 }
 
-/** 403: the user's role is too low. @param submitted - the submitted text, shown so that it can be copied. */
+/**
+ * 403: the user's role is too low.
+ * @param submitted - the submitted text, shown so that it can be copied.
+ */
 export function forbiddenPage(
   context: GuestContext,
   error: WebError,

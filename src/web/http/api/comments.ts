@@ -179,7 +179,10 @@ function fakePendingComment(
   return { ...buildCommentPreview({ author, url, body }, clock), id, postId, parent, email }
 }
 
-/** A moderator's ETag is `<seen token>.<hash of the body>`. @returns undefined if any version matches. */
+/**
+ * A moderator's ETag is `<seen token>.<hash of the body>`.
+ * @returns undefined if any version matches.
+ */
 function readModerationTokens(ifMatch = '*'): readonly string[] | undefined {
   return ifMatch.trim() === '*' ? undefined : ifMatch.split(/[".]/)
 }

@@ -36,7 +36,8 @@ async function isCommentOrigin({ layoutCache }: AppContext, origin: string): Pro
 /**
  * Browsers cache preflights, and proxies skip them, so the request itself is checked too.
  *
- * @returns `hold` if the comment must wait for a moderator. @throws WebError BLOG_CROSS_SITE
+ * @returns `hold` if the comment must wait for a moderator.
+ * @throws WebError BLOG_CROSS_SITE
  */
 export async function checkCommentOrigin(
   web: AppContext,

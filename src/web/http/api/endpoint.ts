@@ -70,9 +70,15 @@ export interface ApiRequest<Q, B, S> {
   readonly caller: S extends 'none' ? Caller | undefined : Caller
   readonly query: Q
   readonly param: (name: string) => string
-  /** Returns the id in the path. @throws WebError BLOG_NOT_FOUND if it is malformed. */
+  /**
+   * Returns the id in the path.
+   * @throws WebError BLOG_NOT_FOUND if it is malformed.
+   */
   readonly id: () => string
-  /** Reads and validates the body. Call it once, before any write. @throws WebError, InvalidInputError */
+  /**
+   * Reads and validates the body. Call it once, before any write.
+   * @throws WebError, InvalidInputError
+   */
   readonly body: (bytesMax?: number) => Promise<B>
 }
 
@@ -262,7 +268,10 @@ function challenge(detail: string): WebError {
   })
 }
 
-/** @returns undefined without an `Authorization` header. @throws WebError BLOG_UNAUTHENTICATED for a wrong token. */
+/**
+ * @returns undefined without an `Authorization` header.
+ * @throws WebError BLOG_UNAUTHENTICATED for a wrong token.
+ */
 export async function authenticate(blog: Blog, headers: Headers): Promise<Caller | undefined> {
   const header = headers.get('authorization')
   if (header === null) return undefined

@@ -27,7 +27,10 @@ export class IgnoredInput {
     this.#isStrict = readPreference(prefer, 'handling') === 'strict'
   }
 
-  /** Only the first value of a repeated parameter is used. @throws WebError BLOG_BAD_PARAMETER */
+  /**
+   * Only the first value of a repeated parameter is used.
+   * @throws WebError BLOG_BAD_PARAMETER
+   */
   checkParameters(sent: readonly string[], known: readonly string[]): void {
     const names = sent.filter((name, at) => !known.includes(name) || sent.indexOf(name) < at)
     if (this.#isStrict && names.length > 0) {
@@ -141,7 +144,10 @@ const bodyAliases = [
   ...['markdown', 'body_markdown', 'body_html', 'text'],
 ]
 
-/** Rejects a request in another platform's format, whose content would be lost. @throws InvalidInputError */
+/**
+ * Rejects a request in another platform's format, whose content would be lost.
+ * @throws InvalidInputError
+ */
 export function rejectMisnamedBody(sent: Readonly<Record<string, unknown>>): void {
   if (sent['body'] !== undefined) return
   const alias = bodyAliases.find((name) => (sent[name] ?? '') !== '')

@@ -252,7 +252,8 @@ export const postEndpoints: readonly Endpoint[] = [
     }),
     async run({ web, c, caller, query, id, body }) {
       const ifMatch = readIfMatch(c.req.header('if-match'))
-      const [postId, { resolutions }] = [id(), await body()]
+      const postId = id()
+      const { resolutions } = await body()
       if (ifMatch === '*')
         throw new WebError(
           'BLOG_IF_MATCH_REQUIRED',

@@ -39,7 +39,10 @@ export async function sendJson(
 /** When a cached response stops being valid. */
 export type Validity = Pick<Page, 'dependsOn' | 'expiresAtMs'>
 
-/** The same 200 response as `sendJson` sends, for the page cache. @param validity - undefined prevents caching. */
+/**
+ * The same 200 response as `sendJson` sends, for the page cache.
+ * @param validity - undefined prevents caching.
+ */
 export function toJsonPage(
   json: string,
   headers: Readonly<Record<string, string>>,

@@ -54,13 +54,19 @@ export interface CacheCounts {
 export interface PageCache {
   /** Returns a page that can be served immediately. Undefined if it is missing or due for a render by `get`. */
   peek(key: string): PageHit | undefined
-  /** Returns the page, and revalidates it if it is due. @throws the render error if there is no stale fallback. */
+  /**
+   * Returns the page, and revalidates it if it is due.
+   * @throws the render error if there is no stale fallback.
+   */
   get(key: string, renderPage: RenderPage): Promise<PageHit>
   /** As `get`, but always renders, and does not count as a use of the page. */
   revalidate(key: string, renderPage: RenderPage): Promise<PageHit>
   /** The pages that can be served in an outage, the most used first. */
   entries(): readonly (readonly [key: string, entry: PageCacheEntry])[]
-  /** Removes the page. @param entry - if given, a newer entry that has replaced it stays. */
+  /**
+   * Removes the page.
+   * @param entry - if given, a newer entry that has replaced it stays.
+   */
   evict(key: string, entry?: PageCacheEntry): void
   /** Returns the cached page regardless of age, for when an outage prevents rendering a personalised one. */
   getFallback(key: string): PageHit | undefined
@@ -70,8 +76,8 @@ export interface PageCache {
   needsRender(key: string): boolean
   findMemo(key: string): MemoEntry | undefined
   /**
-   * Invalidates the pages with any of these dependencies. @param options.keepAsFallback - they may still be served in
-   * an outage.
+   * Invalidates the pages with any of these dependencies.
+   * @param options.keepAsFallback - they may still be served in an outage.
    */
   drop(dependencies: readonly string[], options?: { readonly keepAsFallback: boolean }): void
   /** Schedules a rate-limited revalidation of the pages whose sidebar, menu or links may have changed. */
@@ -214,7 +220,10 @@ export function createPageCache(deps: PageCacheDeps, bytesMax: number): PageCach
     return { found, due: ageMs >= freshMs && aheadMs <= 0 && 'afterwards' }
   }
 
-  /** Counts a lookup that waited for a render. @param found - undefined if the render failed. */
+  /**
+   * Counts a lookup that waited for a render.
+   * @param found - undefined if the render failed.
+   */
   function countRender(found: PageHit | undefined): void {
     if (found?.isStale === true) stale += 1
     else misses += 1

@@ -22,7 +22,10 @@ interface RevalidatorOptions {
   readonly clock: Clock
   readonly log: Log
   readonly isStoreReachable: () => Promise<boolean>
-  /** Invalidates the pages that other servers have changed. @returns false if it may have missed some. */
+  /**
+   * Invalidates the pages that other servers have changed.
+   * @returns false if it may have missed some.
+   */
   readonly pollChanges: () => Promise<boolean>
   /** Renders the page into the cache. */
   readonly render: (key: string) => Promise<Response>

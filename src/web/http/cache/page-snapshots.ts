@@ -124,7 +124,10 @@ export class PageSnapshots {
     if (!this.#isStopped) this.#schedule.start()
   }
 
-  /** Removes the snapshots of invalidated pages. @param write - `later` defers the write to the next `collect`. */
+  /**
+   * Removes the snapshots of invalidated pages.
+   * @param write - `later` defers the write to the next `collect`.
+   */
   changed(write: 'now' | 'later' = 'now'): void {
     const { cache } = this.#options
     const invalidated = [...this.#snapshots.keys()].filter((key) => !cache.hasValid(key))

@@ -62,7 +62,10 @@ export class SegmentedLru<V extends SegmentEntry> {
     return this.#protected.peek(key) ?? this.#probation.peek(key)
   }
 
-  /** Returns the value, and promotes it if it is old enough. @param nowMs - monotonic time. */
+  /**
+   * Returns the value, and promotes it if it is old enough.
+   * @param nowMs - monotonic time.
+   */
   get(key: string, nowMs: number): V | undefined {
     const promoted = this.#protected.get(key)
     if (promoted) return promoted
@@ -204,7 +207,10 @@ export class PageEntries {
     return this.#dependents.keys()
   }
 
-  /** Invalidates the dependent pages. @param keepAsFallback - they may still be served during a store outage. */
+  /**
+   * Invalidates the dependent pages.
+   * @param keepAsFallback - they may still be served during a store outage.
+   */
   supersede(dependency: string, keepAsFallback: boolean): void {
     for (const key of [...(this.#dependents.get(dependency) ?? [])]) {
       const entry = this.#pages.peek(key)

@@ -54,7 +54,10 @@ export interface PageServer {
   ): Response | Promise<Response> | undefined
   /** Whether the cache can serve the request, or it can join a render in progress. It then need not queue. */
   sharesRender(request: Request, bindings: NodeBindings | undefined): boolean
-  /** Serves a request that is shed with its expired public page. @returns undefined if there is none. */
+  /**
+   * Serves a request that is shed with its expired public page.
+   * @returns undefined if there is none.
+   */
   expired(c: Context<Env>): Promise<Response | undefined>
 }
 
@@ -70,9 +73,15 @@ export interface PageServerOptions {
   readonly sharedCacheSeconds: number
   /** Renders the admin bar for a signed-in user. */
   readonly visitorBar: (headers: Headers) => Promise<(page: Page) => string | Promise<string>>
-  /** Renders the banner on a stale page. @param fromMs - the render time of a page restored from disk. */
+  /**
+   * Renders the banner on a stale page.
+   * @param fromMs - the render time of a page restored from disk.
+   */
   readonly outageNotice: (fromMs: number | undefined) => string
-  /** Called for each GET request that receives an HTML page. @param header - reads a request header. */
+  /**
+   * Called for each GET request that receives an HTML page.
+   * @param header - reads a request header.
+   */
   readonly onDocument: (postId: string | undefined, header: HeaderReader) => void
 }
 

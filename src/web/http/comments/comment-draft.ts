@@ -61,7 +61,10 @@ export function deriveIdempotencyKey(draft: CommentDraft, secret: string): strin
   return createSignature('comment key', text, secret)
 }
 
-/** Validates with the store's rules. @returns localised error messages by field. */
+/**
+ * Validates with the store's rules.
+ * @returns localised error messages by field.
+ */
 export function validateComment(input: CommentInput, locale: Locale): ReadonlyMap<string, string> {
   try {
     checkCommentInput(input)

@@ -253,7 +253,10 @@ export function FormErrors({ errors }: { errors: ReadonlyMap<string, string> }):
   )
 }
 
-/** The comment preview. @param isFocused - false if a field has an error. */
+/**
+ * The comment preview.
+ * @param isFocused - false if a field has an error.
+ */
 export function Preview(props: {
   readonly comment: CommentView
   readonly isFocused: boolean

@@ -66,7 +66,10 @@ export function readOwnComments(
     .filter(({ untilMs }) => untilMs > nowMs)
 }
 
-/** Builds the `Set-Cookie` value. An empty list expires the cookie. @param options.path - the post's path. */
+/**
+ * Builds the `Set-Cookie` value. An empty list expires the cookie.
+ * @param options.path - the post's path.
+ */
 export function ownCommentsCookie(
   own: readonly OwnComment[],
   options: {
@@ -124,7 +127,10 @@ export function createSenders(): Senders {
 
 // After submitting or editing a comment, the visitor is redirected to the post, which shows the outcome.
 
-/** @param path - the post's path. @param own - the comments for the cookie. Undefined leaves the cookie unchanged. */
+/**
+ * @param path - the post's path.
+ * @param own - the comments for the cookie. Undefined leaves the cookie unchanged.
+ */
 export function redirectToPost(
   web: AppContext,
   path: string,
@@ -186,7 +192,10 @@ async function loadEditableComments(
   return read.flat()
 }
 
-/** Reads the visitor-specific state from the query and cookies. @returns undefined if the public page applies. */
+/**
+ * Reads the visitor-specific state from the query and cookies.
+ * @returns undefined if the public page applies.
+ */
 export async function readVisitorState(
   web: AppContext,
   c: Context<Env>,

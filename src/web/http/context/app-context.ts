@@ -175,17 +175,22 @@ export interface Imports {
   /** The last import since this server was started. */
   last(): ImportState | undefined
   /**
-   * Saves the file and imports it in the background. @throws OperationError BLOG_OVERLOADED if an import is running.
+   * Saves the file and imports it in the background.
+   * @throws OperationError BLOG_OVERLOADED if an import is running.
    */
   begin(file: FileToImport): Promise<void>
-  /** Starts a dry run of undoing an import. @throws as `begin`. */
+  /**
+   * Starts a dry run of undoing an import.
+   * @throws as `begin`.
+   */
   undo?(logged: { readonly id: string; readonly name: string }): void
   /** Applies a dry run, unless another has started since. */
   confirm?(dryRun: string): void
   /**
    * Exports the blog as a zip file.
    *
-   * @param signal - aborted when the client disconnects. @throws OperationError if the file cannot be written.
+   * @param signal - aborted when the client disconnects.
+   * @throws OperationError if the file cannot be written.
    */
   pack?(
     signal: AbortSignal,
@@ -200,7 +205,8 @@ export interface ServedSites {
   /** Reloads the site list immediately. Call it after changing the list. */
   refresh(): Promise<void>
   /**
-   * Creates a site's first administrator. @returns the link to set a password, or undefined if the site has accounts.
+   * Creates a site's first administrator.
+   * @returns the link to set a password, or undefined if the site has accounts.
    */
   invite(site: OtherSite, account: string, by: string): Promise<string | undefined>
 }
@@ -272,7 +278,10 @@ export interface ClusterReport {
   readonly members?: readonly ReportedMember[] | undefined
   /** The output of RIAK_TRANSFERS_COMMAND, if it is set. */
   readonly transfers?: CommandOutput | undefined
-  /** Unknown if omitted. @internal */
+  /**
+   * Unknown if omitted.
+   * @internal
+   */
   readonly handoff?: HandoffStatus | undefined
   readonly servers?: ReportedServers | undefined
   /** Problems first, then informational findings. */

@@ -118,7 +118,10 @@ export function latestTimestamp(times: readonly string[]): string {
   return times.reduce((max, at) => (at > max ? at : max), '1970-01-01T00:00:00.000Z')
 }
 
-/** The first audio player of a rendered post. @param page - URL of the post. */
+/**
+ * The first audio player of a rendered post.
+ * @param page - URL of the post.
+ */
 async function findEpisode(
   web: AppContext,
   html: string,
@@ -152,7 +155,8 @@ async function readFeedPosts(
   first: ListingPage,
 ): ReturnType<typeof readEntries> {
   let batch = await readEntries(web, first.entries)
-  const [posts, unread] = [[...batch.posts], [...batch.unread]]
+  const posts = [...batch.posts]
+  const unread = [...batch.unread]
   let cursor = first.next
   for (let read = 0; read < olderPostsMax; read += olderPostsPerBatch) {
     if (cursor === null || !batch.posts.some(mayHaveAudio)) break

@@ -30,7 +30,10 @@ interface StaticPages {
   readonly isIncomplete: boolean
 }
 
-/** Static pages appear in no listing, so they come from the content index. @throws StoreError */
+/**
+ * Static pages appear in no listing, so they come from the content index.
+ * @throws StoreError
+ */
 async function listStaticPages({ blog: { listings } }: AppContext): Promise<StaticPages> {
   // This query comes first, so that a page that becomes due meanwhile is found by one of the two.
   const scheduled = await listings.query({ status: 'scheduled', limit: 1 })

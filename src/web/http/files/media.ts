@@ -67,7 +67,10 @@ const inlineTypes =
 /** The suffix invalidates responses that were cached under the bare hash, before metadata was stripped. */
 const mediaEtag = (mediaId: string): string => `${mediaId}-2`
 
-/** Headers for a file whose content never changes. @param tag - its entity tag, without quotes. */
+/**
+ * Headers for a file whose content never changes.
+ * @param tag - its entity tag, without quotes.
+ */
 export const immutableHeaders = (tag: string): Readonly<Record<string, string>> => ({
   etag: `"${tag}"`,
   'cache-control': 'public, max-age=31536000, immutable',
@@ -75,7 +78,10 @@ export const immutableHeaders = (tag: string): Readonly<Record<string, string>> 
   'cross-origin-resource-policy': 'cross-origin',
 })
 
-/** A cached file stays valid until it is deleted, and during an outage. @throws WebError BLOG_NOT_FOUND */
+/**
+ * A cached file stays valid until it is deleted, and during an outage.
+ * @throws WebError BLOG_NOT_FOUND
+ */
 export async function requireNotDeleted(
   media: Pick<Media, 'open'>,
   mediaId: string,

@@ -45,7 +45,10 @@ export function parseBoundary(contentType: string | null): string | undefined {
   return found?.[1] ?? found?.[2] ?? ''
 }
 
-/** Parses a buffered body without copying: each part is a view of it. @throws WebError BLOG_BAD_FORM */
+/**
+ * Parses a buffered body without copying: each part is a view of it.
+ * @throws WebError BLOG_BAD_FORM
+ */
 export async function parseMultipart(body: Buffer, boundary: string): Promise<readonly FormPart[]> {
   const parts: (PartInfo & { chunks: Buffer[] })[] = []
   for await (const event of streamMultipart(
@@ -78,7 +81,10 @@ function dropEpilogue(body: Buffer, boundary: string): Buffer {
   return body.subarray(0, end)
 }
 
-/** Reads each chunk only after the events of the previous one are consumed. @throws WebError BLOG_BAD_FORM */
+/**
+ * Reads each chunk only after the events of the previous one are consumed.
+ * @throws WebError BLOG_BAD_FORM
+ */
 export async function* streamMultipart(
   body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   boundary: string,

@@ -34,7 +34,10 @@ export interface Uploads {
    *   OperationError BLOG_OVERLOADED if the memory limit is reached.
    */
   receive<T>(request: Request, handle: (files: readonly UploadedFile[]) => Promise<T>): Promise<T>
-  /** Reserves `bytesMax` while `handle` runs. @throws OperationError BLOG_OVERLOADED */
+  /**
+   * Reserves `bytesMax` while `handle` runs.
+   * @throws OperationError BLOG_OVERLOADED
+   */
   hold<T>(bytesMax: number, handle: () => Promise<T>): Promise<T>
 }
 
@@ -96,7 +99,10 @@ async function extractFiles(
   )
 }
 
-/** Stores a file with its sniffed type. @throws WebError BLOG_NOT_MEDIA; InvalidInputError for an empty file. */
+/**
+ * Stores a file with its sniffed type.
+ * @throws WebError BLOG_NOT_MEDIA; InvalidInputError for an empty file.
+ */
 export async function storeUpload(
   media: Pick<Media, 'put'>,
   { name, bytes }: UploadedFile,

@@ -112,7 +112,10 @@ export interface AdminLocale extends Locale {
   readonly language: string
 }
 
-/** Returns the first supported language. @param preferred - language tags in order of preference. */
+/**
+ * Returns the first supported language.
+ * @param preferred - language tags in order of preference.
+ */
 function negotiateLanguage(preferred: readonly string[]): string {
   for (const tag of preferred) {
     if (/^en\b/.test(tag)) return 'en'
@@ -125,7 +128,10 @@ function negotiateLanguage(preferred: readonly string[]): string {
 /** Creating a locale takes longer than rendering a page. */
 const adminLocales = createLruCache<AdminLocale>(100)
 
-/** @param preferred - language tags in order of preference. @param zone - an IANA name. */
+/**
+ * @param preferred - language tags in order of preference.
+ * @param zone - an IANA name.
+ */
 export async function loadAdminLocale(
   preferred: readonly string[],
   zone: string,
@@ -313,7 +319,10 @@ function getHourCycle(tag: string): Parts {
   return isForeign ? { hourCycle: 'h23' } : {}
 }
 
-/** Creates the date formatters for a language other than English. @param zone - an IANA name. */
+/**
+ * Creates the date formatters for a language other than English.
+ * @param zone - an IANA name.
+ */
 export function createDateFormatters(tag: string, zone: string): SiteDates {
   const validZone = isZone(zone) ? zone : 'UTC'
   /** Each formatter is made once, when a page first needs it. */

@@ -71,7 +71,8 @@ const placeholder = /\{(\w+)(?::([^{}]*))?\}/g
 
 const fromRightToLeft = /\p{sc=Arabic}|\p{sc=Hebrew}/u
 /** Bidi isolates keep a Latin name's punctuation in place. Without them, `C++.` in Arabic would display as `.++C`. */
-const [isolateStart, isolateEnd] = ['\u2068', '\u2069'] as const
+const isolateStart = '\u2068'
+const isolateEnd = '\u2069'
 
 export type PlaceholderValues = Readonly<Record<string, string>>
 

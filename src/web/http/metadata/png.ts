@@ -33,7 +33,10 @@ export async function* pngPatches(file: FileWindow): AsyncGenerator<Patch> {
   }
 }
 
-/** @param at - the offset of the chunk type. @param end - the offset after the CRC. */
+/**
+ * @param at - the offset of the chunk type.
+ * @param end - the offset after the CRC.
+ */
 async function* stripChunk(
   file: FileWindow,
   name: string,

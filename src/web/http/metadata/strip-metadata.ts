@@ -24,7 +24,10 @@ const mediaPatchesMax = 2_000
 const cachedPatchesMax = 50_000
 
 export interface MetadataScanner {
-  /** Returns the ranges to overwrite. @throws StoreError if the file is unreadable. */
+  /**
+   * Returns the ranges to overwrite.
+   * @throws StoreError if the file is unreadable.
+   */
   findPatches(file: OpenMedia): Promise<readonly Patch[]>
 }
 

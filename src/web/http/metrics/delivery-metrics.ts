@@ -12,7 +12,10 @@ const backlogRetentionMs = 3 * limits.siteRoundMs
 
 export interface DeliveryMetrics {
   readonly recordEmail: (result: EmailResult) => void
-  /** Replaces a site's counts. @param counts - by queue, without the queues that could not be counted. */
+  /**
+   * Replaces a site's counts.
+   * @param counts - by queue, without the queues that could not be counted.
+   */
   readonly recordBacklog: (site: string, counts: ReadonlyMap<string, number>) => void
 }
 

@@ -36,7 +36,10 @@ export interface Metrics extends DeliveryMetrics {
   recordShed(result: 'stale' | 'rejected'): void
   /** @param isOther - whether an additional site requested the check. */
   recordSpamCheck(verdict: string, tookMs: number, isOther?: boolean): void
-  /** Includes an additional site. @returns a function to call when that site closes. */
+  /**
+   * Includes an additional site.
+   * @returns a function to call when that site closes.
+   */
   addSite(site: MeasuredSite): () => void
   /** Whether `/metrics` was requested recently. */
   isScraped(): boolean

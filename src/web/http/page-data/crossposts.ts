@@ -39,13 +39,19 @@ import { postPath } from '../urls/links.ts'
  * A crosspost is a local post without a body whose `carries` field references the original.
  */
 export interface Library {
-  /** Lists all sites, including the first. @throws StoreError until the list has been loaded. */
+  /**
+   * Lists all sites, including the first.
+   * @throws StoreError until the list has been loaded.
+   */
   sites(): readonly OtherSite[]
   /** Opens a site's store for reading. */
   open(site: string): Promise<Blog>
   /** Lists the sites on which this account has a role. The result may be a few seconds old. */
   sitesOf(account: string): Promise<readonly OtherSite[]>
-  /** Sends an anonymous request to a site. @param path - includes the query. */
+  /**
+   * Sends an anonymous request to a site.
+   * @param path - includes the query.
+   */
   ask(site: OtherSite, path: string): Promise<Response>
   /** Reads an original post, briefly cached for all sites. Store errors propagate. */
   post(of: Pick<Crosspost, 'site' | 'post'>): Promise<PostView | undefined>
@@ -71,7 +77,8 @@ const trackedCrosspostsMax = 1_000
 
 export interface Crossposts {
   /**
-   * Resolves a crosspost. Its status is `deleted` or `draft` if the original is no longer public. @throws StoreError
+   * Resolves a crosspost. Its status is `deleted` or `draft` if the original is no longer public.
+   * @throws StoreError
    */
   post(post: PostView): Promise<PostView>
   /** Resolves listing entries, and omits those that readers cannot see. */

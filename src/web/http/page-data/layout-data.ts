@@ -50,7 +50,10 @@ export interface LayoutData {
 export interface LayoutCache {
   /** Never throws. Falls back to the last values if the store fails. */
   load(): Promise<LayoutData>
-  /** As `load`, for pages that read nothing else. @throws the store's error if the data has never been loaded. */
+  /**
+   * As `load`, for pages that read nothing else.
+   * @throws the store's error if the data has never been loaded.
+   */
   loadOrThrow(): Promise<LayoutData>
   /** The settings alone, for a request that should not wait for the sidebar. Never throws. */
   settings(): Promise<SiteSettings>
@@ -64,9 +67,15 @@ export interface LayoutCache {
   current(): LayoutData | undefined
   /** Whether, since the last call, a tag or menu link disappeared or the newsletter was toggled, outdating all pages. */
   takeRemoval(): boolean
-  /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
+  /**
+   * Months in which something was published, `yyyy-mm`, newest first.
+   * @throws what the store throws.
+   */
   months(): Promise<readonly string[]>
-  /** Invalidates the cached data. @param postId - a changed post, which is removed from `newest` immediately. */
+  /**
+   * Invalidates the cached data.
+   * @param postId - a changed post, which is removed from `newest` immediately.
+   */
   drop(postId?: string): void
 }
 

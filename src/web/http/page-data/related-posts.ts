@@ -42,7 +42,10 @@ export const relatedMs = 60_000
 const cacheSizeMax = 2_000
 
 export interface Related {
-  /** Finds related posts, ignoring read errors. @param around - already loaded posts of the same month. */
+  /**
+   * Finds related posts, ignoring read errors.
+   * @param around - already loaded posts of the same month.
+   */
   find(
     post: PostView,
     layout: Pick<LayoutData, 'tags' | 'nextPublicationMs'>,
@@ -52,7 +55,10 @@ export interface Related {
   month(name: string): Promise<readonly PostEntry[]>
   /** Finds the previous and next post with a constant number of reads, ignoring read errors. */
   neighbours(post: PostView): Promise<Neighbours>
-  /** @param language - the site's language. @returns undefined if the relations are unreadable. */
+  /**
+   * @param language - the site's language.
+   * @returns undefined if the relations are unreadable.
+   */
   relations(post: PostView, language: string): Promise<PostRelations | undefined>
   readonly forget: (postId: string) => void
 }

@@ -89,7 +89,10 @@ export function editPage(web: AppContext, props: EditProps, status: number = 200
   )
 }
 
-/** Shown if the edit window has closed or the comment is someone else's. @param about.unsavedText - the unsaved text. */
+/**
+ * Shown if the edit window has closed or the comment is someone else's.
+ * @param about.unsavedText - the unsaved text.
+ */
 export function editClosedPage(
   web: AppContext,
   about: { readonly path: string; readonly id: string; readonly unsavedText: string },
@@ -112,7 +115,10 @@ export function editClosedPage(
   )
 }
 
-/** Shown if the comment has been deleted. @param unsavedText - the unsaved text, displayed for copying. */
+/**
+ * Shown if the comment has been deleted.
+ * @param unsavedText - the unsaved text, displayed for copying.
+ */
 export function editGonePage(web: AppContext, path: string, unsavedText: string): Page {
   const { removed, removedReason } = web.layoutCache.cached().locale.messages.editComment
   return page(

@@ -41,7 +41,10 @@ export function findCoverUrl({ html }: RenderedPost, postUrl: string): string | 
   return parseUrl(unescapeHtml(source), postUrl)?.href
 }
 
-/** Returns the HTML of a post's first image. @param width - its display width on large screens, in px. */
+/**
+ * Returns the HTML of a post's first image.
+ * @param width - its display width on large screens, in px.
+ */
 export function findCoverImage(rendered: RenderedPost, width: number): string {
   const [tag = ''] = imageElementPattern.exec(rendered.html) ?? []
   return tag.replace(/ sizes="[^"]*"/, ` sizes="(min-width: 44em) ${width}px, 92vw"`)

@@ -33,7 +33,10 @@ export function DateLine({ at, property }: { at: string; property?: string }): C
 /** Matches a first paragraph that is long enough for a three-line drop cap. */
 const startsLong = /^\s*<p>[^<]{160}/
 
-/** @param html - sanitised HTML. Nothing is rendered if it is empty. @param property - a microformats class. */
+/**
+ * @param html - sanitised HTML. Nothing is rendered if it is empty.
+ * @param property - a microformats class.
+ */
 export function Prose({ html, property }: { html: string; property?: string }): Child {
   const locale = useLocale()
   const classes = ['prose', startsLong.test(html) && 'long-start', property]
@@ -136,7 +139,10 @@ export function Entry(props: EntryProps): Child {
   )
 }
 
-/** Lists each post's date, title and summary. @param show - `date` omits the summary, and `day` also omits the year. */
+/**
+ * Lists each post's date, title and summary.
+ * @param show - `date` omits the summary, and `day` also omits the year.
+ */
 export function EntryList(props: {
   readonly entries: readonly PostEntry[]
   readonly show?: 'words' | 'date' | 'day'

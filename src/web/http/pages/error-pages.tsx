@@ -55,7 +55,10 @@ function Suggestions({ layout }: { layout: LayoutData }): Child {
   )
 }
 
-/** 404. @param dependsOn - a write to any of these may create the page. */
+/**
+ * 404.
+ * @param dependsOn - a write to any of these may create the page.
+ */
 export function missingPage(
   web: AppContext,
   dependsOn: readonly string[],
@@ -93,7 +96,10 @@ export function gonePage(
   )
 }
 
-/** The banner on a stale page. @param fromMs - the render time of a page restored from disk. */
+/**
+ * The banner on a stale page.
+ * @param fromMs - the render time of a page restored from disk.
+ */
 export function renderOutageNotice(
   fromMs: number | undefined,
   { messages, dates }: Locale,
@@ -143,7 +149,10 @@ export function UnsavedText({
   )
 }
 
-/** Renders the page for any error. @param children - shown below the message, such as the submitted form. */
+/**
+ * Renders the page for any error.
+ * @param children - shown below the message, such as the submitted form.
+ */
 export function errorPage(web: AppContext, error: unknown, children: Child = null): Page {
   const { problem, headers } = describeError(error)
   if (problem.status === 404) return missingPage(web, [], children)

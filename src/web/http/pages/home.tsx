@@ -33,7 +33,10 @@ import { SignupBox } from './subscription.tsx'
 /** The `full` layout shows whole posts up to this size (gzipped), then shortens them. */
 const homeGzipBytesMax = 19_000
 
-/** The home page of an empty blog. @param isSetUp - false while the setup link is still unused. */
+/**
+ * The home page of an empty blog.
+ * @param isSetUp - false while the setup link is still unused.
+ */
 function Welcome({ isSetUp }: { isSetUp: boolean }): Child {
   const messages = useMessages().welcome
   if (!isSetUp) {
@@ -65,7 +68,10 @@ function Welcome({ isSetUp }: { isSetUp: boolean }): Child {
 /** If no block fits the budget, the first paragraph is shown up to this length, otherwise the description. */
 const firstBlockCharsMax = 6_000
 
-/** Keeps as many complete blocks as fit. @param budget - in compressed bytes. */
+/**
+ * Keeps as many complete blocks as fit.
+ * @param budget - in compressed bytes.
+ */
 function truncateToBudget(
   rendered: RenderedPost,
   budget: number,

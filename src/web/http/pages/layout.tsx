@@ -243,8 +243,8 @@ function renderBody(
 }
 
 /**
- * @param isBrief - limits caching to a second, for searches and incomplete pages. @param staleSeconds - the
- *   stale-while-revalidate period.
+ * @param isBrief - limits caching to a second, for searches and incomplete pages.
+ * @param staleSeconds - the stale-while-revalidate period.
  */
 function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number): string {
   if (!isShared) return 'private, no-store'

@@ -16,7 +16,10 @@ import { missingPage } from './error-pages.tsx'
 import { htmlPage, type FeedLink } from './layout.tsx'
 import { TagCloud } from './sidebar.tsx'
 
-/** Renders the post count, the entries and pagination. @returns a 404 if the page has no posts. */
+/**
+ * Renders the post count, the entries and pagination.
+ * @returns a 404 if the page has no posts.
+ */
 export async function listingPage(
   web: AppContext,
   requested: { readonly name: AnyListing; readonly page: number },

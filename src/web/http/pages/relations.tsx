@@ -67,7 +67,10 @@ function Parts({ parts }: Pick<PostRelations, 'parts'>): Child {
   )
 }
 
-/** Links to the post's translations. @param slug - the current post's slug. */
+/**
+ * Links to the post's translations.
+ * @param slug - the current post's slug.
+ */
 export function TranslationLine(props: {
   readonly translations: readonly Translation[]
   readonly slug: string

@@ -5,7 +5,10 @@ import type { Child } from 'hono/jsx'
 import { limits } from '../../../common/limits.ts'
 import { useMessages } from '../i18n/locale.ts'
 
-/** @param value - the current search terms. @param isFocused - whether to autofocus the input. */
+/**
+ * @param value - the current search terms.
+ * @param isFocused - whether to autofocus the input.
+ */
 export function SearchBox(props: { readonly value?: string; readonly isFocused?: boolean }): Child {
   const { value = '', isFocused = false } = props
   const messages = useMessages().searchBox

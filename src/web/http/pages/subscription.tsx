@@ -95,7 +95,10 @@ export function newsletterPage(web: AppContext, children: Child, status = 200): 
   )
 }
 
-/** @param props.subscriber - undefined if erased or never confirmed. @param props.action - this page's URL. */
+/**
+ * @param props.subscriber - undefined if erased or never confirmed.
+ * @param props.action - this page's URL.
+ */
 export function SubscriptionChoices(props: {
   readonly subscriber: Subscriber | undefined
   readonly site: string

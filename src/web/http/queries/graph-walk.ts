@@ -151,7 +151,10 @@ class GraphWalk {
     }
   }
 
-  /** Follows outgoing relations. @returns whether all were added. */
+  /**
+   * Follows outgoing relations.
+   * @returns whether all were added.
+   */
   async #followOutgoing(node: GraphNode, depth: number): Promise<boolean> {
     const post = await this.#readPost(node.id)
     if (post === undefined) return node.kind !== 'post' || parseNodePostId(node.id) === undefined
@@ -166,7 +169,10 @@ class GraphWalk {
     return added.every(Boolean)
   }
 
-  /** Follows incoming relations. @returns whether all were added. */
+  /**
+   * Follows incoming relations.
+   * @returns whether all were added.
+   */
   async #followIncoming(node: GraphNode, depth: number): Promise<boolean> {
     const { blog } = this.#web
     const post = await this.#readPost(node.id)
@@ -241,7 +247,10 @@ class GraphWalk {
     return post
   }
 
-  /** Resolves a target to a node. @returns undefined if it is not public or the node limit is reached. */
+  /**
+   * Resolves a target to a node.
+   * @returns undefined if it is not public or the node limit is reached.
+   */
   async #target(to: string, depth: number, by?: PostView): Promise<GraphNode | undefined> {
     const slug = slugOfTarget(to)
     if (slug !== undefined) {

@@ -20,7 +20,10 @@ export function resizedImagePath(path: string, width: ImageWidth): string {
   return path.replace(/[^/]+$/, (name) => `${width}/${name}`)
 }
 
-/** A 1,200 px JPEG, for clients without WebP, such as Outlook. @param path - the original's path or URL. */
+/**
+ * A 1,200 px JPEG, for clients without WebP, such as Outlook.
+ * @param path - the original's path or URL.
+ */
 export function portableImagePath(path: string): string {
   return `${resizedImagePath(path, 1_200)}?format=jpeg`
 }
@@ -30,7 +33,10 @@ export function isPhoto(contentType: string): boolean {
   return /^image\/(?:jpeg|png|webp|avif)$/.test(contentType)
 }
 
-/** Whether resizing is worthwhile. Excludes vector, animated and small images. @param bytes - the start of the file. */
+/**
+ * Whether resizing is worthwhile. Excludes vector, animated and small images.
+ * @param bytes - the start of the file.
+ */
 export function isScalable(bytes: Uint8Array): boolean {
   if (bytes.length < limits.scaledBytesMin) return false
   const head = Buffer.from(bytes.subarray(0, 4_096)).toString('latin1')

@@ -20,7 +20,10 @@ const renderWorkerMsMax = 10_000
 export interface RenderWorker {
   /** @throws Error on a timeout or a renderer failure. */
   render(source: string, math?: boolean): Promise<Rendering>
-  /** Converts HTML to Markdown. @throws as `render`. */
+  /**
+   * Converts HTML to Markdown.
+   * @throws as `render`.
+   */
   convert(html: string, task: HtmlTask): Promise<string>
   /** Terminates the worker and rejects queued and future tasks. Idempotent. */
   close(): Promise<void>

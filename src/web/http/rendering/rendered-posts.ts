@@ -58,7 +58,10 @@ export interface RenderedPosts {
   render(post: RenderedInput): Promise<RenderedPost>
   /** Renders a draft without caching it. */
   preview(text: Pick<PostView, 'id' | 'body' | 'summary' | 'math'>): Promise<RenderedPost>
-  /** Converts submitted HTML to Markdown. @throws InvalidInputError; OperationError BLOG_OVERLOADED */
+  /**
+   * Converts submitted HTML to Markdown.
+   * @throws InvalidInputError; OperationError BLOG_OVERLOADED
+   */
   convert(html: string, task: HtmlTask): Promise<string>
   /** Terminates the worker. Long posts are shown as raw source afterwards. */
   close(): Promise<void>

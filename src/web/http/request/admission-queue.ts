@@ -57,7 +57,10 @@ export class AdmissionQueue {
     return this.#waitingCount
   }
 
-  /** Runs `work` once it has a slot. @returns false if the request was shed instead. */
+  /**
+   * Runs `work` once it has a slot.
+   * @returns false if the request was shed instead.
+   */
   async run(client: string, work: () => Promise<void>): Promise<boolean> {
     if (this.#hasSlot(client)) this.#count(client, 1)
     else if (!(await this.#wait(client))) return false

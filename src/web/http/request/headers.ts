@@ -13,7 +13,10 @@ const quoted = /^(?:W\/)?"([\x21\x23-\x7e\x80-\xff]*)"$/
 /** Caddy appends the content coding to the ETag of a response that it compresses. */
 const codingSuffix = /-(?:gzip|zstd|br)$/
 
-/** Whether `If-None-Match` names one of the tags, compared weakly. @param tags - opaque parts, without quotes. */
+/**
+ * Whether `If-None-Match` names one of the tags, compared weakly.
+ * @param tags - opaque parts, without quotes.
+ */
 export function matchesIfNoneMatch(header: string | undefined, tags: readonly string[]): boolean {
   if (header === undefined || header === '') return false
   if (header.trim() === '*') return true

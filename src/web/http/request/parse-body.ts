@@ -62,7 +62,10 @@ export function parseForm(bytes: Uint8Array): URLSearchParams {
   return form
 }
 
-/** Counts values by their delimiters, without parsing them. @throws WebError BLOG_BODY_TOO_LARGE */
+/**
+ * Counts values by their delimiters, without parsing them.
+ * @throws WebError BLOG_BODY_TOO_LARGE
+ */
 export function limitJsonValues(bytes: Uint8Array): void {
   let isInString = false
   for (let at = 0, count = 0; at < bytes.length; at++) {

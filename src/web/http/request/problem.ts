@@ -89,7 +89,10 @@ export class WebError extends Error {
   }
 }
 
-/** Returns the value. @throws WebError BLOG_NOT_FOUND if it is undefined. */
+/**
+ * Returns the value.
+ * @throws WebError BLOG_NOT_FOUND if it is undefined.
+ */
 export function requireFound<T>(found: T | undefined, detail?: string): T {
   if (found === undefined) throw new WebError('BLOG_NOT_FOUND', detail)
   return found

@@ -43,7 +43,10 @@ export class ReadAdmission {
     return this.#main.waitingCount + this.#withToken.waitingCount
   }
 
-  /** Runs `work` once it has a slot. @returns false if the request was shed instead. */
+  /**
+   * Runs `work` once it has a slot.
+   * @returns false if the request was shed instead.
+   */
   async run(client: string, work: () => Promise<void>, token?: UnverifiedToken): Promise<boolean> {
     const isVerified =
       token !== undefined && this.#main.isBusy && (await this.#verify(client, token))

@@ -181,7 +181,10 @@ function explainRejection(origin: string | null, publicOrigin: string): string {
   )
 }
 
-/** @param purpose - prevents reuse of the signature in another context. @returns 27 base64url characters (162 bits). */
+/**
+ * @param purpose - prevents reuse of the signature in another context.
+ * @returns 27 base64url characters (162 bits).
+ */
 export function createSignature(purpose: string, text: string, secret: string): string {
   return createHmac('sha256', secret).update(`${purpose} ${text}`).digest('base64url').slice(0, 27)
 }

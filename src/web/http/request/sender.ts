@@ -55,7 +55,10 @@ export function clientAddress(
   return normaliseIp(forwarded[Math.max(0, forwarded.length - hops)] ?? '') ?? peerAddress
 }
 
-/** Strips the port, brackets or quotes that some proxies add. @returns undefined for an invalid IP address. */
+/**
+ * Strips the port, brackets or quotes that some proxies add.
+ * @returns undefined for an invalid IP address.
+ */
 function normaliseIp(text: string): string | undefined {
   const [, bracketed, , dotted] =
     /^"?(?:\[([^\]]*)\](:\d+)?|(\d+\.\d+\.\d+\.\d+):\d+)"?$/.exec(text) ?? []
@@ -85,7 +88,10 @@ interface Bucket {
 }
 
 export interface RateLimit {
-  /** Takes a token. @returns 0 on success, otherwise the seconds until one is available. */
+  /**
+   * Takes a token.
+   * @returns 0 on success, otherwise the seconds until one is available.
+   */
   take(address: string): number
   /** Returns the token of a request that failed with a server error. */
   refund(address: string): void

@@ -124,7 +124,10 @@ export async function slugPage(
   return renderResolution(web, shown, { ...options, dependsOn, kind }, options.show)
 }
 
-/** Redirects from an imported alias. @param paths - without a leading slash, most likely first. */
+/**
+ * Redirects from an imported alias.
+ * @param paths - without a leading slash, most likely first.
+ */
 export async function aliasPage(
   web: AppContext,
   paths: readonly string[],

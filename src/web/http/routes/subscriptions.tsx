@@ -104,7 +104,8 @@ export function showSubscription(web: AppContext, c: Context<Env>): Promise<Resp
 export async function receiveSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
   const { subscribers } = web.blog
   const form = await readForm(c, limits.formBytesMax)
-  const [choice, displayedVersion] = [form.get('choice'), form.get('seen')]
+  const choice = form.get('choice')
+  const displayedVersion = form.get('seen')
   const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
   try {
     return await show(web, c, (reader) =>

@@ -113,7 +113,10 @@ async function resolveUnmatchedPath(web: AppContext, path: string, number: numbe
   return target === undefined ? post : redirectPage(target, [...post.dependsOn, 'tags'])
 }
 
-/** Looks for a post at the path or its parent. @param imported - the 404 page of the alias lookup. */
+/**
+ * Looks for a post at the path or its parent.
+ * @param imported - the 404 page of the alias lookup.
+ */
 async function guessPost(web: AppContext, bare: string, imported: Page): Promise<Page> {
   const part = classifySubresource(bare)
   const triesSlugFirst = part === undefined
@@ -130,7 +133,10 @@ async function guessPost(web: AppContext, bare: string, imported: Page): Promise
   return isFeed ? withHeaders(page, { location: `${location}/comments.atom` }) : page
 }
 
-/** Tries the last path segment as a slug. @param missing - returned if there is no such post. */
+/**
+ * Tries the last path segment as a slug.
+ * @param missing - returned if there is no such post.
+ */
 async function guessedPage(web: AppContext, path: string, missing: Page): Promise<Page> {
   const slug = guessSlug(path)
   if (slug === undefined) return missing

@@ -44,7 +44,10 @@ function textResponse(
   return new Response(`${text}\n`, { status, headers: { ...type, ...headers } })
 }
 
-/** Follows local redirects to a public post and returns its id. @param open - requests a path anonymously. */
+/**
+ * Follows local redirects to a public post and returns its id.
+ * @param open - requests a path anonymously.
+ */
 async function resolveTargetPost(
   web: AppContext,
   target: URL,

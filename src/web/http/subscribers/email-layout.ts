@@ -36,7 +36,8 @@ function renderMasthead({ url, settings: { title, tagline, look }, styles }: Ema
 /**
  * Uses tables because Outlook lacks `max-width`. Other clients ignore the conditional comments.
  *
- * @param email.preheader - text that inboxes show after the subject. @param email.body - HTML with inline styles.
+ * @param email.preheader - text that inboxes show after the subject.
+ * @param email.body - HTML with inline styles.
  * @returns a function that completes the document with one recipient's footer, given as HTML.
  */
 export function createLayout(

@@ -41,7 +41,10 @@ const mediaToLink: sanitizeHtml.Transformer = (_name, { src = '' }) => ({
   text: src,
 })
 
-/** Removes or replaces what email clients cannot display. @param html - sanitised, with absolute URLs. */
+/**
+ * Removes or replaces what email clients cannot display.
+ * @param html - sanitised, with absolute URLs.
+ */
 export function simplifyForEmail(html: string): string {
   return sanitizeHtml(withEmailMath(withPortableImages(html)), {
     allowedTags: [...sanitizeHtml.defaults.allowedTags, ...html5Blocks, 'img', 'del', 'ins'],

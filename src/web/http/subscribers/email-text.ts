@@ -52,7 +52,8 @@ export function toEmailText(html: string): string {
     },
     onclosetag(name) {
       if (name === 'a') {
-        const [content, url] = [buffers.pop() ?? '', urls.pop() ?? '']
+        const content = buffers.pop() ?? ''
+        const url = urls.pop() ?? ''
         write(url === '' || content === url ? content : `${content} <${url}>`.trimStart())
       }
       if (name === 'blockquote')

@@ -50,7 +50,8 @@ const paginationPattern = /^(?:(.+)\/)?page\/(\d{1,6})$/
 
 /**
  * @param path - decoded, without leading or trailing slashes.
- * @param tags - imported tag aliases. @returns a local path, or undefined if no rule matches.
+ * @param tags - imported tag aliases.
+ * @returns a local path, or undefined if no rule matches.
  */
 export function resolveLegacyPath(
   path: string,
@@ -156,7 +157,10 @@ export function guessSlug(path: string): string | undefined {
   return isSlug(slug) && !fileEnding.test(slug) ? slug : undefined
 }
 
-/** Static hosts serve one page at `name`, `name.html` and `name/index.html`. @returns the other form that may be an alias. */
+/**
+ * Static hosts serve one page at `name`, `name.html` and `name/index.html`.
+ * @returns the other form that may be an alias.
+ */
 export function listEquivalentPaths(path: string): readonly string[] {
   if (reservedPrefixes.test(path)) return []
   if (path.endsWith('.html')) return [path.replace(/(?:\/index)?\.html$/, '')]

@@ -52,7 +52,10 @@ export function commentPath(path: string, commentId: string): string {
   return `${path}/comments/${encodeURIComponent(commentId)}`
 }
 
-/** The post's page with the form set to reply to a comment. @param after - the cursor of the comment page. */
+/**
+ * The post's page with the form set to reply to a comment.
+ * @param after - the cursor of the comment page.
+ */
 export function replyPath(path: string, commentId: string, after?: string): string {
   const page = after === undefined ? '' : `comments=${encodeURIComponent(after)}&`
   return `${path}?${page}reply=${encodeURIComponent(commentId)}#body`

@@ -93,11 +93,13 @@ function mergeRelation<T>(
 function listGaps(pair: EditPair, left: Item, right: Item): readonly string[] {
   const gaps = mergeRelation(pair, (items) => {
     const at = position(items, left)
-    const [first, second] = [items[at], items[at + 1]]
+    const first = items[at]
+    const second = items[at + 1]
     return first && second?.id === right.id ? gapBetween(pair.genre, first, second) : undefined
   })
   const splitsAndJoins = mergeRelation(pair, (items) => {
-    const [a, b] = [find(items, left), find(items, right)]
+    const a = find(items, left)
+    const b = find(items, right)
     return a && b && gapBetween(pair.genre, a, b)
   })
   return gaps.length > 0 ? [...gaps, ...splitsAndJoins] : pair.genre.gaps
@@ -105,7 +107,8 @@ function listGaps(pair: EditPair, left: Item, right: Item): readonly string[] {
 
 function mayPrecede(pair: EditPair, left: Item, right: Item): boolean {
   const orders = mergeRelation(pair, (items) => {
-    const [a, b] = [position(items, left), position(items, right)]
+    const a = position(items, left)
+    const b = position(items, right)
     return a < 0 || b < 0 ? undefined : a < b
   })
   if (!orders.includes(false)) return true

@@ -81,7 +81,9 @@ export function annotateText(text: string, html: string, isCode = false): string
   const compact = text.replace(/\s/g, '')
   const offsets = Array.from(text.matchAll(/\S/g), ({ index }) => index)
   const isPhrase = !text.trim().includes('\n')
-  let [output, written, position] = ['', 0, 0]
+  let output = ''
+  let written = 0
+  let position = 0
   for (const [run, ancestors, marker] of readRuns(html)) {
     const skipped = compact.slice(position, position + run.length + skippedCharsMax).indexOf(run)
     if (skipped < 0) continue

@@ -68,7 +68,10 @@ function needsFitting($at: ResolvedPos, blocks: readonly Node[]): boolean {
   return [parent, ...blocks].some((node) => holdsMedia(node) || isFootnote(node))
 }
 
-/** Deletes what a paste replaces, which is never a selected image. @returns where to paste. */
+/**
+ * Deletes what a paste replaces, which is never a selected image.
+ * @returns where to paste.
+ */
 export function clearSelection(tr: Transaction): number {
   if (!tr.selection.empty && !isMediaSelection(tr.selection)) tr.deleteSelection()
   return tr.selection instanceof CellSelection ? tr.selection.from : tr.selection.to

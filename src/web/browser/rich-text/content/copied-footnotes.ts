@@ -44,7 +44,10 @@ export function includeFootnotes(slice: Slice, doc: Node): Slice {
   return new Slice(slice.content.append(Fragment.from(notes)), slice.openStart, 0)
 }
 
-/** Adds footnotes to the end of the post, unless it has them already. @returns the blocks to insert at the caret. */
+/**
+ * Adds footnotes to the end of the post, unless it has them already.
+ * @returns the blocks to insert at the caret.
+ */
 export function storeFootnotes(tr: Transaction, blocks: readonly Node[]): readonly Node[] {
   if (blocks.every(isFootnote)) return renameFootnotes(blocks, tr)
   const isPresent = (block: Node): boolean =>

@@ -183,7 +183,10 @@ function insertAt(
   return insertBetween(tr, $at, blocks)
 }
 
-/** Replaces the range. A caret at its end moves to the end of the blocks. @returns the range of the inserted text. */
+/**
+ * Replaces the range. A caret at its end moves to the end of the blocks.
+ * @returns the range of the inserted text.
+ */
 export function insertBlocks(
   tr: Transaction,
   range: TextRange,

@@ -41,7 +41,10 @@ const startPaste = ({ tr }: EditorState, range: TextRange): Transaction =>
     .setMeta('uiEvent', 'paste')
     .setMeta('pasteCheck', (written: Node) => isFaithful(tr, range, written))
 
-/** For rich-text mode. @returns false if nothing was inserted. */
+/**
+ * For rich-text mode.
+ * @returns false if nothing was inserted.
+ */
 export function pasteBlocks(
   view: Pick<EditorView, 'state' | 'dispatch'>,
   range: TextRange,
@@ -64,9 +67,13 @@ interface SourceEdit {
 /** A letter, so that delimiters around it work as they do around a word. */
 const placeholder = '\ua66e'
 
-/** Parses the post with a placeholder instead of the range. @returns undefined inside code, HTML or a URL. */
+/**
+ * Parses the post with a placeholder instead of the range.
+ * @returns undefined inside code, HTML or a URL.
+ */
 function locateRange(text: string, { from, to }: TextRange) {
-  const [head, tail] = [text.slice(0, from), text.slice(to)]
+  const head = text.slice(0, from)
+  const tail = text.slice(to)
   const original = listKeys(parseMarkdown(head + tail)).join()
   // Directly before `## Title` or after a closing fence, text would turn that syntax into text too.
   const starts = /^(?:\n|$)/.test(tail) ? [head, `${head}\n\n`] : [head]
@@ -131,7 +138,8 @@ export function planCodePaste(
 ): SourceEdit | undefined {
   const map = createSourceMap(text, 'auto')
   const doc = toDocument(map)
-  const [from, to] = [toPosition(map, range.from), toPosition(map, range.to)]
+  const from = toPosition(map, range.from)
+  const to = toPosition(map, range.to)
   const $from = doc.resolve(from)
   if ($from.parent.type !== nodes.codeBlock || toOffset(map, to) !== range.to || to > $from.end())
     return undefined
@@ -250,7 +258,10 @@ export function canStaySource(text: string, range: TextRange, isOwn = false): bo
   return isMarkdownDocument(pasted) ? escapeDocument(pasted) === pasted : isValidSource(pasted)
 }
 
-/** For a Markdown document that cannot stay as it is. @returns undefined if backslashes are not enough. */
+/**
+ * For a Markdown document that cannot stay as it is.
+ * @returns undefined if backslashes are not enough.
+ */
 export function planEscapes(text: string, { from, to }: TextRange): SourceEdit | undefined {
   const pasted = text.slice(from, to)
   if (!isMarkdownDocument(pasted)) return undefined

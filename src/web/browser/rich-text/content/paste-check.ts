@@ -72,7 +72,8 @@ export function keepsSurroundings(before: Node, { from, to }: TextRange, after: 
   const $from = before.resolve(from)
   // New items move the later ones down, as typed items do.
   const hasNumbers = !$from.blockRange($from, ({ type }) => type === nodes.list)
-  const [head, tail] = [before.cut(0, from), before.cut(to)]
+  const head = before.cut(0, from)
+  const tail = before.cut(to)
   const labels = new Set(before.children.map((node) => getAttributes(node).label))
   const withoutNewNotes = after.children.filter(
     (node) => node.type !== nodes.footnote || labels.has(getAttributes(node).label),

@@ -75,7 +75,8 @@ export function maskListMarkers(text: string): string {
         items.some(({ marker }) => marker === sign) ? indent : [],
       ),
     )
-  const [plus, minus] = [findIndents('+'), findIndents('-')]
+  const plus = findIndents('+')
+  const minus = findIndents('-')
   const edits = lists.flatMap(({ indent, isNumbered, items }) => {
     const numbers = items.map(({ marker }) =>
       /^0\d|\d{4}/.test(marker) ? NaN : Number.parseInt(marker, 10),
@@ -115,7 +116,8 @@ function maskEmphasis(paragraph: string): string {
   )
   for (const { 0: run, index } of prose.matchAll(/\*+|_+|~~+/g)) {
     const end = index + run.length
-    const [before = ' ', after = ' '] = [paragraph[index - 1], paragraph[end]]
+    const before = paragraph[index - 1] ?? ' '
+    const after = paragraph[end] ?? ' '
     const isDouble = run.length > 1
     const openers = (open[run.charAt(0)] ??= [])
     const closes = /[^\s/\\(]/.test(before) && (isDouble ? !/\d/.test(after) : !isInWord(after))

@@ -50,7 +50,8 @@ function removeEmptied(tr: Transaction, deleted: Selection, isCut: boolean): voi
   while (containers.includes($from.node(depth - 1).type) && $from.node(depth - 1).childCount === 1)
     depth--
   if (depth === $from.depth) return
-  const [from, to] = [$from.before(depth), $from.after(depth)]
+  const from = $from.before(depth)
+  const to = $from.after(depth)
   if (depth === 1) placeCaret(tr.replaceWith(from, to, nodes.paragraph.create()), from)
   else if (!isRetyping) placeCaret(tr.delete(from, to), from, $from.index(depth - 1) > 0 ? -1 : 1)
 }

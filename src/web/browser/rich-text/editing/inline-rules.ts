@@ -116,7 +116,8 @@ const convertFormula: RuleEdit = (tr, [typed], from, to) => {
 }
 
 const convertTags: RuleEdit = (tr, [, name = ''], from, to) => {
-  const [opening, closing] = [`<${name}>`, `</${name}>`]
+  const opening = `<${name}>`
+  const closing = `</${name}>`
   tr.addMark(from, to, schema.mark(name))
   return tr.delete(to - closing.length, to).delete(from, from + opening.length).docChanged
 }

@@ -117,7 +117,8 @@ export const cellSelecting: Plugin = new Plugin({
   appendTransaction(_transactions, _before, { selection, tr }) {
     const { $anchor, $head } = selection
     if (!(selection instanceof TextSelection) || $anchor.sameParent($head)) return null
-    const [$first, $last] = [cellAround($anchor), cellAround($head)]
+    const $first = cellAround($anchor)
+    const $last = cellAround($head)
     if ($first && $last && inSameTable($first, $last))
       return tr.setSelection(new CellSelection($first, $last))
     if ((!$first && !$last) || selection.$to.parentOffset > 0) return null

@@ -79,7 +79,8 @@ function splitAtUnits({ text, spans }: MappedText, units: readonly number[]): st
   const segments: string[] = []
   let previousEnd = 0
   for (const unit of units) {
-    const [start, end] = [getUnitStart(spans, unit), getUnitEnd(spans, unit)]
+    const start = getUnitStart(spans, unit)
+    const end = getUnitEnd(spans, unit)
     segments.push(text.slice(previousEnd, start), text.slice(start, end))
     previousEnd = end
   }
@@ -145,7 +146,8 @@ function findWordChange(old: string, segment: string): TextChange {
 
 /** Yields alternatives, from the smallest and plainest to the most cautious. */
 export function* proposeChanges(edit: NodeEdit): Generator<TextChange[], undefined> {
-  const [oldItems, newItems] = [findItems(edit.oldNodes), findItems(edit.newNodes)]
+  const oldItems = findItems(edit.oldNodes)
+  const newItems = findItems(edit.newNodes)
   const { oldUnits, newUnits } = matchUnits(edit, oldItems, newItems)
   const oldSpellings = readSpellings(oldItems, edit.source)
   const survivors = new Map(
@@ -162,10 +164,8 @@ export function* proposeChanges(edit: NodeEdit): Generator<TextChange[], undefin
     const base = splitAtUnits(serialize(edit.oldNodes, oldSpellings), oldUnits)
     const wanted = splitAtUnits(serialize(edit.newNodes, newSpellings), newUnits)
     const differs = (segment: string, index: number): boolean => segment !== base[index]
-    const [first, last] = [
-      wanted.findIndex(differs) - margin,
-      wanted.findLastIndex(differs) + margin,
-    ]
+    const first = wanted.findIndex(differs) - margin
+    const last = wanted.findLastIndex(differs) + margin
     const changes: TextChange[] = []
     let { offset } = edit
     source.forEach((old, index) => {

@@ -47,7 +47,8 @@ export function countUnchanged<T>(
   after: readonly T[],
 ): [head: number, tail: number] {
   const most = Math.min(before.length, after.length)
-  let [head, tail] = [0, 0]
+  let head = 0
+  let tail = 0
   while (head < most && before[head] === after[head]) head++
   while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
   return [head, tail]

@@ -51,7 +51,10 @@ const patterns = {
 
 export type TextBlockName = keyof typeof patterns
 
-/** @param text - has U+FFFC for each inline leaf. @returns the indexes to escape. */
+/**
+ * @param text - has U+FFFC for each inline leaf.
+ * @returns the indexes to escape.
+ */
 export function findEscapes(text: string, block: TextBlockName, style: Style): ReadonlySet<number> {
   const pattern = patterns[block][style === styles.plain ? 0 : 1]
   const indexes = new Set<number>()

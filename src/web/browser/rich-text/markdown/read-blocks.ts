@@ -24,7 +24,8 @@ function readTextBlock(
   all: readonly Token[],
 ): Node {
   const tokens = all.filter((token) => token.type !== 'checkbox')
-  const [first, last] = [tokens[0], tokens.at(-1)]
+  const first = tokens[0]
+  const last = tokens.at(-1)
   if (first?.type === 'text') first.raw = first.raw.replace(/^[ \t\n]+/, '')
   if (last?.type === 'text') last.raw = last.raw.replace(/(?<![ \t\n])[ \t\n]+$/, '')
   const text = tokens.map(({ raw }) => raw).join('')

@@ -14,7 +14,10 @@ import { UnsupportedSyntax, type Scanner } from './scanner.ts'
 
 const titleUnit = /\\[!-/:-@[-`{-~]|[^]/g
 
-/** Splits an image's source around its title. @returns undefined if the title is in a link definition. */
+/**
+ * Splits an image's source around its title.
+ * @returns undefined if the title is in a link definition.
+ */
 function splitAtTitle({ raw, title }: Tokens.Image) {
   const units = raw.match(titleUnit) ?? []
   const [closing = ''] = (title ? /["')]\s*\)$/ : /(?<=\s")"\)$|.$/).exec(raw) ?? []

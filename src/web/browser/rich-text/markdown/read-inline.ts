@@ -65,7 +65,10 @@ class InlineReader {
     }
   }
 
-  /** Reads an HTML element that is a mark or a single leaf. @returns the number of its tokens, or 0 for other HTML. */
+  /**
+   * Reads an HTML element that is a mark or a single leaf.
+   * @returns the number of its tokens, or 0 for other HTML.
+   */
   #readElement(tokens: readonly Token[], start: number, active: Marks): number {
     const opening = tokens[start]?.raw ?? ''
     const href = readAttribute(opening, 'href')

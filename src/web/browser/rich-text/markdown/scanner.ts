@@ -19,7 +19,10 @@ export class Scanner {
     this.#masked = masked
   }
 
-  /** Moves past a token's text. @returns the offset at which it starts. */
+  /**
+   * Moves past a token's text.
+   * @returns the offset at which it starts.
+   */
   skip(text: string): number {
     let start: number | undefined
     for (let index = 0; index < text.length; index++) {
@@ -62,7 +65,10 @@ export class Scanner {
     this.spans.push(start, this.offset)
   }
 
-  /** Reads a token's text as one unit, with the next line's prefix if it ends a line. @returns its source. */
+  /**
+   * Reads a token's text as one unit, with the next line's prefix if it ends a line.
+   * @returns its source.
+   */
   readUnit(text: string): string {
     const start = this.skip(text)
     if (text.endsWith('\n')) this.read(/[ \t>]*/y)

@@ -30,7 +30,10 @@ function findSpelling(list: Node, spellings: Options['spellings']): ListSpelling
   return (item && spellings?.get(item)) ?? getAttributes(list).listSpelling
 }
 
-/** Adjacent lists stay apart only if their markers differ. @param taken - the previous list's marker. */
+/**
+ * Adjacent lists stay apart only if their markers differ.
+ * @param taken - the previous list's marker.
+ */
 function chooseMarker(
   list: Node,
   taken: string | undefined,

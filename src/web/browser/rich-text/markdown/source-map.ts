@@ -133,7 +133,8 @@ export function isLocalChange(
   if (map.pin?.isSource && !pin?.isSource) return false
   const old = map.blocks.slice(region.first, region.end)
   const isUnchanged = (index: number): boolean => {
-    const [before, after] = [old.at(index), blocks.at(index)]
+    const before = old.at(index)
+    const after = blocks.at(index)
     return before !== undefined && after !== undefined && isEquivalent(before.node, after.node)
   }
   return (
@@ -145,7 +146,8 @@ export function isLocalChange(
 }
 
 export function readChanges(map: SourceMap, changes: Changes, pin: Pin | undefined): SourceMap {
-  const [start = 0, stop = 0] = [changes[0]?.from, changes.at(-1)?.to]
+  const start = changes[0]?.from ?? 0
+  const stop = changes.at(-1)?.to ?? 0
   const region = findRegion(
     map,
     map.blocks.findLastIndex(({ from }) => from <= start),

@@ -34,7 +34,10 @@ export interface WrittenEdit {
   readonly isExact: boolean
 }
 
-/** Descends to the only text block that has changed. @param start - the position of the nodes' content. */
+/**
+ * Descends to the only text block that has changed.
+ * @param start - the position of the nodes' content.
+ */
 function findEditedTextBlock(
   before: Node,
   after: Node,
@@ -43,7 +46,8 @@ function findEditedTextBlock(
   const [head, tail] = countUnchanged(before.children, after.children)
   if (before.childCount !== after.childCount || head + tail + 1 !== before.childCount)
     return undefined
-  const [old, edited] = [before.child(head), after.child(head)]
+  const old = before.child(head)
+  const edited = after.child(head)
   const position = start + sumSizes(before.children.slice(0, head))
   if (old.isTextblock && edited.isTextblock) return { old, edited, position }
   return old.sameMarkup(edited) ? findEditedTextBlock(old, edited, position + 1) : undefined

@@ -41,7 +41,10 @@ import { AppearanceForm, appearancePath } from './appearance-page.tsx'
 /** Fields that are specific to this blog, and excluded from shared theme files. */
 const siteFields = ['logo', 'icon', 'card', 'menu'] as const
 
-/** Sorts entries as in the form, applying any up or down move. @param idOf - returns an entry's field name prefix. */
+/**
+ * Sorts entries as in the form, applying any up or down move.
+ * @param idOf - returns an entry's field name prefix.
+ */
 function sortByPosition<T>(
   form: URLSearchParams,
   entries: readonly T[],
@@ -116,7 +119,10 @@ interface ThemeChange {
   readonly skipped?: FieldTexts<ThemeField>
 }
 
-/** Applies only the fields that the form changed. @param was - the theme as the form displayed it, as JSON. */
+/**
+ * Applies only the fields that the form changed.
+ * @param was - the theme as the form displayed it, as JSON.
+ */
 function applyForm(settings: SiteSettings, was: string, submitted: ThemeSettings): ThemeChange {
   const shown = parseThemeJson(was) ?? {}
   const names = Object.keys({ ...shown, ...submitted }) as ThemeField[]
@@ -159,7 +165,10 @@ function themeFile(theme: ThemeSettings): string {
   return `${JSON.stringify({ ringpost: 'theme', ...Object.fromEntries(shared) }, null, 2)}\n`
 }
 
-/** Applies a theme file, preserving site-specific fields. The store validates the result. @throws InvalidInputError */
+/**
+ * Applies a theme file, preserving site-specific fields. The store validates the result.
+ * @throws InvalidInputError
+ */
 function withTheme(current: ThemeSettings, text: string): ThemeSettings {
   const read = parseThemeFile(text)
   if (typeof read !== 'object' || read === null || !('ringpost' in read)) {

@@ -108,7 +108,8 @@ function showConsent(context: AdminContext, fields: URLSearchParams): Promise<Re
   if (typeof request === 'string') return rejectRequest(context, request)
   const messages = context.locale.admin.apps
   // `URL` converts hosts to Punycode, which prevents homograph spoofing.
-  const [client, redirect] = [new URL(request.client), new URL(request.redirect)]
+  const client = new URL(request.client)
+  const redirect = new URL(request.redirect)
   const name = <strong>{context.signedIn.name}</strong>
   return adminPage(context, {
     title: fill(messages.consentTitle, { app: client.host }),

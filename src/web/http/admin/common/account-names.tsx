@@ -31,7 +31,10 @@ export function newAccount({ name, account }: AccountNames): {
   return needsUsername(name) ? { name: account, displayName: name } : { name }
 }
 
-/** Maps validation errors to the fields in which the user can fix them. @throws any other error. */
+/**
+ * Maps validation errors to the fields in which the user can fix them.
+ * @throws any other error.
+ */
 export function toNameErrors(error: unknown, submitted: AccountNames, locale: Locale): FieldErrors {
   const { name, account } = submitted
   const errors = [...toFieldErrors(error, locale)].map(([field, messages]): [string, string] => {
@@ -43,7 +46,8 @@ export function toNameErrors(error: unknown, submitted: AccountNames, locale: Lo
 }
 
 /**
- * The username field. @param isAlwaysRendered - render it hidden when it is not needed, so that a script can reveal it.
+ * The username field.
+ * @param isAlwaysRendered - render it hidden when it is not needed, so that a script can reveal it.
  */
 export function AccountField(props: {
   readonly submitted: AccountNames

@@ -296,7 +296,10 @@ export async function countPendingComments({
   return formatCountWithTimeout(web, web.blog.comments.queueCount('pending'))
 }
 
-/** Counts the posts with conflicts that this user may resolve. @returns a label, like `countPendingComments`. */
+/**
+ * Counts the posts with conflicts that this user may resolve.
+ * @returns a label, like `countPendingComments`.
+ */
 export async function countOpenConflicts({
   web,
   signedIn,

@@ -16,7 +16,10 @@ export async function attempt<T>(
   return result.kind === 'done' ? result.value : undefined
 }
 
-/** Like `attempt`, for a result that decides a write. A timeout gives `unknown`. @throws as `lookUp` does. */
+/**
+ * Like `attempt`, for a result that decides a write. A timeout gives `unknown`.
+ * @throws as `lookUp` does.
+ */
 export async function attemptLookup<T>(
   { web, c }: Pick<GuestContext, 'web' | 'c'>,
   work: Promise<T | undefined>,

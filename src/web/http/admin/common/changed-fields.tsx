@@ -47,14 +47,18 @@ export function findChanges<Name extends string>(
 ): Readonly<Record<'accepted' | 'skipped', FieldTexts<Name>>> {
   const changed = submitted.filter(([name, text]) => hashText(text) !== shown.get(name))
   const skipped = changed.filter(([name, text]) => {
-    const [hash = '', current] = [shown.get(name), readCurrent(name)]
+    const hash = shown.get(name) ?? ''
+    const current = readCurrent(name)
     if (hash === '' || current === undefined || text.trim() === '') return false
     return ![hash, hashText(text)].includes(hashText(current))
   })
   return { accepted: changed.filter((field) => !skipped.includes(field)), skipped }
 }
 
-/** Names the skipped fields, and shows their text for copying. @param props.fields - each field's label and text. */
+/**
+ * Names the skipped fields, and shows their text for copying.
+ * @param props.fields - each field's label and text.
+ */
 export function SkippedFields({ fields }: { readonly fields: FieldTexts<string> }): Child {
   const { admin, comma } = useLocale()
   if (fields.length === 0) return null

@@ -4,7 +4,10 @@ import type { AdminContext } from './admin-page.tsx'
 import { fill } from '../../i18n/messages.ts'
 import { formatRefillCommand } from '../../../../store/blog/data-loss.ts'
 
-/** For administrators. @returns undefined unless a node is known to have lost data. */
+/**
+ * For administrators.
+ * @returns undefined unless a node is known to have lost data.
+ */
 export function explainDataLoss({ web, locale }: AdminContext): string | undefined {
   const nodes = web.blog.ring.state().incompleteNodes
   return (

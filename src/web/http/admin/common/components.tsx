@@ -27,7 +27,10 @@ export function Notice(props: {
   )
 }
 
-/** An exact date and time. @param at - ISO 8601. */
+/**
+ * An exact date and time.
+ * @param at - ISO 8601.
+ */
 export function SavedAt({ at }: { at: string }): Child {
   return <time datetime={isoSeconds(at)}>{useDates().exactDate(at)}</time>
 }
@@ -42,7 +45,10 @@ export function InEnglish({ children }: { children: Child }): Child {
   )
 }
 
-/** A notice with a secret or a link to be copied; the script `copy` adds a button. @param label - what it is, and what to do with it. */
+/**
+ * A notice with a secret or a link to be copied; the script `copy` adds a button.
+ * @param label - what it is, and what to do with it.
+ */
 export function CopyableValue(
   props: Record<'id' | 'value' | 'label', string> & { children?: Child },
 ): Child {

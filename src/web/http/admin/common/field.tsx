@@ -150,7 +150,10 @@ export function Button({ label, ...rest }: ButtonProps): Child {
   )
 }
 
-/** A form with a single button. @param fields - hidden fields that identify the target of the action. */
+/**
+ * A form with a single button.
+ * @param fields - hidden fields that identify the target of the action.
+ */
 export function ButtonForm(props: ButtonProps & { action: string; fields: HiddenFields }): Child {
   const { action, fields, ...button } = props
   return (
@@ -171,7 +174,10 @@ export function Hidden(fields: HiddenFields): Child {
   return <>{inputs}</>
 }
 
-/** A checkbox with its hint below. @param props.children - rendered before the checkbox. */
+/**
+ * A checkbox with its hint below.
+ * @param props.children - rendered before the checkbox.
+ */
 export function Checkbox(
   props: LabelProps & { value: string; isOn: boolean; class?: string; children?: Child },
 ): Child {
@@ -194,7 +200,10 @@ export function CurrentPassword(props: FieldProps): Child {
   return <Field type="password" autocomplete="current-password" isRequired {...props} />
 }
 
-/** The primary submit button. @param does - the value of the `do` field, for routes with several actions. */
+/**
+ * The primary submit button.
+ * @param does - the value of the `do` field, for routes with several actions.
+ */
 export function Submit({ label, does }: { label: string; does?: string }): Child {
   return (
     <p>
@@ -203,7 +212,10 @@ export function Submit({ label, does }: { label: string; does?: string }): Child
   )
 }
 
-/** Fields for a new password and its confirmation. @param label - the label of the first field. */
+/**
+ * Fields for a new password and its confirmation.
+ * @param label - the label of the first field.
+ */
 export function NewPassword({ label, errors }: { label: string; errors: FieldErrors }): Child {
   const fieldProps = createFieldProps<'password' | 'again'>({}, errors)
   const locale = useLocale()
@@ -230,8 +242,8 @@ export function NewPassword({ label, errors }: { label: string; errors: FieldErr
 }
 
 /**
- * Returns a function that builds each field's props. The first invalid field gets the focus. @param texts - values by
- * name.
+ * Returns a function that builds each field's props. The first invalid field gets the focus.
+ * @param texts - values by name.
  */
 export function createFieldProps<K extends string>(
   texts: Readonly<Partial<Record<K, string>>>,
@@ -265,7 +277,10 @@ function toSentence(text: string): string {
   return upperFirst(text) + (/[.!?。।؟]$/.test(text) ? '' : '.')
 }
 
-/** Converts a validation error to one sentence per field. @throws any other error. */
+/**
+ * Converts a validation error to one sentence per field.
+ * @throws any other error.
+ */
 export function toFieldErrors(error: unknown, locale: Locale): ReadonlyMap<string, string> {
   if (!(error instanceof InvalidInputError)) throw error
   return new Map(
@@ -273,7 +288,10 @@ export function toFieldErrors(error: unknown, locale: Locale): ReadonlyMap<strin
   )
 }
 
-/** Converts a validation error to a single sentence. @throws any other error. */
+/**
+ * Converts a validation error to a single sentence.
+ * @throws any other error.
+ */
 export function formatValidationError(error: unknown, locale: Locale): string {
   if (!(error instanceof InvalidInputError)) throw error
   const reasons = error.issues.map((issue) => localiseReason(locale, issue).replace(/[.。।]$/, ''))

@@ -42,7 +42,10 @@ export interface LoginAttempt {
 }
 
 export interface LoginLimit {
-  /** Counts an attempt. @returns 0 if it may proceed, otherwise the seconds to wait. */
+  /**
+   * Counts an attempt.
+   * @returns 0 if it may proceed, otherwise the seconds to wait.
+   */
   take(attempt: LoginAttempt): number
   /** Resets the failure count after a correct password. */
   recordSuccess(attempt: LoginAttempt): void

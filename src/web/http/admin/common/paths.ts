@@ -50,7 +50,10 @@ export const resolvePath = (postId: string): string => `${editorPath(postId)}/re
 export const deliveryPath = (postId: string): string => `${editorPath(postId)}/delivery`
 export const conflictsPath = (postId: string): string => `${editorPath(postId)}/conflicts`
 
-/** `a` and `b` are the revisions before and after, as ids or `now`. @param view - `two` shows them side by side. */
+/**
+ * `a` and `b` are the revisions before and after, as ids or `now`.
+ * @param view - `two` shows them side by side.
+ */
 export function comparePath(postId: string, a: string, b: string, view?: 'two'): string {
   return withQuery(`${editorPath(postId)}/compare`, { a, b, view })
 }
@@ -72,7 +75,11 @@ const overview = '/admin'
 /** An arbitrary base for parsing. A URL that resolves to another origin is rejected. */
 const base = 'http://this.site'
 
-/** Prevents open redirects. @param text - the raw `?next=`. @returns a local path and query, or else the overview. */
+/**
+ * Prevents open redirects.
+ * @param text - the raw `?next=`.
+ * @returns a local path and query, or else the overview.
+ */
 export function safeNext(text: string | null | undefined): string {
   if (text == null || text.length > charsMax) return overview
   // Two slashes begin a host, browsers read a backslash as a slash, and proxies may decode either.

@@ -15,7 +15,10 @@ export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
   return requireFound(c.req.param('id'))
 }
 
-/** @returns undefined if the post has not been saved yet. @throws WebError BLOG_ROLE_TOO_LOW */
+/**
+ * @returns undefined if the post has not been saved yet.
+ * @throws WebError BLOG_ROLE_TOO_LOW
+ */
 export async function readEditablePost(context: AdminContext): Promise<PostView | undefined> {
   const id = getPostId(context)
   const knownRevisions = getKnownRevisions(context.c.req.raw.headers, id)
@@ -40,7 +43,8 @@ export async function requireEditablePost(context: AdminContext): Promise<PostVi
 }
 
 /**
- * Rejects a form that was filled in by a different user than the one now signed in. @throws WebError BLOG_OTHER_WRITER
+ * Rejects a form that was filled in by a different user than the one now signed in.
+ * @throws WebError BLOG_OTHER_WRITER
  */
 export function requireSameUser({ form, signedIn }: AdminFormContext): void {
   const writer = form.get('writer') ?? ''

@@ -187,7 +187,10 @@ async function revokeEach(
   return failed.flat()
 }
 
-/** @param actor - the account that makes the request. @returns the ids of the selected tokens that may still work. */
+/**
+ * @param actor - the account that makes the request.
+ * @returns the ids of the selected tokens that may still work.
+ */
 export async function revokeSelectedTokens(
   context: Context,
   actor: AuthorView,
@@ -231,7 +234,10 @@ interface Step {
   readonly back: string
 }
 
-/** Asks for confirmation of a change. @param step.children - what would remain, with its checkboxes. */
+/**
+ * Asks for confirmation of a change.
+ * @param step.children - what would remain, with its checkboxes.
+ */
 export function confirmationPage(
   context: AdminContext,
   { title, action, fields, back, label, children }: Step & { label: string; children: Child },

@@ -28,7 +28,10 @@ export function hasRole(role: Role, needed: Role): boolean {
   return rank[role] >= rank[needed]
 }
 
-/** @returns undefined without a valid session. @throws StoreError if the session cannot be read. */
+/**
+ * @returns undefined without a valid session.
+ * @throws StoreError if the session cannot be read.
+ */
 export async function readSession(
   web: Pick<AppContext, 'blog'>,
   headers: Headers,
@@ -94,7 +97,10 @@ interface UserContext {
   readonly signedIn: Pick<SignedIn, 'role' | 'name'>
 }
 
-/** Editors may edit every post, and other users those that they own. @throws StoreError if that cannot be checked. */
+/**
+ * Editors may edit every post, and other users those that they own.
+ * @throws StoreError if that cannot be checked.
+ */
 export async function mayWrite({ web, signedIn }: UserContext, post: Owned): Promise<boolean> {
   return hasRole(signedIn.role, 'editor') || web.blog.posts.isOwner(post, signedIn.name)
 }

@@ -11,7 +11,10 @@ export const subscriberCountTtlMs = 300_000
 const firstCountMsMax = 250
 
 export interface SubscriberCount {
-  /** Never throws. @returns undefined until a count has succeeded. */
+  /**
+   * Never throws.
+   * @returns undefined until a count has succeeded.
+   */
   get(): Promise<number | undefined>
   /** Caches a count that a page has computed anyway. */
   set(count: number): void

@@ -34,7 +34,8 @@ function listMovedDown(before: Sentences, after: Sentences): Sentences {
 
 /** The two parts that have changed places. Moving either one gives the same text. */
 function listSwapped(original: string, version: string): readonly Sentences[] {
-  const [before, after] = [listUnique(original), listUnique(version)]
+  const before = listUnique(original)
+  const after = listUnique(version)
   const down = listMovedDown(before, after)
   const up = listMovedDown(before.toReversed(), after.toReversed()).toReversed()
   const areDisjoint = new Set([...down, ...up]).size === down.length + up.length
@@ -46,7 +47,8 @@ function findMoved(original: string, version: string, others: readonly string[])
   const swapped = listSwapped(original, version)
   if (swapped.length === 0) return []
   const lines = original.split('\n').map(splitSentences)
-  const [own, theirs] = [new Set(listUnique(version)), new Set(others.flatMap(splitSentences))]
+  const own = new Set(listUnique(version))
+  const theirs = new Set(others.flatMap(splitSentences))
   const theirMoves = others.flatMap((other) => listSwapped(original, other))
   const isEdited = (sentence: string): boolean => !theirs.has(sentence)
   const evidence = swapped.map((part) => {
@@ -69,7 +71,8 @@ function findMoved(original: string, version: string, others: readonly string[])
 /** @returns nothing if the version also adds text. */
 function findDeleted(original: string, version: string): readonly string[] {
   const compare = (split: typeof splitSentences, separator: string): string[] | undefined => {
-    const [before, after] = [split(original), split(version)]
+    const before = split(original)
+    const after = split(version)
     const hunks = diffTokens(before, after, { steps: stepsMax })
     if (!hunks?.every(({ side }) => after.slice(...side).every(isBlank))) return undefined
     return hunks.map(({ base }) => before.slice(...base).join(separator))
@@ -79,7 +82,10 @@ function findDeleted(original: string, version: string): readonly string[] {
   return parts.flatMap((part) => part.trim() || [])
 }
 
-/** All texts are plain, with each block on its own line. @param others - the other authors' versions. */
+/**
+ * All texts are plain, with each block on its own line.
+ * @param others - the other authors' versions.
+ */
 export function classifyEdit(
   original: string,
   version: string,

@@ -169,7 +169,8 @@ async function describeSavedConflict(
   const messages = locale.admin.conflicts
   const { id, field, base, hidden, shown } = saved
   const displayNameOf = await loadDisplayNames(context, [hidden, shown])
-  const [name, other] = [displayNameOf(hidden.by), displayNameOf(shown.by)]
+  const name = displayNameOf(hidden.by)
+  const other = displayNameOf(shown.by)
   const isLive = post.status === 'published'
   const mayResolve = id === getStoredId(saved) && (!isLive || hasRole(signedIn.role, 'author'))
   const mayReplace = mayResolve && isInPlace(saved) && !hidden.isUnreadable

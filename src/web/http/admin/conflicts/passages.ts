@@ -146,7 +146,8 @@ export function markDifferences(
   passage: Passage,
   others: readonly Passage[],
 ): { readonly html: string; readonly source?: string } {
-  const [texts, sources] = [others.map((each) => each.visible), others.map((each) => each.source)]
+  const texts = others.map((each) => each.visible)
+  const sources = others.map((each) => each.source)
   const html = omitCommonBlocks(markWords(passage, texts), texts)
   const needsSource =
     passage.visible.trim() === '' || others.some((other) => hasInvisibleDifference(passage, other))

@@ -107,7 +107,10 @@ async function isOverlapClosed(context: AdminFormContext, id: string): Promise<b
   return copy?.overlaps.every((each) => each.id !== id && each.versions.length <= 2) ?? false
 }
 
-/** The caller checks that the user may edit the post. @returns the publish step, or else the outcome. */
+/**
+ * The caller checks that the user may edit the post.
+ * @returns the publish step, or else the outcome.
+ */
 export async function submitChoices(
   context: AdminFormContext,
   post: PostView | undefined,

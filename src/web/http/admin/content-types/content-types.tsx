@@ -346,7 +346,9 @@ function mergeFormChanges(
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
   const edited = readSchemaForm(form, shown, presets)
-  const [current, base, submitted] = [toParts(now), toParts(shown), toParts(edited)]
+  const current = toParts(now)
+  const base = toParts(shown)
+  const submitted = toParts(edited)
   const parts = [...new Set([...submitted.keys(), ...base.keys()])]
   const { accepted, skipped } = findChanges(
     parts.map((part) => [part, submitted.get(part) ?? '']),

@@ -51,7 +51,8 @@ function* pairEdited<Item>(
 ): Generator<Match<Item>> {
   const sample = (items: readonly Item[]) =>
     items.slice(0, searchedBlocksMax).map((item) => sampleWords(getText(item)))
-  const [old, now] = [sample(before), sample(after)]
+  const old = sample(before)
+  const now = sample(after)
   const findBest = (words: ReadonlySet<string> | undefined, others: typeof old, at: number) =>
     Math.max(
       0,

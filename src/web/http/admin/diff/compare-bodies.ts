@@ -104,7 +104,8 @@ export async function compareBodies(
   const rows: ComparisonRow[] = []
   for (const [at, match] of matches.entries()) {
     if (isChanged(match)) {
-      const [from, to] = [await renderBefore(match.before), await renderAfter(match.after)]
+      const from = await renderBefore(match.before)
+      const to = await renderAfter(match.after)
       if (!from || !to) return [...rows, compareSources(matches.slice(at))]
       rows.push(compareBlocks(from, to, labels))
       continue

@@ -178,7 +178,10 @@ function fieldTitle(name: ChangedName, { diff }: AdminMessages): string {
   return diff.titles[name]
 }
 
-/** The field's name for use in a sentence, such as "the title". @param kind - the post's content type, if defined. */
+/**
+ * The field's name for use in a sentence, such as "the title".
+ * @param kind - the post's content type, if defined.
+ */
 export function conflictName(
   { field, part }: ConflictField,
   kind: ContentType | undefined,

@@ -78,7 +78,8 @@ function diffChildren(
   after: Block | undefined,
   labels: AttributeLabels,
 ): DiffHtml {
-  const [old, now] = [listBlocks(before), listBlocks(after)]
+  const old = listBlocks(before)
+  const now = listBlocks(after)
   const isRow = after?.name === 'tr'
   // Equal values in different columns are unrelated.
   if (isRow && old.length === now.length)
@@ -104,7 +105,8 @@ function diffContent(
   after: Block | undefined,
   labels: AttributeLabels,
 ): DiffHtml {
-  const [old, now] = [before?.children ?? [], after?.children ?? []]
+  const old = before?.children ?? []
+  const now = after?.children ?? []
   if ((after ?? before)?.name !== 'pre') {
     const hasBlocks = old.some(isBlock) || now.some(isBlock)
     return hasBlocks ? diffChildren(before, after, labels) : diffInline(old, now, labels)

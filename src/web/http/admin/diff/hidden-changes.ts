@@ -68,15 +68,18 @@ const readSpacing = ({ source }: RenderedBlock) => source.match(/^\s+|\s{2,}|[\n
 function hasSyntaxEdit(before: RenderedBlock, after: RenderedBlock): boolean {
   // The level of a block's first heading is shown as an attribute.
   const read = ({ source }: RenderedBlock) => tokenize(source.replace(/^#{1,6} /, '# '))
-  const [old, now] = [read(before), read(after)]
+  const old = read(before)
+  const now = read(after)
   const isReformatted = readStructure(before.nodes) !== readStructure(after.nodes)
   const isRespaced = readSpacing(before) !== readSpacing(after)
   const growth = new Map<string, number>()
   for (const each of readText(before.nodes)) growth.set(each, (growth.get(each) ?? 0) - 1)
   for (const each of readText(after.nodes)) growth.set(each, (growth.get(each) ?? 0) + 1)
   return findHunks(old, now).some(({ base, side }) => {
-    const [deleted, inserted] = [old.slice(...base).join(''), now.slice(...side).join('')]
-    const [oldWords, newWords] = [listContent(deleted), listContent(inserted)]
+    const deleted = old.slice(...base).join('')
+    const inserted = now.slice(...side).join('')
+    const oldWords = listContent(deleted)
+    const newWords = listContent(inserted)
     // Spacing that comes or goes with words is part of a visible change.
     if (oldWords.join() !== newWords.join())
       return isRespaced && oldWords.length === newWords.length && /\s/.test(deleted + inserted)

@@ -101,7 +101,8 @@ export function diffInline(
   after: readonly FormattedNode[],
   labels: AttributeLabels,
 ): DiffHtml {
-  const [old, now] = [trimSpaces(tokenize(before, labels)), trimSpaces(tokenize(after, labels))]
+  const old = trimSpaces(tokenize(before, labels))
+  const now = trimSpaces(tokenize(after, labels))
   const parts: DiffHtml[] = []
   let at = 0
   for (const { base, side } of joinNearby(findHunks(old.map(getKey), now.map(getKey)), old)) {

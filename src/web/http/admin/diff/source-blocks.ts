@@ -17,7 +17,9 @@ const findLiteralRanges = (body: string) =>
 export function splitSourceBlocks(body: string, hasMath: boolean): readonly string[] {
   const unbroken = [findLiteralRanges(body), findFormulas(body, hasMath).map(toRange)]
   const blocks: string[] = []
-  let [start, scanned, hasList] = [0, 0, false]
+  let start = 0
+  let scanned = 0
+  let hasList = false
   for (const { 0: gap, index } of body.matchAll(/\n[ \t\r]*\n(?=[^\s:])/g)) {
     const end = index + gap.length
     hasList ||= listItem.test(body.slice(scanned, end))

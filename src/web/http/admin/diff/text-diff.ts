@@ -45,7 +45,8 @@ export function markChange(deleted: string, inserted: string): DiffHtml {
       : `<span class="mark">${html.includes('\n') ? '¶' : '␣'}</span>`
     return `<${tag}>${symbol}${shown}</${tag}>`
   }
-  const [before, after] = [mark('del', deleted), mark('ins', inserted)]
+  const before = mark('del', deleted)
+  const after = mark('ins', inserted)
   const separator = before === '' || after === '' || deleted.endsWith('\n') ? '' : ' '
   return { inline: before + separator + after, before, after }
 }
@@ -61,10 +62,14 @@ function abridge(text: string): string {
 
 export function diffPlainText(before: string, after: string): DiffHtml {
   const blocks = diffTexts(before, after, allowSteps(before.length + after.length))
-  const [oldNumbers, newNumbers] = [maskNumbers(before), maskNumbers(after)]
+  const oldNumbers = maskNumbers(before)
+  const newNumbers = maskNumbers(after)
   const parts: DiffHtml[] = []
   // The offsets of the current piece, and of the end of the last unchanged text.
-  let [oldAt, newAt, oldFrom, newFrom] = [0, 0, 0, 0]
+  let oldAt = 0
+  let newAt = 0
+  let oldFrom = 0
+  let newFrom = 0
   const splitsNumber = (at: number) => oldNumbers[oldAt + at] === 1 || newNumbers[newAt + at] === 1
   const markUpTo = (at: number): DiffHtml =>
     markChange(
@@ -72,7 +77,8 @@ export function diffPlainText(before: string, after: string): DiffHtml {
       escapeHtml(after.slice(newFrom, newAt + at)),
     )
   for (const { kind, text } of blocks.flatMap((block) => block.pieces)) {
-    let [from, to] = [0, kind === 'same' ? text.length : 0]
+    let from = 0
+    let to = kind === 'same' ? text.length : 0
     while (from < to && splitsNumber(from)) from++
     while (from < to && splitsNumber(to)) to--
     if (from < to) {

@@ -110,7 +110,10 @@ function parseTagChange(post: TaggedPost, { tag = '', untag = '' }: Change): Tag
   return { add: parse(tag), remove: parse(untag) }
 }
 
-/** Changes the tags that a draft has only autosaved. @returns the inverse change, if it changed any. */
+/**
+ * Changes the tags that a draft has only autosaved.
+ * @returns the inverse change, if it changed any.
+ */
 async function retagDraft(
   { web, signedIn }: AdminContext,
   post: PostView,
@@ -136,7 +139,10 @@ function planTags(post: TaggedPost, change: Change): ReturnType<typeof plan> {
   return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
 }
 
-/** Plans a change against what the list displayed. @returns undefined if the change needs the post. */
+/**
+ * Plans a change against what the list displayed.
+ * @returns undefined if the change needs the post.
+ */
 function planUnreachable(
   context: AdminFormContext,
   id: string,
@@ -185,7 +191,10 @@ async function readTarget(
   )
 }
 
-/** @returns undefined if the post cannot be published as it stands. @throws StoreError, InvalidInputError */
+/**
+ * @returns undefined if the post cannot be published as it stands.
+ * @throws StoreError, InvalidInputError
+ */
 async function readForPublishing(
   context: AdminFormContext,
   id: string,

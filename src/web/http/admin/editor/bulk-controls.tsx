@@ -9,7 +9,10 @@ import type { AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { listPath, type ListView } from './find-posts.ts'
 
-/** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */
+/**
+ * The bulk action buttons.
+ * @param props.ids - the ids of all selectable posts on the page.
+ */
 export function BulkActionBar(props: {
   view: ListView
   ids: readonly string[]

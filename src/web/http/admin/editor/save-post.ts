@@ -96,7 +96,8 @@ function inspect(context: AdminFormContext, save: ReceivedSave): Promise<Lookup<
 
 async function readFacts(context: AdminFormContext, save: ReceivedSave): Promise<SaveFacts> {
   const { web, signedIn } = context
-  const [post, planned] = [foundObject(save.post), save.step?.planned]
+  const post = foundObject(save.post)
+  const planned = save.step?.planned
   const inspected = await inspect(context, save)
   const isCurrent = isStepCurrent(context, [{ post }])
   // Without a plan, the changes that an earlier submission made cannot be told from later edits.
@@ -228,7 +229,9 @@ async function saveContent(
   const { web, form, locale } = context
   const { action, content } = save
   const { values, basedOn, source } = content
-  const [id, post, version] = [getPostId(context), foundObject(save.post), getVersion(save)]
+  const id = getPostId(context)
+  const post = foundObject(save.post)
+  const version = getVersion(save)
   const isNew = save.post.status === 'absent'
   const input = await buildInput(context, id, values, isNew ? 'new' : post)
   const { copy, parents, resolves = [], repeatsText } = inspected ?? {}

@@ -104,7 +104,10 @@ export function parseSaveRequest(context: AdminFormContext): SaveRequest {
   }
 }
 
-/** The request as the publish step resubmits it. @param mark - the version that equals the content, if there is one. */
+/**
+ * The request as the publish step resubmits it.
+ * @param mark - the version that equals the content, if there is one.
+ */
 export function withContent(
   context: AdminFormContext,
   { values, basedOn, source }: Content,

@@ -32,14 +32,18 @@ export const fromWorkingCopy = ({
   mayOverlap: overlaps.length > 0,
 })
 
-/** Idempotent. @throws StoreError, InvalidInputError, WebError BLOG_ROLE_TOO_LOW */
+/**
+ * Idempotent.
+ * @throws StoreError, InvalidInputError, WebError BLOG_ROLE_TOO_LOW
+ */
 export async function storeContent(
   context: AdminFormContext,
   request: SaveRequest,
   post: PostView | undefined,
 ): Promise<StoredContent> {
   const { workingCopies } = context.web.blog
-  const [id, account] = [getPostId(context), context.signedIn.name]
+  const id = getPostId(context)
+  const account = context.signedIn.name
   const { content, action, step, hasNewDate } = request
   const { values, source } = content
   const toExact = (version: string): StoredContent => ({
@@ -81,7 +85,8 @@ export async function mergeContent(
     return
   if (source.kind === 'detached' && source.isMerged) return
   const { workingCopies, drafts } = context.web.blog
-  const [id, account] = [getPostId(context), context.signedIn.name]
+  const id = getPostId(context)
+  const account = context.signedIn.name
   await workingCopies.merge(id, account, { changes: values, basedOn })
   if (autosaves.length > 0) await attempt(context, drafts.settle(id, account, autosaves))
 }

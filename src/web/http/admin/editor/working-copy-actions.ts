@@ -145,7 +145,8 @@ export async function applyCopyAction(
 ): Promise<Response> {
   const { web, c, form, field, signedIn } = context
   const { workingCopies, drafts } = web.blog
-  const [id, account] = [getPostId(context), signedIn.name]
+  const id = getPostId(context)
+  const account = signedIn.name
   const isNew = form.has('was') && request.content.basedOn.length === 0
   // The other buttons work while the post is unreachable.
   const needsPost =

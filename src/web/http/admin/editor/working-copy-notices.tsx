@@ -72,7 +72,10 @@ export async function readDiscardNotice(
   return null
 }
 
-/** For the editor's sticky bar, where it stays in view. @returns null unless the post is published or scheduled. */
+/**
+ * For the editor's sticky bar, where it stays in view.
+ * @returns null unless the post is published or scheduled.
+ */
 export async function readUnpublishedChanges(
   context: AdminContext,
   post: PostView | undefined,

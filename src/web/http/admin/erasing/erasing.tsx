@@ -40,7 +40,10 @@ const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
 const commentLink = new RegExp(`(?:comment-|/comments/)${id}`, 'i')
 const postLink = new RegExp(`(?:^|/posts/|/preview/)${id}(?:$|[/?#])`, 'i')
 
-/** @param submitted - a URL, id, email address or username. @returns undefined for the URL of an unknown post. */
+/**
+ * @param submitted - a URL, id, email address or username.
+ * @returns undefined for the URL of an unknown post.
+ */
 async function resolveTarget(
   { posts }: Pick<Blog, 'posts'>,
   submitted: string,

@@ -45,7 +45,10 @@ export async function allowedSites({ web, signedIn }: AdminContext): Promise<rea
   return sites.filter(({ name }) => name !== web.blog.site)
 }
 
-/** Lists the newest original posts of these sites. @param before - ISO 8601. */
+/**
+ * Lists the newest original posts of these sites.
+ * @param before - ISO 8601.
+ */
 export async function listNewestPosts(
   { web: { library } }: AdminContext,
   sites: readonly OtherSite[],
@@ -64,7 +67,10 @@ export async function listNewestPosts(
 
 const foundSchema = z.object({ posts: z.array(z.object({ id: z.string() })) })
 
-/** Searches the sites and interleaves their results by rank. @returns an error message if a site cannot be searched. */
+/**
+ * Searches the sites and interleaves their results by rank.
+ * @returns an error message if a site cannot be searched.
+ */
 export async function searchSites(
   { web: { library, clock }, locale }: AdminContext,
   sites: readonly OtherSite[],
@@ -93,7 +99,10 @@ export async function searchSites(
   return ranks.flatMap((rank) => found.flatMap((posts) => posts[rank] ?? []))
 }
 
-/** Finds the post at a pasted URL. @returns an error message if there is no post to crosspost. */
+/**
+ * Finds the post at a pasted URL.
+ * @returns an error message if there is no post to crosspost.
+ */
 export async function findByUrl(
   context: AdminContext,
   address: string,

@@ -453,7 +453,10 @@ function fieldError(field: string, message: string, status = 422): FormErrors {
   return { errors: new Map([[field, message]]), status }
 }
 
-/** Reauthenticates the user before credentials change. @returns undefined if `field` holds the correct password. */
+/**
+ * Reauthenticates the user before credentials change.
+ * @returns undefined if `field` holds the correct password.
+ */
 async function checkCurrentPassword(
   context: AdminFormContext,
   field: string,

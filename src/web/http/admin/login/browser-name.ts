@@ -21,7 +21,10 @@ const systems: readonly (readonly [RegExp, string])[] = [
   [/\bLinux\b/, 'Linux'],
 ]
 
-/** @param agent - the `User-Agent` header. @returns a label such as `Firefox on Linux`. */
+/**
+ * @param agent - the `User-Agent` header.
+ * @returns a label such as `Firefox on Linux`.
+ */
 export function browserName(
   agent: string,
   messages: AdminMessages['account'] = english.admin.account,

@@ -205,7 +205,8 @@ export async function submitSetup(context: GuestContext): Promise<Response> {
 }
 
 /**
- * Reports all errors together, because the passwords must be re-entered after each attempt. @throws InvalidInputError
+ * Reports all errors together, because the passwords must be re-entered after each attempt.
+ * @throws InvalidInputError
  */
 function validateSetup(values: SetupValues, password: string, again: string): void {
   const issues = new Issues()

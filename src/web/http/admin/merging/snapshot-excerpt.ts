@@ -28,7 +28,8 @@ export async function readSnapshotExcerpt(
     const changed = names.find((name) => restored[name] !== values[name]) ?? 'title'
     return excerpt(restored[changed], excerptCharsMax)
   }
-  const [current, lines] = [splitLines(values.body), splitLines(restored.body)]
+  const current = splitLines(values.body)
+  const lines = splitLines(restored.body)
   const firstLine = Math.min(findDifference(current, lines), lines.length - 1)
   const renderWords = async (source: readonly string[]): Promise<readonly string[]> => {
     const body = source.slice(firstLine).join('').slice(0, renderedCharsMax)

@@ -129,7 +129,10 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   return moderate(context, view, picks, { from: view.status, to, isUndo: false, next })
 }
 
-/** The id of the comment after the moderated one. @param shown - all comments on the page. */
+/**
+ * The id of the comment after the moderated one.
+ * @param shown - all comments on the page.
+ */
 function idAfter(shown: string, [decided]: readonly CommentSelection[]): string | undefined {
   const ids = trimmedParts(shown, /\s/).map((pick) => pick.replace(/\..*/, ''))
   return ids[ids.indexOf(decided?.id ?? '') + 1]

@@ -268,7 +268,10 @@ function describeDecision({ decision }: QueuedComment, names: DisplayNames): str
   })
 }
 
-/** Describes the spam check's results. @param hasSpamCheck - if false, unchecked comments are not flagged. */
+/**
+ * Describes the spam check's results.
+ * @param hasSpamCheck - if false, unchecked comments are not flagged.
+ */
 function describeSpamCheck({ check }: QueuedComment, hasSpamCheck: boolean): readonly string[] {
   const messages = useAdminMessages().moderation
   if (check === undefined) return hasSpamCheck ? [messages.unchecked] : []

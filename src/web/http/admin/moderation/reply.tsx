@@ -74,7 +74,10 @@ interface Rejection {
   readonly message: string
 }
 
-/** Safe to repeat: the store treats the same text within ten minutes as one comment. @returns the reply's status. */
+/**
+ * Safe to repeat: the store treats the same text within ten minutes as one comment.
+ * @returns the reply's status.
+ */
 async function storeReply(
   { web, signedIn, locale }: AdminFormContext,
   parent: CommentSelection & { readonly postId: string },

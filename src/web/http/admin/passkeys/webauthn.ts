@@ -152,7 +152,10 @@ export async function verifyCreation(
   }
 }
 
-/** @returns the authenticated account, or undefined if verification fails. @throws StoreError */
+/**
+ * @returns the authenticated account, or undefined if verification fails.
+ * @throws StoreError
+ */
 export async function verifyAssertion(
   web: AppContext,
   json: string,

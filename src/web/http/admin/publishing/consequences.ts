@@ -121,7 +121,10 @@ function isMorePublic(post: PostView | undefined, next: PostFields, nowMs: numbe
   return isReleased || (post.unlisted === true && next.unlisted !== true)
 }
 
-/** Omits saves that leave their post unpublished, or only retag it. @throws InvalidInputError */
+/**
+ * Omits saves that leave their post unpublished, or only retag it.
+ * @throws InvalidInputError
+ */
 export async function findConsequences(
   context: AdminContext,
   saves: readonly IntendedSave[],

@@ -73,7 +73,8 @@ function compare(form: PostFormValues, stored: PostFormValues): Comparison {
 function applyRemovals(text: string, stored: string, own: readonly Range[]): string {
   const isOwn = new Uint8Array(text.length)
   for (const [from, to] of own) isOwn.fill(1, from, to)
-  let [result, end] = ['', 0]
+  let result = ''
+  let end = 0
   for (const [from, to, replacement] of wordPatches(text, normaliseText(stored))) {
     const units = text.slice(from, to).split('')
     if (units.every((unit, at) => isOwn[from + at] === 1 || unit.trim() === '')) continue
@@ -118,7 +119,8 @@ export async function findLaterEdits(
     if (text !== values[name]) changes[name] = text
   }
   for (const name of listHashedNames(values, stored)) {
-    const [before, submitted] = [hashes[name] ?? hashField(), hashField(values[name])]
+    const before = hashes[name] ?? hashField()
+    const submitted = hashField(values[name])
     const isChanged = ![before, submitted].includes(hashField(stored[name]))
     if (isChanged && (hasBaseline || before === submitted)) changes[name] = stored[name] ?? ''
   }

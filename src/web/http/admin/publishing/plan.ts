@@ -111,7 +111,8 @@ export function isPublishedSinceStep(
   context: AdminFormContext,
   posts: readonly Consequences[],
 ): boolean {
-  const [[planned, ...others], [current]] = [readPlan(context) ?? [], posts]
+  const [planned, ...others] = readPlan(context) ?? []
+  const [current] = posts
   if (planned === undefined || others.length > 0 || current?.save.post === undefined) return false
   if (!isPublic(current.save.post, context.web.clock.nowMs())) return false
   return planned.becomesListed

@@ -109,7 +109,8 @@ async function reviewPlan(
   if (!isConfirmed(context, offersEmail)) return {}
   const audience = readAudience(context)
   const approved = saves.map((save) => {
-    const [entry, earlier] = [planned.get(save.id), applied.get(save.id)]
+    const entry = planned.get(save.id)
+    const earlier = applied.get(save.id)
     // If it is unknown, the plan's idempotency key prevents a second revision.
     if (earlier?.status !== 'found')
       return entry ? applyPlan(save, entry, audience === 'web') : save

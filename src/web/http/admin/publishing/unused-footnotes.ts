@@ -75,7 +75,10 @@ export async function omitUnusedFootnotes(
   return { ...save, input: { ...save.input, body }, ...(!isStored && { bodyToArchive: complete }) }
 }
 
-/** Call before the save. @throws StoreError */
+/**
+ * Call before the save.
+ * @throws StoreError
+ */
 export async function archiveCompleteBody(
   { web, signedIn }: AdminContext,
   { id, post, input, options, bodyToArchive: body }: IntendedSave,

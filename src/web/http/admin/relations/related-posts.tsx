@@ -31,7 +31,10 @@ interface Row {
   readonly description: string
 }
 
-/** Must be called during rendering. @param end - whether the neighbour is the source or the target of each relation. */
+/**
+ * Must be called during rendering.
+ * @param end - whether the neighbour is the source or the target of each relation.
+ */
 function buildRows(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[] {
   const { types: names, notWritten } = useAdminMessages().relations
   const messages: Readonly<Record<string, string>> = names
@@ -79,7 +82,10 @@ function Neighbour({ node, description, y }: Row & { readonly y: number }): Chil
   return link === undefined ? <g>{content}</g> : <a href={link}>{content}</a>
 }
 
-/** The curve from the vertical spine to a neighbour. @param bend - 1 if it comes from below, -1 from above. */
+/**
+ * The curve from the vertical spine to a neighbour.
+ * @param bend - 1 if it comes from below, -1 from above.
+ */
 const branch = (y: number, bend: 1 | -1): string =>
   `M${spinePx} ${y + 12 * bend}Q${spinePx} ${y} ${spinePx + 13} ${y}`
 

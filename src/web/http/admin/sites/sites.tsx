@@ -133,7 +133,10 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   }
 }
 
-/** Adds a missing scheme. @param first - the primary site's URL, whose scheme is used. */
+/**
+ * Adds a missing scheme.
+ * @param first - the primary site's URL, whose scheme is used.
+ */
 function withScheme(submitted: string, first: string): string {
   return submitted === '' || submitted.includes('://')
     ? submitted

@@ -91,7 +91,10 @@ export function Deliveries({
   )
 }
 
-/** Both actions are idempotent. @returns a notice with the result; undefined if the form requests neither. */
+/**
+ * Both actions are idempotent.
+ * @returns a notice with the result; undefined if the form requests neither.
+ */
 export async function restoreOrResend({
   web,
   form,
@@ -99,7 +102,8 @@ export async function restoreOrResend({
 }: AdminFormContext): Promise<string | undefined> {
   const { subscribers, newsletter } = web.blog
   const messages = locale.admin.subscribers
-  const [restore, resend] = [form.get('restore') ?? '', form.get('resend') ?? '']
+  const restore = form.get('restore') ?? ''
+  const resend = form.get('resend') ?? ''
   if (restore === 'all' || isEmailHash(restore)) {
     const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
     const work =

@@ -263,7 +263,8 @@ export async function submit(request: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = request
   const notice = await restoreOrResend(request)
   if (notice !== undefined) return show(request, { notice })
-  const [reader, turn] = [form.get('leave') ?? '', form.get('do')]
+  const reader = form.get('leave') ?? ''
+  const turn = form.get('do')
   if (isEmailHash(reader)) {
     await web.blog.subscribers.choose(reader, 'left', signedIn.name)
     return c.redirect(`${path}?state=left&done=left`, 303)

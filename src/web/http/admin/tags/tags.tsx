@@ -208,7 +208,8 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   }
   if (tagKey(name) !== tag && field('merge') !== name) {
     const tags = await web.blog.listings.tags()
-    const [from, to] = [findName(tags, tag), findName(tags, tagKey(name))]
+    const from = findName(tags, tag)
+    const to = findName(tags, tagKey(name))
     if (to !== undefined) return confirmMerge(context, from ?? tag, to)
   }
   const { done, isComplete } = await renameFromForm(context, tag, name)

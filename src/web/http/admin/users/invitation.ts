@@ -57,7 +57,10 @@ function linkTo(web: AppContext, path: LinkPath, invitation: Invitation): string
   return web.links.absolute(`${path}?key=${seal(purposes[path], invitation, web.config.secret)}`)
 }
 
-/** @param by - the administrator who issues it, unless it is a setup link. @returns an absolute URL. */
+/**
+ * @param by - the administrator who issues it, unless it is a setup link.
+ * @returns an absolute URL.
+ */
 export function createInvitationUrl(
   web: AppContext,
   { name, generation }: AuthorView,
@@ -73,7 +76,10 @@ export function createResetUrl(web: AppContext, { name, generation, email }: Aut
   return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: shortHash(email) })
 }
 
-/** @returns the link's account, or `dead` if the link is used, expired or invalidated. @throws StoreError */
+/**
+ * @returns the link's account, or `dead` if the link is used, expired or invalidated.
+ * @throws StoreError
+ */
 export async function verifyInvitation(
   web: AppContext,
   path: LinkPath,

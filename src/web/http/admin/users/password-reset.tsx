@@ -56,7 +56,10 @@ export function createResetHandler(web: AppContext): (context: GuestContext) => 
   }
 }
 
-/** Finds active accounts that have an email address. @param identifier - a username or email address. */
+/**
+ * Finds active accounts that have an email address.
+ * @param identifier - a username or email address.
+ */
 async function findAccounts(
   { blog }: AppContext,
   identifier: string,

@@ -398,7 +398,10 @@ async function reviewDeactivated(
   })
 }
 
-/** Shows what would remain after closing or demoting an account. @returns undefined if nothing would. */
+/**
+ * Shows what would remain after closing or demoting an account.
+ * @returns undefined if nothing would.
+ */
 async function reviewAccess(
   context: AdminFormContext,
   account: AuthorView,
@@ -441,7 +444,10 @@ async function reviewAccess(
   })
 }
 
-/** @param account - with its new role. @param done - the action that has succeeded, or `revoke` if the account was not changed. */
+/**
+ * @param account - with its new role.
+ * @param done - the action that has succeeded, or `revoke` if the account was not changed.
+ */
 async function revokeSelected(
   context: AdminFormContext,
   account: AuthorView,

@@ -41,7 +41,10 @@ export async function createWebhook(
   return web.blog.webhooks.create(input, seed)
 }
 
-/** Sends a `webhook.test` event from this server, without retries. @throws WebError BLOG_NOT_FOUND */
+/**
+ * Sends a `webhook.test` event from this server, without retries.
+ * @throws WebError BLOG_NOT_FOUND
+ */
 export async function sendTestEvent(web: AppContext, id: string): Promise<DeliveryAttempt> {
   const { clock } = web
   const { webhooks } = web.blog

@@ -18,7 +18,10 @@ const tokenPattern = /ringpost(?:_|%5f)(?:[\w-]|%5f|%2d){43,47}/gi
 /** A post may quote other tokens before its own. */
 const tokensTriedMax = 4
 
-/** Finds a valid token without parsing the body. @throws AppError */
+/**
+ * Finds a valid token without parsing the body.
+ * @throws AppError
+ */
 async function authenticate(web: AppContext, request: Request, body: Buffer): Promise<TokenHolder> {
   const inHeader = bearerToken(request.headers)
   if (inHeader !== undefined) return requireToken(web, inHeader)

@@ -65,7 +65,10 @@ export function requirePublishGrant(
   if (post.status !== 'published' || isEarlier || isNewlyListed) requireGrant(holder, ['create'])
 }
 
-/** Ignoring a password like other unknown fields would publish a private post. @throws AppError */
+/**
+ * Ignoring a password like other unknown fields would publish a private post.
+ * @throws AppError
+ */
 export function rejectPassword(passwords: readonly unknown[]): void {
   if (passwords.every((password) => password === undefined || password === '')) return
   throw new AppError(

@@ -20,7 +20,10 @@ type Position = z.infer<typeof positionSchema>
 
 const hasMore = (position: Position): boolean => statuses.some((shelf) => position[shelf] !== null)
 
-/** Passes up to `limit` post ids to `consume`, until it returns false. @returns the position after them. */
+/**
+ * Passes up to `limit` post ids to `consume`, until it returns false.
+ * @returns the position after them.
+ */
 async function advance(
   { web, holder }: TokenContext,
   from: Position,

@@ -51,7 +51,9 @@ export function derivesFrom(edited: string, version: string, other: string): boo
         .filter((line) => !isCommon(line))
         .join('\n'),
     )
-  const [inEdited, inVersion, inOther] = [differing(edited), differing(version), differing(other)]
+  const inEdited = differing(edited)
+  const inVersion = differing(version)
+  const inOther = differing(other)
   const additions = retainedShare(inEdited, inVersion, inOther)
   const deletions = retainedShare(inEdited, inOther, inVersion)
   if ((deletions ?? 0) >= 0.5) return false

@@ -42,7 +42,10 @@ function profileUrl({ links }: AppContext, account: AuthorView | undefined): str
   return links.absolute(isBlog ? '/' : `/?account=${encodeURIComponent(account.name)}`)
 }
 
-/** Redeems a code. @param isForToken - if false, it returns only the profile URL. */
+/**
+ * Redeems a code.
+ * @param isForToken - if false, it returns only the profile URL.
+ */
 async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise<Response> {
   if ((form.get('grant_type') ?? 'authorization_code') !== 'authorization_code') {
     throw new AppError('unsupported_grant_type', 'grant_type must be authorization_code.')

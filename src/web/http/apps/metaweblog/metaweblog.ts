@@ -34,7 +34,10 @@ const recentRevisionsMax = 50
 /** The conventional XML-RPC fault code for an unknown method. */
 const unknownMethod = -32_601
 
-/** @param params - the parameters after the credentials. @param id - the blog or post id that precedes them. */
+/**
+ * @param params - the parameters after the credentials.
+ * @param id - the blog or post id that precedes them.
+ */
 type MethodHandler = (
   context: TokenContext,
   params: readonly XmlValue[],

@@ -168,7 +168,8 @@ function parseMediaLine(origin: string, paragraph = ''): Property | undefined {
 /** @param origin - the blog's origin, which makes media paths absolute. */
 export function splitText(body: string, origin: string): Properties {
   const paragraphs = body.split('\n\n')
-  const [links, files]: [Property[], Property[]] = [[], []]
+  const links: Property[] = []
+  const files: Property[] = []
   for (let link; (link = parseLinkLine(paragraphs[links.length]));) links.push(link)
   for (let file; (file = parseMediaLine(origin, paragraphs.at(-1))); paragraphs.pop())
     files.push(file)

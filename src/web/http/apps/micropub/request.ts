@@ -42,7 +42,10 @@ export interface Submission {
   /** The field `access_token`. */
   readonly token: string | undefined
   readonly files: readonly (UploadedFile & { readonly property: string })[]
-  /** Called once the token is checked. @throws AppError */
+  /**
+   * Called once the token is checked.
+   * @throws AppError
+   */
   readonly request: () => MicropubRequest
 }
 
