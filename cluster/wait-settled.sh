@@ -3,6 +3,10 @@
 # between the steps of a rolling operation, before stopping the next node.
 #
 #   RIAK_ADMIN='riak admin' cluster/wait-settled.sh
+#   RIAK_ADMIN='riak admin' cluster/wait-settled.sh https://blog.example.net
+#
+# Given the URLs of Ringpost servers, it also waits until /readyz of each reports "isSettled":true, which takes about
+# five minutes after a node's restart. This needs curl.
 #
 # Three consecutive checks must pass, because a restarted node shows no pending handoff until its vnodes have started.
 # The reason for waiting is printed whenever it changes.
@@ -17,11 +21,17 @@ set -eu
 
 wait_s=${RIAK_WAIT_S:-3600}
 poll_s=${RIAK_LOOK_S:-5}
-only_help "$@"
+for url; do
+  case $url in
+    http://?* | https://?*) command -v curl >/dev/null 2>&1 || fail "install curl, which is needed to query $url" ;;
+    -h | --help) usage_text && exit 0 ;;
+    *) usage_error ;;
+  esac
+done
 need_command
 
-# Prints why the cluster has not settled, or nothing if it has.
-unsettled() {
+# Prints why Riak has not settled, or nothing if it has.
+check_riak() {
   output=$(admin cluster status)
   need_text "$output"
   rows=$(member_rows "$output")
@@ -38,11 +48,28 @@ unsettled() {
   case $output in *'No transfers active'*) ;; *) printf 'transfers: %s\n' "$output" | head -n 1 ;; esac
 }
 
+# check_servers URL…: prints why a Ringpost server has not settled, or nothing if all have.
+check_servers() {
+  for url; do
+    url=${url%/}
+    url=${url%/readyz}/readyz
+    response=$(curl --silent --globoff --location --max-time "$riak_timeout_s" --write-out ' %{http_code}' "$url") ||
+      { echo "the request to $url failed with curl's exit code $?: check the URL and the server"; return 0; }
+    case $response in
+      *'"isSettled":true'*' 200') continue ;;
+      *'"isSettled":'*) echo "$url reports ${response% *}" ;;
+      *) echo "$url responded with HTTP ${response##* } and no isSettled: check the URL and the server" ;;
+    esac
+    return 0
+  done
+}
+
 start=$(date +%s)
 quiet=0
 last=
 while :; do
-  what=$(unsettled)
+  what=$(check_riak)
+  [ -n "$what" ] || what=$(check_servers "$@")
   if [ -z "$what" ]; then
     quiet=$((quiet + 1))
     if [ "$quiet" -ge 3 ]; then

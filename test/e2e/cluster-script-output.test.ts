@@ -347,6 +347,24 @@ describe('health.sh and wait-settled.sh', () => {
   })
 
   test.each([
+    [`echo '{"isSettled":false} 200'`, 'reports {"isSettled":false}'],
+    [`echo '{"status":"store away","isSettled":true} 503'`, 'reports {"status":"store away"'],
+    [`echo '<html></html> 200'`, 'responded with HTTP 200 and no isSettled'],
+    ['exit 7', "failed with curl's exit code 7"],
+  ])('wait-settled.sh waits for every server to report isSettled (curl: %s)', (curl, message) => {
+    addFakeAdmin(shell, healthy)
+    shell.add(
+      'curl',
+      `case $* in *:3001/readyz) echo '{"isSettled":true} 200' ;; *) ${curl} ;; esac\n`,
+    )
+    const wait = (seconds: string, ...args: readonly string[]) =>
+      shell.run('wait-settled', { ...env, RIAK_WAIT_S: seconds, RIAK_LOOK_S: '0' }, { args })
+    expect(wait('60', 'http://127.0.0.1:3001/').code).toBe(0)
+    const { code, stderr } = wait('0', 'http://127.0.0.1:3001/readyz', 'http://127.0.0.1:3002')
+    expect([code, stderr]).toEqual([1, expect.stringContaining(`:3002/readyz ${message}`)])
+  })
+
+  test.each([
     [
       'storage_backend : riak_kv_leveled_backend',
       'storage_backend : riak_kv_bitcask_backend',

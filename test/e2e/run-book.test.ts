@@ -91,6 +91,32 @@ describe('cluster runbook', () => {
     expect(new Set(section.match(/cluster location \w+/g)).size).toBe(3)
   })
 
+  test('the rolling restart waits for the blog around each restart, and stops at the first failed step', () => {
+    const folder = freshFolder('rolling-restart')
+    onTestFinished(() => folder.remove())
+    const commands = createMockCommands(folder.path)
+    // Like Riak's, this chkconfig exits with 0 even if the configuration is invalid.
+    commands.add(
+      'step',
+      `echo "$*" >>"$LOG"
+      [ "$(grep -c . "$LOG")" != "$FAILING_STEP" ] && echo 'config is OK' || [ "$4" = chkconfig ]\n`,
+    )
+    const block = blocks.find((text) => text.includes('systemctl restart riak')) ?? ''
+    const script = block.replaceAll(/^ *(?:cluster\/|ssh )/gm, 'step ')
+    const restart = (failingStep: number) => {
+      const env = { FAILING_STEP: String(failingStep), LOG: `${folder.path}/${failingStep}.log` }
+      return [commands.shell(script, env).code, readFileSync(env.LOG, 'utf8').trimEnd().split('\n')]
+    }
+    const steps = [1, 2, 3, 4, 5].flatMap((node) => [
+      'wait-settled.sh https://blog.example.net',
+      `riak${node} sudo riak chkconfig`,
+      `riak${node} sudo systemctl restart riak`,
+      'wait-settled.sh https://blog.example.net',
+    ])
+    expect(restart(0)).toEqual([0, steps])
+    for (const step of [1, 2, 3, 4, 20]) expect(restart(step)).toEqual([1, steps.slice(0, step)])
+  })
+
   test('the nightly backup keeps the last complete export until there is a newer one', () => {
     const folder = freshFolder('nightly-backup')
     onTestFinished(() => folder.remove())
