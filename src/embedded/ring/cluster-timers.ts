@@ -62,3 +62,8 @@ export const laboratoryTimers: ClusterTimers = {
   treeExpiryMs: 3_600_000,
   coordinatorMs: 500,
 }
+
+/** Timeout for peer calls made on behalf of an admin command. */
+export const callTimeoutMs = 10_000
+/** How long a plan waits until every member has seen the changes that were just staged. */
+export const convergeMsMax = 5_000

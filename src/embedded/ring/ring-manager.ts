@@ -30,6 +30,7 @@ import type { PeerAddress } from '../peers/peers.ts'
 import { StagedChanges, type ClaimantResponse, type ClaimantRequest } from './staged-changes.ts'
 import { advanceRing } from './claimant.ts'
 import { ClusterMetadata } from './cluster-metadata.ts'
+import { callTimeoutMs, convergeMsMax } from './cluster-timers.ts'
 import {
   ClaimantUnreachableError,
   type MarkDownResult,
@@ -63,10 +64,6 @@ import {
 import type { Ring } from './ring.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'
 
-/** Timeout for peer calls made on behalf of an admin command. */
-const callTimeoutMs = 10_000
-/** How long a plan waits until every member has seen the changes that were just staged. */
-const convergeMsMax = 5_000
 const pollMs = 20
 const ignoreError = (): undefined => undefined
 

@@ -30,7 +30,7 @@ import type { CallKind, CompletedCall, NodeTimes, RiakHealth } from '../riak-kv.
 import { parseDiskFailure, toStoreError } from '../to-store-error.ts'
 import { withMembershipCheck } from './membership-check.ts'
 import { deadline, type ExchangeResult, type Exchange } from './connection.ts'
-import { Job, lastRank, type Call, type Result, type Attempt } from './job.ts'
+import { Job, lastRank, riakGraceMs, type Call, type Result, type Attempt } from './job.ts'
 import { HedgingPolicy, tracksLatency } from './hedging.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
 import { RingGuard, type ClusterRequirements } from './ring-guard.ts'
@@ -41,8 +41,6 @@ const riakAttemptsMax = 3
 const busyThreshold = 16
 /** How long requests wait for a reconnection after the last node goes down. */
 const riakReconnectMs = 1_000
-/** Extra time after a call's timeout, so that Riak's own timeout error can arrive. */
-export const riakGraceMs = 500
 /** Queue limits. Further requests are rejected with BLOG_OVERLOADED. */
 export const riakQueueMax = 4_096
 const riakQueueBytesMax = 67_108_864

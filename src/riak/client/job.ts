@@ -6,6 +6,9 @@ import { callKinds, type CallKind } from '../riak-kv.ts'
 import type { PooledConnection, PbRequest } from './connection.ts'
 import type { NodePool } from './node-pool.ts'
 
+/** Extra time after a call's timeout, so that Riak's own timeout error can arrive. */
+export const riakGraceMs = 500
+
 export interface Call<T = unknown> {
   readonly kind: CallKind
   /** The timeout for Riak, ms; the call ends at most `riakGraceMs` later. */

@@ -35,16 +35,10 @@ import type { StoreChange, StoreEvents } from './event-operations.ts'
 import type { ChangeFollower } from './follower-operations.ts'
 import type { BackgroundIndexJobs } from './index-job-operations.ts'
 import type { IndexJobs, IndexScheduler, Sweeper } from './maintenance-operations.ts'
+import type { Listings } from './listing-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
-import type {
-  ListingName,
-  PostEntry,
-  PostInput,
-  PostUpdate,
-  PostView,
-  Relations,
-} from './post-view.ts'
+import type { PostInput, PostUpdate, PostView, Relations } from './post-view.ts'
 import type { RetryOptions } from './retry-options.ts'
 import type { PostQueries } from './query-operations.ts'
 import type { OtherSites, Views, ChangeWatcher, LocalState } from './site-operations.ts'
@@ -65,6 +59,7 @@ export type * from './authoring-operations.ts'
 export type * from './erasure-operations.ts'
 export type * from './event-operations.ts'
 export type * from './follower-operations.ts'
+export type * from './listing-operations.ts'
 export type * from './maintenance-operations.ts'
 export type * from './media-operations.ts'
 export type * from './monitoring-operations.ts'
@@ -240,59 +235,6 @@ export interface Posts {
    * @returns undefined if the post does not exist or was erased.
    */
   siblings(id: string, options?: ReadTuning): Promise<PostSiblings | undefined>
-}
-
-/** Adds the listings that are subsets of `all` and change with it. `author` is a key from `buckets/names.ts`. */
-export type AnyListing =
-  | ListingName
-  | { readonly kind: 'author'; readonly author: string }
-  | { readonly kind: 'pinned' }
-
-export interface ListingPage {
-  /** Published, not in the future, newest first. */
-  readonly entries: readonly PostEntry[]
-  /** Opaque; null at the end. */
-  readonly next: string | null
-  /** Entries in the whole listing, by the counts in its directory. */
-  readonly total: number
-  /** When this listing's next scheduled post is published, in epoch ms. Cached pages must expire by then. */
-  readonly nextPublicationMs: number | undefined
-}
-
-export interface TagCount {
-  /** The normalised key used in URLs and listing names. */
-  readonly tag: string
-  /** The display name. */
-  readonly name: string
-  readonly count: number
-}
-
-export interface Listings {
-  /**
-   * Reads a page by `cursor`, `page` (1-based) or `olderThan` (ISO 8601), in a constant number of Riak reads.
-   *
-   * @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid.
-   */
-  page(
-    name: AnyListing,
-    at: {
-      readonly limit: number
-      readonly cursor?: string | undefined
-      readonly page?: number | undefined
-      readonly olderThan?: string | undefined
-      /** Which posts come first. Defaults to `newest`, which `olderThan` requires. */
-      readonly order?: 'newest' | 'oldest'
-      /** Excludes crossposts from other sites. */
-      readonly isHomeOnly?: boolean
-    },
-    options?: ReadTuning,
-  ): Promise<ListingPage>
-  tags(): Promise<readonly TagCount[]>
-  /**
-   * Newest first.
-   * @param timeZone - an IANA name; default UTC.
-   */
-  months(timeZone?: string): Promise<readonly { readonly month: string; readonly count: number }[]>
 }
 
 export interface SiteSettings {

@@ -3,10 +3,11 @@
 import { comments, notificationDueField } from '../../../buckets/comments/bucket.ts'
 import { mentionsDueField, sentMentions } from '../../../buckets/webmentions/bucket.ts'
 import { mapConcurrent } from '../../common/async.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { unique } from '../../common/text.ts'
 import { dayMs } from '../../common/time-zone.ts'
-import type { Ring, RingState } from '../blog/blog.ts'
+import type { BlogHealth, Ring, RingState } from '../blog/blog.ts'
 import type { Monitoring, StoreStatus } from '../blog/monitoring-operations.ts'
 import type { ClusterPhase } from '../objects/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -17,6 +18,13 @@ import { openServerRegistry } from '../ring/server-registry.ts'
 const countedCommentsMax = 1_000
 /** Each post costs a read. */
 const countedPostsMax = 100
+
+export async function checkHealth({ riak, cluster }: StoreCore): Promise<BlogHealth> {
+  const ping = riak.ping().then(() => true)
+  const answers = (await ping.catch(ignoreStoreError)) === true
+  const { refusal } = riak.health()
+  return { answers, isSettled: answers && cluster.isSettled(), refusal }
+}
 
 function classifyRing(
   { fallbacks = 0, isSettled }: RingState,
