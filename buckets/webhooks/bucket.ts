@@ -19,6 +19,8 @@ export interface StoredWebhook {
   readonly url: string
   readonly events: readonly string[]
   readonly includePrivate: boolean
+  /** @internal False if `site.resync` replaces the repeats after a fault. Defaults to true. */
+  readonly repeats?: boolean
   readonly secret: string
   readonly createdMs: number
 }
@@ -41,6 +43,8 @@ export interface WebhookEvent {
 export interface PendingEvent extends WebhookEvent {
   readonly attempts: number
   readonly dueMs: number
+  /** @internal Whether it was queued before, during a fault. New events are queued ahead of it. */
+  readonly isRepeat?: boolean
 }
 
 export interface DeliveryAttempt {
@@ -75,10 +79,19 @@ export interface Outbox extends DeliveryLog {
   readonly skipBeforeMs: number
   /** Whether changes were skipped, and no `site.resync` event has been queued since. */
   readonly needsResync: boolean
-  /** The ids of the latest created posts and comments, to recognise repeated announcements. */
+  /** The ids of the latest created posts and comments, by which all releases recognise repeated announcements. */
   readonly creations: readonly string[]
   /** No event is sent before this time, because the receiver responded with `Retry-After` or 410. */
   readonly pausedUntilMs?: number
+  /** @internal More creations, and the events of a fault. See `src/deliveries/webhooks/seen-changes.ts`. */
+  readonly seen?: {
+    /** Oldest first, separated by spaces. */
+    readonly entries: string
+    /** The entries are valid only while this matches `cursor`. */
+    readonly cursorChecksum: string
+    /** When an event of a fault was last seen, or 0 if none is remembered. */
+    readonly faultMs: number
+  }
 }
 
 const registrySchema: z.ZodType<WebhookRegistry> = z.looseObject({
@@ -89,6 +102,7 @@ const registrySchema: z.ZodType<WebhookRegistry> = z.looseObject({
       url: z.string(),
       events: z.array(z.string()),
       includePrivate: z.boolean(),
+      repeats: z.boolean().exactOptional(),
       secret: z.string(),
       createdMs: clockSchema,
     }),
@@ -122,12 +136,16 @@ const outboxSchema: z.ZodType<Outbox> = logSchema.extend({
       data: z.record(z.string(), z.string()),
       attempts: z.int().min(0),
       dueMs: clockSchema,
+      isRepeat: z.boolean().exactOptional(),
     }),
   ),
   skipBeforeMs: clockSchema,
   needsResync: z.boolean(),
   creations: z.array(z.string()),
   pausedUntilMs: clockSchema.exactOptional(),
+  seen: z
+    .looseObject({ entries: z.string(), cursorChecksum: z.string(), faultMs: clockSchema })
+    .exactOptional(),
 })
 
 const mergeSets = struct<WebhookRegistry>({

@@ -5,17 +5,21 @@ import { derivedId } from '../../common/ids.ts'
 import { backoffMs, type Backoff } from '../../common/backoff.ts'
 import type { ChangeEntry, ChangePage } from '../../store/blog/blog.ts'
 import { recentAttemptsMax, siteChangedType } from '../../store/blog/webhook-operations.ts'
+import { classifyChanges, type ClassifiedChange } from './seen-changes.ts'
 import type { SendResult } from './send-event.ts'
 
 /** Further changes wait in the feed. */
 const pendingMax = 200
+/** Additional slots for repeats, to reach the new changes behind them in the feed. Each takes about 300 bytes. */
+const repeatSlots = 600
 const retryBackoff: Backoff = { firstMs: 2_000, maxMs: 3_600_000 }
 /** About three days. */
 const attemptsMax = 84
 /** About half an hour. Events that are always rejected must not occupy the whole queue for days. */
 const attemptsMaxWhenCrowded = 11
-const creationsMax = 100
 const resyncType = 'site.resync'
+/** How long the resync for a dropped repeat waits for the cluster to settle, which can take days. */
+const resyncWaitMs = 900_000
 const gonePauseMs = 3_600_000
 /** The delays of `site.changed`. */
 const debounce = {
@@ -28,7 +32,8 @@ const debounce = {
 }
 
 export function countFreeSlots({ pending }: Outbox): number {
-  return Math.max(0, pendingMax - pending.length)
+  const repeats = pending.filter(({ isRepeat }) => isRepeat === true).length
+  return Math.max(0, pendingMax + Math.min(repeats, repeatSlots) - pending.length)
 }
 
 /** Queues a page of the feed and advances the cursor. */
@@ -38,39 +43,71 @@ export function enqueue(
   page: ChangePage,
   nowMs: number,
 ): Outbox {
-  let outbox: Outbox = { ...before, cursor: page.next }
-  for (const change of page.changes) {
-    // An old timestamp may also be an import or a slow clock, so a skipped change requires a resync.
+  const included = page.changes.filter(({ changedMs }) => changedMs >= before.skipBeforeMs)
+  const { changes, ...state } = classifyChanges(before, { ...page, changes: included }, nowMs)
+  // An old timestamp may also be an import or a slow clock, so a skipped change requires a resync.
+  const needsResync = before.needsResync || included.length < page.changes.length
+  let outbox: Outbox = { ...before, ...state, cursor: page.next, needsResync }
+  for (const change of changes) {
     outbox =
-      change.changedMs < before.skipBeforeMs
-        ? { ...outbox, needsResync: true }
+      change.isRepeat && webhook.repeats === false
+        ? dropRepeat(outbox, webhook, change, nowMs)
         : enqueueSiteChanged(enqueueChange(outbox, webhook, change, page), webhook, change, nowMs)
   }
   // During a fault, a resync could read stale content.
   if (page.hasMore || !page.isSettled) return outbox
-  if (outbox.needsResync) {
-    const id = `msg_${derivedId(webhook.id, resyncType, page.next, String(outbox.clock))}`
-    const resync = { id, type: resyncType, timestampMs: nowMs, data: {}, attempts: 0, dueMs: 0 }
-    const pending = [...outbox.pending.filter(({ type }) => type !== resyncType), resync]
-    outbox = { ...outbox, pending, needsResync: false }
-  }
-  return { ...outbox, skipBeforeMs: 0 }
+  if (outbox.needsResync) outbox = enqueueResync(outbox, webhook, nowMs, 0)
+  return { ...outbox, skipBeforeMs: 0, needsResync: false }
+}
+
+/** Replaces the queued resync, whose id the receiver may already have handled. */
+function enqueueResync(
+  outbox: Outbox,
+  webhook: StoredWebhook,
+  nowMs: number,
+  dueMs: number,
+): Outbox {
+  const id = `msg_${derivedId(webhook.id, resyncType, outbox.cursor, String(outbox.clock))}`
+  const resync = { id, type: resyncType, timestampMs: nowMs, data: {}, attempts: 0, dueMs }
+  const others = outbox.pending.filter(({ type }) => type !== resyncType)
+  return { ...outbox, pending: [...others, resync] }
+}
+
+/** Requests a resync for when the cluster has settled, and queues one in case that takes long. */
+function dropRepeat(
+  outbox: Outbox,
+  webhook: StoredWebhook,
+  change: ChangeEntry,
+  nowMs: number,
+): Outbox {
+  const types = [toEventType(change), siteChangedType]
+  if (!types.some((type) => webhook.events.includes(type))) return outbox
+  const waiting = outbox.pending.find(({ type }) => type === resyncType)
+  const dueMs = Math.min(waiting?.dueMs ?? Infinity, nowMs + resyncWaitMs)
+  return { ...enqueueResync(outbox, webhook, nowMs, dueMs), needsResync: true }
+}
+
+function toEventType({ type, action }: ChangeEntry): string {
+  return `${type}.${action}`
+}
+
+/** Adds a repeat at the end of the queue, and a new event ahead of the repeats. */
+function insertEvent(pending: readonly PendingEvent[], event: PendingEvent): PendingEvent[] {
+  const index = pending.findIndex(({ isRepeat }) => isRepeat === true)
+  return index < 0 || event.isRepeat === true
+    ? [...pending, event]
+    : pending.toSpliced(index, 0, event)
 }
 
 function enqueueChange(
   outbox: Outbox,
   webhook: StoredWebhook,
-  change: ChangeEntry,
+  change: ClassifiedChange,
   { isSettled }: ChangePage,
 ): Outbox {
-  const { id, postId, eventId, nextRepeatMs = 0 } = change
-  const isRepeatedCreation = change.action === 'created' && outbox.creations.includes(id)
-  const action = isRepeatedCreation ? 'updated' : change.action
-  let { creations } = outbox
-  if (action === 'created') creations = [id, ...creations].slice(0, creationsMax)
-  if (action === 'deleted') creations = creations.filter((each) => each !== id)
-  const type = `${change.type}.${action}`
-  if (!webhook.events.includes(type)) return { ...outbox, creations }
+  const { id, postId, action, eventId, isRepeat, nextRepeatMs = 0 } = change
+  const type = toEventType(change)
+  if (!webhook.events.includes(type)) return outbox
 
   const event = {
     // A repeat keeps its id, except the planned repeats of a scheduled post: a slow server may have responded with 404.
@@ -80,16 +117,19 @@ function enqueueChange(
     data: { type: change.type, id, postId, action, eventId },
     attempts: 0,
     dueMs: 0,
+    ...(isRepeat && { isRepeat }),
   }
-  // Retries reorder events, so one that contradicts this change must not be sent after it.
-  const consistent = outbox.pending.filter(
-    ({ data }) => data['id'] !== id || (data['action'] === 'deleted') === (action === 'deleted'),
-  )
+  const consistent = outbox.pending.filter((queued) => {
+    if (queued.data['id'] !== id) return true
+    // This change would overtake the repeat of an earlier one.
+    if (queued.isRepeat === true) return isRepeat && queued.id === event.id
+    // Retries reorder events, so one that contradicts this change must not be sent after it.
+    return (queued.data['action'] === 'deleted') === (action === 'deleted')
+  })
   const isQueued = consistent.some((queued) => queued.id === event.id)
   return {
     ...outbox,
-    pending: isQueued ? consistent : [...consistent, event],
-    creations,
+    pending: isQueued ? consistent : insertEvent(consistent, event),
     // The receiver may fetch stale content now, and discard the repeat as a duplicate.
     needsResync: outbox.needsResync || !isSettled,
   }
@@ -120,7 +160,7 @@ function enqueueSiteChanged(
     dueMs: Math.min(quietAtMs, timestampMs + debounce.maxMs),
   }
   const others = outbox.pending.filter(({ type }) => type !== siteChangedType)
-  return { ...outbox, pending: [...others, event] }
+  return { ...outbox, pending: insertEvent(others, event) }
 }
 
 function isDebounced({ type, attempts }: PendingEvent): boolean {
@@ -135,15 +175,16 @@ export function restart(outbox: Outbox, nowMs: number): Outbox {
 /**
  * Prefers the event with the fewest attempts, so that failing events do not block new ones.
  *
- * @param isFlush - whether `site.changed` is due without its delay.
+ * @param isFlush - whether `site.changed` and `site.resync` are due without their delays.
  */
 export function findDue(outbox: Outbox, nowMs: number, isFlush: boolean): PendingEvent | undefined {
   const { pending, recent, pausedUntilMs = 0 } = outbox
   // A pause that starts in the future, or an event that is further away than its delay, comes from a clock that is ahead.
   if (nowMs >= (recent[0]?.atMs ?? 0) && nowMs < pausedUntilMs) return undefined
-  const debounceMs = isFlush ? 0 : debounce.afterChangeMs
   const due = pending.filter((event) => {
-    const delayMs = isDebounced(event) ? debounceMs : backoffMs(retryBackoff, event.attempts)
+    if (isFlush && event.attempts === 0) return true
+    const firstDelayMs = event.type === resyncType ? resyncWaitMs : debounce.afterChangeMs
+    const delayMs = event.attempts === 0 ? firstDelayMs : backoffMs(retryBackoff, event.attempts)
     return event.dueMs <= nowMs || event.dueMs > nowMs + delayMs
   })
   return due.sort((a, b) => a.attempts - b.attempts)[0]

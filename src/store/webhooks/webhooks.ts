@@ -41,7 +41,10 @@ export function openWebhooks(
     const id = derivedId('webhook', seed)
     const { webhooks, deleted } = await registry.read()
     const existing = webhooks.find((each) => each.id === id)
-    if (deleted.some((each) => each.id === id) || (existing && !isSameInput(existing, fields))) {
+    if (
+      deleted.some((each) => each.id === id) ||
+      (existing && !isSameInput(toView(existing), fields))
+    ) {
       throw new OperationError(
         'BLOG_KEY_REUSED',
         'this key belongs to a different or deleted webhook; use a new key',
@@ -112,13 +115,23 @@ export function openWebhooks(
   }
 }
 
-function toView({ id, url, events, includePrivate, createdMs }: StoredWebhook): WebhookView {
-  return { id, url, events, includePrivate, createdAt: new Date(createdMs).toISOString() }
+function toView({
+  id,
+  url,
+  events,
+  includePrivate,
+  repeats = true,
+  createdMs,
+}: StoredWebhook): WebhookView {
+  return { id, url, events, includePrivate, repeats, createdAt: new Date(createdMs).toISOString() }
 }
 
 function isSameInput(a: Required<WebhookInput>, b: Required<WebhookInput>): boolean {
   return (
-    a.url === b.url && a.includePrivate === b.includePrivate && a.events.join() === b.events.join()
+    a.url === b.url &&
+    a.includePrivate === b.includePrivate &&
+    a.repeats === b.repeats &&
+    a.events.join() === b.events.join()
   )
 }
 
@@ -139,5 +152,10 @@ function validateInput(input: WebhookInput): Required<WebhookInput> {
   if (events.length < chosen.size)
     issues.add('events', reason('choice', { choices: webhookEventTypes.join(', ') }))
   issues.throwIfAny()
-  return { url: url?.href ?? '', events, includePrivate: input.includePrivate === true }
+  return {
+    url: url?.href ?? '',
+    events,
+    includePrivate: input.includePrivate === true,
+    repeats: input.repeats !== false,
+  }
 }

@@ -14,6 +14,12 @@ const includePrivate = z
   .boolean()
   .describe('Whether drafts, unlisted posts and unapproved comments also cause events.')
 
+const repeats = z
+  .boolean()
+  .describe(
+    'Whether the events of a cluster fault are sent again after it, which is the default. If false, the receiver must handle `site.resync` instead.',
+  )
+
 const newWebhookSchema = defineRequest('NewWebhook', 'The fields of a new webhook.', {
   url: z
     .string()
@@ -24,6 +30,7 @@ const newWebhookSchema = defineRequest('NewWebhook', 'The fields of a new webhoo
     .describe('Defaults to all except `site.changed`, which is sent once for a burst of changes.')
     .exactOptional(),
   includePrivate: includePrivate.exactOptional(),
+  repeats: repeats.exactOptional(),
 })
 
 const view = {
@@ -31,6 +38,7 @@ const view = {
   url: z.string(),
   events: z.array(z.string()),
   includePrivate,
+  repeats,
   createdAt: timeSchema,
 }
 

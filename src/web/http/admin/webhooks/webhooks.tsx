@@ -120,7 +120,7 @@ function WebhookList({
   const messages = useAdminMessages().webhooks
   return (
     <ul class="sessions webhooks">
-      {entries.map(({ id, url, events, includePrivate, pending, recent: [last] }) => (
+      {entries.map(({ id, url, events, includePrivate, repeats, pending, recent: [last] }) => (
         <li>
           <p>
             <strong dir="ltr" id={`url-${id}`}>
@@ -134,6 +134,7 @@ function WebhookList({
               )}
             </small>
             {includePrivate ? <small>{messages.includesPrivate}</small> : null}
+            {repeats ? null : <small>{messages.skipsRepeats}</small>}
             {last && (
               <small>{last.error === null ? messages.lastDelivered : messages.lastFailed}</small>
             )}
@@ -230,6 +231,13 @@ function NewWebhook({ errors, submitted, formId }: FormState & { formId: string 
         label={messages.includePrivate}
         hint={messages.includePrivateHint}
       />
+      <Checkbox
+        name="skipRepeats"
+        value="on"
+        isOn={submitted?.has('skipRepeats') ?? true}
+        label={messages.skipRepeats}
+        hint={messages.skipRepeatsHint}
+      />
       <Submit label={messages.createButton} does="create" />
     </Form>
   )
@@ -247,6 +255,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     url: field('url'),
     events: form.has('rebuild') ? [siteChangedType] : form.getAll('events[]'),
     includePrivate: form.has('includePrivate'),
+    repeats: !form.has('skipRepeats'),
   }
   try {
     const created = await createWebhook(web, input, [signedIn.sessionId, field('formId')])

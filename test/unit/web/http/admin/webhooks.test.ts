@@ -100,3 +100,28 @@ test('"Rebuild a site" subscribes only to site.changed, and a 410 response is ex
   await app.form(path, { do: 'test', id: webhook!.id }, headers)
   expect(await (await app.get(path, headers)).text()).toContain('410 Gone')
 })
+
+test('the admin preselects skipping repeats, and a form without that field keeps them', async () => {
+  const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+  const form = sentForm(await (await app.get(path, headers)).text(), path)
+  form.set('url', url)
+  expect(await (await app.form(path, form, headers)).text()).toContain('Skips repeated events')
+
+  form.delete('skipRepeats')
+  const rejected = await (await app.form(path, form, headers)).text()
+  expect(rejected).toContain('already submitted')
+  expect(rejected).not.toMatch(/name="skipRepeats"[^>]*checked/)
+  form.set('formId', 'another')
+  await app.form(path, form, headers)
+  const webhooks = await app.blog.webhooks.list()
+  expect(new Set(webhooks.map(({ repeats }) => repeats))).toEqual(new Set([false, true]))
+})
+
+test('the API keeps repeats by default, and an idempotency key covers the choice', async () => {
+  const key = { 'idempotency-key': 'one' }
+  expect(await (await create({ url }, key)).json()).toMatchObject({ repeats: true })
+  expect((await create({ url, repeats: true }, key)).status).toBe(201)
+  expect((await create({ url, repeats: false }, key)).status).toBe(422)
+  expect((await create({ url, repeats: 'false' })).status).toBe(422)
+  expect(await (await create({ url, repeats: false })).json()).toMatchObject({ repeats: false })
+})
