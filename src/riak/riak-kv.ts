@@ -277,6 +277,8 @@ export interface RiakKv {
    * @returns the unsubscribe function.
    */
   onCall?(listener: (call: CompletedCall) => void): () => void
+  /** @internal See `ConnectOptions.testSettleMs`. */
+  readonly testSettleMs?: number | undefined
   /** Requests sent so far, by kind. */
   counts(): Readonly<Record<string, number>>
   /** Idempotent; afterwards nothing keeps the process alive. */

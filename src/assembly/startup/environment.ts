@@ -43,6 +43,8 @@ export interface Environment {
   readonly riakHttpPorts?: readonly number[] | undefined
   /** A shell command whose output `/admin/cluster` shows as the pending transfers. */
   readonly riakTransfersCommand?: string | undefined
+  /** Shortens the wait after a fault. Only embedded nodes are then used. */
+  readonly testSettleMs?: number | undefined
   /** An absolute path. */
   readonly dataFolder: string
   readonly pbPort: number
@@ -179,6 +181,12 @@ const variables = {
   RIAK_TLS_CERT: pemFile.optional(),
   RIAK_TLS_KEY: pemFile.optional(),
   ...nodeVariables,
+  // The wait must span two ring probes, or a cluster would count as settled between them while a node is down.
+  RINGPOST_TEST_SETTLE_SECONDS: integerVariable(
+    10,
+    300,
+    'a number of seconds from 10 to 300',
+  ).optional(),
   RINGPOST_SITE: siteName.default(defaultSiteName),
   RINGPOST_CENTRE: siteName.optional(),
   RINGPOST_SENDING_CENTRE: siteName.optional(),
@@ -267,6 +275,7 @@ export function readEnvironment(
     riakAdmin: data.RIAK_ADMIN,
     riakHttpPorts: readHttpPorts(data),
     riakTransfersCommand: data.RIAK_TRANSFERS_COMMAND,
+    testSettleMs: data.RINGPOST_TEST_SETTLE_SECONDS && data.RINGPOST_TEST_SETTLE_SECONDS * 1_000,
     dataFolder: resolve(data.RINGPOST_DATA),
     pbPort: data.RINGPOST_PB_PORT,
     riakHttpPort: data.RINGPOST_RIAK_HTTP_PORT,

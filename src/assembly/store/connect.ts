@@ -11,7 +11,7 @@ export function connect(
   nodes: readonly string[],
   options: Pick<
     ConnectOptions,
-    'mayStartDown' | 'home' | 'login' | 'isInProcess' | 'minTimeoutMs' | 'findPort'
+    'mayStartDown' | 'home' | 'login' | 'isInProcess' | 'minTimeoutMs' | 'findPort' | 'testSettleMs'
   > = {},
 ): Promise<RiakKv> {
   return connectRiak({ nodes, clock, random, log, ...options })

@@ -142,6 +142,7 @@ export async function openRiak(request: StoreRequest): Promise<OpenRiak> {
     mayStartDown,
     home: getClusterRequirements(site),
     login,
+    testSettleMs: environment.testSettleMs,
   })
   const where = `the Riak nodes ${addresses.join(', ')}`
   return { riak, addresses, where, isShared: true, hasServer: true, close: () => riak.stop() }

@@ -92,6 +92,7 @@ async function startServer(
     login: environment.riakLogin,
     home: getClusterRequirements(environment.site),
     mayStartDown: true,
+    testSettleMs: environment.testSettleMs,
     isInProcess: node !== undefined,
     findPort: node?.findPort,
   })

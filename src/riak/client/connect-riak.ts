@@ -15,6 +15,7 @@ import { parseAddresses } from '../addresses.ts'
 import type { MakeConnection, PbRequest } from './connection.ts'
 import { Dispatcher } from './dispatcher.ts'
 import type { Call } from './job.ts'
+import { notEmbeddedReason } from './node-pool.ts'
 import { makeConnection } from './basho-connection.ts'
 import type { ClusterRequirements } from './ring-guard.ts'
 import type { RiakLogin } from '../riak-kv.ts'
@@ -44,6 +45,12 @@ export interface ConnectOptions {
   readonly home?: ClusterRequirements | undefined
   /** @internal Called before each connection, for a node whose port can change. A rejection fails that connection. */
   readonly findPort?: (() => Promise<number>) | undefined
+  /**
+   * Replaces the five minutes for which a store distrusts a node that has returned. Real Riak needs them for handoff, so
+   * the client then uses only nodes that identify themselves as embedded, whenever they become reachable.
+   * @internal
+   */
+  readonly testSettleMs?: number | undefined
   /** Default: the connections of basho-riak-client. */
   readonly makeConnection?: MakeConnection
 }
@@ -57,6 +64,7 @@ export interface ConnectOptions {
 export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
   const dispatcher = new Dispatcher({
     ...options,
+    requiresEmbedded: options.testSettleMs !== undefined,
     addresses: parseAddresses(options.nodes),
     makeConnection:
       options.makeConnection ??
@@ -64,11 +72,13 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
   })
   try {
     await dispatcher.start({ mayBeDown: options.mayStartDown === true })
+    const real = dispatcher.health().nodes?.find(({ reason }) => reason === notEmbeddedReason)
+    if (real !== undefined) throwBadRequest(`cannot use ${real.address}: ${real.reason}`)
   } catch (error) {
     dispatcher.stop()
     throw error
   }
-  return createClient(dispatcher, options.minTimeoutMs)
+  return createClient(dispatcher, options)
 }
 
 type SendOptions = Partial<
@@ -86,7 +96,10 @@ type SendOptions = Partial<
   >
 > & { readonly timeoutMs?: number | undefined }
 
-function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
+function createClient(
+  dispatcher: Dispatcher,
+  { minTimeoutMs = 0, testSettleMs }: ConnectOptions,
+): kv.RiakKv {
   /** By default, a request is retried if its connection breaks. */
   const send = <T>(
     kind: kv.CallKind,
@@ -219,6 +232,7 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
       checkLocation(location)
       return send('fetchCounter', options, (ms) => requests.fetchCounter(location, ms))
     },
+    ...(testSettleMs !== undefined && { testSettleMs }),
     health: () => dispatcher.health(),
     times: () => dispatcher.times(),
     onCall: dispatcher.completedCalls.add,

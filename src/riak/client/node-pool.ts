@@ -66,6 +66,9 @@ const foreignRecheckMs = 3_000
 /** An in-process node that misses a ping is not down; the process is just busy. */
 const inProcessProbeMs = 60_000
 
+export const notEmbeddedReason =
+  'it is not an embedded node of this release, and RINGPOST_TEST_SETTLE_SECONDS is unsafe on real Riak: unset it'
+
 export interface NodePoolOptions {
   readonly address: NodeAddress
   readonly makeConnection: MakeConnection
@@ -74,6 +77,8 @@ export interface NodePoolOptions {
   readonly login?: RiakLogin | undefined
   readonly isInProcess?: boolean | undefined
   readonly minTimeoutMs?: number | undefined
+  /** Any other node fails every probe, and so gets no requests. */
+  readonly requiresEmbedded?: boolean
   /** A connection became free, or the node usable. */
   readonly onReady: () => void
   /** `isDown` changed. */
@@ -360,13 +365,23 @@ export class NodePool {
   }
 
   #ping(link: PooledConnection): void {
+    const { requiresEmbedded = false } = this.#options
     const end = (result: ExchangeResult): void => {
       if (result.kind === 'done') return this.#probeSucceeded()
       if (result.kind === 'broken') return this.#probeFailed(result.reason)
+      if (
+        requiresEmbedded &&
+        result.kind === 'refused' &&
+        result.text.startsWith('Unknown message')
+      )
+        return this.#probeFailed(notEmbeddedReason)
       const error = result.kind === 'refused' ? toStoreError(result.text, 'ping') : result.error
       this.#probeFailed(error.message, error.code)
     }
-    this.#execute(link, { request: requests.ping(), end })
+    this.#execute(link, {
+      request: requiresEmbedded ? requests.pingEmbedded() : requests.ping(),
+      end,
+    })
   }
 
   #probeSucceeded(): void {

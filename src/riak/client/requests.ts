@@ -9,6 +9,7 @@ import type { Location } from '../../common/location.ts'
 import type { Message } from '../protocol/fields.ts'
 import {
   type Messages,
+  embeddedPingCode,
   messageCodes,
   type MessageName,
   encodeFrame,
@@ -77,6 +78,10 @@ function encodeBucket(target: Bucket): { readonly type: Uint8Array; readonly buc
 
 export function ping(): PbRequest<void> {
   return single('RpbPingReq', {}, 'RpbPingResp', nothing)
+}
+
+export function pingEmbedded(): PbRequest<void> {
+  return { ...ping(), getRiakMessage: () => ({ header: Buffer.of(0, 0, 0, 1, embeddedPingCode) }) }
 }
 
 export function serverInfo(): PbRequest<{ readonly node: string; readonly version: string }> {

@@ -62,6 +62,9 @@ export const messageCodes = {
   RpbStartTls: 255,
 } as const
 
+/** A ping that only embedded nodes accept. Riak does not assign this code, and responds with "Unknown message code". */
+export const embeddedPingCode = 190
+
 /** The name of a top-level message. */
 export type MessageName = keyof typeof messageCodes
 

@@ -79,7 +79,7 @@ function holdCursor(cursor: Cursor, hasMore: boolean): ChangePage {
 }
 
 function isAboutToSettle({ cluster }: FeedContext): boolean {
-  const remainingMs = limits.unsettledMs - (cluster.failureAgeMs() ?? 0)
+  const remainingMs = cluster.unsettledMs - (cluster.failureAgeMs() ?? 0)
   return cluster.policy().scans === 'recheck' && remainingMs <= settleSpreadMs
 }
 

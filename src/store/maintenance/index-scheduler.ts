@@ -145,7 +145,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
   #recoveredMs(): number | undefined {
     const { clock, cluster } = this.#options
     const ageMs = cluster.failureAgeMs() ?? 0
-    const faultAgeMs = ageMs < limits.unsettledMs ? Infinity : ageMs - limits.unsettledMs / 2
+    const faultAgeMs = ageMs < cluster.unsettledMs ? Infinity : ageMs - cluster.unsettledMs / 2
     const latestAgeMs = Math.min(faultAgeMs, cluster.repairAgeMs())
     return latestAgeMs === Infinity ? undefined : Math.floor(clock.nowMs() - latestAgeMs)
   }

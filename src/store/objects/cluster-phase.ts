@@ -134,15 +134,13 @@ function findFaultPhase(snapshot: ClusterSnapshot): ClusterPhase {
   if (isRebalancing(snapshot)) return 'rebalancing'
   const ageMs = measureFailureAge(snapshot)
   // While a node is down, every ring probe records a new failure.
-  if (ageMs > 2 * limits.ringPollMs && ageMs < limits.unsettledMs) return 'healing'
+  if (ageMs > 2 * limits.ringPollMs && ageMs < snapshot.unsettledMs) return 'healing'
   return hasRecentTimeout(snapshot) ? 'unresponsive' : 'degraded'
 }
 
-function isRebalancing({ nowMs, history, connections }: ClusterSnapshot): boolean {
+function isRebalancing({ nowMs, history, connections, unsettledMs }: ClusterSnapshot): boolean {
   if (connections.up === 0 || history.downSinceMs.size > 0) return false
-  return [...history.movedNodes.values()].some(
-    ({ latestMs }) => nowMs - latestMs < limits.unsettledMs,
-  )
+  return [...history.movedNodes.values()].some(({ latestMs }) => nowMs - latestMs < unsettledMs)
 }
 
 function isOneDownForLong(snapshot: ClusterSnapshot): boolean {
@@ -152,7 +150,9 @@ function isOneDownForLong(snapshot: ClusterSnapshot): boolean {
   const untrusted = findUntrusted(snapshot)
   if (untrusted === 'all' || untrusted.length > 1 || history.incompleteNodes.length > 0)
     return false
-  return [...history.downSinceMs.values()].some((sinceMs) => nowMs - sinceMs >= limits.unsettledMs)
+  return [...history.downSinceMs.values()].some(
+    (sinceMs) => nowMs - sinceMs >= snapshot.unsettledMs,
+  )
 }
 
 /** Whether a vnode timed out or a quorum was not met in the last few seconds. */

@@ -57,6 +57,7 @@ export class ClusterState {
   readonly #riak: RiakKv
   readonly #clock: Clock
   readonly isSingleNode: boolean
+  readonly unsettledMs: number
   /** Time of the last connection change at startup. Only later changes count as failures. */
   readonly #firstChangeMs: number
   #history = emptyHistory
@@ -74,6 +75,7 @@ export class ClusterState {
     this.#riak = options.riak
     this.#clock = options.clock
     this.isSingleNode = options.isSingleNode
+    this.unsettledMs = options.riak.testSettleMs ?? limits.unsettledMs
     this.#firstChangeMs = options.riak.health().changedAtMs
   }
 
@@ -104,6 +106,7 @@ export class ClusterState {
     return {
       nowMs: this.#clock.monotonicMs(),
       history: this.#history,
+      unsettledMs: this.unsettledMs,
       isSingleNode: this.isSingleNode,
       connections: { up, of, changedMs },
     }
@@ -172,7 +175,7 @@ export class ClusterState {
    * @param maxAgeMs - of an earlier check that suffices. The default is the time for which a restart unsettles the cluster.
    * @returns false if the check failed.
    */
-  checkDisks(maxAgeMs: number = limits.unsettledMs): Promise<boolean> {
+  checkDisks(maxAgeMs: number = this.unsettledMs): Promise<boolean> {
     return this.#checks.checkDisksSince(this.#clock.monotonicMs() - maxAgeMs)
   }
 

@@ -2,10 +2,9 @@
  * Which nodes' responses are evidence, as pure functions of a server's observations.
  *
  * A node that has returned may be empty, and report "not found" at any quorum until hinted handoff finishes (up to 130 s
- * on Riak 3.2.3). It is therefore not trusted for `limits.unsettledMs`.
+ * on Riak 3.2.3). It is therefore not trusted for `unsettledMs`.
  */
 
-import { limits } from '../../common/limits.ts'
 import type { Quorum } from '../../riak/riak-kv.ts'
 import type { ClusterHistory, Observation } from './cluster-history.ts'
 
@@ -13,6 +12,8 @@ import type { ClusterHistory, Observation } from './cluster-history.ts'
 export interface ClusterSnapshot {
   readonly nowMs: number
   readonly history: ClusterHistory
+  /** How long a failure unsettles the cluster: five minutes, except on a test cluster. */
+  readonly unsettledMs: number
   /** The embedded store, whose only node holds every replica. */
   readonly isSingleNode: boolean
   /** The connections to `RIAK_NODES`, and when one was last lost or regained. */
@@ -53,7 +54,7 @@ export function hasFault(snapshot: ClusterSnapshot): boolean {
   const { ring } = snapshot.history
   if (isDisconnected(snapshot)) return true
   if (snapshot.isSingleNode || ring === 'one-node') return false
-  return ring === 'unknown' || measureFailureAge(snapshot) < limits.unsettledMs
+  return ring === 'unknown' || measureFailureAge(snapshot) < snapshot.unsettledMs
 }
 
 /** @returns `all` after a failure that no probe has traced to a node. */
@@ -66,9 +67,9 @@ export function findUntrusted(snapshot: ClusterSnapshot): readonly string[] | 'a
   }))
   const failureAgeMs = measureFailureAge(snapshot)
   const isTraced = nodes.some(({ ageMs }) => ageMs <= failureAgeMs + aftermathMs)
-  if (failureAgeMs < limits.unsettledMs && !isTraced) return 'all'
+  if (failureAgeMs < snapshot.unsettledMs && !isTraced) return 'all'
   return nodes
-    .filter(({ node, ageMs }) => history.downSinceMs.has(node) || ageMs < limits.unsettledMs)
+    .filter(({ node, ageMs }) => history.downSinceMs.has(node) || ageMs < snapshot.unsettledMs)
     .map(({ node }) => node)
 }
 

@@ -3,11 +3,10 @@
  * of any failure. If the status of handoff is unknown, the wait ends as usual.
  */
 
-import { limits } from '../../common/limits.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Leaves time for the check, and for every server to read its result (`failure-gossip.ts`). */
-const dueAgeMs = limits.unsettledMs - 100_000
+const leadMs = 100_000
 const retryMs = 30_000
 
 export interface HandoffCheckOptions extends Pick<StoreCore, 'clock' | 'cluster' | 'log'> {
@@ -30,9 +29,10 @@ export class HandoffCheck {
     if (isHandoffPending === undefined || nowMs - this.#checkedMs < retryMs) return
     const recovering = [...history.failedNodes]
       .map(([node, { latestMs }]) => ({ node, ageMs: nowMs - latestMs }))
-      .filter(({ node, ageMs }) => ageMs < limits.unsettledMs && !history.downSinceMs.has(node))
+      .filter(({ node, ageMs }) => ageMs < cluster.unsettledMs && !history.downSinceMs.has(node))
     const agesMs = [cluster.failureAgeMs() ?? Infinity, ...recovering.map(({ ageMs }) => ageMs)]
-    if (!agesMs.some((ageMs) => ageMs >= dueAgeMs && ageMs < limits.unsettledMs)) return
+    const dueAgeMs = cluster.unsettledMs - leadMs
+    if (!agesMs.some((ageMs) => ageMs >= dueAgeMs && ageMs < cluster.unsettledMs)) return
     this.#checkedMs = nowMs
     if (!(await isHandoffPending())) return
 

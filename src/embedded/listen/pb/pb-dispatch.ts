@@ -8,6 +8,7 @@
  */
 
 import {
+  embeddedPingCode,
   messageCodes,
   nameOfCode,
   type MessageName,
@@ -71,7 +72,7 @@ export function dispatchRequest(
   code: number,
   body: Uint8Array,
 ): ReturnType<Handler> {
-  const handler = handlers.get(code)
+  const handler = code === embeddedPingCode ? buckets.ping : handlers.get(code)
   if (handler === undefined) throw unhandledCodeError(code, body)
   return handler(session, body)
 }
