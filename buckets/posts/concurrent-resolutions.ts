@@ -87,12 +87,12 @@ function findChangedByBoth(lines: Three<Lines>, passages: readonly Range[]): Thr
   return found
 }
 
-interface Choice extends TextConflict {
+interface ResolutionChoice extends TextConflict {
   /** The shown side includes the changes of the other, so there is no conflict to report. */
   readonly isClean: boolean
 }
 
-function choose(lines: Three<Lines>, ranges: Three<Range>, merge: TextMerge): Choice {
+function choose(lines: Three<Lines>, ranges: Three<Range>, merge: TextMerge): ResolutionChoice {
   const texts = mapThree((name) => lines[name].slice(...ranges[name]).join(''))
   const { text, conflicts } = merge(texts.base, texts.earlier, texts.later)
   const complete = sideNames.find((side) => conflicts.length === 0 && texts[side] === text)
@@ -102,7 +102,7 @@ function choose(lines: Three<Lines>, ranges: Three<Range>, merge: TextMerge): Ch
 }
 
 /** Merges the rest of the text. Each hidden choice is first reverted to the base, so that the shown choice applies. */
-function mergeAround(lines: Three<Lines>, choices: readonly Choice[], merge: TextMerge) {
+function mergeAround(lines: Three<Lines>, choices: readonly ResolutionChoice[], merge: TextMerge) {
   const hiddenIn = mapBoth((side) => choices.filter(({ shown }) => shown !== side))
   const reverted = mapBoth((side) =>
     hiddenIn[side].reduceRight(

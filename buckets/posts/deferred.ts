@@ -15,10 +15,10 @@
 
 import { systemActors } from '../../src/common/reserved-names.ts'
 import { defaultFields, type PostFields } from './fields/post-fields.ts'
-import { applyEdit, type Content } from './edit.ts'
+import { applyEdit, type RevisionContent } from './edit.ts'
 import { toSide } from './merge-fields.ts'
 import { mergeWithoutBase } from './merge-without-base.ts'
-import { restrict } from './retractions.ts'
+import { applyRetractions } from './retractions.ts'
 import { makeRevision, type Edit, type Revision } from './schema.ts'
 
 /** Must not be empty, so that a client can resubmit the post that its save returned. */
@@ -50,7 +50,7 @@ export function findDeferredSave({
 /** @param known - the post as this server sees it; undefined: no replica of it is reachable. */
 export function deferSave(
   edit: Edit,
-  known: (Content & { readonly descendsFromBase: boolean }) | undefined,
+  known: (RevisionContent & { readonly descendsFromBase: boolean }) | undefined,
   details: SaveDetails,
 ): Revision {
   const guess = known ?? {
@@ -62,14 +62,14 @@ export function deferSave(
   const input = edit.input.body === undefined ? edit.input : { ...edit.input, body: '' }
   const isUnconfirmed = known?.descendsFromBase !== true || fields.wasUnpublished
   const provisional = {
-    ...restrict(fields, guess.fields),
+    ...applyRetractions(fields, guess.fields),
     ...(isUnconfirmed && { isUnconfirmed }),
     deferred: { ...edit, input },
   }
   return makeRevision({ ...details, parents: [], fields: provisional, conflicts })
 }
 
-export interface ReplayBase extends Content {
+export interface ReplayBase extends RevisionContent {
   readonly heads: readonly string[]
   readonly clock: number
   readonly provisional?: string | undefined

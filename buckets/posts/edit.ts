@@ -6,7 +6,7 @@ import { isEdited, isRetracted, isTaggedBy, tagRetractions } from './retractions
 import { hashRequest } from './retries.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
-export type Content = Pick<Revision, 'fields' | 'conflicts'>
+export type RevisionContent = Pick<Revision, 'fields' | 'conflicts'>
 
 /**
  * In the result, `isChanged` is true if anything other than retraction tags differs from the base, and
@@ -15,11 +15,11 @@ export type Content = Pick<Revision, 'fields' | 'conflicts'>
  * @param repeatsUnpublish - an edit of an unpublished post is private: only somebody who has seen it may publish it.
  */
 export function applyEdit(
-  base: Content,
+  base: RevisionContent,
   edit: Edit,
   { author, savedAtMs, request = '' }: Pick<Revision, 'author' | 'savedAtMs' | 'request'>,
   repeatsUnpublish = true,
-): Content & { readonly isChanged: boolean; readonly request: string } {
+): RevisionContent & { readonly isChanged: boolean; readonly request: string } {
   const { input, mode, resolves, retracts } = edit
   const before = withoutMetadata(base.fields)
   const after = nextFields(before, input, mode, savedAtMs)

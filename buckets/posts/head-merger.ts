@@ -24,7 +24,7 @@ import {
   type Graph,
 } from './graph.ts'
 import { findOverwrittenFields, mergeWithOverwrites, type OverwrittenBase } from './overwrites.ts'
-import { isLater, isRetracted, restrict } from './retractions.ts'
+import { isPublishedLater, isRetracted, applyRetractions } from './retractions.ts'
 import { alignBaseDate, groupAttempts, intersectAttempts } from './retries.ts'
 import {
   isEmptyDraft,
@@ -71,7 +71,7 @@ const emptyBase: Side = {
 }
 
 /** Different sets of bases often start with the same revisions. */
-function memoise(merge: TextMerge): TextMerge {
+function memoiseMerge(merge: TextMerge): TextMerge {
   const known: { readonly texts: Parameters<TextMerge>; readonly merged: MergedText }[] = []
   return (base, earlier, later, hidden = '') => {
     const texts: Parameters<TextMerge> = [base, earlier, later, hidden]
@@ -129,7 +129,7 @@ export class HeadMerger {
     bases: ReadonlyMap<string, Revision>,
     mergeBody: TextMerge = mergeText,
   ) {
-    this.#mergeBody = memoise(mergeBody)
+    this.#mergeBody = memoiseMerge(mergeBody)
     this.#isLegacy = mergeBody === mergeTextLegacy
     const graph = buildRevisionGraph(value, bases)
     this.#value = value
@@ -181,7 +181,7 @@ export class HeadMerger {
     )
     const provisional = this.deferredSave(shown)
     return {
-      fields: others.reduce(restrict, fields),
+      fields: others.reduce(applyRetractions, fields),
       conflicts,
       heads: [shown],
       ...this.#times(this.ids),
@@ -385,7 +385,8 @@ export class HeadMerger {
         const duplicate = theirs
           .map((read) => read())
           .find((other) => isSameJson(undated(one), undated(other)))
-        if (duplicate !== undefined) return isLater(one.fields, duplicate.fields) ? one : duplicate
+        if (duplicate !== undefined)
+          return isPublishedLater(one.fields, duplicate.fields) ? one : duplicate
       }
       const empty = [...ours, ...theirs]
         .map((read) => read())

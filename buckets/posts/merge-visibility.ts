@@ -1,7 +1,7 @@
 /** Merges the fields that decide who sees a post. A retraction wins over a side that has not seen it. Pure. */
 
 import { compareText } from '../../src/common/text.ts'
-import { isEdited, isLater, isRetractedSince, type Retraction } from './retractions.ts'
+import { isEdited, isPublishedLater, isRetractedSince, type Retraction } from './retractions.ts'
 import type { RevisionFields } from './schema.ts'
 
 interface HasFields {
@@ -90,7 +90,8 @@ function chooseDate<Side extends HasFields>(
 ): Choice<Side> | undefined {
   const [first, second] = retracting(base, sides, 'postponed')
   if (first === undefined) return undefined
-  const shown = second !== undefined && isLater(second.fields, first.fields) ? second : first
+  const shown =
+    second !== undefined && isPublishedLater(second.fields, first.fields) ? second : first
   const other = opposite(sides, shown)
   const value = shown.fields.publishedAt
   const isOverruled = ![value, base.publishedAt].includes(other.fields.publishedAt)

@@ -13,7 +13,7 @@ import { toConflictField } from './changed-fields.ts'
 import { joinFields, splitFields } from './field-parts.ts'
 import { findOrigin, type Side } from './merge-fields.ts'
 import { chooseVisibility } from './merge-visibility.ts'
-import { mergeTags } from './retractions.ts'
+import { mergeRetractionTags } from './retractions.ts'
 import { makeConflict, type OpenConflict } from './schema.ts'
 
 export function mergeWithoutBase(current: Side, stale: Side): Side {
@@ -36,7 +36,7 @@ export function mergeWithoutBase(current: Side, stale: Side): Side {
     conflicts.push(makeConflict({ ...field, base: null, ...sides }))
   }
   return {
-    fields: mergeTags(joinFields(merged), defaultFields, [current.fields, stale.fields]),
+    fields: mergeRetractionTags(joinFields(merged), defaultFields, [current.fields, stale.fields]),
     conflicts: unionBy(
       current.conflicts,
       conflicts,

@@ -15,7 +15,7 @@ import { groupBy } from '../../src/common/group-by.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { unionBy, type Lineage } from '../lattice.ts'
 import type { TextMerge } from '../text/merge-text.ts'
-import { applyEdit, listEditedFields, type Content } from './edit.ts'
+import { applyEdit, listEditedFields, type RevisionContent } from './edit.ts'
 import type { EditableFields } from './fields/post-fields.ts'
 import { collectAncestors, type Graph } from './graph.ts'
 import { mergeSides, type Side } from './merge-fields.ts'
@@ -39,7 +39,7 @@ type OverwriteRule = (pending: Revision, field: keyof EditableFields) => boolean
  * overwrites only pure additions: overwriting a removal would keep the removed text public.
  */
 export function createNamedBaseRule(
-  base: Content & Pick<Revision, 'clock'>,
+  base: RevisionContent & Pick<Revision, 'clock'>,
   edit: Edit,
 ): OverwriteRule {
   const isUndo =
@@ -55,11 +55,11 @@ function isAddition(
   field: keyof EditableFields,
 ): boolean {
   if (!isEdited(before, { ...before, [field]: after[field] })) return false
-  const listWords = (value: unknown = ''): readonly string[] =>
+  const listFieldWords = (value: unknown = ''): readonly string[] =>
     (typeof value === 'string' ? value : JSON.stringify(value)).match(/[\p{L}\p{N}]+/gu) ?? []
-  const former = listWords(before[field])
+  const former = listFieldWords(before[field])
   let found = 0
-  for (const word of listWords(after[field])) if (word === former[found]) found++
+  for (const word of listFieldWords(after[field])) if (word === former[found]) found++
   return found === former.length
 }
 

@@ -64,7 +64,7 @@ export function isRetracted(fields: Visibility, retraction: Retraction): boolean
 }
 
 /** Identifies the retractions that are in effect. */
-export function listTags(fields: Visibility): readonly string[] {
+export function listRetractionTags(fields: Visibility): readonly string[] {
   return retractions.flatMap((retraction) =>
     readTags(fields, retraction).map((tag) => `${retraction} ${tag}`),
   )
@@ -136,12 +136,12 @@ export function tagRetractions(
 ): RevisionFields {
   const isNew = (retraction: Retraction): boolean => {
     if (stated.includes(retraction)) return true
-    if (retraction === 'postponed') return isLater(saved, base)
+    if (retraction === 'postponed') return isPublishedLater(saved, base)
     return !isInEffect(base, retraction)
   }
   return withTags(saved, (retraction) => {
     if (isNew(retraction)) return [makeTag(request)]
-    const isAdvanced = retraction === 'postponed' && isLater(base, saved)
+    const isAdvanced = retraction === 'postponed' && isPublishedLater(base, saved)
     return isAdvanced ? [] : readTags(base, retraction)
   })
 }
@@ -165,7 +165,7 @@ export function withCommonTags(
 }
 
 /** Gives merged fields the tags that neither side has dropped. */
-export function mergeTags(
+export function mergeRetractionTags(
   merged: RevisionFields,
   base: Visibility,
   sides: readonly Visibility[],
@@ -180,7 +180,7 @@ export function mergeTags(
 }
 
 /** Applies the retractions of a head that cannot be merged yet, because it is unknown whether they were seen. */
-export function restrict(shown: RevisionFields, other: Visibility): RevisionFields {
+export function applyRetractions(shown: RevisionFields, other: Visibility): RevisionFields {
   const has = (retraction: Retraction): boolean => isRetracted(other, retraction)
   if (!retractions.some(has)) return shown
   const restricted: RevisionFields = {
@@ -189,13 +189,13 @@ export function restrict(shown: RevisionFields, other: Visibility): RevisionFiel
     ...(has('unlisted') && { unlisted: true }),
     ...(has('commentsClosed') && { commentsClosed: true }),
     ...(has('webOnly') && { webOnly: true }),
-    ...(has('postponed') && !isLater(shown, other) && { publishedAt: other.publishedAt }),
+    ...(has('postponed') && !isPublishedLater(shown, other) && { publishedAt: other.publishedAt }),
   }
   return withTags(restricted, (each) => [...readTags(shown, each), ...readTags(other, each)])
 }
 
 /** False if either has no publication date. */
-export function isLater(a: Visibility, b: Visibility): boolean {
+export function isPublishedLater(a: Visibility, b: Visibility): boolean {
   return Date.parse(a.publishedAt ?? '') > Date.parse(b.publishedAt ?? '')
 }
 

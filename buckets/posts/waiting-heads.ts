@@ -13,8 +13,8 @@ import { findDeferredSave } from './deferred.ts'
 import {
   isRetracted,
   isRetractedSince,
-  listTags,
-  restrict,
+  listRetractionTags,
+  applyRetractions,
   retractedFields,
 } from './retractions.ts'
 import { hashRequest } from './retries.ts'
@@ -41,7 +41,10 @@ function readRetractions(head: Revision, save: Revision | undefined): Retraction
     status === 'published' &&
     !isRetractedSince(save.fields, head.fields, 'unpublished')
   const visibility: Visibility = isGuess ? { ...head.fields, status } : head.fields
-  const request = hashRequest({ save: findDeferredSave(head), tags: listTags(visibility) })
+  const request = hashRequest({
+    save: findDeferredSave(head),
+    tags: listRetractionTags(visibility),
+  })
   return { visibility, request }
 }
 
@@ -61,9 +64,12 @@ export function bypassHead(
   { save, isForced }: { readonly save: Revision | undefined; readonly isForced: boolean },
 ): Revision | undefined {
   const { visibility, request } = readRetractions(head, save)
-  if (listTags(visibility).length === 0 || findApplied(value, request).length > 0)
+  if (listRetractionTags(visibility).length === 0 || findApplied(value, request).length > 0)
     return isForced ? mergeRevision(merged) : undefined
-  return { ...mergeRevision({ ...merged, fields: restrict(merged.fields, visibility) }), request }
+  return {
+    ...mergeRevision({ ...merged, fields: applyRetractions(merged.fields, visibility) }),
+    request,
+  }
 }
 
 /**

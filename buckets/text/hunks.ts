@@ -24,7 +24,7 @@ export interface Hunk {
 }
 
 /** The indexes of one token in the base and in the side. */
-export type Pair = readonly [base: number, side: number]
+export type IndexPair = readonly [base: number, side: number]
 
 /** Remaining steps; several comparisons can share one budget. */
 export interface Budget {
@@ -66,7 +66,11 @@ export function matchUnambiguous(
   )
 }
 
-function listUnchanged(base: readonly string[], side: readonly string[], budget: Budget): Pair[] {
+function listUnchanged(
+  base: readonly string[],
+  side: readonly string[],
+  budget: Budget,
+): IndexPair[] {
   const hunks = diffTokens(base, side, budget)
   if (hunks === undefined) return []
   const start: Hunk = { base: [0, 0], side: [0, 0] }
@@ -89,12 +93,12 @@ function listUnchanged(base: readonly string[], side: readonly string[], budget:
       from + countRepeated(run, before),
       to - countRepeated(run.toReversed(), after),
     ]
-    return listIndexes(certain).map((index): Pair => [index, index + before.side[1] - from])
+    return listIndexes(certain).map((index): IndexPair => [index, index + before.side[1] - from])
   })
 }
 
 /** The spans before, between and after matched tokens, including empty ones. */
-export function listSpansBetween(pairs: readonly Pair[], lengths: Pair): readonly Hunk[] {
+export function listSpansBetween(pairs: readonly IndexPair[], lengths: IndexPair): readonly Hunk[] {
   return [...pairs, lengths].map(([from, to], at) => {
     const [lastFrom, lastTo] = pairs[at - 1] ?? [-1, -1]
     return { base: [lastFrom + 1, from], side: [lastTo + 1, to] }
@@ -189,10 +193,10 @@ function trimSpan({ base, side }: Texts, span: Hunk): Hunk {
  * Finds the tokens that occur exactly once in each list, and returns the positions of the longest sequence that has the
  * same order in both.
  */
-function findAnchors({ base, side }: Texts, span: Hunk): readonly Pair[] {
+function findAnchors({ base, side }: Texts, span: Hunk): readonly IndexPair[] {
   const inBase = uniquePositions(base, span.base)
   const inSide = uniquePositions(side, span.side)
-  const pairs: Pair[] = []
+  const pairs: IndexPair[] = []
   for (let at = span.base[0]; at < span.base[1]; at++) {
     const token = base[at] ?? ''
     const sideAt = inSide.get(token)
@@ -218,7 +222,7 @@ export function uniquePositions(
  * Uses patience sorting. Given pairs sorted by their first number, returns the longest subsequence whose second numbers
  * also increase.
  */
-export function longestIncreasingSubsequence(pairs: readonly Pair[]): readonly Pair[] {
+export function longestIncreasingSubsequence(pairs: readonly IndexPair[]): readonly IndexPair[] {
   const tops: number[] = []
   const previous: number[] = []
   for (const [index, pair] of pairs.entries()) {
@@ -232,7 +236,7 @@ export function longestIncreasingSubsequence(pairs: readonly Pair[]): readonly P
     previous.push(low === 0 ? -1 : (tops[low - 1] ?? -1))
     tops[low] = index
   }
-  const chain: Pair[] = []
+  const chain: IndexPair[] = []
   for (let index = tops.at(-1) ?? -1; index >= 0; index = previous[index] ?? -1) {
     const pair = pairs[index]
     if (pair !== undefined) chain.push(pair)

@@ -31,7 +31,7 @@ export function mergeTextLegacy(base: string, earlier: string, later: string): M
   const budgets = createBudgets()
   const conflicts: TextConflict[] = []
   const parts = regions.map((region) => {
-    const text = mergeRegion(lines, region) ?? mergeWords(slice(lines, region), budgets)
+    const text = mergeRegionLegacy(lines, region) ?? mergeWords(slice(lines, region), budgets)
     if (text === undefined) conflicts.push({ ...mapThree((name) => region[name]), shown: 'later' })
     return text ?? slice(lines, region).later
   })
@@ -49,7 +49,7 @@ function diff3(tokens: Tokens, budgets: Both<Budget>): readonly Region[] | undef
 const slice = (tokens: Tokens, region: Region): Three<string> =>
   mapThree((name) => tokens[name].slice(...region[name]).join(''))
 
-function mergeRegion(tokens: Tokens, region: Region): string | undefined {
+function mergeRegionLegacy(tokens: Tokens, region: Region): string | undefined {
   const texts = slice(tokens, region)
   const [side = 'later', other = side] = new Set(region.hunks.map(({ by }) => by))
   return texts[side] === texts[other] ? texts[side] : undefined
@@ -65,6 +65,6 @@ function mergeWords(texts: Three<string>, budgets: Both<Budget>): string | undef
     const changed = regions.filter(({ hunks }) => hunks.some(({ by }) => by === side))
     return 2 * count(changed.flatMap(({ base }) => words.base.slice(...base))) > count(words.base)
   })
-  const parts = regions.map((region) => mergeRegion(words, region))
+  const parts = regions.map((region) => mergeRegionLegacy(words, region))
   return isRewritten || parts.includes(undefined) ? undefined : parts.join('')
 }

@@ -78,7 +78,7 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
         const { region, links } = outcome
         // For a unit that stayed in place, `combine` decides.
         hasOverlap ||= links.length > 0 || region.hunks.some((hunk) => rangeSize(hunk.base) > 0)
-        return keepBoth(alignment, region, combine)
+        return keepUnitsOfBothSides(alignment, region, combine)
       })
       return joinPieces(alignment.texts, pieces, separator)
     }
@@ -92,13 +92,13 @@ function combineTexts(versions: Three<string>, parseText: typeof parseLines): Co
 const isMovedByThem = (alignment: Alignment, unit: Unit): boolean =>
   alignment.isMoved(unit, 'later') && !alignment.isMoved(unit, 'earlier')
 
-const isNew = ({ at }: Unit): boolean => at.base === undefined
+const isAddedUnit = ({ at }: Unit): boolean => at.base === undefined
 
 function listAdded(alignment: Alignment, region: Region): Insertions {
   return mapBoth((side) =>
     alignment
       .unitsIn(region, side)
-      .filter(isNew)
+      .filter(isAddedUnit)
       .map(({ texts }) => texts[side] ?? ''),
   )
 }
@@ -106,17 +106,21 @@ function listAdded(alignment: Alignment, region: Region): Insertions {
 /** Finds the side whose insertion can be dropped, because the other side's insertion contains it. */
 const findRedundant = (added: Insertions): SideName | undefined =>
   sideNames.find((side) =>
-    findSurroundings(added[otherSide(side)].join('\n'), added[side].join('\n')),
+    splitAroundPart(added[otherSide(side)].join('\n'), added[side].join('\n')),
   )
 
 /** Keeps every unit that either side wrote or edited, once. */
-function keepBoth(alignment: Alignment, region: Region, combine: Combine): readonly Piece[] {
+function keepUnitsOfBothSides(
+  alignment: Alignment,
+  region: Region,
+  combine: Combine,
+): readonly Piece[] {
   const added = listAdded(alignment, region)
   const redundant = findRedundant(added)
   const ours = new Set<string | undefined>(redundant ? [] : added.earlier)
   const isKept = (unit: Unit, side: SideName): boolean => {
     const { texts } = unit
-    if (isNew(unit)) {
+    if (isAddedUnit(unit)) {
       // Two different insertions can share short lines, such as code fences.
       const isRepeated = ours.has(texts.later) && alignment.words(unit, side).length > 1
       return side !== redundant && !isRepeated
@@ -133,7 +137,7 @@ function keepBoth(alignment: Alignment, region: Region, combine: Combine): reado
 }
 
 /** The text around `part`, if `whole` contains it without splitting a token. */
-function findSurroundings(whole: string, part: string): readonly [string, string] | undefined {
+function splitAroundPart(whole: string, part: string): readonly [string, string] | undefined {
   const at = whole.endsWith(part) ? whole.length - part.length : whole.indexOf(part)
   if (at < 0) return undefined
   const before = whole.slice(0, at)
@@ -148,7 +152,7 @@ function joinsTokens(left: string, right: string): boolean {
 
 /** Merges the edits if one side only inserted text next to the tokens that the other side changed. */
 function applyBesideInsertion(part: Three<string>): string | undefined {
-  const around = mapBoth((side) => findSurroundings(part[side], part.base))
+  const around = mapBoth((side) => splitAroundPart(part[side], part.base))
   const side = sideNames.find((name) => around[name] && !around[otherSide(name)])
   if (side === undefined) return undefined
   const [before = '', after = ''] = around[side] ?? []
@@ -173,8 +177,8 @@ function concatenateChanges(texts: Both<string>): string {
 }
 
 function concatenate({ earlier, later }: Both<string>): string {
-  if (findSurroundings(later, earlier.trim())) return later
-  if (findSurroundings(earlier, later.trim())) return earlier
+  if (splitAroundPart(later, earlier.trim())) return later
+  if (splitAroundPart(earlier, later.trim())) return earlier
   const hasSameEnd = /[.,;:!?]$/.test(earlier) && earlier.at(-1) === later.at(-1)
   const first = hasSameEnd && !later.startsWith('\n') ? earlier.slice(0, -1) : earlier
   return first + (joinsTokens(first, later) ? ' ' : '') + later

@@ -36,7 +36,7 @@ function locateRegions(text: string, regions: readonly (readonly Piece[])[]): re
   })
 }
 
-export function mergeSides(versions: Three<string>): MergedSides {
+export function mergeForEachSide(versions: Three<string>): MergedSides {
   const trivial = mergeTrivially(versions)
   if (trivial !== undefined) return { texts: mapThree(() => trivial), conflicts: [] }
   const budgets = createBudgets()

@@ -74,7 +74,7 @@ function mayBeReplaced(base: string, side: string): boolean {
   return kept < before.length && 2 * kept <= Math.min(before.length, after.length)
 }
 
-const listWords = (text: string): readonly string[] =>
+const listUnpunctuatedTokens = (text: string): readonly string[] =>
   splitTokens(text).flatMap((token) => (isBlank(token) ? [] : token.replace(/[.,;:!?]$/, '')))
 
 /**
@@ -88,8 +88,8 @@ function findHunks(base: readonly string[], side: readonly string[], budget: Bud
   ).filter((span) => rangeSize(span.base) + rangeSize(span.side) > 0)
   const changes = hunks.map((hunk) => ({
     hunk,
-    removed: base.slice(...hunk.base).flatMap(listWords),
-    added: side.slice(...hunk.side).flatMap(listWords),
+    removed: base.slice(...hunk.base).flatMap(listUnpunctuatedTokens),
+    added: side.slice(...hunk.side).flatMap(listUnpunctuatedTokens),
   }))
   const findLast = (key: 'removed' | 'added'): ReadonlyMap<string, number> =>
     new Map(changes.flatMap((change, at) => change[key].map((word) => [word, at] as const)))
@@ -115,8 +115,8 @@ function repeatsAnEdit(parts: readonly Three<string>[]): boolean {
         .filter((part) => part[side] !== part.base && part.earlier !== part.later)
         .filter((part) => mergeTrivially(part) !== undefined)
         .flatMap((part) => {
-          const before = listWords(part.base)
-          const after = listWords(part[side])
+          const before = listUnpunctuatedTokens(part.base)
+          const after = listUnpunctuatedTokens(part[side])
           const removed = subtract(before, after)
           const added = subtract(after, before)
           return (removed.length === 0) === (added.length === 0)

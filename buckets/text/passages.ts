@@ -2,7 +2,7 @@
 
 import type { Alignment, Unit } from './alignment.ts'
 import { areAdjacent, type Region, type SideName } from './regions.ts'
-import { findOverlaps, sharesHalf, subtract, type Words } from './similarity.ts'
+import { findSimilarPairs, sharesHalf, subtract, type Words } from './similarity.ts'
 import { findFence, findWords, splitSentences } from './tokens.ts'
 
 /** A sentence or fenced code block that one side removed, added or edited. */
@@ -71,7 +71,7 @@ export function findAlike(
   { share, wordsMin }: { share: number; wordsMin: number },
 ): readonly (readonly [Passage, Passage])[] {
   const [from = [], to = []] = [sources, targets].map((list) => list.map(({ terms }) => terms))
-  return findOverlaps(from, to).flatMap((overlap) => {
+  return findSimilarPairs(from, to).flatMap((overlap) => {
     const a = sources[overlap.from]
     const b = targets[overlap.to]
     if (!a || !b || a.region === b.region || overlap.containment < share) return []

@@ -2,7 +2,7 @@
 
 import type { Unit } from './alignment.ts'
 import { mapBoth, mapThree, otherSide, sideNames, type Both, type Three } from './regions.ts'
-import { countShared, findOverlaps, subtract } from './similarity.ts'
+import { countShared, findSimilarPairs, subtract } from './similarity.ts'
 import { findWords, splitSentences } from './tokens.ts'
 
 /** The lines of each text in a conflict. */
@@ -82,11 +82,11 @@ export function findExclusiveLines(lines: Lines): ReadonlySet<Unit> {
     [earlier, later],
     [later, earlier],
   ] as const) {
-    // `findOverlaps` ignores words that occur often.
+    // `findSimilarPairs` ignores words that occur often.
     const texts = new Set(theirs.map(({ text }) => text))
     for (const { unit, text } of ours) if (texts.has(text)) exclusive.delete(unit)
   }
-  const overlaps = findOverlaps(
+  const overlaps = findSimilarPairs(
     earlier.map(({ text }) => findWords(text)),
     later.map(({ text }) => findWords(text)),
   )

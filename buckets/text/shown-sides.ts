@@ -18,7 +18,7 @@ import { countRestoredWords, findExclusiveLines, listSentences } from './removal
 import { countShared } from './similarity.ts'
 
 /** Lines of one side that the other removed, with what it wrote in their place. */
-interface Removal extends Three<Range> {
+interface RemovedLines extends Three<Range> {
   /** The first side at most moved or renumbered these lines, and the other only deleted them. */
   readonly isUndisputed: boolean
 }
@@ -60,7 +60,7 @@ function chooseSide(
   regions: readonly Region[],
   hiddenLines: ReadonlySet<string>,
   reused: ReadonlySet<string>,
-): { readonly shown: SideName; readonly removals: readonly (readonly Removal[])[] } {
+): { readonly shown: SideName; readonly removals: readonly (readonly RemovedLines[])[] } {
   const listLines = (ranges: readonly Three<Range>[], name: SideName | 'base'): readonly Unit[] =>
     ranges.flatMap((each) => alignment.units[name].slice(...each[name]))
   const isHidden = (unit: Unit): boolean =>
@@ -94,7 +94,7 @@ function chooseSide(
 
 function splitConflict(
   conflict: Extract<Outcome, { shown: SideName }>,
-  removals: readonly Removal[],
+  removals: readonly RemovedLines[],
 ): readonly Outcome[] {
   if (removals.length === 0) return [conflict]
   const { region, shown } = conflict
@@ -125,7 +125,7 @@ function findRemovals(
   region: Region,
   side: SideName,
   exclusive: ReadonlySet<Unit>,
-): readonly Removal[] {
+): readonly RemovedLines[] {
   const other = otherSide(side)
   const toBase = mapPositions(alignment, region, side, 'base', side)
   const toOther = mapPositions(alignment, region, 'base', other, other)
@@ -141,7 +141,7 @@ function findRemovals(
   const hasNewLines = alignment.unitsIn(region, other).some(({ at }) => at.base === undefined)
   const isRemoved = (unit: Unit): boolean =>
     exclusive.has(unit) && (isUntouched(unit) || (unit.at.base !== undefined && !hasNewLines))
-  return listRuns(alignment, region[side], side, { isRemoved, isNew }).map((run) => {
+  return listRemovedRanges(alignment, region[side], side, { isRemoved, isNew }).map((run) => {
     const base = toBase(run)
     const [from, to] = toOther(base)
     const canReplace = listIndexes([from, to]).every((at) => {
@@ -156,7 +156,7 @@ function findRemovals(
 }
 
 /** Finds successive removed lines, with the new lines that belong to them. */
-function listRuns(
+function listRemovedRanges(
   alignment: Alignment,
   [start, end]: Range,
   side: SideName,
@@ -177,7 +177,9 @@ function listRuns(
     ;[from, depth] = [at + 1, Infinity]
   }
   return runs.flatMap((run) =>
-    keepsFrames || outline.canOmit(run) ? [run] : listRuns(alignment, run, side, kinds, true),
+    keepsFrames || outline.canOmit(run)
+      ? [run]
+      : listRemovedRanges(alignment, run, side, kinds, true),
   )
 }
 

@@ -2,7 +2,7 @@
 
 export type Words = readonly string[]
 
-export interface Overlap {
+export interface SimilarPair {
   /** Indexes of the two passages. */
   readonly from: number
   readonly to: number
@@ -19,10 +19,10 @@ const passagesPerWordMax = 16
 /** Passages with a lower containment are unrelated. */
 const containmentMin = 0.2
 
-export function findOverlaps(
+export function findSimilarPairs(
   sources: readonly Words[],
   targets: readonly Words[],
-): readonly Overlap[] {
+): readonly SimilarPair[] {
   const index = new Map<string, number[]>()
   for (const [to, words] of targets.entries())
     for (const word of new Set(words))
@@ -30,7 +30,7 @@ export function findOverlaps(
   const sizes = targets.map(() => 0)
   for (const found of index.values())
     if (found.length <= passagesPerWordMax) for (const to of found) sizes[to] = (sizes[to] ?? 0) + 1
-  const overlaps: Overlap[] = []
+  const overlaps: SimilarPair[] = []
   for (const [from, words] of sources.entries()) {
     const shared = new Map<number, number>()
     let size = 0

@@ -1,6 +1,6 @@
 /** Distinguishes moved text from text that was reworded in place. Pure. */
 
-import { findOverlaps, type Words } from '../../../buckets/text/similarity.ts'
+import { findSimilarPairs, type Words } from '../../../buckets/text/similarity.ts'
 
 interface Passage {
   readonly words: Words
@@ -19,8 +19,8 @@ export function findMoves<T extends Passage>(
   sources: readonly T[],
   targets: readonly T[],
 ): readonly (readonly [T, T])[] {
-  const listWords = (passages: readonly T[]) => passages.map(({ words }) => words)
-  const matches = findOverlaps(listWords(sources), listWords(targets))
+  const pickWords = (passages: readonly T[]) => passages.map(({ words }) => words)
+  const matches = findSimilarPairs(pickWords(sources), pickWords(targets))
     .map((match) => ({
       ...match,
       isLocal: sources[match.from]?.position === targets[match.to]?.position,

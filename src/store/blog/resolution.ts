@@ -16,7 +16,7 @@ import {
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import { isSameLines, sliceLines } from '../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../buckets/text/hunks.ts'
-import { findOverlaps, sharesHalf, subtract } from '../../../buckets/text/similarity.ts'
+import { findSimilarPairs, sharesHalf, subtract } from '../../../buckets/text/similarity.ts'
 import { findWords } from '../../../buckets/text/tokens.ts'
 import type { ConflictView, PostInput, PostView } from './blog.ts'
 import { movedSimilarityMin } from './find-moves.ts'
@@ -161,7 +161,7 @@ function findRepeatedRestores(
   })
   const passages = restores.map(({ words }) => words)
   return new Set(
-    findOverlaps(passages, passages).flatMap(({ from, to, similarity }) => {
+    findSimilarPairs(passages, passages).flatMap(({ from, to, similarity }) => {
       const first = restores[from]
       const second = restores[to]
       if (!first || !second || from >= to || similarity < movedSimilarityMin) return []

@@ -87,7 +87,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
 
   return {
     async save(postId, author, save, tuning) {
-      const checked = checkSave(postId, save)
+      const checked = checkDraftSave(postId, save)
       // Store the autosave even if the post cannot be read.
       const post = await options.source.read(postId, 'page').catch(ignoreStoreError)
       if (isErased(post)) throw new ErasedPostError(postId)
@@ -186,7 +186,7 @@ function toDraftView(value: DraftValue): DraftView | undefined {
  * @returns the fields that were sent.
  * @throws InvalidInputError
  */
-function checkSave(postId: string, save: DraftSave): Partial<EditableFields> {
+function checkDraftSave(postId: string, save: DraftSave): Partial<EditableFields> {
   const { id, fields, basedOn, replaces, keeps = [] } = save
   const issues = new Issues()
   if (!isId(postId)) issues.add('postId', 'not a ULID')

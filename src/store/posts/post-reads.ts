@@ -25,7 +25,7 @@ import { findLastListed } from './last-listed.ts'
 import { MergedPost } from './merged-post.ts'
 import type { PostOwnership } from './ownership.ts'
 import type { PostAbsence } from './post-absence.ts'
-import { readBase } from './post-save.ts'
+import { readSaveBase } from './post-save.ts'
 import { isErased, type PostSource } from './post-source.ts'
 import { withPreviewVersion } from './preview-links.ts'
 import { readSiblings } from './siblings.ts'
@@ -148,7 +148,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     async conflictsAt(id, heads) {
       const current = (await readAsAuthor(id, { seen: heads }))?.merged
       if (current === undefined) return undefined
-      const view = await readBase(options, current, sortedUnique(heads))
+      const view = await readSaveBase(options, current, sortedUnique(heads))
       if (view === undefined) throw unsettled(`the base revision of post ${id}`)
       const base = new MergedPost(current.value, view, current.bases)
       return { post: base.forAuthors, conflicts: await readConflictViews(history, base) }

@@ -81,62 +81,68 @@ export async function planSave(
   input: CheckedPost,
   options: SaveOptions,
 ): Promise<AuthorSavePlan> {
-  const stated = listParents(current, options)
-  const parents = sortedUnique(options.parents ?? stated)
-  const view = await readBase(context, current, parents)
-  const resent = findResentBase(view, options)
-  const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
-  const { nonce, ...identity } = identifyRequest(context, stated, input, options)
+  const baseIds = listBaseIds(current, options)
+  const parents = sortedUnique(options.parents ?? baseIds)
+  const base = await readSaveBase(context, current, parents)
+  const resent = findResentBase(base, options)
+  const completed = base === undefined ? input : completeEmptyDraft(current.value.id, base, input)
+  const { nonce, ...identity } = identifyRequest(context, baseIds, input, options)
   const requested = { ...toEdit(parents, completed, options, context, resent), nonce }
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const described = describeSave(options, identity, context.nowMs, [
-    view?.clock ?? 0,
+    base?.clock ?? 0,
     current.view.clock,
   ])
-  const { request, edit } = chooseRequest(current.value, view, requested, described)
-  const overwrites = await findOverwrites(context.history, current, view, edit, options)
+  const { request, edit } = chooseRequest(current.value, base, requested, described)
+  const overwrites = await findOverwrites(context.history, current, base, edit, options)
   const details = { ...described, request, ...(overwrites && { overwrites }) }
-  const put = async (saved: Revision): Promise<AuthorSavePlan> => {
+  const planPut = async (saved: Revision): Promise<AuthorSavePlan> => {
     if (options.needsOpenConflicts) assertConflictsOpen(current, edit)
     const planned = await planMerge(context, current, saved, options.yieldsInConflicts)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
-  const repeat = (id: string): AuthorSavePlan => ({
+  const planRepeatedSave = (id: string): AuthorSavePlan => ({
     ...planWithoutRevision(context, current, identity),
     known: [...parents, id],
     own: [id],
     isReplay: true,
   })
-  if (view === undefined) {
+  if (base === undefined) {
     const earlier = findEarlierAttempt(current.value, request, options)
-    if (earlier !== undefined) return repeat(earlier)
+    if (earlier !== undefined) return planRepeatedSave(earlier)
     const descendsFromBase = descendsFrom(current, parents)
-    return put(deferSave(edit, { ...current.view, descendsFromBase }, details))
+    return planPut(deferSave(edit, { ...current.view, descendsFromBase }, details))
   }
 
-  const { isChanged, ...applied } = applyEdit(view, edit, details, resent === undefined)
+  const { isChanged, ...applied } = applyEdit(base, edit, details, resent === undefined)
   const earlier = findEarlierAttempt(current.value, applied.request, options)
-  if (earlier !== undefined) return repeat(earlier)
+  if (earlier !== undefined) return planRepeatedSave(earlier)
   // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
   // apply to the whole current post, sent back as it was read while all nodes are reachable.
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
-  const isEcho = isLatest && input.title !== undefined && input.body !== undefined
-  if (!isChanged && overwrites === undefined && (edit.retracts.length === 0 || isEcho)) {
+  const resendsCurrentPost = isLatest && input.title !== undefined && input.body !== undefined
+  if (
+    !isChanged &&
+    overwrites === undefined &&
+    (edit.retracts.length === 0 || resendsCurrentPost)
+  ) {
     return {
       ...planWithoutRevision(context, current, identity),
-      known: view.heads,
-      own: view.heads,
+      known: base.heads,
+      own: base.heads,
     }
   }
 
-  const provisional = parents.length > 0 && view.provisional
+  const provisional = parents.length > 0 && base.provisional
   const saved = makeRevision({
     ...details,
     ...applied,
     parents,
     ...(provisional && { provisional }),
   })
-  return classifyRevision(current.value, saved.id) === undefined ? put(saved) : repeat(saved.id)
+  return classifyRevision(current.value, saved.id) === undefined
+    ? planPut(saved)
+    : planRepeatedSave(saved.id)
 }
 
 function descendsFrom({ value, bases, view }: MergedPost, ids: readonly string[]): boolean {
@@ -227,7 +233,7 @@ function findEarlierAttempt(
   return (applied ?? (idempotencyKey === undefined ? undefined : attempts[0]))?.id
 }
 
-function listParents({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
+function listBaseIds({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
   if (ifMatch !== '*') return sortedUnique(ifMatch)
   // `*` must not replace a save that its author could not read.
   return isBlank ? [] : view.heads
@@ -243,7 +249,7 @@ export async function isBaseUntitled(
   current: MergedPost,
   options: SaveOptions,
 ): Promise<boolean> {
-  const base = await readBase(context, current, listParents(current, options))
+  const base = await readSaveBase(context, current, listBaseIds(current, options))
   if (base === undefined) throw unsettled(`the base revision of post ${current.value.id}`)
   return base.fields.title === ''
 }
@@ -265,7 +271,7 @@ function completeEmptyDraft(
 }
 
 /** Plans the provisional revision for a save while no replica of the post is reachable. */
-export function planUnseenSave(
+export function deferUnreachableSave(
   context: SaveContext,
   input: CheckedPost,
   options: SaveOptions,
@@ -299,20 +305,20 @@ async function planMerge(
   saved: Revision,
   yieldsInConflicts = false,
 ): Promise<SavePlan> {
-  const joined = await source.mergeHeads(addRevision(current.value, saved))
-  if (joined.view.isPending) {
-    return { kind: 'put', next: joined, fresh: [saved], merge: 'pending' }
+  const withSave = await source.mergeHeads(addRevision(current.value, saved))
+  if (withSave.view.isPending) {
+    return { kind: 'put', next: withSave, fresh: [saved], merge: 'pending' }
   }
-  if (joined.view.waiting?.includes(saved.id) === true) {
-    return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'pending' }
+  if (withSave.view.waiting?.includes(saved.id) === true) {
+    return { kind: 'put', next: source.complete(withSave), fresh: [saved], merge: 'pending' }
   }
-  if (joined.view.heads.length === 1) {
-    return { kind: 'put', next: source.complete(joined), fresh: [saved], merge: 'none' }
+  if (withSave.view.heads.length === 1) {
+    return { kind: 'put', next: source.complete(withSave), fresh: [saved], merge: 'none' }
   }
-  const merged = mergeRevision(yieldsInConflicts ? mergeAsEarliest(joined, saved) : joined.view)
-  const next = await source.merged(addRevision(joined.value, merged))
+  const merged = mergeRevision(yieldsInConflicts ? mergeAsEarliest(withSave, saved) : withSave.view)
+  const next = await source.merged(addRevision(withSave.value, merged))
   const known = new Set([...current.view.conflicts, ...saved.conflicts].map(({ id }) => id))
-  const isClean = joined.view.conflicts.every(({ id }) => known.has(id))
+  const isClean = withSave.view.conflicts.every(({ id }) => known.has(id))
   return {
     kind: 'put',
     next: source.complete(next),
@@ -327,7 +333,7 @@ async function planMerge(
  * @param ids - empty if the edit has no base revision.
  * @returns undefined if the base is unavailable.
  */
-export async function readBase(
+export async function readSaveBase(
   context: Pick<SaveContext, 'history' | 'cluster'>,
   current: MergedPost,
   ids: readonly string[],

@@ -42,7 +42,7 @@ import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { findRequestedSlug } from './former-slugs.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
-import { isBaseUntitled, planSave, planUnseenSave, type AuthorSavePlan } from './post-save.ts'
+import { isBaseUntitled, planSave, deferUnreachableSave, type AuthorSavePlan } from './post-save.ts'
 import { toPostUpdate, type MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
 import { resetPreviewLinks, withPreviewVersion } from './preview-links.ts'
@@ -83,7 +83,7 @@ export function openPosts(options: PostsOptions): Posts {
             !cluster.isSettled() &&
             (isEmpty || hasDerivedObjects(options, id, fields.slug)),
           assertRetry: async (current, revision) => {
-            submitted = await findEarlierAttempt(options, current.value, revision)
+            submitted = await findEarlierCreate(options, current.value, revision)
             replay = { isReplay: true }
           },
           beforeNew: create.beforeNew,
@@ -138,7 +138,7 @@ export function openPosts(options: PostsOptions): Posts {
         const post = withPreviewVersion(shown, written.merged.value)
         return { ...saved, post, own, cameIn: incoming, ...(isReplay && { isReplay }) }
       }
-      return saveUnseen(options, id, checked, save)
+      return saveUnreachablePost(options, id, checked, save)
     },
 
     resetPreviewLinks: (id) => resetPreviewLinks(options, id),
@@ -166,8 +166,8 @@ function checkSave(
     ? { ...checkPostInput(withoutTitle, 'change'), title: '' }
     : checkPostInput(input, save.mode === 'replace' ? 'whole' : 'change')
   // The id-based slug is a fallback that clients echo back, not a request to change the slug.
-  const isEcho = slug === slugOfId(id) && save.isSlugImplicit !== true
-  return slug === undefined || isEcho ? others : { ...others, slug }
+  const isFallbackSlug = slug === slugOfId(id) && save.isSlugImplicit !== true
+  return slug === undefined || isFallbackSlug ? others : { ...others, slug }
 }
 
 type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
@@ -258,7 +258,7 @@ async function afterBatchedWrite(
 /**
  * Neither the post nor the base of the save is reachable. The save is stored anyway, and replayed when they are.
  */
-async function saveUnseen(
+async function saveUnreachablePost(
   options: PostsOptions,
   id: string,
   checked: CheckedPost,
@@ -271,7 +271,7 @@ async function saveUnseen(
   } catch (error) {
     const mayExist = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
     if (!mayExist || (save.ifMatch !== '*' && !save.ifMatch.every(isHash))) throw error
-    const revision = planUnseenSave({ ...options, nowMs: clock.nowMs() }, checked, save)
+    const revision = deferUnreachableSave({ ...options, nowMs: clock.nowMs() }, checked, save)
     const written = await writer.create(id, () => revision, {
       isNewId: true,
       isKnownToExist: () => Promise.resolve(true),
@@ -350,7 +350,7 @@ function firstRevision(
  * @returns the id of that attempt's revision.
  * @throws OperationError `BLOG_KEY_REUSED`
  */
-async function findEarlierAttempt(
+async function findEarlierCreate(
   { history, cluster }: PostsOptions,
   value: PostValue,
   revision: Revision,

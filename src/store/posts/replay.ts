@@ -120,7 +120,7 @@ async function planReplay(
   save: Revision,
   request: Edit,
 ): Promise<readonly Revision[] | undefined> {
-  const base = await readBase(history, value, request)
+  const base = await readReplayBase(history, value, request)
   if (base === undefined) return undefined
   const heads = await readHeads(history, value)
   const adjust = (content: Pick<Revision, 'fields'>): Edit => {
@@ -189,7 +189,7 @@ async function substituteSave(
 }
 
 /** @returns undefined while the base is unreadable, but may still exist; `none` if it is unspecified, wrong or lost. */
-async function readBase(
+async function readReplayBase(
   history: History,
   value: PostValue,
   edit: Edit,

@@ -26,16 +26,16 @@ export interface Deletion {
   readonly runs: Runs
 }
 
-const recordSchema = z.array(z.tuple([z.int(), z.int(), z.string(), z.boolean()]))
+const deletedTextSchema = z.array(z.tuple([z.int(), z.int(), z.string(), z.boolean()]))
 
 /** The limit on all records except the newest. The oldest are dropped first. */
 const recordCharsMax = 32_000
 
 const getRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('deletions')
 
-function readRecord(doc: Y.Doc, step: string): readonly DeletedText[] | undefined {
+function readDeletedText(doc: Y.Doc, step: string): readonly DeletedText[] | undefined {
   try {
-    return recordSchema.parse(JSON.parse(String(getRecords(doc).get(step))))
+    return deletedTextSchema.parse(JSON.parse(String(getRecords(doc).get(step))))
   } catch {
     return undefined
   }
@@ -103,7 +103,7 @@ export function listStepDeletions(
 ): readonly Deletion[] {
   return [...getRecords(doc).keys()]
     .filter((step) => matches(Number(step)))
-    .map((step) => ({ by: [[Number(step), 1]], runs: readRecord(doc, step) ?? [] }))
+    .map((step) => ({ by: [[Number(step), 1]], runs: readDeletedText(doc, step) ?? [] }))
 }
 
 export const indexDeletions = (all: readonly Deletion[]): ReturnType<typeof indexById> =>
@@ -121,7 +121,7 @@ export function planRevert(
   getSavedEnd: (client: number) => number,
   typed: readonly Deletion[],
 ): { readonly deleted: readonly DeletedText[]; readonly patches: readonly Patch[] } | undefined {
-  const records = listUnrevertedSteps(doc).map((step) => readRecord(doc, step))
+  const records = listUnrevertedSteps(doc).map((step) => readDeletedText(doc, step))
   if (records.includes(undefined)) return undefined
   const steps = doc.getMap('steps')
   // What a loser inserted stays deleted, and so does what a winner or an author deleted as well.

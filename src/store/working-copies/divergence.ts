@@ -8,17 +8,19 @@
 import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { groupBy } from '../../common/group-by.ts'
-import { listWords } from './merge-base.ts'
+import { listNonBlankTokens } from './merge-base.ts'
 
-interface Change {
+interface BodyChange {
   readonly from: string
   readonly to: string
 }
 
 /** The words that occur more often in `text` than in `other`. Unlike a diff, this ignores moves. */
 function findSurplus(text: string, other: string): ReadonlySet<string> {
-  const remaining = groupBy(listWords(other), (word) => word)
-  return new Set(listWords(text).filter((word) => remaining.get(word)?.pop() === undefined))
+  const remaining = groupBy(listNonBlankTokens(other), (word) => word)
+  return new Set(
+    listNonBlankTokens(text).filter((word) => remaining.get(word)?.pop() === undefined),
+  )
 }
 
 /** Returns a test of whether `other` lacks the character of `text` at an offset. */
@@ -29,7 +31,7 @@ function diffCharacters(text: string, other: string): (at: number) => boolean {
 }
 
 const selectWords = (text: string, isSelected: (at: number) => boolean): readonly string[] =>
-  listWords(text.replace(/\S/g, (char, at: number) => (isSelected(at) ? char : ' ')))
+  listNonBlankTokens(text.replace(/\S/g, (char, at: number) => (isSelected(at) ? char : ' ')))
 
 /**
  * Whether the working copy lacks text that a save has added to the post, whose body was `merged`.
@@ -61,12 +63,12 @@ export function hasMisplacedText(copy: string, saved: string): boolean {
  *
  * @param merge - the working copy's whole body before and after it.
  */
-export function repeatsRetainedText(copy: string, edit: Change, merge: Change): boolean {
-  const shown = new Set(listWords(edit.from))
+export function repeatsRetainedText(copy: string, edit: BodyChange, merge: BodyChange): boolean {
+  const shown = new Set(listNonBlankTokens(edit.from))
   const added = findSurplus(merge.to, merge.from)
   const extra = findSurplus(merge.to, edit.to)
   return copy.split('\n').some((line) => {
-    const retained = listWords(line).filter((word) => !shown.has(word))
+    const retained = listNonBlankTokens(line).filter((word) => !shown.has(word))
     const repeated = retained.filter((word) => added.has(word) && extra.has(word))
     // Unrelated lines can share a few words.
     return 4 * repeated.length > retained.length

@@ -60,7 +60,8 @@ type Submission = z.infer<typeof submissionSchema> & { readonly client: number }
 /** Unlike canonical JSON, this distinguishes lone surrogates. */
 const hash = (...inputs: readonly unknown[]): string => sha256(JSON.stringify(inputs)).slice(0, 16)
 
-const measure = (doc: Y.Doc): number => doc.getText('title').length + doc.getText('body').length
+const countTextChars = (doc: Y.Doc): number =>
+  doc.getText('title').length + doc.getText('body').length
 
 function decode(update: string): Y.Doc {
   const doc = new Y.Doc()
@@ -99,7 +100,7 @@ function hashEdits(shown: FieldValues, edits: FieldValues): string[] {
 function omitDeletedText(
   last: Submission,
   shown: FieldValues,
-  replayed: FieldValues,
+  previous: FieldValues,
   values: FieldValues,
 ): FieldValues {
   const known = new Set(last.edits)
@@ -107,7 +108,7 @@ function omitDeletedText(
     const text = shown[name] ?? ''
     const submitted = values[name] ?? ''
     const repeated = wordPatches(text, submitted).filter((patch) => known.has(hash(name, patch)))
-    const remaining = wordPatches(text, replayed[name] ?? '').filter(([from, to]) =>
+    const remaining = wordPatches(text, previous[name] ?? '').filter(([from, to]) =>
       repeated.some((patch) => patch[0] <= to && from <= patch[1]),
     )
     const merged = mergeCleanly(patchText(text, repeated), [patchText(text, remaining), submitted])
@@ -132,7 +133,7 @@ function listSubmissions(doc: Y.Doc, page: string): readonly Submission[] {
 }
 
 /** Copies the edits of these submissions, and nobody else's. */
-function replay(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc): void {
+function copySubmissions(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc): void {
   const vector = Y.decodeStateVector(Y.encodeStateVector(source))
   // An update ends with all of its document's deletions. An empty list of items or deletions is one zero byte.
   const deletionBytes = Y.encodeStateAsUpdate(source, Y.encodeStateVector(vector)).length - 1
@@ -143,7 +144,7 @@ function replay(submissions: readonly Submission[], source: Y.Doc, target: Y.Doc
 }
 
 /**
- * Gives the submissions' deleted characters their logged text again, for `replay`. Otherwise the form would appear to have
+ * Gives the submissions' deleted characters their logged text again, for `copySubmissions`. Otherwise the form would appear to have
  * deleted them, and its join would remove them from a paragraph that somebody has only moved.
  */
 function refillDeletedText(submissions: readonly Submission[], source: Y.Doc): void {
@@ -183,11 +184,16 @@ function writeSubmission(
     doc.getMap('writers').set(String(client), account)
   })
   writeAs(doc, client, () =>
-    doc.getMap('forms').set(String(client), { ...record, length: measure(doc), deletions }),
+    doc.getMap('forms').set(String(client), { ...record, length: countTextChars(doc), deletions }),
   )
 }
 
-function join(state: CopyState, account: string, epoch: string, update: string): void {
+function joinAsOfflineEditor(
+  state: CopyState,
+  account: string,
+  epoch: string,
+  update: string,
+): void {
   const sender = { window: '', count: 0, caret: '', isClosed: true, wasOffline: true, editedBy: [] }
   state.receive({ ...sender, epoch, update, since: '', vector: '' }, account)
 }
@@ -251,27 +257,27 @@ export async function receiveForm(
   const included = earlier.filter((each) => each === retried || each.index < index)
   const remaining = included.length > 0 ? decode(displayed.update) : doc
   if (included.length > 0) {
-    replay(included, current, remaining)
+    copySubmissions(included, current, remaining)
     refillDeletedText(included, current)
-    replay(included, current, doc)
+    copySubmissions(included, current, doc)
   }
   // A form that has edited deleted text further can insert it again.
   const last = included.find((each) => each.index === index - 1)
   const mayRestore =
     retried?.mayRestore ??
     (last !== undefined &&
-      (repeated.length > 0 || last.mayRestore || measure(remaining) < last.length))
+      (repeated.length > 0 || last.mayRestore || countTextChars(remaining) < last.length))
   const own = pickOwnFields(included, formatBase(readBase(current), zone))
   const saved = { ...formatBase(readBase(doc), zone), ...own }
-  const replayed = readValues(doc, zone, saved)
-  const wanted = last && mayRestore ? omitDeletedText(last, shown, replayed, values) : values
-  const changes = retried ? {} : findChanges(replayed, wanted)
+  const previous = readValues(doc, zone, saved)
+  const wanted = last && mayRestore ? omitDeletedText(last, shown, previous, values) : values
+  const changes = retried ? {} : findChanges(previous, wanted)
   if (Object.keys(changes).length > 0) {
     if (document && included.length > 0) state.snapshots.take('restore', document.content)
     writeSubmission(doc, { ...record, mayRestore }, { account, saved, changes })
   }
   const joined = { version: formatVersion(epoch, doc), update: encodeUpdate(doc) }
   // The working copy has all edits of a retry.
-  if (retried === undefined) join(state, account, epoch, joined.update)
+  if (retried === undefined) joinAsOfflineEditor(state, account, epoch, joined.update)
   return mayRestore ? 'merged' : joined
 }

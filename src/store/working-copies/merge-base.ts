@@ -26,7 +26,7 @@ export interface AttributedText {
 }
 
 /** Lines that the outside edit changed. */
-interface Change {
+interface ChangedLines {
   /** Character offsets in the saved body, including one unchanged line on each side. */
   readonly start: number
   readonly end: number
@@ -35,23 +35,23 @@ interface Change {
   readonly added: ReadonlySet<string>
 }
 
-interface Word {
+interface SavedWord {
   /** Only the saved characters. */
   readonly text: string
   readonly spaceBefore: string
   readonly source: number | undefined
 }
 
-export const listWords = (text: string): string[] =>
+export const listNonBlankTokens = (text: string): string[] =>
   splitWords(text).filter((word) => !isBlank(word))
 
-function listChanges(from: string, to: string): readonly Change[] {
+function listChangedLines(from: string, to: string): readonly ChangedLines[] {
   const lines = [...from.matchAll(/[^\n]+/g)]
   const before = lines.map(([line]) => line)
   const after = to.match(/[^\n]+/g) ?? []
   return (diffTokens(before, after, { steps: stepsMax }) ?? []).map(({ base, side }) => {
-    const old = groupBy(before.slice(...base).flatMap(listWords), (word) => word)
-    const words = after.slice(...side).flatMap(listWords)
+    const old = groupBy(before.slice(...base).flatMap(listNonBlankTokens), (word) => word)
+    const words = after.slice(...side).flatMap(listNonBlankTokens)
     return {
       start: (lines[base[0] - 2]?.index ?? 0) + (before[base[0] - 2]?.length ?? 0),
       end: lines[base[1] + 1]?.index ?? from.length,
@@ -69,8 +69,8 @@ function narrowToInsertion(text: string, patch: Patch): Patch {
   return remove === 0 ? [start + index, start + index, insert] : patch
 }
 
-function listSavedWords(line: string, offset: number, { sources }: AttributedText): Word[] {
-  const words: Word[] = []
+function listSavedWords(line: string, offset: number, { sources }: AttributedText): SavedWord[] {
+  const words: SavedWord[] = []
   let at = offset
   let spaceBefore = ''
   for (const token of splitWords(line)) {
@@ -87,7 +87,7 @@ function listSavedWords(line: string, offset: number, { sources }: AttributedTex
 }
 
 /** The words of one source that a change inserts again. Sharing a few common words does not count. */
-function findReturning(words: readonly Word[], change: Change): readonly Word[] {
+function findReturning(words: readonly SavedWord[], change: ChangedLines): readonly SavedWord[] {
   const added = words.filter(({ text }) => change.added.has(text))
   if (!added.some(({ text }) => /[\p{L}\p{N}\p{So}]/u.test(text))) return []
   const shared = words.filter(({ text }) => change.words.has(text))
@@ -106,7 +106,7 @@ export function findMergeBase(
   hiddenLines: readonly string[],
 ): string {
   const patches = wordPatches(from, copy.text).map((patch) => narrowToInsertion(from, patch))
-  const changes = patches.length === 0 ? [] : listChanges(from, to)
+  const changes = patches.length === 0 ? [] : listChangedLines(from, to)
   let base = ''
   let copied = 0
   let shift = 0
@@ -150,9 +150,10 @@ export function findMergeBase(
 }
 
 /** The line of which `words` are more than half. */
-function findOriginal(words: readonly Word[], lines: readonly string[]): string | undefined {
+function findOriginal(words: readonly SavedWord[], lines: readonly string[]): string | undefined {
   return lines.find(
     (line) =>
-      words.every(({ text }) => line.includes(text)) && listWords(line).length < 2 * words.length,
+      words.every(({ text }) => line.includes(text)) &&
+      listNonBlankTokens(line).length < 2 * words.length,
   )
 }

@@ -44,7 +44,7 @@ export function markUnsavedFootnotes(text: string, saved: string): Uint8Array {
 export const removeOmittedFootnotes = (text: string, saved: string): string =>
   applyEdits(text, planFootnoteRemoval(text, findOmitted(text, saved)))
 
-const readTexts = (text: string, footnotes: readonly Footnote[]): readonly string[] =>
+const sliceFootnotes = (text: string, footnotes: readonly Footnote[]): readonly string[] =>
   footnotes.map(({ start, end }) => text.slice(start, end))
 
 /**
@@ -58,8 +58,8 @@ function reinsert(
   { copy, shortened, merged }: Readonly<Record<'copy' | 'shortened' | 'merged', string>>,
 ): string | undefined {
   if (merged === shortened) return copy
-  const present = new Set(readTexts(merged, findFootnotes(merged)))
-  const missing = readTexts(copy, footnotes)
+  const present = new Set(sliceFootnotes(merged, findFootnotes(merged)))
+  const missing = sliceFootnotes(copy, footnotes)
     .filter((text) => !present.has(text))
     .join('\n\n')
   if (missing === '') return merged
@@ -73,7 +73,7 @@ function reinsert(
   ].find(
     (text) =>
       removeOmittedFootnotes(text, merged) === merged &&
-      readTexts(text, findOmitted(text, merged)).join('\n\n') === missing,
+      sliceFootnotes(text, findOmitted(text, merged)).join('\n\n') === missing,
   )
 }
 

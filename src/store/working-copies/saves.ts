@@ -35,7 +35,7 @@ import type { CopyDocument } from './copy-document.ts'
 import type { CopyState } from './copy-state.ts'
 import { readSavedContent } from './follow-revisions.ts'
 import { includesVector, parseVersion, type Version } from './versions.ts'
-import { listSources } from './yjs-items.ts'
+import { listInsertingClients } from './yjs-items.ts'
 
 type Ancestry = Omit<SaveComparison, 'hasVersion' | 'hasDeletedText'>
 
@@ -61,7 +61,10 @@ function listShortenedFields(document: CopyDocument, version: Version, { values 
   const texts = textNames.filter(differs).filter((name) => {
     // A compaction has replaced the ids, which leaves only the comparison of words.
     if (version.epoch !== document.epoch) return true
-    const sources = listSources(doc.getText(name), (client) => version.vector.get(client) ?? 0)
+    const sources = listInsertingClients(
+      doc.getText(name),
+      (client) => version.vector.get(client) ?? 0,
+    )
     const remaining = current[name].split('').filter((_, at) => sources[at] !== undefined)
     return !isSubsequence(values[name], normaliseText(remaining.join('')))
   })

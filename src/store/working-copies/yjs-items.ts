@@ -100,7 +100,7 @@ export function revertInsertions(text: Y.Text, isReverted: (client: number) => b
 }
 
 /** For each character, the client that inserted it, or undefined from that client's clock `getEnd(client)` on. */
-export function listSources(
+export function listInsertingClients(
   text: Y.Text,
   getEnd: (client: number) => number,
 ): readonly (number | undefined)[] {

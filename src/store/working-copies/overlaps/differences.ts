@@ -10,7 +10,7 @@ import {
 } from '../../../../buckets/text/hunks.ts'
 import type { ConflictSpan, MergedSides } from '../../../../buckets/text/merge-sides.ts'
 import { mapThree, versionNames, type Three } from '../../../../buckets/text/regions.ts'
-import { findFirst, trimCommon, type Passage } from './passages.ts'
+import { findFirst, trimCommon, type JoinedPassage } from './passages.ts'
 
 const names = [...versionNames, 'joined'] as const
 type Name = (typeof names)[number]
@@ -98,7 +98,7 @@ function joinSpans(
 }
 
 /** @returns passages in the order of the text. Where the merge is clean, both sides are its result. */
-export function listDifferences(joined: string, merged: MergedSides): readonly Passage[] {
+export function listDifferences(joined: string, merged: MergedSides): readonly JoinedPassage[] {
   const texts = { ...merged.texts, joined }
   const paragraphs = mapFour((name) => texts[name].split(paragraphBreak))
   const offsets = mapFour((name) => {

@@ -37,7 +37,7 @@ export class LiveTyping {
   }
 
   /** Whether one side's edits are the last seconds of somebody's typing, as when two people start at once. */
-  mayBeStarting(theirs: Vector, isFromEditor: boolean): boolean {
+  mayBeFirstKeystrokes(theirs: Vector, isFromEditor: boolean): boolean {
     if (isFromEditor && this.#isSenderTyping) return true
     const [earlier] = this.#listRecent()
     const isTyping = this.#clock.monotonicMs() - this.#typedAtMs <= liveMs

@@ -20,7 +20,7 @@ import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
 import { keepBoth } from '../../blog/keep-both.ts'
 import { unknownText } from './align-sides.ts'
 import { findPassage } from './find-passage.ts'
-import { isSameText, mapSides, mergeCleanly, type Pair, type Passage } from './passages.ts'
+import { isSameText, mapSides, mergeCleanly, type Pair, type JoinedPassage } from './passages.ts'
 
 /** Far below the limit on a document's history, of which the records are a part. */
 export const overlapBytesMax = 400_000
@@ -55,7 +55,7 @@ export const createId = (...inputs: readonly unknown[]): string =>
 /** @param cause - identifies the edits. Their text does not, because two different resolutions recreate it. */
 export function createOverlap(
   field: TextName,
-  { range, text, base, sides, shown }: Passage,
+  { range, text, base, sides, shown }: JoinedPassage,
   authors: Pair<Authors>,
   cause: unknown,
 ): Overlap {

@@ -17,7 +17,7 @@ import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
 import { applyPatches, deriveClient, patchText, writeAs } from '../yjs-items.ts'
 import type { Segment } from './align-sides.ts'
-import { mapSides, type Passage } from './passages.ts'
+import { mapSides, type JoinedPassage } from './passages.ts'
 
 /** Each adds a client to the state vector, so a larger repair uses one client per author. */
 const separateInsertionsMax = 20
@@ -63,7 +63,7 @@ interface Word {
 export const isRepair = (doc: Y.Doc, client: number): boolean =>
   doc.getMap('repairs').has(String(client))
 
-function listWords(whole: string): readonly Word[] {
+function locateWords(whole: string): readonly Word[] {
   const all: string[] = []
   let to = 0
   return splitWords(whole).flatMap((text) => {
@@ -75,7 +75,7 @@ function listWords(whole: string): readonly Word[] {
 }
 
 /** Prefers deletions, which keep the ids and the authors of the other characters. */
-function listPatches({ range: [start], text, sides }: Passage): readonly Patch[] {
+function listPatches({ range: [start], text, sides }: JoinedPassage): readonly Patch[] {
   // They can differ in whitespace, and each server has them in another order.
   const [merged = ''] = sides.toSorted()
   return wordPatches(text, merged).map(([from, to, words]) => {
@@ -86,7 +86,7 @@ function listPatches({ range: [start], text, sides }: Passage): readonly Patch[]
 }
 
 /** The words of a side that a repair can have copied: all except those that stay where both sides have them. */
-function listSources(
+function listSourceWords(
   doc: Y.Doc,
   segments: readonly Segment[],
   side: 0 | 1,
@@ -103,7 +103,7 @@ function listSources(
       isSource.push(base === '' || joined === '' || isPatched[index + at] === 1)
     }
   }
-  return listWords(segments.map(({ sides }) => sides[side]).join(''))
+  return locateWords(segments.map(({ sides }) => sides[side]).join(''))
     .filter(({ from, to }) => isSource.slice(from, to).includes(true))
     .map((word) => ({ ...word, authors: authors.slice(word.from, word.to) }))
 }
@@ -111,7 +111,7 @@ function listSources(
 /** @returns the author of each character of the words, by offset, or undefined if a word has no unique source. */
 function traceWords(
   words: readonly Word[],
-  sides: readonly ReturnType<typeof listSources>[],
+  sides: readonly ReturnType<typeof listSourceWords>[],
 ): ReadonlyMap<number, string> | undefined {
   const traced = new Map<number, string>()
   const pending = new Set(words)
@@ -127,8 +127,9 @@ function traceWords(
       const [source, ...others] = sources.get(key) ?? []
       if (source === undefined) continue
       // If both sides have typed the same phrase, either is its author.
-      const rivals = others.filter(({ all }) => all === source.all || before + after === 0)
-      if (rivals.some(({ authors }) => authors.join() !== source.authors.join())) return undefined
+      const alternatives = others.filter(({ all }) => all === source.all || before + after === 0)
+      if (alternatives.some(({ authors }) => authors.join() !== source.authors.join()))
+        return undefined
       for (const word of same) {
         for (const [at, account] of source.authors.entries()) traced.set(word.from + at, account)
         pending.delete(word)
@@ -142,7 +143,7 @@ function traceWords(
 export function planRepair(
   doc: Y.Doc,
   segments: readonly Segment[],
-  passages: readonly Passage[],
+  passages: readonly JoinedPassage[],
 ): Repair | undefined {
   const patches = passages.flatMap(listPatches)
   if (patches.every(([, , text]) => text === '')) return { patches, insertions: [] }
@@ -159,8 +160,8 @@ export function planRepair(
     return { index: from, start, text }
   })
   const authors = traceWords(
-    listWords(repaired).filter(({ from, to }) => isInserted.subarray(from, to).includes(1)),
-    mapSides((side) => listSources(doc, segments, side, isPatched)),
+    locateWords(repaired).filter(({ from, to }) => isInserted.subarray(from, to).includes(1)),
+    mapSides((side) => listSourceWords(doc, segments, side, isPatched)),
   )
   if (authors === undefined) return undefined
   const insertions: Insertion[] = []

@@ -6,7 +6,7 @@
 
 import * as Y from 'yjs'
 
-import { findOverlaps } from '../../../../buckets/text/similarity.ts'
+import { findSimilarPairs } from '../../../../buckets/text/similarity.ts'
 
 export type StackItem = Y.UndoManager['undoStack'][number]
 
@@ -111,7 +111,7 @@ function findMoves(steps: readonly Step[]) {
     })
   const cuts = listLines('deleted')
   const pastes = listLines('inserted')
-  const moves = findOverlaps(
+  const moves = findSimilarPairs(
     cuts.map(({ words }) => words),
     pastes.map(({ words }) => words),
   ).flatMap(({ from, to, count, similarity, containment }) => {

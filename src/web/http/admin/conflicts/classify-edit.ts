@@ -10,14 +10,14 @@ export interface ClassifiedEdit {
   readonly parts: readonly string[]
 }
 
-export const splitSentences = (text: string): readonly string[] =>
+export const splitAtSentencePunctuation = (text: string): readonly string[] =>
   trimmedParts(text, /\n|(?<=[.!?])\s|(?<=[。！？])/)
 
 type Sentences = readonly string[]
 
 /** A repeated sentence has no certain position. */
 const listUnique = (text: string): Sentences =>
-  [...groupBy(splitSentences(text), (each) => each).values()]
+  [...groupBy(splitAtSentencePunctuation(text), (each) => each).values()]
     .filter(({ length }) => length === 1)
     .flat()
 
@@ -46,9 +46,9 @@ function listSwapped(original: string, version: string): readonly Sentences[] {
 function findMoved(original: string, version: string, others: readonly string[]): Sentences {
   const swapped = listSwapped(original, version)
   if (swapped.length === 0) return []
-  const lines = original.split('\n').map(splitSentences)
+  const lines = original.split('\n').map(splitAtSentencePunctuation)
   const own = new Set(listUnique(version))
-  const theirs = new Set(others.flatMap(splitSentences))
+  const theirs = new Set(others.flatMap(splitAtSentencePunctuation))
   const theirMoves = others.flatMap((other) => listSwapped(original, other))
   const isEdited = (sentence: string): boolean => !theirs.has(sentence)
   const evidence = swapped.map((part) => {
@@ -70,7 +70,10 @@ function findMoved(original: string, version: string, others: readonly string[])
 
 /** @returns nothing if the version also adds text. */
 function findDeleted(original: string, version: string): readonly string[] {
-  const compare = (split: typeof splitSentences, separator: string): string[] | undefined => {
+  const compare = (
+    split: typeof splitAtSentencePunctuation,
+    separator: string,
+  ): string[] | undefined => {
     const before = split(original)
     const after = split(version)
     const hunks = diffTokens(before, after, { steps: stepsMax })
@@ -78,7 +81,7 @@ function findDeleted(original: string, version: string): readonly string[] {
     return hunks.map(({ base }) => before.slice(...base).join(separator))
   }
   // Whole sentences first, or else common words would be matched across them.
-  const parts = compare(splitSentences, ' ') ?? compare(splitWords, '') ?? []
+  const parts = compare(splitAtSentencePunctuation, ' ') ?? compare(splitWords, '') ?? []
   return parts.flatMap((part) => part.trim() || [])
 }
 

@@ -14,7 +14,7 @@ import type {
 } from '../../../../store/blog/blog.ts'
 import { findMoves } from '../../../../store/blog/find-moves.ts'
 import { isInPlace, trimBlankLines, type Choice } from '../../../../store/blog/resolution.ts'
-import { splitSentences } from './classify-edit.ts'
+import { splitAtSentencePunctuation } from './classify-edit.ts'
 
 /** One conflict, or the ends of a move. They are stored separately if a merged edit lies between them. */
 export type ConflictGroup = readonly [ConflictView, ...ConflictView[]]
@@ -23,7 +23,7 @@ export type ConflictGroup = readonly [ConflictView, ...ConflictView[]]
 const phraseWordsMin = 4
 
 function listExclusiveSentences(text: string, other: string): readonly Words[] {
-  const sentences = subtract(splitSentences(text), splitSentences(other))
+  const sentences = subtract(splitAtSentencePunctuation(text), splitAtSentencePunctuation(other))
   const words = sentences.map((sentence) => findWords(sentence))
   // A horizontal rule or an emoji has no words.
   return words.some(({ length }) => length > 0) ? words : [sentences]
