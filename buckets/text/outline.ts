@@ -8,7 +8,7 @@ const heading = /^ {0,3}(#{1,6}) |^<h([1-6])\b/
 const underline = /^(?:=+|-+) *$/
 /** A line that ends with a colon, a bold line, an image, which may have a caption, or an opening tag. */
 const leadIn = /[:：][*_ ]{0,4}$|^(?:\*\*[^*]+\*\*|__[^_]+__) *$|^\[?!\[|^<[^/][^<]*$/
-const tableDelimiter = /^(?=.*\|)(?=.*-)[ \t>|:-]+$/
+export const tableDelimiter: RegExp = /^(?=.*\|)(?=.*-)[ \t>|:-]+$/
 const completeLine = /^\S.*[.!?。！？]["'’”»)*_]{0,4}$/s
 const paragraphDepth = 8
 

@@ -1,6 +1,7 @@
 /** Splits the versions of a passage into lines that can be rearranged without cutting Markdown, and joins such lines. Pure. */
 
 import { isListItem, parseLines } from '../../../buckets/text/lines.ts'
+import { tableDelimiter } from '../../../buckets/text/outline.ts'
 import { mapThree, type Three } from '../../../buckets/text/regions.ts'
 import {
   findFence,
@@ -26,7 +27,6 @@ export interface Line {
   next?: Line
 }
 
-const tableDelimiter = /^(?=.*\|)(?=.*-)[ \t>|:-]+$/
 const headingUnderline = /^ {0,3}(?:=+|--+) *$/
 
 /** @returns the opening line of the code block that is open after `line`. */
