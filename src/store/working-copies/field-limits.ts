@@ -8,7 +8,10 @@ import { limits } from '../../common/limits.ts'
 import { parseTagList } from '../../common/tag-list.ts'
 import { trimmedParts } from '../../common/text.ts'
 import type { FieldEntry } from '../../common/collaboration/document.ts'
+import type { FieldValues } from '../../common/collaboration/protocol.ts'
 
+/** Larger than a post may be, so that an author can still shorten a text that is too long to save. */
+export const contentBytesMax: number = 2 * limits.postBodyBytesMax
 /** A value may exceed a post's limit by this factor, so that autosave continues while an author shortens it. */
 const headroom = 10
 /** The form has the custom fields of every content type. */
@@ -74,4 +77,16 @@ export function requireFieldsFit(added: readonly FieldEntry[], current: readonly
         ])
     }
   }
+}
+
+export const countFieldBytes = (changes: FieldValues): number =>
+  Object.entries(changes)
+    .flat()
+    .reduce((sum, text) => sum + Buffer.byteLength(text), 0)
+
+export function requireFits(bytes: number): void {
+  if (bytes <= contentBytesMax) return
+  const message = `is larger than ${contentBytesMax} bytes and was not autosaved; shorten it`
+  const { fault } = reason('bytes', { count: limits.postBodyBytesMax })
+  throw new InvalidInputError([{ field: 'body', message, fault }])
 }

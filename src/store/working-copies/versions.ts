@@ -38,6 +38,17 @@ export function compareEpochs(a: string, b: string): number {
   )
 }
 
+/** How far a client's epoch may be ahead of this server's, so that its counters cannot be exhausted. */
+const epochLeadMax = 100_000
+
+export function isPlausibleEpoch(epoch: string, current = ''): boolean {
+  const theirs = parseEpoch(epoch)
+  const ours = parseEpoch(current)
+  return (
+    Math.max(theirs.discards - ours.discards, theirs.compactions - ours.compactions) <= epochLeadMax
+  )
+}
+
 export const readVector = (doc: Y.Doc): Vector => Y.decodeStateVector(Y.encodeStateVector(doc))
 
 /** The state that a valid update leads to from the state `since`. */

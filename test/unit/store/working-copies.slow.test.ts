@@ -15,7 +15,8 @@ import type { Clock } from '../../../src/common/ports.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
 import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
-import { contentBytesMax, historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
+import { historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
+import { contentBytesMax } from '../../../src/store/working-copies/field-limits.ts'
 import {
   snapshotIntervalMs,
   snapshotsPerReasonMax,
