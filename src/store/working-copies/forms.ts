@@ -30,6 +30,7 @@ import { InvalidInputError } from '../../common/errors.ts'
 import { sha256 } from '../../common/ids.ts'
 import type { FormDocument, SubmittedForm } from '../blog/blog.ts'
 import { formatBase, readBase } from './base.ts'
+import type { CopyDocument } from './copy-document.ts'
 import type { CopyState } from './copy-state.ts'
 import { listStepDeletions } from './deleted-text.ts'
 import { requireFieldsFit } from './field-limits.ts'
@@ -56,6 +57,23 @@ const submissionSchema = z.object({
 })
 
 type Submission = z.infer<typeof submissionSchema> & { readonly client: number }
+
+interface ParsedForm {
+  readonly account: string
+  /** The document that the form displayed, with its epoch and its values. */
+  readonly doc: Y.Doc
+  readonly epoch: string
+  readonly shown: FieldValues
+  /** The submitted values, and those of them that differ from `shown`. */
+  readonly values: SubmittedForm['values']
+  readonly edits: FieldValues
+  /** A temporary copy of the server's document. */
+  readonly current: Y.Doc
+  /** The earlier submissions of the same page, and those of them that are identical to this one. */
+  readonly earlier: readonly Submission[]
+  readonly repeated: readonly Submission[]
+  readonly record: Pick<Submission, 'page' | 'request' | 'index' | 'edits' | 'mayRestore'>
+}
 
 /** Unlike canonical JSON, this distinguishes lone surrogates. */
 const hash = (...inputs: readonly unknown[]): string => sha256(JSON.stringify(inputs)).slice(0, 16)
@@ -165,7 +183,7 @@ function refillDeletedText(submissions: readonly Submission[], source: Y.Doc): v
 
 function writeSubmission(
   doc: Y.Doc,
-  record: Pick<Submission, 'page' | 'request' | 'index' | 'edits' | 'mayRestore'>,
+  record: ParsedForm['record'],
   { account, saved, changes }: { account: string; saved: FieldValues; changes: FieldValues },
 ): void {
   const fields = Object.entries(changes).filter(([name]) => !isTextName(name))
@@ -221,8 +239,6 @@ export async function receiveForm(
   const current = decode(document?.encode() ?? '')
   const earlier = listSubmissions(current, page)
   const repeated = earlier.filter((each) => each.request === request)
-  // Repeating an older submission may be a delayed retry or a change of mind, so it needs a confirmation.
-  const retried = repeated.find(({ index }) => earlier.every((each) => each.index <= index))
   const record = {
     page,
     request,
@@ -230,29 +246,24 @@ export async function receiveForm(
     edits: hashEdits(shown, edits),
     mayRestore: false,
   }
+  const parsed = { account, epoch, doc, shown, values, edits, current, earlier, repeated, record }
 
   const isAhead = theirs.discards > ours.discards || theirs.compactions > ours.compactions
-  if (document !== undefined && document.epoch !== epoch && !isAhead) {
-    // Updates never cross epochs, and joining would turn one side into a snapshot.
-    if (repeated.length > 0) return 'merged'
-    const showedSavedPost = doc.getMap('writers').size === 0
-    if (showedSavedPost && !document.content.isChanged) return 'outside'
-    const now = readValues(current, zone)
-    const pickEdits = (isContested: boolean): FieldValues =>
-      Object.fromEntries(
-        Object.entries(edits).filter(
-          ([name]) => isContested === (!isTextName(name) && now[name] !== shown[name]),
-        ),
-      )
-    requireFieldsFit(Object.entries(edits), [])
-    await state.merge(account, { changes: { ...pickEdits(false), zone }, basedOn: [] }, shown)
-    // Entries from an empty document are concurrent with all others, so they are merged with them.
-    const entries = new Y.Doc()
-    writeSubmission(entries, record, { account, saved: shown, changes: pickEdits(true) })
-    document.apply({ update: encodeUpdate(entries) })
-    return 'merged'
-  }
+  return document !== undefined && document.epoch !== epoch && !isAhead
+    ? mergeAcrossEpochs(state, document, parsed)
+    : joinForm(state, displayed, parsed)
+}
 
+function joinForm(
+  state: CopyState,
+  displayed: FormDocument,
+  form: ParsedForm,
+): FormDocument | 'merged' {
+  const { account, epoch, doc, shown, values, current, earlier, repeated, record } = form
+  const { document } = state
+  const { zone } = values
+  // Repeating an older submission may be a delayed retry or a change of mind, so it needs a confirmation.
+  const retried = repeated.find(({ index }) => earlier.every((each) => each.index <= index))
   const { index } = retried ?? record
   const included = earlier.filter((each) => each === retried || each.index < index)
   const remaining = included.length > 0 ? decode(displayed.update) : doc
@@ -280,4 +291,31 @@ export async function receiveForm(
   // The working copy has all edits of a retry.
   if (retried === undefined) joinAsOfflineEditor(state, account, epoch, joined.update)
   return mayRestore ? 'merged' : joined
+}
+
+async function mergeAcrossEpochs(
+  state: CopyState,
+  document: CopyDocument,
+  form: ParsedForm,
+): Promise<'merged' | 'outside'> {
+  const { account, doc, shown, edits, current, repeated, record } = form
+  const { zone } = form.values
+  // Updates never cross epochs, and joining would turn one side into a snapshot.
+  if (repeated.length > 0) return 'merged'
+  const showedSavedPost = doc.getMap('writers').size === 0
+  if (showedSavedPost && !document.content.isChanged) return 'outside'
+  const now = readValues(current, zone)
+  const pickEdits = (isContested: boolean): FieldValues =>
+    Object.fromEntries(
+      Object.entries(edits).filter(
+        ([name]) => isContested === (!isTextName(name) && now[name] !== shown[name]),
+      ),
+    )
+  requireFieldsFit(Object.entries(edits), [])
+  await state.merge(account, { changes: { ...pickEdits(false), zone }, basedOn: [] }, shown)
+  // Entries from an empty document are concurrent with all others, so they are merged with them.
+  const entries = new Y.Doc()
+  writeSubmission(entries, record, { account, saved: shown, changes: pickEdits(true) })
+  document.apply({ update: encodeUpdate(entries) })
+  return 'merged'
 }
