@@ -17,13 +17,8 @@ import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
-import { identifyKeyUse, recordKeyUse } from '../../../buckets/posts/key-uses.ts'
-import {
-  pickNewRetractions,
-  reversesRetraction,
-  statedRetractions,
-} from '../../../buckets/posts/retractions.ts'
-import { hashRequest } from '../../../buckets/posts/retries.ts'
+import { recordKeyUse } from '../../../buckets/posts/key-uses.ts'
+import { statedRetractions } from '../../../buckets/posts/retractions.ts'
 import {
   isEmptyDraft,
   makeRevision,
@@ -45,6 +40,12 @@ import type { History } from './history.ts'
 import type { MergedPost } from './merged-post.ts'
 import { findOverwrites } from './pending-saves.ts'
 import type { PostSource } from './post-source.ts'
+import {
+  chooseRequest,
+  findEarlierAttempt,
+  identifyRequest,
+  type RequestIdentity,
+} from './save-identity.ts'
 
 export type SavePlan =
   /** A repeated save, or one without a change. */
@@ -86,7 +87,7 @@ export async function planSave(
   const base = await readSaveBase(context, current, parents)
   const resent = findResentBase(base, options)
   const completed = base === undefined ? input : completeEmptyDraft(current.value.id, base, input)
-  const { nonce, ...identity } = identifyRequest(context, baseIds, input, options)
+  const { nonce, ...identity } = identifyRequest(context.random, baseIds, input, options)
   const requested = { ...toEdit(parents, completed, options, context, resent), nonce }
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const described = describeSave(options, identity, context.nowMs, [
@@ -159,31 +160,6 @@ function assertConflictsOpen(current: MergedPost, { base, resolves }: Edit): voi
   throw new InvalidInputError([{ field: 'resolutions', message }])
 }
 
-interface RequestIdentity extends Pick<Revision, 'key'> {
-  readonly request: string
-}
-
-/**
- * With `If-Match: *`, repeated input is a new request if its user has since used the key for other input. It may also
- * be a delayed retry, so it must not reverse a retraction. If it would, only its own retractions are new.
- */
-function chooseRequest(
-  value: PostValue,
-  base: View | undefined,
-  edit: Edit,
-  details: SaveDetails & RequestIdentity,
-): { readonly request: string; readonly edit: Edit } {
-  const { key, request } = details
-  if (key === undefined) return { request, edit }
-  const { last, next } = identifyKeyUse(value, { key, request })
-  if (next === undefined || base === undefined) return { request: last, edit }
-  const { fields } = applyEdit(base, edit, details)
-  if (!reversesRetraction(base.fields, fields)) return { request: next, edit }
-  const input = pickNewRetractions(base.fields, fields)
-  if (Object.keys(input).length === 0) return { request: last, edit }
-  return { request: next, edit: { ...edit, input, mode: 'change', resolves: [], retracts: [] } }
-}
-
 function planWithoutRevision(
   { source }: SaveContext,
   current: MergedPost,
@@ -192,45 +168,6 @@ function planWithoutRevision(
   const value = key === undefined ? undefined : recordKeyUse(current.value, { key, request })
   if (value === undefined) return { kind: 'nothing' }
   return { kind: 'put', next: source.complete(current.with(value)), fresh: [], merge: 'none' }
-}
-
-/** A request with neither a base nor an idempotency key is always new. */
-function identifyRequest(
-  { random }: SaveContext,
-  parents: readonly string[],
-  input: CheckedPost,
-  {
-    by,
-    mode,
-    ifMatch,
-    resolves = [],
-    idempotencyKey,
-    submitted = { input, resolves },
-  }: SaveOptions,
-): Pick<Edit, 'nonce'> & RequestIdentity {
-  const base = ifMatch === '*' && idempotencyKey !== undefined ? ifMatch : parents
-  const request = hashRequest({ by, base, mode, submitted, idempotencyKey })
-  if (idempotencyKey !== undefined) {
-    // A retraction's tag replaces the tags of its base, so attempts on different bases must not share one.
-    const nonce = hashRequest({ request, parents })
-    return { request, nonce, ...(base === '*' && { key: hashRequest({ by, idempotencyKey }) }) }
-  }
-  const nonce = random.bytes(8).join('.')
-  return { request: parents.length === 0 ? nonce : request, nonce }
-}
-
-/**
- * Without an idempotency key, a deferred save does not count: only its replay shows whether it is a retraction without
- * an edit, which is new each time.
- */
-function findEarlierAttempt(
-  { heads, ancestors }: PostValue,
-  request: string,
-  { idempotencyKey }: SaveOptions,
-): string | undefined {
-  const attempts = [...heads, ...ancestors].filter((each) => each.request === request)
-  const applied = attempts.find(({ parents }) => parents.length > 0)
-  return (applied ?? (idempotencyKey === undefined ? undefined : attempts[0]))?.id
 }
 
 function listBaseIds({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
@@ -277,7 +214,7 @@ export function deferUnreachableSave(
   options: SaveOptions,
 ): Revision {
   const parents = options.ifMatch === '*' ? [] : sortedUnique(options.ifMatch)
-  const { nonce, ...identity } = identifyRequest(context, parents, input, options)
+  const { nonce, ...identity } = identifyRequest(context.random, parents, input, options)
   const edit = { ...toEdit(parents, input, options, context), nonce }
   return deferSave(edit, undefined, describeSave(options, identity, context.nowMs, []))
 }

@@ -1,0 +1,76 @@
+/** Tells a retried save from a new one. */
+
+import type { SaveDetails } from '../../../buckets/posts/deferred.ts'
+import { applyEdit } from '../../../buckets/posts/edit.ts'
+import { identifyKeyUse } from '../../../buckets/posts/key-uses.ts'
+import { pickNewRetractions, reversesRetraction } from '../../../buckets/posts/retractions.ts'
+import { hashRequest } from '../../../buckets/posts/retries.ts'
+import type { Edit, Revision, PostValue } from '../../../buckets/posts/schema.ts'
+import type { View } from '../../../buckets/posts/view.ts'
+import type { Random } from '../../common/ports.ts'
+import type { SaveOptions } from '../blog/blog.ts'
+import type { CheckedPost } from '../blog/post-input.ts'
+
+export interface RequestIdentity extends Pick<Revision, 'key'> {
+  readonly request: string
+}
+
+/** A request with neither a base nor an idempotency key is always new. */
+export function identifyRequest(
+  random: Random,
+  parents: readonly string[],
+  input: CheckedPost,
+  {
+    by,
+    mode,
+    ifMatch,
+    resolves = [],
+    idempotencyKey,
+    submitted = { input, resolves },
+  }: SaveOptions,
+): Pick<Edit, 'nonce'> & RequestIdentity {
+  const base = ifMatch === '*' && idempotencyKey !== undefined ? ifMatch : parents
+  const request = hashRequest({ by, base, mode, submitted, idempotencyKey })
+  if (idempotencyKey !== undefined) {
+    // A retraction's tag replaces the tags of its base, so attempts on different bases must not share one.
+    const nonce = hashRequest({ request, parents })
+    return { request, nonce, ...(base === '*' && { key: hashRequest({ by, idempotencyKey }) }) }
+  }
+  const nonce = random.bytes(8).join('.')
+  return { request: parents.length === 0 ? nonce : request, nonce }
+}
+
+/**
+ * Without an idempotency key, a deferred save does not count: only its replay shows whether it is a retraction without
+ * an edit, which is new each time.
+ */
+export function findEarlierAttempt(
+  { heads, ancestors }: PostValue,
+  request: string,
+  { idempotencyKey }: SaveOptions,
+): string | undefined {
+  const attempts = [...heads, ...ancestors].filter((each) => each.request === request)
+  const applied = attempts.find(({ parents }) => parents.length > 0)
+  return (applied ?? (idempotencyKey === undefined ? undefined : attempts[0]))?.id
+}
+
+/**
+ * With `If-Match: *`, repeated input is a new request if its user has since used the key for other input. It may also
+ * be a delayed retry, so it must not reverse a retraction. If it would, only its own retractions are new.
+ */
+export function chooseRequest(
+  value: PostValue,
+  base: View | undefined,
+  edit: Edit,
+  details: SaveDetails & RequestIdentity,
+): { readonly request: string; readonly edit: Edit } {
+  const { key, request } = details
+  if (key === undefined) return { request, edit }
+  const { last, next } = identifyKeyUse(value, { key, request })
+  if (next === undefined || base === undefined) return { request: last, edit }
+  const { fields } = applyEdit(base, edit, details)
+  if (!reversesRetraction(base.fields, fields)) return { request: next, edit }
+  const input = pickNewRetractions(base.fields, fields)
+  if (Object.keys(input).length === 0) return { request: last, edit }
+  return { request: next, edit: { ...edit, input, mode: 'change', resolves: [], retracts: [] } }
+}
