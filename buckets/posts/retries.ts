@@ -18,8 +18,9 @@ import { isSameJson } from '../canonical-json.ts'
 import { byClock, sortedUnique, type Lineage } from '../lattice.ts'
 import { joinFields, splitFields } from './field-parts.ts'
 import { collectAncestors, type Graph } from './graph.ts'
+import { createRequestInference } from './legacy-retries.ts'
 import type { Side } from './merge-fields.ts'
-import { isEdited, withCommonTags } from './retractions.ts'
+import { withCommonTags } from './retractions.ts'
 import type { Revision } from './schema.ts'
 
 /** A post stores one identity per ancestor, and they need to be unique only within it. */
@@ -49,18 +50,7 @@ export function groupAttempts(
     .flatMap((id) => graph.known.get(id) ?? [])
     .filter(({ parents }) => parents.length > 0)
     .sort(byClock)
-  const histories = heads.map((id) => collectAncestors(graph, [id]))
-  const isUnmerged = ({ id }: Lineage): boolean => !histories.every((ids) => ids.has(id))
-  const identified = groupBy(
-    saves.filter((save) => save.request !== undefined && isUnmerged(save)),
-    ({ parents }) => parents.join(),
-  )
-  // Older versions store no identity. Their attempt has the same parents, author and text.
-  const inferRequest = (save: Lineage): string | undefined =>
-    identified.get(save.parents.join())?.find((other) => {
-      const [a, b] = isUnmerged(save) ? [read(save.id), read(other.id)] : []
-      return a && b && a.author === b.author && !isEdited(a.fields, b.fields)
-    })?.request
+  const inferRequest = createRequestInference(graph, heads, saves, read)
   const groups = groupBy(
     saves,
     (save) => `request ${save.request ?? inferRequest(save) ?? save.id}`,

@@ -55,7 +55,7 @@ export interface PostsOptions extends PostReadsOptions {
   readonly writer: PostWriter
   readonly deriver: PostDeriver
   readonly flushListings: () => Promise<void>
-  readonly skipAnnouncement: (post: PostView) => Promise<void>
+  readonly beforeListingWebOnly: (post: PostView) => Promise<unknown>
 }
 
 export function openPosts(options: PostsOptions): Posts {
@@ -178,7 +178,7 @@ type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
  * @param before - the post before this save. If its slug may change, the response waits for the new claim.
  */
 async function afterWrite(
-  { clock, log, history, deriver, events, skipAnnouncement }: PostsOptions,
+  { clock, log, history, deriver, events, beforeListingWebOnly }: PostsOptions,
   written: PostWriteResult,
   isSlugImplicit: boolean,
   before?: MergedPost,
@@ -188,15 +188,8 @@ async function afterWrite(
   const saved = { merge, changed }
   if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
   events.emit(postChange(merged))
-  if (merged.post.webOnly === true && isListed(merged.forAuthors, Infinity)) {
-    // Older versions ignore `webOnly`, and would email the post once it is in the listings.
-    await waitAtMost(clock, limits.derivedInlineMsMax, skipAnnouncement(merged.post), (error) => {
-      log.write('warn', 'failed to mark a web-only post for servers of older versions', {
-        id: merged.value.id,
-        error: String(error),
-      })
-    })
-  }
+  if (merged.post.webOnly === true && isListed(merged.forAuthors, Infinity))
+    await beforeListingWebOnly(merged.post)
   const { fields } = merged.view
   const isSameSlug = before?.view.fields.slug === fields.slug
   const requestedSlug =
