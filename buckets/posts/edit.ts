@@ -9,10 +9,11 @@ import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 export type RevisionContent = Pick<Revision, 'fields' | 'conflicts'>
 
 /**
- * In the result, `isChanged` is true if anything other than retraction tags differs from the base, and
- * `request` is the identity to store with the revision.
+ * Computes the content of a save's revision. In the result, `isChanged` is true if anything other than retraction tags
+ * differs from the base, and `request` is the identity to store with the revision.
  *
- * @param repeatsUnpublish - an edit of an unpublished post is private: only somebody who has seen it may publish it.
+ * @param repeatsUnpublish - whether editing an unpublished post counts as unpublishing it again. A concurrent Publish
+ *   then cannot make an edit public that its user has not seen.
  */
 export function applyEdit(
   base: RevisionContent,

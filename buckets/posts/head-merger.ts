@@ -120,7 +120,7 @@ export class HeadMerger {
   readonly #mergeBody: TextMerge
   /** By depth and ids. A criss-cross history reaches the same bases on exponentially many paths. */
   readonly #plans = new Map<string, () => Side>()
-  /** Reproduces the view of earlier releases, so no later rule applies. */
+  /** Reproduces the view of earlier releases, without the rules for retries, overwrites and concurrent resolutions. */
   readonly #isLegacy: boolean
   #legacyMerger: HeadMerger | undefined
 

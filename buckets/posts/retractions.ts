@@ -1,5 +1,6 @@
 /**
- * Retractions of a post: a save that has not seen one never undoes it. Pure.
+ * A retraction makes a post less public, as unpublishing or closing comments does. A save that has not seen one never
+ * undoes it. Pure.
  *
  * Comparing values is not enough: a draft that was published and unpublished again looks unchanged. So each retraction
  * stores a unique tag in its revision, later revisions inherit it, and a save that reverses the retraction drops it. In a

@@ -10,8 +10,9 @@ import { systemActors } from '../../src/common/reserved-names.ts'
 import type { Revision } from './schema.ts'
 
 /**
- * Joined ids always stand for the legacy merge (`src/store/posts/stored-merge.ts`). A save from a working copy also has
- * several parents if it includes other saves from it, but their text reached it without that merge.
+ * Whether the author of `child` saw its parents as `mergeTextLegacy` merges them. That is so if a response named them
+ * all as the post's revision (`src/store/posts/stored-merge.ts`). A save from a working copy also has several parents
+ * if it includes other saves from it, but their text reached it without that merge.
  */
 export function sawLegacyMerge(child: Revision, parents: readonly Revision[]): boolean {
   const includesTyping = child.together !== undefined && parents.some(({ together }) => together)

@@ -1,4 +1,12 @@
-/** Merges like `mergeText`, but returns the result for each way to decide the conflicts. Pure. */
+/**
+ * Merges like `mergeText`, but returns the result for each way to decide the conflicts, so that an author can choose
+ * one without losing unrelated edits. Pure. With ¶ as a paragraph break:
+ *
+ *               input                      result
+ *     base      Red boats. ¶ At dawn.      Red boats. ¶ At noon.
+ *     earlier   Blue boats. ¶ At noon.     Blue boats. ¶ At noon.
+ *     later     Green boats. ¶ At dawn.    Green boats. ¶ At noon.
+ */
 
 import { align } from './alignment.ts'
 import type { Range } from './hunks.ts'

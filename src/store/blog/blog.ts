@@ -89,32 +89,57 @@ export interface SaveResult {
 }
 
 export interface SaveOptions extends WriteTuning, RetryOptions {
-  /** Ids of the base revisions, or `*` for the current heads. */
+  /**
+   * The base: ids of the revisions that the author edited, or `*` for the current heads. The input is applied to the
+   * base, and then merged with any later saves. Unlike in HTTP, an outdated base is not an error.
+   */
   readonly ifMatch: readonly string[] | '*'
-  /** @internal The parents, if the input also includes later saves. `ifMatch` still identifies the request. */
+  /**
+   * Replaces `ifMatch` as the base, for input that also includes later saves. `ifMatch` still identifies a retry.
+   *
+   * @internal
+   */
   readonly parents?: readonly string[] | undefined
-  /** `replace`: PUT; `change`: PATCH. */
+  /**
+   * With `change` (PATCH), omitted fields keep the base's values. `replace` (PUT) resets omitted content, tags, type
+   * and status to their defaults, but keeps the slug, aliases, byline, date, language, relations and flags.
+   */
   readonly mode: 'replace' | 'change'
-  /** The user to whom the revision is attributed. */
+  /** Stored as the revision's author. It does not change the byline, and no permission is checked. */
   readonly by: string
-  /** Ids of the open conflicts that this save resolves. */
+  /** Ids of the base's conflicts to close. This changes no text, so the input must contain the chosen version. */
   readonly resolves?: readonly string[]
   /** @internal Rejects the save, unless it is a retry, if a save since its base has resolved one of `resolves`. */
   readonly needsOpenConflicts?: true
   /**
-   * The input is a form, which submits every checkbox. An unchanged checkbox then does not count as unlisting or
-   * closing comments again.
+   * Set it if the input has fields that the user did not touch. An unchanged flag then does not count as unlisting or
+   * closing comments again, and an empty title is always rejected. Unless `ifMatch` is `*`, the save also does not
+   * overwrite the user's pending saves.
    */
   readonly isForm?: boolean
-  /** Set if the body comes from a collaborative working copy. */
+  /**
+   * Records which version of the working copy is saved, and who wrote it. Without it, the working copy merges the
+   * revision as an outside edit.
+   */
   readonly together?: CollaborationInfo | undefined
-  /** No user chose the input's slug, so it must not take another post's former URL. */
+  /** Stops the slug from taking over another post's former URL. Defaults to true if the input has no slug. */
   readonly isSlugImplicit?: boolean
-  /** @internal The user has confirmed the slug, so a numbered one stays even if the requested one has become free. */
+  /**
+   * Keeps a numbered slug, such as `boats-2`, on publication, even if `boats` has become free.
+   *
+   * @internal
+   */
   readonly keepsSlug?: boolean
-  /** @internal Conflicts with saves that are already stored show their side, although this save is later. */
+  /**
+   * Makes a conflict with a stored save show that save's side, although this one is later.
+   *
+   * @internal
+   */
   readonly yieldsInConflicts?: boolean
-  /** Set if this save undoes a restore (`Revision.returnsTo`). */
+  /**
+   * Marks the save as undoing the restore of an export, so that restoring it again takes effect. Holds the heads from
+   * before the restore, or none if it created the post.
+   */
   readonly returnsTo?: readonly string[] | undefined
 }
 

@@ -84,8 +84,10 @@ export class History {
   }
 
   /**
-   * The post's view at these heads, by default as a response showed it (`stored-merge.ts`).
+   * The post's view at these heads.
    *
+   * @param mergeBody - defaults to the legacy merge, even for new posts: a response names several heads only if that
+   *   merge gives the text that it shows (`stored-merge.ts`).
    * @returns undefined if they cannot be merged yet.
    * @throws StoreError if a failed read prevented the merge.
    */

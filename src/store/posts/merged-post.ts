@@ -53,7 +53,7 @@ export class MergedPost {
     return !this.view.isPending && this.value.isPartial !== true
   }
 
-  /** Only partial saves are readable, so not even authors are shown the post. */
+  /** Only a deferred save with a placeholder title or body is readable, so not even authors are shown the post. */
   get isBlank(): boolean {
     const isProvisional = this.view.provisional !== undefined
     return isProvisional && this.post.isUnconfirmed === true && hasPlaceholders(this.view.fields)

@@ -1,13 +1,24 @@
 /**
- * Plans a save: computes the value to write from the stored post and the save's base revisions. R is the new revision,
- * M a merge, and H and K the stored heads.
+ * Decides what a save writes. Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
  *
- *     heads {H}      If-Match H      R replaces H                            none
- *     heads {H}      If-Match older  {R, H} ──view──▶ M replaces both        clean | conflict
- *     heads {H, K}   If-Match H      {R, K} ──view──▶ M                      clean | conflict
- *     a base that cannot be read     R is provisional until it is replayed   pending
+ * A save names its base: the revisions that its author started from. It is stale if somebody else has saved since. Ana
+ * and Ben both open revision P, and Ben saves first:
  *
- * Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
+ *     P   Red boats sail at dawn.                       P ◀── H ◀── M
+ *     H   Blue boats sail at dawn.    Ben's save        P ◀── R ◀───┘
+ *     R   Red boats sail at noon.     Ana's save
+ *     M   Blue boats sail at noon.    their merge
+ *
+ * Ana's input is applied to her base, not to the current post. That leaves two heads (revisions without children), H
+ * and R, so the same put stores their three-way merge. If she had changed "Red" to "Green", her save would succeed too:
+ * M would show "Green", and record a conflict with "Blue".
+ *
+ *     stored heads   base         new heads                                      `merge`
+ *     H              H            R                                              none
+ *     H              P            the merge of R and H                           clean | conflict
+ *     H, K           H            the merge of R and K                           clean | conflict
+ *     H              unreadable   H and a deferred save, which `replay.ts`       pending
+ *                                 applies once its base is readable
  */
 
 import { nextClock, sortedUnique } from '../../../buckets/lattice.ts'
@@ -71,11 +82,16 @@ export type AuthorSavePlan = SavePlan & {
   readonly known: readonly string[]
   /** The revision of the text as it was sent, before any merge. */
   readonly own: readonly string[]
-  /** An earlier attempt of the request has been stored. */
+  /** The save is a retry of a stored one. This is unrelated to the replay of a deferred save. */
   readonly isReplay?: true
 }
 
-/** @throws OperationError `BLOG_NOT_A_REVISION`, `BLOG_UNSETTLED` */
+/**
+ * Applies the input to its base, and merges the new revision with any other heads. A retry adds no revision, and
+ * normally nor does a save that changes nothing.
+ *
+ * @throws OperationError `BLOG_NOT_A_REVISION`, `BLOG_UNSETTLED`
+ */
 export async function planSave(
   context: SaveContext,
   current: MergedPost,
@@ -89,7 +105,7 @@ export async function planSave(
   const completed = base === undefined ? input : completeEmptyDraft(current.value.id, base, input)
   const { nonce, ...identity } = identifyRequest(context.random, baseIds, input, options)
   const requested = { ...toEdit(parents, completed, options, context, resent), nonce }
-  // Advance the clock past everything this server has seen, so that the later of two saves wins.
+  // Advance the clock past everything this server has seen, so that a merge treats this save as the later side.
   const described = describeSave(options, identity, context.nowMs, [
     base?.clock ?? 0,
     current.view.clock,
@@ -109,6 +125,7 @@ export async function planSave(
     isReplay: true,
   })
   if (base === undefined) {
+    // Without the base, it is unknown what the author changed. Store the request itself, to be replayed later.
     const earlier = findEarlierAttempt(current.value, request, options)
     if (earlier !== undefined) return planRepeatedSave(earlier)
     const descendsFromBase = descendsFrom(current, parents)
@@ -118,8 +135,8 @@ export async function planSave(
   const { isChanged, ...applied } = applyEdit(base, edit, details, resent === undefined)
   const earlier = findEarlierAttempt(current.value, applied.request, options)
   if (earlier !== undefined) return planRepeatedSave(earlier)
-  // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
-  // apply to the whole current post, sent back as it was read while all nodes are reachable.
+  // Unpublishing a draft changes nothing here, but a save that this author has not seen may have published it. A
+  // retraction is therefore stored anyway, unless a client only sends back the current post in a settled cluster.
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
   const resendsCurrentPost = isLatest && input.title !== undefined && input.body !== undefined
   if (
@@ -151,7 +168,7 @@ function descendsFrom({ value, bases, view }: MergedPost, ids: readonly string[]
   return ids.every((id) => ancestors.has(id))
 }
 
-/** Two resolutions of one conflict can merge cleanly, into a text that neither user chose. */
+/** Rejects a second resolution of a conflict. The two could merge cleanly, into a text that neither user chose. */
 function assertConflictsOpen(current: MergedPost, { base, resolves }: Edit): void {
   const { conflicts, isPending } = current.view
   const closed = resolves.find((id) => !conflicts.some((conflict) => conflict.id === id))
@@ -160,6 +177,7 @@ function assertConflictsOpen(current: MergedPost, { base, resolves }: Edit): voi
   throw new InvalidInputError([{ field: 'resolutions', message }])
 }
 
+/** Writes nothing, unless the post must record that an idempotency key was used for other input. */
 function planWithoutRevision(
   { source }: SaveContext,
   current: MergedPost,
@@ -172,7 +190,7 @@ function planWithoutRevision(
 
 function listBaseIds({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
   if (ifMatch !== '*') return sortedUnique(ifMatch)
-  // `*` must not replace a save that its author could not read.
+  // `*` means the heads that the author could have read. A blank post (`MergedPost.isBlank`) is shown to nobody.
   return isBlank ? [] : view.heads
 }
 
@@ -235,7 +253,7 @@ function describeSave(
   }
 }
 
-/** Adds R to the heads. If some heads are not its parents, a merge M of all of them is added as well. */
+/** Adds `saved` to the post. If that leaves several heads that can be merged, their merge is added as well. */
 async function planMerge(
   { source }: SaveContext,
   current: MergedPost,
@@ -309,9 +327,10 @@ async function readParent(
 }
 
 /**
- * A PUT resends the fields of its base, so a value that equals the base's is not a retraction.
+ * A client reads an unlisted post, edits its body and PUTs all fields. It sends `unlisted: true` without meaning to
+ * unlist the post again, so values that equal the base's do not count as retractions.
  *
- * @returns undefined unless the save is a PUT whose author is known to have seen these values.
+ * @returns the base's fields, or undefined unless the save is a PUT whose author is known to have seen them.
  */
 function findResentBase(
   base: View | undefined,
@@ -333,7 +352,8 @@ function toEdit(
   const changed = Object.entries(input).filter(
     ([name, value]) => value !== resent[name as keyof CheckedPost],
   )
-  // Imports and forms resubmit unchanged values, so for them only a changed value counts as a retraction.
+  // An import resubmits every value, and a form every checkbox. Those are retractions only if they differ from the
+  // base, which `applyEdit` detects.
   const stated =
     by === systemActors.importer ? [] : statedRetractions(Object.fromEntries(changed), nowMs)
   const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))

@@ -277,7 +277,10 @@ export class PostWriter {
     return this.#put(next.value.id, { kind: 'put', next, fresh: [], merge: 'none' }, found, tuning)
   }
 
-  /** @param pr - the primaries that must confirm that nothing was found, or else the value is partial. */
+  /**
+   * @param pr - if the post was not found, how many primaries must confirm its absence. With fewer, the value is marked
+   *   as partial. `new` skips the check.
+   */
   async #put(
     id: string,
     planned: Extract<SavePlan, { kind: 'put' }>,

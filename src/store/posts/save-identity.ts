@@ -1,4 +1,10 @@
-/** Tells a retried save from a new one. */
+/**
+ * Tells a retried save from a new one.
+ *
+ * A client that gets no response sends its save again, perhaps to another server. Revision ids do not always reveal
+ * that, because they cover values that the server adds, such as the publication date. Each save therefore stores a hash
+ * of what the client sent, as `Revision.request`.
+ */
 
 import type { SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
@@ -41,8 +47,10 @@ export function identifyRequest(
 }
 
 /**
- * Without an idempotency key, a deferred save does not count: only its replay shows whether it is a retraction without
- * an edit, which is new each time.
+ * Finds the id of a revision that this request has already stored.
+ *
+ * A deferred save, which has no parents, counts only if the request has an idempotency key. Without a key, a request
+ * that only retracts is new each time, and until its replay it is unknown whether the save also edits the post.
  */
 export function findEarlierAttempt(
   { heads, ancestors }: PostValue,
@@ -55,8 +63,11 @@ export function findEarlierAttempt(
 }
 
 /**
- * With `If-Match: *`, repeated input is a new request if its user has since used the key for other input. It may also
- * be a delayed retry, so it must not reverse a retraction. If it would, only its own retractions are new.
+ * A client saves the bodies A, B and A, all with `If-Match: *` and one idempotency key. The third save counts as new,
+ * so the post ends with A (`buckets/posts/key-uses.ts`).
+ *
+ * It could also be a delayed retry of the first, so it must not reverse a retraction. If it would, only its own
+ * retractions are applied.
  */
 export function chooseRequest(
   value: PostValue,
