@@ -1,13 +1,16 @@
 /**
- * Records which saved revisions a working copy includes. Each step to newer revisions is a transaction with its own
- * Yjs client id, and is stored in the document, so it always travels together with its text.
+ * Records the base of a working copy: the saved revisions that it includes.
+ *
+ * When the post is saved, a server advances the base, and applies any outside edit to the text. That is a step: one
+ * transaction, named after its Yjs client id. It is stored in the document, so it always travels together with its
+ * text.
  *
  *     steps   Y.Map: step → the previous step
  *     bases   Y.Map: step → `Base` as JSON, until it has a successor
  *
  * Two servers can take a step concurrently, and both insert the same outside edit. At each fork, the step with the
- * smallest id wins, and the other branches are reverted: their insertions here, their deletions in `deleted-text.ts`.
- * A step that has lost never wins later.
+ * smallest id wins, and the losing steps are reverted: their insertions here, their deletions in `deleted-text.ts`. A
+ * step that has lost never wins later.
  */
 
 import * as Y from 'yjs'

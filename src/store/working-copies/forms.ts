@@ -1,10 +1,20 @@
 /**
- * A form without JavaScript is an editor that has been offline since it was displayed. It submits the document that it
- * displayed. Its edits are applied to that document, which then joins the working copy like any editor's.
+ * Stores the edits of a form that was submitted without JavaScript.
+ *
+ * A form sends whole fields. Copying those into the working copy would revert what others have typed since the page was
+ * rendered. The form therefore also submits the Yjs document that it displayed. Its edits are applied to that document,
+ * which then joins the working copy like an offline editor's.
+ *
+ *     Ana's form displays   Red boats sail at dawn.
+ *     Ben types             Blue boats sail at dawn.
+ *     Ana submits           Red boats sail at noon.
+ *     the working copy      Blue boats sail at noon.
+ *
+ * If Ana goes Back and submits "dusk", her page still has the document with "dawn". That must replace her "noon", not
+ * conflict with it. Each submission is therefore recorded in the document, and the next one from the same page
+ * continues from it. The records also identify a retry.
  *
  *     forms   Y.Map: Yjs client → the submission that it wrote
- *
- * These records identify a retry, and let a page that is submitted again after Back continue from its last submission.
  *
  * Invariant: a client id is a hash of everything that determines its items, so all servers write the same ones.
  */
@@ -95,7 +105,7 @@ function readValues(
   return { ...readFields(doc, saved), body: doc.getText('body').toJSON() }
 }
 
-/** A form omits empty custom fields, and normalises line breaks. */
+/** The fields that differ, except where a form has only omitted an empty custom field or normalised line breaks. */
 function findChanges(before: FieldValues, after: FieldValues): FieldValues {
   const names = Object.keys({ ...before, ...after }).filter(
     (name) => name !== 'zone' && name !== 'exact',
@@ -114,7 +124,12 @@ function hashEdits(shown: FieldValues, edits: FieldValues): string[] {
   )
 }
 
-/** Where a form repeats an edit of its last submission, keeps only what others have left of that edit. */
+/**
+ * A form adds a sentence, somebody deletes it, and the form is submitted again with the sentence still in it.
+ *
+ * @param previous - the displayed values with the page's earlier submissions applied.
+ * @returns `values`, with each repeated edit reduced to what `previous` has of it.
+ */
 function omitDeletedText(
   last: Submission,
   shown: FieldValues,
@@ -135,7 +150,10 @@ function omitDeletedText(
   return { ...values, ...Object.fromEntries(texts) }
 }
 
-/** Saving a field removes its entry, so it cannot be replayed. The form continues from the saved value instead. */
+/**
+ * The saved values that came from these submissions. A save removes a field's entry from the document, so
+ * `copySubmissions` cannot copy it.
+ */
 function pickOwnFields(submissions: readonly Submission[], saved: FieldValues): FieldValues {
   const known = new Set(submissions.flatMap(({ edits }) => edits))
   return Object.fromEntries(
@@ -162,8 +180,8 @@ function copySubmissions(submissions: readonly Submission[], source: Y.Doc, targ
 }
 
 /**
- * Gives the submissions' deleted characters their logged text again, for `copySubmissions`. Otherwise the form would appear to have
- * deleted them, and its join would remove them from a paragraph that somebody has only moved.
+ * Puts the submissions' deleted characters back from the deletion log, for `copySubmissions`. Otherwise the form would
+ * appear to have deleted them, and its join would remove them from a paragraph that somebody has only moved.
  */
 function refillDeletedText(submissions: readonly Submission[], source: Y.Doc): void {
   const runs = [...listRemovals(source), ...listStepDeletions(source)].flatMap((each) => each.runs)
@@ -254,6 +272,7 @@ export async function receiveForm(
     : joinForm(state, displayed, parsed)
 }
 
+/** Applies the page's earlier submissions and then its new edits to the displayed document, and joins the result. */
 function joinForm(
   state: CopyState,
   displayed: FormDocument,
@@ -262,17 +281,19 @@ function joinForm(
   const { account, epoch, doc, shown, values, current, earlier, repeated, record } = form
   const { document } = state
   const { zone } = values
-  // Repeating an older submission may be a delayed retry or a change of mind, so it needs a confirmation.
+  // Only a repeat of the latest submission is a retry. Repeating an older one may be a change of mind, so it is
+  // applied, but `mayRestore` makes it need a confirmation.
   const retried = repeated.find(({ index }) => earlier.every((each) => each.index <= index))
   const { index } = retried ?? record
   const included = earlier.filter((each) => each === retried || each.index < index)
+  // `doc` gets the earlier submissions as they were written, and `remaining` only the text that nobody has deleted.
   const remaining = included.length > 0 ? decode(displayed.update) : doc
   if (included.length > 0) {
     copySubmissions(included, current, remaining)
     refillDeletedText(included, current)
     copySubmissions(included, current, doc)
   }
-  // A form that has edited deleted text further can insert it again.
+  // If somebody has deleted text of the last submission, this one may insert it again.
   const last = included.find((each) => each.index === index - 1)
   const mayRestore =
     retried?.mayRestore ??
@@ -293,6 +314,10 @@ function joinForm(
   return mayRestore ? 'merged' : joined
 }
 
+/**
+ * The working copy has another epoch than the form, as after a compaction. Their Yjs ids are unrelated, so the edits
+ * are merged as text. `CopyState.receive` would turn one of the documents into a snapshot.
+ */
 async function mergeAcrossEpochs(
   state: CopyState,
   document: CopyDocument,
@@ -300,7 +325,6 @@ async function mergeAcrossEpochs(
 ): Promise<'merged' | 'outside'> {
   const { account, doc, shown, edits, current, repeated, record } = form
   const { zone } = form.values
-  // Updates never cross epochs, and joining would turn one side into a snapshot.
   if (repeated.length > 0) return 'merged'
   const showedSavedPost = doc.getMap('writers').size === 0
   if (showedSavedPost && !document.content.isChanged) return 'outside'
@@ -313,7 +337,8 @@ async function mergeAcrossEpochs(
     )
   requireFieldsFit(Object.entries(edits), [])
   await state.merge(account, { changes: { ...pickEdits(false), zone }, basedOn: [] }, shown)
-  // Entries from an empty document are concurrent with all others, so they are merged with them.
+  // Somebody else has changed these fields too. An entry from an empty document is concurrent with theirs, so the two
+  // values are merged.
   const entries = new Y.Doc()
   writeSubmission(entries, record, { account, saved: shown, changes: pickEdits(true) })
   document.apply({ update: encodeUpdate(entries) })

@@ -1,8 +1,9 @@
 /**
  * Compares the content that an editor is about to save with the working copy and with the post's later revisions.
  *
- * An editor learns of a revision only with its next sync, but may have that revision's text already. Merging the two
- * saves as concurrent would restore what the later one removed, so a save descends from every save that it includes.
+ * An author presses Update, deletes a new line, and presses Update again before the first response arrives. Both saves
+ * name the same base, and merging them as concurrent would keep the line. A save therefore descends from every save
+ * whose state it includes.
  */
 
 import * as Y from 'yjs'
@@ -78,7 +79,7 @@ function addsRemovedTag(submitted: string, ...others: readonly string[]): boolea
   return parse(submitted).some((tag) => !kept.has(tag))
 }
 
-/** Having a revision's text does not mean having seen its retractions. */
+/** Whether the save would undo a retraction of this revision. Its author may have the text without having seen that. */
 function reversesUnseen({ values, status }: CapturedSave, base: Visibility, { fields }: Revision) {
   const isReversed: Readonly<Record<Retraction, boolean>> = {
     unpublished: status === 'published',

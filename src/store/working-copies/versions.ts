@@ -1,4 +1,12 @@
-/** Parses and compares epochs, state vectors and versions (`<epoch>.<state vector>`). */
+/**
+ * Parses and compares the versions of a working copy.
+ *
+ *     version        <epoch>.<state vector>
+ *     epoch          <discards>-<compactions>-<clock of its first base>-<hash of its first content>
+ *     state vector   how much of each Yjs client's input a document has
+ *
+ * An epoch identifies one Yjs document. Discarding the changes or compacting the history starts a new one.
+ */
 
 import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
