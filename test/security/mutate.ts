@@ -12,27 +12,35 @@ function findNodeAt(node: ts.Node, start: number, file: ts.SourceFile): ts.Node 
   )
 }
 
+/** Excludes the names of declarations, properties, labels and HTML elements. */
+function isVariableUse(node: ts.Node): node is ts.Identifier {
+  if (!ts.isIdentifier(node)) return false
+  if (ts.isShorthandPropertyAssignment(node.parent)) return true
+  const is = (role: string): boolean => Reflect.get(node.parent, role) === node
+  return is('tagName') ? /^[A-Z]/.test(node.text) : !['name', 'propertyName', 'label'].some(is)
+}
+
 export function findUndeclaredNames(
   fileName: string,
   code: string,
   from: number,
   to: number,
 ): readonly string[] {
+  if (from === to) return []
   const options = { noLib: true, noResolve: true, types: [], jsx: ts.JsxEmit.Preserve }
   const file = ts.createSourceFile(fileName, code, ts.ScriptTarget.Latest)
   const host = { ...ts.createCompilerHost(options), getSourceFile: () => file }
-  return ts
-    .createProgram([fileName], options, host)
-    .getSemanticDiagnostics(file)
-    .filter(({ messageText }) =>
-      /^(?:Cannot find name|No value exists)/.test(
-        ts.flattenDiagnosticMessageText(messageText, ''),
-      ),
-    )
-    .flatMap(({ start = 0, length = 0 }) =>
-      start >= from && start < to ? code.slice(start, start + length) : [],
-    )
-    .filter((name) => !(name in globalThis))
+  // Resolving only these names is much faster than type-checking the file.
+  const checker = ts.createProgram([fileName], options, host).getTypeChecker()
+  const undeclared: string[] = []
+  const visit = (node: ts.Node): void => {
+    if (node.end <= from || node.pos >= to || ts.isTypeNode(node)) return
+    if (isVariableUse(node) && !checker.resolveName(node.text, node, ts.SymbolFlags.Value, false))
+      undeclared.push(node.text)
+    ts.forEachChild(node, visit)
+  }
+  visit(file)
+  return undeclared.filter((name) => !(name in globalThis))
 }
 
 /** @returns the code with the defence replaced by `replacement`, in which `$&` is the original. */

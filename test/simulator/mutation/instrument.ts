@@ -6,6 +6,7 @@
 
 import ts from 'typescript'
 
+import { findUndeclaredNames } from '../../security/mutate.ts'
 import type { Mutant } from './mutants.ts'
 
 const withoutWhitespace = (code: string): string => code.replace(/\s/g, '')
@@ -53,5 +54,12 @@ export function instrument(
     { ...config.compilerOptions, module: 'esnext', sourceMap: false },
     '.',
   )
-  return ts.transpileModule(instrumented, { fileName, compilerOptions: options }).outputText
+  const { outputText } = ts.transpileModule(instrumented, { fileName, compilerOptions: options })
+  // A ReferenceError would look like a detected mutant.
+  const undeclared = findUndeclaredNames(fileName, outputText, 0, outputText.length).filter(
+    (name) => name !== 'mutation',
+  )
+  if (undeclared.length > 0)
+    throw new Error(`a mutant of ${fileName} uses undeclared names: ${undeclared.join(', ')}`)
+  return outputText
 }

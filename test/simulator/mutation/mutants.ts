@@ -220,8 +220,8 @@ const blind = {
   'upload-retry-restores-deleted-file': {
     workloads: ['media'],
     file: 'src/store/media/media.ts',
-    find: 'mustRestore = !isRetry && by !== systemActors.importer',
-    replace: 'mustRestore = by !== systemActors.importer',
+    find: '!isRetry && by !== systemActors.importer',
+    replace: 'by !== systemActors.importer',
   },
   'late-autosave-keeps-predecessor': {
     workloads: ['writing'],
@@ -302,8 +302,8 @@ const checks = {
   'deletions-are-not-logged': {
     workloads: ['replacements'],
     file: 'src/store/working-copies/bookkeeping.ts',
-    find: 'runs.length === 0',
-    replace: 'true',
+    find: 'writeAs(this.#doc, this.#getClient(key), () => recordRemoval(this.#doc, removal))',
+    replace: 'undefined',
   },
   'resolution-only-deletes': {
     workloads: ['replacements'],

@@ -11,7 +11,6 @@ import type * as Planning from '../../../src/testing/simulator/generate-plan.ts'
 import type { Plan } from '../../../src/testing/simulator/model/plan.ts'
 import type { Violation } from '../../../src/testing/simulator/model/report.ts'
 import type * as Simulation from '../../../src/testing/simulator/simulation.ts'
-import { findUndeclaredNames } from '../../security/mutate.ts'
 import { instrument } from './instrument.ts'
 import { mutants, type Mutant } from './mutants.ts'
 
@@ -38,12 +37,6 @@ Object.assign(globalThis, {
 for (const file of new Set(selected.map(([, mutant]) => mutant.file))) {
   const inFile = new Map(selected.filter(([, mutant]) => mutant.file === file))
   const code = instrument(file, readFileSync(file, 'utf8'), inFile)
-  // A ReferenceError would look like a detected mutant.
-  const undeclared = findUndeclaredNames(file, code, 0, code.length).filter(
-    (name) => !name.includes('node:'),
-  )
-  if (undeclared.length > 0)
-    throw new Error(`a mutant of ${file} uses undeclared names: ${undeclared.join(', ')}`)
   writeFileSync(`${folder}/${file.replace(/\.tsx?$/, '.js')}`, code)
 }
 
