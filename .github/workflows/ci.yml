@@ -1,5 +1,9 @@
 name: ci
-on: [push, pull_request]
+on:
+  push:
+    branches: ['**']
+  pull_request:
+  workflow_call: # release.yml runs these jobs for a tag
 permissions:
   contents: read
 jobs:
@@ -32,3 +36,12 @@ jobs:
           RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26 # the same image as in docker-compose.yml
       - name: Run the tests that a job container skips
         run: sudo env "PATH=$PATH" npx vitest run test/containers power-cut read-only-disk adapters/disks
+  compose:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: bash .ci/smoke-test compose

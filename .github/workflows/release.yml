@@ -5,6 +5,10 @@ on:
   workflow_dispatch: # builds and tests without publishing
 permissions: {}
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+    permissions:
+      contents: read
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -46,7 +50,7 @@ jobs:
   # A separate job, so that no dependency runs with write access.
   publish:
     if: github.event_name == 'push'
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
