@@ -103,14 +103,14 @@ services:
         node bin/ringpost.js riak bucket-types > /data/bucket-types
     volumes: ['blog:/data']
 
-  # Waits for the cluster, then installs the bucket types and the MapReduce module. Runs idempotently on each `up`.
+  # Completes the joins, then installs the bucket types and the MapReduce module. Runs idempotently on each `up`.
   setup:
     image: *riak-image
     depends_on:
       riak1: { condition: service_healthy }
       prepare: { condition: service_completed_successfully }
-    # `riak admin` must share the node's network and files.
-    network_mode: service:riak1
+    # `riak admin` finds the node's name and cookie in these volumes. Do not share its network too: riak1 restarts
+    # after a rejected plan, which would leave this container disconnected.
     volumes_from: [riak1]
     volumes:
       ['./cluster:/ringpost/cluster:ro', './mapreduce:/ringpost/mapreduce:ro', 'blog:/data:ro']
@@ -122,16 +122,7 @@ services:
     entrypoint: [sh, -euc]
     command:
       - |
-        deadline=$$(($$(date +%s) + RIAK_JOIN_WAIT_S))
-        until [ "$$(riak admin member-status | grep -c ^valid)" = 5 ]; do
-          if [ "$$(date +%s)" -ge "$$deadline" ]; then
-            echo "the five nodes did not join within $$RIAK_JOIN_WAIT_S s. Find the cause with" \
-              "'docker compose logs | grep cluster:', then run 'docker compose up -d' again" >&2
-            exit 1
-          fi
-          echo 'waiting until the five nodes are one cluster'
-          sleep 5
-        done
+        ./compose-join.sh 5
         ./wait-settled.sh
         ./bucket-types.sh < /data/bucket-types
         ./install-module.sh

@@ -132,6 +132,7 @@ describe('cluster script usage errors', () => {
     'backup',
     'bucket-types',
     'check-machines',
+    'compose-join',
     'health',
     'install-module',
     'refill-node',

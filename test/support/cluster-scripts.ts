@@ -10,6 +10,7 @@ export type ClusterScript =
   | 'backup'
   | 'bucket-types'
   | 'check-machines'
+  | 'compose-join'
   | 'grants'
   | 'health'
   | 'install-module'

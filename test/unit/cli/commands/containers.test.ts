@@ -1,6 +1,5 @@
 /** Checks `docker-compose.yml` and `Dockerfile` against the repository and the environment schema. */
 
-import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -113,11 +112,9 @@ test('SESSION_SECRET_FILE must name a readable file with a long enough secret', 
   }
 })
 
-test('the Compose setup service fails if the nodes do not join in time', () => {
-  const script = `riak() { echo valid; }\n${services['setup']!.command![0]!.replaceAll('$$', '$')}`
-  const env = { PATH: process.env['PATH'], RIAK_JOIN_WAIT_S: '0' }
-  const { status, stderr } = spawnSync('sh', ['-euc', script], { env, timeout: 10_000 })
-  expect([status, String(stderr)]).toEqual([1, expect.stringContaining('did not join')])
+test('the Compose setup service has its own network, which survives a restart of riak1', () => {
+  expect(services['setup']).toHaveProperty('volumes_from', ['riak1'])
+  expect(services['setup']).not.toHaveProperty('network_mode')
 })
 
 test('Compose passes configuration variables from the host to the blog', () => {
@@ -186,7 +183,7 @@ test('each Compose Riak node has a data volume and an initially empty configurat
 
 test('the Compose setup service waits for all nodes and runs existing scripts', () => {
   const lines = services['setup']?.command?.join('\n') ?? ''
-  expect(lines).toContain(`= ${riakServices.length} ]`)
+  expect(lines).toContain(`./compose-join.sh ${riakServices.length}\n`)
   const scripts = [...lines.matchAll(/^\.\/(\S+\.sh)/gm)].map(([, script = '']) => script)
   expect(scripts).toEqual(expect.arrayContaining(['bucket-types.sh', 'install-module.sh']))
   for (const script of scripts)
