@@ -9,6 +9,7 @@
  * Every CLI command imports this file, so the node implementation is loaded lazily.
  */
 
+import type { Terminal } from '../common/terminal/terminal.ts'
 import type { EmbeddedNodeOptions, RunningNode } from './commands/embedded-node.ts'
 import type { NodeFile } from './commands/node-file.ts'
 
@@ -21,6 +22,12 @@ export async function startNode(options: EmbeddedNodeOptions): Promise<RunningNo
 export async function respondsToSecret(file: NodeFile): Promise<boolean> {
   const { sendControlRequest } = await import('./commands/riak-admin.ts')
   return (await sendControlRequest(file, [])) !== undefined
+}
+
+/** Compacts the disk of each node that runs on the data folder, and prints its size. */
+export async function compactNodes(dataFolder: string, terminal: Terminal): Promise<void> {
+  const { compactRunningNodes } = await import('./commands/compact.ts')
+  return compactRunningNodes(dataFolder, terminal)
 }
 
 export type { RunningNode }

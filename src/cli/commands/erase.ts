@@ -1,5 +1,6 @@
 /** `ringpost erase …`: previews an erasure, asks for confirmation and performs it. Works while a server is running. */
 
+import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { pluralise } from '../../common/text.ts'
 import { systemActors } from '../../common/reserved-names.ts'
@@ -10,7 +11,10 @@ import type {
   ErasureRecord,
   ErasureTarget,
 } from '../../store/blog/blog.ts'
-import type { BlogCommand } from '../../assembly/store/open-store.ts'
+import { pageCopiesPath } from '../../assembly/server/sites/page-cache-files.ts'
+import { searchSnapshotPath } from '../../assembly/server/start-search.ts'
+import { withBlog, type BlogCommand, type StoreRequest } from '../../assembly/store/open-store.ts'
+import { compactNodes } from '../../embedded/index.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
@@ -18,6 +22,7 @@ import { reportUnread } from './report-unread.ts'
 import { warnOfDataLoss } from './report-data-loss.ts'
 
 const confirmationWord = 'erase'
+const clusterCompactionDocs = 'docs/erasing.md#force-compaction-on-a-cluster'
 
 interface EraseFlags {
   /** Skips the confirmation prompt. */
@@ -41,7 +46,7 @@ export const eraseComment: Erase = createEraseCommand('comment')
 export const erasePerson: Erase = createEraseCommand('person')
 
 async function erase(
-  { blog, terminal, machine, environment }: BlogCommand,
+  { blog, terminal, machine, environment, firstSite }: BlogCommand,
   target: ErasureTarget,
   isConfirmed: boolean,
 ) {
@@ -67,6 +72,12 @@ async function erase(
   if (preview.postsLeft > 0)
     terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
   for (const line of formatKeptPosts(preview)) terminal.printStderr(line)
+  const siteOption = firstSite === undefined ? '' : ` --site ${environment.site}`
+  terminal.printStderr(
+    environment.riakNodes === undefined
+      ? `To remove the old values from the data folder and free their space, run \`ringpost erase again --compact${siteOption}\`.`
+      : `Riak keeps the old values in its files until compaction: see ${clusterCompactionDocs}.`,
+  )
   terminal.printStderr('Exports and backups still contain this data: see docs/erasing.md.')
   if (result.isPending === true) {
     const orSearch = environment.openSearch === undefined ? '' : ', or OpenSearch accepts no writes'
@@ -94,7 +105,32 @@ async function promptLine(question: string, terminal: Terminal): Promise<string>
   }
 }
 
-export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void> {
+export async function eraseAgain(
+  request: StoreRequest,
+  { compact = false }: { readonly compact?: boolean },
+): Promise<void> {
+  if (compact && request.environment.riakNodes !== undefined) {
+    throw new CommandError(
+      'RIAK_NODES is set, but --compact requires the embedded store. ' +
+        `Run this command without it, then follow ${clusterCompactionDocs}`,
+      2,
+    )
+  }
+  await withBlog(request, async (blog, terminal) => {
+    await reapplyErasures(blog, terminal)
+    if (compact) await compactDataFolder(request)
+  })
+}
+
+async function compactDataFolder({ environment, terminal }: StoreRequest): Promise<void> {
+  const { dataFolder, site } = environment
+  await compactNodes(dataFolder, terminal)
+  // These caches may have been saved before the erasure. A server rebuilds them.
+  await rm(searchSnapshotPath(environment), { force: true })
+  await rm(pageCopiesPath(dataFolder, site), { force: true })
+}
+
+async function reapplyErasures(blog: Blog, terminal: Terminal): Promise<void> {
   const written = await blog.erasures.reapply()
   terminal.print(
     written === 0

@@ -407,7 +407,7 @@ function addErase(program: Command, terminal: Terminal): void {
   const erase = program
     .command('erase')
     .description('permanently erase a post, a comment or a person’s data; cannot be undone')
-  const { onBlog } = createActions(terminal, () => import('./erase.ts'))
+  const { onBlog, onStore } = createActions(terminal, () => import('./erase.ts'))
   const yes = ['--yes', 'skip the confirmation prompt'] as const
   erase
     .command('post')
@@ -431,7 +431,11 @@ function addErase(program: Command, terminal: Terminal): void {
   erase
     .command('again')
     .description('erase data that reappeared from a recovered node or a backup')
-    .action(onBlog((commands) => commands.eraseAgain))
+    .option(
+      '--compact',
+      'also remove old values from the embedded store’s files, which frees disk space',
+    )
+    .action(onStore((commands) => commands.eraseAgain))
   erase
     .command('list')
     .description('list erasures: time, actor, type and counts, without the erased content')

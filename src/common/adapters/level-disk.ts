@@ -26,6 +26,7 @@ import {
   type LevelOptions,
 } from './open-level.ts'
 import { noBytes } from '../bytes.ts'
+import { compactLevel, firstKey, type CompactionSizes } from './compact-level.ts'
 
 /** Reads of up to this many keys are synchronous. */
 const syncReadKeysMax = 8
@@ -43,6 +44,11 @@ export interface LevelDiskOptions extends LevelOptions {
   readonly log?: Log
 }
 
+export interface CompactableDisk extends Disk {
+  /** Removes deleted and overwritten values from the files. */
+  compact(): Promise<CompactionSizes>
+}
+
 /** A scan's read-ahead starts small, because it may stop early, and then grows. */
 const readAheadEntriesMin = 16
 const readAheadEntriesMax = 512
@@ -57,7 +63,7 @@ const readWeight = 1 / 32
  *
  * @throws as `openLevel`.
  */
-export async function openLevelDisk(options: LevelDiskOptions): Promise<Disk> {
+export async function openLevelDisk(options: LevelDiskOptions): Promise<CompactableDisk> {
   const { folder } = options
   try {
     const db = await openLevel(options)
@@ -80,10 +86,11 @@ export async function openLevelDisk(options: LevelDiskOptions): Promise<Disk> {
 
 type Values = readonly (Uint8Array | undefined)[]
 
-class LevelDisk implements Disk {
+class LevelDisk implements CompactableDisk {
   private readonly options: LevelDiskOptions
   private readonly slowReadMs: number
   private db: Db
+  private readonly scans = new Set<object>()
   /** Filter of the keys that were written; only if the store was empty when it was opened. */
   private written: WrittenKeys | undefined
 
@@ -221,6 +228,7 @@ class LevelDisk implements Disk {
     if (this.db.status !== 'open') await this.tryReopen()
     const buffer = { highWaterMarkBytes: readAheadBytes }
     const iterator = this.db.iterator({ gte, lt, limit, values: !keysOnly, ...buffer })
+    this.scans.add(iterator)
     try {
       for (let ahead = readAheadEntriesMin; ; ahead = Math.min(ahead * 4, readAheadEntriesMax)) {
         const entries = await iterator.nextv(ahead)
@@ -228,8 +236,14 @@ class LevelDisk implements Disk {
         for (const [key, value] of entries) yield [key, keysOnly ? noBytes : value]
       }
     } finally {
-      await iterator.close()
+      await iterator.close().finally(() => this.scans.delete(iterator))
     }
+  }
+
+  async compact(): Promise<CompactionSizes> {
+    // Reopens the store if an earlier write or compaction failed, and throws if it is still not writable.
+    await this.write([{ kind: 'del', key: firstKey }], { sync: false })
+    return compactLevel(this.db, this.scans)
   }
 
   async close(): Promise<void> {

@@ -3,19 +3,10 @@
 import { totalmem } from 'node:os'
 
 import { chooseDefaultMemoryMb, planMemory, type MemoryBudget } from '../memory-budget.ts'
-import type {
-  Clock,
-  Random,
-  Disk,
-  HttpNetwork,
-  Log,
-  LogLevel,
-  PeerNetwork,
-  Threads,
-} from '../ports.ts'
+import type { Clock, Random, HttpNetwork, Log, LogLevel, PeerNetwork, Threads } from '../ports.ts'
 import { cryptoRandom } from './crypto-random.ts'
 import { httpNetwork } from './http-network.ts'
-import { openLevelDisk } from './level-disk.ts'
+import { openLevelDisk, type CompactableDisk } from './level-disk.ts'
 import { openLog } from './log.ts'
 import { systemClock } from './system-clock.ts'
 import { tcpNetwork } from './tcp-network.ts'
@@ -30,7 +21,7 @@ export interface SystemPorts {
   readonly threads: Threads
   readonly memory: MemoryBudget
   /** @throws OperationError if another process has it open, or it cannot be read. */
-  openDisk(folder: string, lifetime: 'server' | 'command'): Promise<Disk>
+  openDisk(folder: string, lifetime: 'server' | 'command'): Promise<CompactableDisk>
 }
 
 /** `info` for a server whose log is redirected, and `warn` on a terminal or for CLI commands. */

@@ -27,6 +27,7 @@ import { riakTimers, type ClusterTimers } from '../ring/cluster-timers.ts'
 import { StoreError } from '../../common/errors.ts'
 import { createBackupCommands } from './backup.ts'
 import { createCheckpointCommand } from './checkpoint.ts'
+import { createCompactCommand } from './compact.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { explainFolderError } from '../../common/terminal/folder-errors.ts'
 import type { Tenant } from './host.ts'
@@ -159,6 +160,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     const longCommands = new LongRunningCommands()
     const customCommands = new Map<string, ControlCommand>([
       ['checkpoint', createCheckpointCommand({ disk, dataFolder, machine, tenant }, longCommands)],
+      ['compact', createCompactCommand(disk, longCommands)],
       ...createBackupCommands(node, longCommands),
     ])
     if (peers !== undefined) customCommands.set('laboratory', createLabCommand(node, peers))
