@@ -150,6 +150,8 @@ export interface HttpRequest {
   readonly isSecure?: boolean
   /** Called once if the client disconnects before the response is written. */
   onAbort(aborted: () => void): void
+  /** Closes the connection without a response. */
+  disconnect?(): void
 }
 
 export interface HttpResponse {

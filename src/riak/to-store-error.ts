@@ -80,7 +80,7 @@ const errorRules: readonly ErrorRule[] = [
     code: 'BLOG_NO_BUCKET_TYPE',
     description:
       'the bucket type does not exist or is not active (create the types that `ringpost riak bucket-types` ' +
-      'lists; in a test, pass bucketTypes from ringpost/testing to startRiak)',
+      'lists; in a test, pass bucketTypes from ringpost/testing to startRiak, or --blog to `riak start`)',
   },
   {
     pattern: /^\{(?:n|r|pr|w|dw|pw|rw|node_confirms)_val_violation,/,

@@ -9,6 +9,7 @@ import { FrameDecoder } from '../../src/riak/protocol/frame.ts'
 import {
   type MessageName,
   decodeMessage,
+  embeddedPingCode,
   encodeFrame,
   type Messages,
 } from '../../src/riak/protocol/messages.ts'
@@ -81,6 +82,11 @@ export async function openStubRiak(port = 0): Promise<StubRiak> {
       for (;;) {
         const event = decoder.next()
         if (event.kind !== 'frame') return
+        if (event.code === embeddedPingCode) {
+          const errmsg = Buffer.from(`Unknown message code: ${event.code}`)
+          socket.write(encodeFrame('RpbErrorResp', { errmsg, errcode: 0 }))
+          continue
+        }
         const name = messageNameOf(event.code)
         if (name === undefined) throw new Error(`the client sent code ${event.code}`)
         const serial = (counts.get(name) ?? 0) + 1

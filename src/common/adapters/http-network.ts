@@ -165,6 +165,7 @@ class HttpListener {
         body: read.body,
         remote: `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`,
         isSecure: 'encrypted' in socket,
+        disconnect: () => socket.destroy(),
         onAbort: (aborted) => {
           if (outgoing.closed) aborted()
           else aborts.push(aborted)

@@ -20,6 +20,7 @@ import { startHttpListener } from '../listen/http/http-listener.ts'
 import { startPbListener } from '../listen/pb/pb-listener.ts'
 import { beginRestore, finishRestore } from '../node/checkpoint.ts'
 import { openRiakNode, type EmbeddedRiakNode, type RiakNode } from '../node/node.ts'
+import { InjectedFaults } from '../node/injected-faults.ts'
 import type { NodeCluster } from '../node/node-options.ts'
 import { openPeers, type Peers } from '../peers/peers.ts'
 import { ensureBucketTypes } from '../ring/bucket-types.ts'
@@ -132,8 +133,10 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     closers[closers.length - 1] = () => node.stop()
     assertHoldsAllData(node, options)
     if (tenant !== undefined) await ensureBucketTypes(node.bucketTypes, tenant.bucketTypes)
+    const faults = new InjectedFaults(clock, peers)
+    const served = peers === undefined ? node : faults.wrap(node)
     const pb = await startPbListener({
-      node,
+      node: served,
       network,
       clock,
       log,
@@ -154,7 +157,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
           log.write('warn', message, { dataFolder, error: String(error) })
         })
     }
-    const http = await listenHttp(options, node)
+    const http = await listenHttp(options, served)
     if (http !== undefined) closers.push(() => http.close())
     const secret = Buffer.from(random.bytes(24)).toString('base64url')
     const longCommands = new LongRunningCommands()
@@ -163,7 +166,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       ['compact', createCompactCommand(disk, longCommands)],
       ...createBackupCommands(node, longCommands),
     ])
-    if (peers !== undefined) customCommands.set('laboratory', createLabCommand(node, peers))
+    if (peers !== undefined) customCommands.set('laboratory', createLabCommand(node, peers, faults))
     const control = await startControlListener({
       node,
       network,

@@ -4,18 +4,19 @@
  *     laboratory report                        NodeReport as JSON
  *     laboratory replicas TYPE BUCKET KEY      this node's replicas of an object
  *     laboratory join NODE | commit            as `riak-admin cluster …`
- *     laboratory cut NODE… | heal | lag MS
+ *     laboratory cut NODE… | heal | …          an `Injection`
  */
 
 import { failed, plain, usage, type ConsoleResult } from '../console/result.ts'
 import { futureState, isReady, ringMembers, getMemberStatus } from '../ring/ring-state.ts'
 import type { ControlCommand } from '../console/control-listener.ts'
+import type { FaultReport, InjectedFaults } from '../node/injected-faults.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import type { Peers } from '../peers/peers.ts'
 import type { NodeFile } from './node-file.ts'
 import { sendNodeCommand } from './riak-admin.ts'
 
-export interface NodeReport {
+export interface NodeReport extends FaultReport {
   readonly name: string
   readonly claimant: string
   /** Whether every member has seen the same ring. */
@@ -28,9 +29,6 @@ export interface NodeReport {
     readonly next: number
     readonly isUp: boolean
   }[]
-  /** The nodes that a network partition separates from this one. */
-  readonly cut: readonly string[]
-  readonly lagMs: number
   /** Partition → node. */
   readonly owners: readonly string[]
   /** Partitions that are being moved to a new owner. */
@@ -47,13 +45,18 @@ export interface NodeReport {
   }[]
 }
 
-/** A running or stopped node in a data folder. */
-export interface DiscoveredNode {
+/** A running or stopped node. */
+export interface NodeState {
   readonly name: string
   readonly state: 'up' | 'paused' | 'silent' | 'down'
   /** Undefined if the node is not running. */
-  readonly file: NodeFile | undefined
+  readonly file: Pick<NodeFile, 'pid' | 'pb' | 'http'> | undefined
   readonly report: NodeReport | undefined
+}
+
+/** A node in a data folder. */
+export interface DiscoveredNode extends NodeState {
+  readonly file: NodeFile | undefined
 }
 
 export interface NodeReplica {
@@ -99,28 +102,25 @@ export async function fetchNodeReplicas(
   return result?.exitCode === 0 ? (JSON.parse(result.stdout) as readonly NodeReplica[]) : undefined
 }
 
-export function createLabCommand(node: EmbeddedRiakNode, peers: Peers): ControlCommand {
+export function createLabCommand(
+  node: EmbeddedRiakNode,
+  peers: Peers,
+  faults: InjectedFaults,
+): ControlCommand {
   return async ([, subcommand = '', ...args]) => {
     switch (subcommand) {
       case 'replicas':
         return plain(JSON.stringify(await readReplicas(node, args)))
       case 'report':
-        return plain(JSON.stringify(buildReport(node, peers)))
+        return plain(JSON.stringify(buildReport(node, peers, faults)))
       case 'join':
         return doneOrFailed(await node.membership.join(args[0] ?? ''))
       case 'commit':
         return doneOrFailed(await commitAll(node))
-      case 'cut':
-        peers.cut(args)
-        return plain()
-      case 'heal':
-        peers.heal()
-        return plain()
-      case 'lag':
-        peers.lag(Number(args[0] ?? 0))
-        return plain()
       default:
-        return usage('laboratory report | replicas TYPE BUCKET KEY | cut NODE… | heal | lag MS')
+        return faults.inject([subcommand, ...args])
+          ? plain()
+          : usage('laboratory report | replicas TYPE BUCKET KEY | cut NODE… | heal | lag MS')
     }
   }
 }
@@ -156,8 +156,11 @@ async function readReplicas(
   }))
 }
 
-export function buildReport(node: EmbeddedRiakNode, peers: Peers): NodeReport {
-  const { cut, lagMs } = peers.faults()
+export function buildReport(
+  node: EmbeddedRiakNode,
+  peers: Peers | undefined,
+  faults: InjectedFaults,
+): NodeReport {
   const { active, waiting } = node.healing.handoffReport()
   const state = node.membership.state()
   const { owners } = futureState(state)
@@ -172,10 +175,9 @@ export function buildReport(node: EmbeddedRiakNode, peers: Peers): NodeReport {
       status: getMemberStatus(state, name),
       partitions: owned(state.owners, name),
       next: owned(owners, name),
-      isUp: peers.isServing(name),
+      isUp: peers?.isServing(name) ?? name === node.name,
     })),
-    cut: [...cut],
-    lagMs,
+    ...faults.report(),
     owners: [...state.owners],
     transfers: state.transfers.length,
     hints: waiting.length,

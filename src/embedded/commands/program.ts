@@ -5,9 +5,8 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import { integerInRange } from '../../common/terminal/option-parsers.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { adminUsage } from '../console/usage.ts'
-import type * as LabOperations from '../laboratory/operations.ts'
-import type { Host, NodeCommandContext, HostRuntime } from './host.ts'
-import type { NodeFile } from './node-file.ts'
+import { addFaultCommands, isStarted, openNodes, runFault } from './fault-commands.ts'
+import type { Host, NodeCommandContext, Tenant } from './host.ts'
 import type { TestRiakOptions } from './test-riak.ts'
 
 export interface SyncOption {
@@ -79,8 +78,6 @@ export async function runAdminCommand(
   return riakAdmin(args, (argv) => adminEnvironment(argv, readEnvironment()))
 }
 
-type Operations = typeof LabOperations
-
 /** @returns the `riak` command, so that the caller can add subcommands. */
 export function addRiak(program: Command, terminal: Terminal, host: Host): Command {
   const riak = program
@@ -108,14 +105,6 @@ learning riak-admin. To scale beyond one machine, use a real Riak cluster (RIAK_
 NODE is 2, dev2 or dev2@127.0.0.1. The nodes store their data in ./lab, unless RINGPOST_DATA
 specifies another folder.`
 
-/** Distinguishes nodes started by `riak start` from the node inside a blog server. */
-const isStarted = ({ program }: NodeFile): boolean => program === 'ringpost riak start'
-
-async function openNodes(host: Host, matches?: (file: NodeFile) => boolean): Promise<HostRuntime> {
-  const { folderOfNodes } = await import('../laboratory/lab-folder.ts')
-  return host.open({ RINGPOST_DATA: await folderOfNodes(matches) })
-}
-
 /** Chooses the data folder for `riak start`. */
 async function chooseDataFolder(
   node: string | undefined,
@@ -139,13 +128,14 @@ interface RiakStartCommand
   readonly timers: 'riak' | 'laboratory'
   readonly alone?: boolean
   readonly bare?: boolean
+  readonly blog?: boolean
 }
 
 function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
   riak
     .command('start')
     .description('start one node in the foreground, start a cluster (--nodes), or restart NODE')
-    .argument('[node]', 'a stopped or killed lab node')
+    .argument('[node]', 'a stopped or killed node of the lab, or of --ready-file')
     .option(
       '--nodes <n>',
       'number of nodes in the cluster, each in its own process',
@@ -174,6 +164,7 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     .option('--alone', 'if the disk is empty, start as a standalone node, as Riak does')
     .option('--bare', "omit the blog's bucket types, for testing other applications")
     .option('--in-memory', 'like --bare, but discard all data on exit')
+    .option('--blog', "give a bare cluster the blog's bucket types and MapReduce functions")
     .option(
       '--port <port>',
       'Protocol Buffers port of a bare node; HTTP uses the next port; 0 picks free ports',
@@ -210,10 +201,11 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
           javascript: hasJavascriptOption && javascript,
           timers: hasTimersOption ? timers : 'laboratory',
         }
-        await runTestRiak({ ...opened, terminal, ...options, ...overrides })
+        const tenant = options.blog === true ? await loadBlogTenant(host) : undefined
+        await runTestRiak({ ...opened, terminal, tenant, ...options, ...overrides })
       } else if (node !== undefined) {
-        const { startNode } = await import('../laboratory/operations.ts')
-        await startNode({ ...opened, terminal }, node, { isAlone })
+        const flags = { alone: isAlone, readyFile: options.readyFile }
+        await runFault('start', [node], flags, { terminal, openLab: () => Promise.resolve(opened) })
       } else if (nodes !== undefined) {
         const { startNodes } = await import('../laboratory/start-nodes.ts')
         const settings = {
@@ -236,52 +228,16 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     })
 }
 
-interface ReadyFileOption {
-  readonly readyFile?: string
+function loadBlogTenant({ tenant }: Host): Promise<Tenant> {
+  if (tenant !== undefined) return tenant()
+  throw new CommandError(
+    'ringpost-riak contains no blog: install the ringpost package to use --blog',
+    2,
+  )
 }
 
-const readyFileOption = (): Option =>
-  new Option('--ready-file <file>', 'ready file of a cluster started with --bare or --in-memory')
-
 function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
-  riak
-    .command('status')
-    .description('show node states, ring ownership, handoffs and network partitions')
-    .option('--json', 'print JSON for scripts')
-    .action(async ({ json }: { readonly json?: true }) => {
-      const { environment } = await openNodes(host)
-      const show = json
-        ? (await import('../laboratory/settling.ts')).showNodesAsJson
-        : (await import('../laboratory/status.ts')).showNodes
-      await show(environment.dataFolder, terminal)
-    })
-  const onNodes =
-    <Args extends readonly unknown[]>(
-      run: (operations: Operations, lab: NodeCommandContext, ...args: Args) => Promise<void>,
-    ) =>
-    async (...args: Args): Promise<void> => {
-      const lab = { ...(await openNodes(host, isStarted)), terminal }
-      await run(await import('../laboratory/operations.ts'), lab, ...args)
-    }
-  const addNodeCommand = (
-    name: string,
-    description: string,
-    run: (operations: Operations, lab: NodeCommandContext, node: string) => Promise<void>,
-  ): Command => riak.command(name).description(description).argument('<node>').action(onNodes(run))
-  addNodeCommand('stop', 'stop a node gracefully', (operations, lab, node) =>
-    operations.stopNode(lab, node),
-  )
-  addNodeCommand('kill', 'kill a node (kill -9)', (operations, lab, node) =>
-    operations.killNode(lab, node),
-  )
-  addNodeCommand(
-    'pause',
-    'pause a node: its connections stay open, but it does not respond',
-    (operations, lab, node) => operations.pauseNode(lab, node),
-  )
-  addNodeCommand('resume', 'resume a paused node', (operations, lab, node) =>
-    operations.resumeNode(lab, node),
-  )
+  addFaultCommands(riak, terminal, host)
   riak
     .command('reset')
     .description('delete all data on a node started with --bare or --in-memory')
@@ -292,63 +248,13 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
       await resetTestRiak(environment, readyFile, terminal)
     })
   riak
-    .command('wipe')
-    .description("delete a node's data and restart it")
+    .command('attach')
+    .description('open an interactive riak-admin console on a node')
     .argument('<node>')
-    .option('--alone', 'also delete its ring, so that it restarts as a standalone node')
-    .action(
-      onNodes((operations, lab, node: string, { alone }: { readonly alone?: boolean }) =>
-        alone === true ? operations.emptyNode(lab, node) : operations.wipeNode(lab, node),
-      ),
-    )
-  addNodeCommand(
-    'attach',
-    'open an interactive riak-admin console on a node',
-    (operations, lab, node) => operations.attachTo(lab, node),
-  )
-  riak
-    .command('partition')
-    .description('create a network partition: partition 1,2 -- 3,4,5')
-    .argument('<nodes>', 'comma-separated nodes on one side')
-    .argument('[others]', 'the other side, after -- (default: all others)')
-    .addOption(readyFileOption())
-    .action(async (nodes: string, others: string | undefined, { readyFile }: ReadyFileOption) => {
-      if (readyFile === undefined)
-        return onNodes((operations, lab) => operations.partitionNodes(lab, nodes, others))()
-      const { partitionTestCluster } = await import('./test-faults.ts')
-      return partitionTestCluster(readyFile, nodes, others, terminal)
+    .action(async (node: string) => {
+      const { attachTo } = await import('../laboratory/operations.ts')
+      await attachTo({ ...(await openNodes(host, isStarted)), terminal }, node)
     })
-  const healLab = onNodes(async (operations, lab, waitSeconds: number | undefined) => {
-    await operations.healNodes(lab)
-    if (waitSeconds === undefined) return
-    const { waitUntilSettled } = await import('../laboratory/settling.ts')
-    await waitUntilSettled(lab.environment.dataFolder, waitSeconds)
-  })
-  riak
-    .command('heal')
-    .description('remove all network partitions and added latency')
-    .addOption(
-      new Option(
-        '--wait [seconds]',
-        'wait at most this long until all nodes are connected and handoff has finished',
-      )
-        .preset('300')
-        .argParser(integerInRange(1, 3_600)),
-    )
-    .addOption(readyFileOption())
-    .action(async ({ wait, readyFile }: ReadyFileOption & { readonly wait?: number }) => {
-      if (readyFile === undefined) await healLab(wait)
-      else await (await import('./test-faults.ts')).healTestCluster(readyFile, wait, terminal)
-      if (wait !== undefined) terminal.print('the cluster has settled')
-    })
-  riak
-    .command('lag')
-    .description("add latency to a node's incoming and outgoing messages")
-    .argument('<node>')
-    .argument('<ms>', 'milliseconds; 0 removes the latency', integerInRange(0, 600_000))
-    .action(
-      onNodes((operations, lab, node: string, ms: number) => operations.lagNode(lab, node, ms)),
-    )
 }
 
 const checkpointHelp = `\nA checkpoint is a complete data folder: \`RINGPOST_DATA=PLACE ringpost serve\` serves the blog

@@ -1,12 +1,11 @@
 /**
  * `ringpost riak start --in-memory` or `--bare`: a Riak server for testing applications in any language.
  *
- * Once ready, it writes its ports to the node file, which `riak reset`, `partition` and `heal` use to find it.
+ * Once ready, it writes its ports to the node file, which the other commands use to find it.
  */
 
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { plain } from '../console/result.ts'
 import { startControlListener } from '../console/control-listener.ts'
 import type { TlsIdentity } from '../../common/ports.ts'
 import { openTestRiak, type RiakOptions } from '../testing/start-riak.ts'
@@ -16,7 +15,7 @@ import type { NodeCommandContext, NodeEnvironment } from './host.ts'
 import { explainFolderError } from '../../common/terminal/folder-errors.ts'
 import { readNodeFileAt, removeNodeFileAt, riakFolder, writeJsonAtomically } from './node-file.ts'
 import { sendControlRequest } from './riak-admin.ts'
-import { createFaultCommands } from './test-faults.ts'
+import { createTestCommands } from './test-faults.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { listenForShutdown } from '../../common/terminal/shutdown.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
@@ -60,23 +59,24 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     await writeFile(ca, text)
   }
   const settings = { ...toRiakOptions(options), ...(await loadSecurityOptions(options)) }
-  const { riak, node, members } = await openTestRiak(settings, writeCa).catch((error: unknown) => {
+  const { riak, findConsoleNode, members } = await openTestRiak(
+    settings,
+    writeCa,
+    options.tenant,
+  ).catch((error: unknown) => {
     throw explainFolderError(environment.dataFolder, error)
   })
   const secret = Buffer.from(machine.random.bytes(24)).toString('base64url')
-  const reset = async () => {
-    await riak.reset()
-    return plain('all stored data was deleted')
-  }
-  const customCommands = new Map(Object.entries({ reset, ...createFaultCommands(riak, members) }))
   const { network, clock, log } = machine
   const control = await startControlListener({
-    node,
+    get node() {
+      return findConsoleNode()
+    },
     network,
     clock,
     log,
     secret,
-    extraCommands: customCommands,
+    extraCommands: createTestCommands(members, path, () => riak.reset()),
   })
   try {
     const { host, nodes } = riak
@@ -100,7 +100,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
       const http = `http://${host}:${httpPort}`
       terminal.print(`${name} is up: Protocol Buffers on ${host}:${pbPort}, HTTP on ${http}`)
     }
-    if (node.security.isEnabled) terminal.print(`Users sign in over TLS: trust ${ca}`)
+    if (findConsoleNode().security.isEnabled) terminal.print(`Users sign in over TLS: trust ${ca}`)
     else if (!isLoopback(host)) {
       terminal.printStderr(
         `Warning: no password is set. Anyone who can reach ${host} can read and change all data.`,

@@ -13,15 +13,7 @@ import {
 } from '../commands/node-report.ts'
 import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
 import { classifyUnresponsive, inspectNodes } from './status.ts'
-import {
-  healNodes,
-  killNode,
-  partitionNodes,
-  pauseNode,
-  resumeNode,
-  startNode,
-  wipeNode,
-} from './operations.ts'
+import { applyLabFault } from './operations.ts'
 
 /** Siblings stay visible for this long and are then merged, as a blog server would do. */
 const siblingsShownMs = 5_000
@@ -80,19 +72,8 @@ async function runOperation(
   const terminal = { print: record, printStderr: record, prompt: record, isInteractive: false }
   const context = { ...lab, terminal }
   try {
-    if (operation === 'heal') await healNodes(context)
-    else if (operation === 'cut') await partitionNodes(context, nodes.join(','), undefined)
-    else {
-      const [name = ''] = nodes
-      const operations = {
-        kill: killNode,
-        start: startNode,
-        pause: pauseNode,
-        resume: resumeNode,
-        wipe: wipeNode,
-      }
-      await operations[operation](context, name)
-    }
+    if (operation === 'cut') await applyLabFault(context, 'partition', [nodes.join(',')])
+    else await applyLabFault(context, operation, nodes)
   } catch (error) {
     if (!(error instanceof CommandError) && !(error instanceof OperationError)) throw error
     return { said: [...messages, error.message].join('; '), hasFailed: true }

@@ -1,8 +1,6 @@
 /**
- * Commands that inject and heal faults on the local nodes of a data folder.
- *
- *     start stop kill pause resume wipe NODE      by signals to the process of the node
- *     partition A,B -- C   heal   lag NODE MS     by the control ports of the nodes
+ * Applies the fault table to the local nodes of a data folder: by signals to their processes, and through their control
+ * ports.
  */
 
 import { existsSync } from 'node:fs'
@@ -32,14 +30,49 @@ import {
   type StartSettings,
 } from './node-process.ts'
 import { nodeCommand, readSettings } from './lab-folder.ts'
-import { describePartition, parseSides } from './partition-sides.ts'
+import { faultTable, type FaultName, type FaultOptions, type FaultTarget } from './fault-table.ts'
+
+export async function applyLabFault(
+  lab: NodeCommandContext,
+  fault: FaultName,
+  args: readonly string[],
+  options: FaultOptions = {},
+): Promise<void> {
+  const { dataFolder } = lab.environment
+  const names = (await readNodeFiles(dataFolder)).map(({ name }) => name)
+  const cluster: FaultTarget = {
+    listPeers: () => names,
+    listRunning: () => names,
+    print: (message) => lab.terminal.print(message),
+    formatCommand: (text) => nodeCommand(dataFolder, text),
+    start: (name, isAlone) => startNode(lab, name, { isAlone }),
+    // Also allowed for the node inside a blog server, because a graceful shutdown loses no data.
+    stop: async (name) => terminateNode(await requireRunningNode(lab, name), 'SIGTERM'),
+    kill: async (name) => terminateNode(await requireLabNode(lab, name), 'SIGKILL'),
+    restart: async (name) => {
+      const file = await killIfRunning(lab, name)
+      await (file === undefined ? startNode(lab, name) : restartNode(lab, file, false))
+    },
+    pause: async (name) => suspendNode(await requireLabNode(lab, name)),
+    resume: async (name) => signalNode(await requireRunningNode(lab, name), 'SIGCONT'),
+    wipe: (name, isAlone) => (isAlone ? emptyNode(lab, name) : wipeNode(lab, name)),
+    inject: async (injections) => {
+      for (const [name] of injections) {
+        await requireRunningNode(lab, name)
+        await assertNotPaused(lab, name)
+      }
+      await Promise.all(injections.map(([name, argv]) => sendLabCommand(lab, name, ...argv)))
+    },
+    heal: () => healNodes(lab),
+  }
+  await faultTable[fault].apply(cluster, args, options)
+}
 
 /** @throws CommandError (1) if the node is not running. */
 async function requireRunningNode(
   { environment }: NodeCommandContext,
-  text: string,
+  name: string,
 ): Promise<NodeFile> {
-  const name = parseNodeName(text)
   const file = await findNode(environment.dataFolder, name)
   if (file !== undefined) return file
   throw new CommandError(
@@ -56,8 +89,8 @@ function assertLabNode({ name, program, pid }: NodeFile): void {
   )
 }
 
-async function requireLabNode(lab: NodeCommandContext, text: string): Promise<NodeFile> {
-  const file = await requireRunningNode(lab, text)
+async function requireLabNode(lab: NodeCommandContext, name: string): Promise<NodeFile> {
+  const file = await requireRunningNode(lab, name)
   assertLabNode(file)
   return file
 }
@@ -66,13 +99,12 @@ async function requireLabNode(lab: NodeCommandContext, text: string): Promise<No
  * Restarts a node with its original settings.
  * @param options.isAlone - with an empty disk, do not rejoin the previous cluster, as in Riak.
  */
-export async function startNode(
+async function startNode(
   lab: NodeCommandContext,
-  text: string,
+  name: string,
   options: { readonly isAlone: boolean } = { isAlone: false },
 ): Promise<void> {
   const { dataFolder } = lab.environment
-  const name = parseNodeName(text)
   if ((await findNode(dataFolder, name)) !== undefined) {
     throw new CommandError(`${shortName(name)} is already running`)
   }
@@ -97,15 +129,12 @@ async function startWith(
 }
 
 /**
- * Kills a node before its data is wiped.
+ * Kills a node before a wipe or restart.
  *
  * @returns undefined if it is not running.
  * @throws CommandError if it has no data or belongs to a blog server.
  */
-async function killBeforeWipe(
-  lab: NodeCommandContext,
-  name: string,
-): Promise<NodeFile | undefined> {
+async function killIfRunning(lab: NodeCommandContext, name: string): Promise<NodeFile | undefined> {
   const { dataFolder } = lab.environment
   const file = await findNode(dataFolder, name)
   if (file === undefined) {
@@ -117,7 +146,7 @@ async function killBeforeWipe(
   return file
 }
 
-/** Restarts a node after a wipe. A node that was started individually keeps its ports. */
+/** Restarts a node that was just killed. A node that was started individually keeps its ports. */
 async function restartNode(
   lab: NodeCommandContext,
   file: NodeFile,
@@ -128,40 +157,10 @@ async function restartNode(
   await startWith(lab, file.name, { ...(settings ?? defaults), isAlone })
 }
 
-/** Also allowed for the node inside a blog server, because a graceful shutdown loses no data. */
-export async function stopNode(lab: NodeCommandContext, text: string): Promise<void> {
-  const file = await requireRunningNode(lab, text)
-  await terminateNode(file, 'SIGTERM')
-  lab.terminal.print(`${shortName(file.name)} has stopped`)
-}
-
-/** Sends SIGKILL, so the node cannot notify its peers. */
-export async function killNode(lab: NodeCommandContext, text: string): Promise<void> {
-  const file = await requireLabNode(lab, text)
-  await terminateNode(file, 'SIGKILL')
-  lab.terminal.print(`${shortName(file.name)} was killed`)
-}
-
-/** Sends SIGSTOP. The node's connections stay open, but it does not respond. */
-export async function pauseNode(lab: NodeCommandContext, text: string): Promise<void> {
-  const file = await requireLabNode(lab, text)
-  await suspendNode(file)
-  const node = shortName(file.name)
-  const resume = nodeCommand(lab.environment.dataFolder, `resume ${node}`)
-  lab.terminal.print(`${node} is paused. To resume it: ${resume}`)
-}
-
-export async function resumeNode(lab: NodeCommandContext, text: string): Promise<void> {
-  const file = await requireRunningNode(lab, text)
-  signalNode(file, 'SIGCONT')
-  lab.terminal.print(`${shortName(file.name)} has resumed`)
-}
-
 /** Deletes all objects of a node, but not its ring. A running one is restarted. */
-export async function wipeNode(lab: NodeCommandContext, text: string): Promise<void> {
+async function wipeNode(lab: NodeCommandContext, name: string): Promise<void> {
   const { environment, machine, terminal } = lab
-  const name = parseNodeName(text)
-  const file = await killBeforeWipe(lab, name)
+  const file = await killIfRunning(lab, name)
   const disk = await machine.openDisk(levelFolder(environment.dataFolder, name), 'command')
   const count = await wipeDisk(disk).finally(() => disk.close())
   terminal.print(`${shortName(name)} was wiped (${pluralise(count, 'record')})`)
@@ -169,35 +168,16 @@ export async function wipeNode(lab: NodeCommandContext, text: string): Promise<v
 }
 
 /** Deletes all of a node's storage, including its ring, and starts it as a standalone node. */
-export async function emptyNode(lab: NodeCommandContext, text: string): Promise<void> {
+async function emptyNode(lab: NodeCommandContext, name: string): Promise<void> {
   const { dataFolder } = lab.environment
-  const name = parseNodeName(text)
-  const file = await killBeforeWipe(lab, name)
+  const file = await killIfRunning(lab, name)
   await rm(levelFolder(dataFolder, name), { recursive: true, force: true })
   lab.terminal.print(`${shortName(name)} was wiped, including its ring`)
-  if (file === undefined) await startNode(lab, text, { isAlone: true })
+  if (file === undefined) await startNode(lab, name, { isAlone: true })
   else await restartNode(lab, file, true)
 }
 
-export async function partitionNodes(
-  lab: NodeCommandContext,
-  text: string,
-  others: string | undefined,
-): Promise<void> {
-  const files = await readNodeFiles(lab.environment.dataFolder)
-  const all = files.map(({ name }) => name)
-  const [left, right] = parseSides(all, text, others)
-  // Check every node first, so that the partition is not applied partially.
-  for (const name of [...left, ...right]) await assertNotPaused(lab, name)
-  await Promise.all([
-    ...left.map((name) => sendLabCommand(lab, name, 'cut', ...right)),
-    ...right.map((name) => sendLabCommand(lab, name, 'cut', ...left)),
-  ])
-  lab.terminal.print(describePartition(left, right))
-}
-
-/** Removes all network partitions and added latency. */
-export async function healNodes(lab: NodeCommandContext): Promise<void> {
+async function healNodes(lab: NodeCommandContext): Promise<void> {
   const files = await readNodeFiles(lab.environment.dataFolder)
   if (files.length === 0)
     throw new CommandError(`no node is running on ${lab.environment.dataFolder}`)
@@ -206,13 +186,6 @@ export async function healNodes(lab: NodeCommandContext): Promise<void> {
     files.map(({ name }) => sendLabCommand(lab, name, 'heal')),
   )
   for (const result of results) if (result.status === 'rejected') throw result.reason
-  lab.terminal.print('all connections are restored')
-}
-
-export async function lagNode(lab: NodeCommandContext, text: string, ms: number): Promise<void> {
-  const { name } = await requireRunningNode(lab, text)
-  await sendLabCommand(lab, name, 'lag', String(ms))
-  lab.terminal.print(`messages to and from ${shortName(name)} are delayed by ${ms} ms`)
 }
 
 /** @throws CommandError (1) if the node is paused, because it would not respond. */
@@ -242,7 +215,7 @@ async function sendLabCommand(
 
 /** Runs each line of standard input as a `riak-admin` command. */
 export async function attachTo(lab: NodeCommandContext, text: string): Promise<void> {
-  const { name } = await requireRunningNode(lab, text)
+  const { name } = await requireRunningNode(lab, parseNodeName(text))
   const isInteractive = process.stdin.isTTY
   if (isInteractive) lab.terminal.printStderr(`riak-admin on ${name}; press Ctrl-D to exit`)
   const lines = createInterface({

@@ -1,4 +1,4 @@
-/** The arguments and the output of `ringpost riak partition`. */
+/** Parses the lists of nodes that faults take. */
 
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { parseNodeName, shortName } from '../commands/node-file.ts'
@@ -14,14 +14,9 @@ export function parseSides(
   text: string,
   others: string | undefined,
 ): Sides {
-  const parseSide = (names: string): readonly string[] =>
-    names
-      .split(',')
-      .filter((name) => name !== '')
-      .map(parseNodeName)
-  const left = parseSide(text)
+  const left = parseNodes(text)
   const right =
-    others === undefined ? all.filter((name) => !left.includes(name)) : parseSide(others)
+    others === undefined ? all.filter((name) => !left.includes(name)) : parseNodes(others)
   const unknown = [...left, ...right].find((name) => !all.includes(name))
   if (unknown !== undefined) throw new CommandError(`${shortName(unknown)} is not running`)
   const repeated = left.find((name) => right.includes(name))
@@ -33,6 +28,9 @@ export function parseSides(
   return [left, right]
 }
 
-export function describePartition(...sides: Sides): string {
-  return `no connection between ${sides.map((side) => side.map(shortName).join(', ')).join(' and ')}`
+export function parseNodes(text: string): readonly string[] {
+  return text
+    .split(',')
+    .filter((name) => name !== '')
+    .map(parseNodeName)
 }

@@ -11,7 +11,12 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import { sendControlRequest } from '../commands/riak-admin.ts'
 import { readNodeFiles, riakFolder, type NodeFile, shortName } from '../commands/node-file.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
-import { fetchNodeReport, type DiscoveredNode, type NodeReport } from '../commands/node-report.ts'
+import {
+  fetchNodeReport,
+  type DiscoveredNode,
+  type NodeReport,
+  type NodeState,
+} from '../commands/node-report.ts'
 import { isPaused } from './node-process.ts'
 import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './lab-folder.ts'
@@ -96,7 +101,7 @@ type CommandText = (args: string) => string
 
 /** @param nodes - both running and stopped nodes. */
 export function drawNodes(
-  nodes: readonly DiscoveredNode[],
+  nodes: readonly NodeState[],
   formatCommand: CommandText,
 ): readonly string[] {
   const all = nodes.flatMap(({ report }) => report ?? [])
@@ -126,10 +131,7 @@ const formatNames = (names: readonly string[]): string => names.map(shortName).j
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
 
 /** Numbers are aligned to the right, and empty columns left out. */
-function table(
-  nodes: readonly DiscoveredNode[],
-  reports: readonly NodeReport[],
-): readonly string[] {
+function table(nodes: readonly NodeState[], reports: readonly NodeReport[]): readonly string[] {
   const isMoving = reports.some(({ transfers }) => transfers > 0)
   const columns = [
     { head: 'node', cells: nodes.map(({ name }) => shortName(name)) },
@@ -163,7 +165,7 @@ function findMember(name: string, reports: readonly NodeReport[]) {
   return { size, member: report?.members.find((entry) => entry.name === name) }
 }
 
-function formatState({ name, state }: DiscoveredNode, reports: readonly NodeReport[]): string {
+function formatState({ name, state }: NodeState, reports: readonly NodeReport[]): string {
   if (reports.length === 0) return state
   const status = findMember(name, reports).member?.status ?? 'non-member'
   // The node has left the cluster or never joined it.
@@ -203,7 +205,7 @@ function summary(reports: readonly NodeReport[]): readonly string[] {
 }
 
 function listFaults(
-  nodes: readonly DiscoveredNode[],
+  nodes: readonly NodeState[],
   reports: readonly NodeReport[],
   formatCommand: CommandText,
 ): readonly string[] {
@@ -216,12 +218,21 @@ function listFaults(
       if (state === 'paused') return [`${node} is paused: ${formatCommand(`resume ${node}`)}`]
       const isDownMember = state === 'down' && findMember(name, reports).member !== undefined
       if (isDownMember) return [`${node} is down: ${formatCommand(`start ${node}`)}`]
-      const { lagMs = 0 } = report ?? {}
-      return lagMs === 0
-        ? []
-        : [`${node} has ${lagMs} ms of lag: ${formatCommand(`lag ${node} 0`)}`]
+      return report === undefined ? [] : listInjectedFaults(report, formatCommand)
     }),
   ]
+}
+
+function listInjectedFaults(report: NodeReport, formatCommand: CommandText): readonly string[] {
+  const { lagMs, blocked = [], responseDelayMs = 0, dropping } = report
+  const node = shortName(report.name)
+  const heal = formatCommand('heal')
+  return [
+    lagMs > 0 && `${node} has ${lagMs} ms of lag: ${formatCommand(`lag ${node} 0`)}`,
+    blocked.length > 0 && `${node} cannot send to ${formatNames(blocked)}: ${heal}`,
+    responseDelayMs > 0 && `${node} delays responses by ${responseDelayMs} ms: ${heal}`,
+    dropping !== undefined && `${node} drops responses to writes: ${heal}`,
+  ].filter((line) => line !== false)
 }
 
 /** Describes each network partition once, although both sides report it. */

@@ -32,7 +32,7 @@ export interface LinkOwner {
   readonly tickMs: number
   /** Injected latency per frame, in both directions. */
   readonly lagMs: number
-  /** Whether an injected network partition blocks this node. */
+  /** Whether an injected network partition blocks messages to this node. */
   isPartitionedFrom(node: string): boolean
   onLinked(link: PeerLink, node: string): void
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void
@@ -76,7 +76,7 @@ export class PeerLink {
     connection.onClose(() => this.close())
     connection.onDrain(() => {
       this.#isFull = false
-      this.#flush()
+      this.flush()
     })
     connection.onData((chunk) => this.#receive(chunk))
     if (side === 'listener') this.send(linkCodes.challenge, writeChallenge(nonce))
@@ -94,7 +94,7 @@ export class PeerLink {
 
   /** Closes after everything has been written. */
   end(): void {
-    this.#flush()
+    this.flush()
     this.close()
   }
 
@@ -124,12 +124,13 @@ export class PeerLink {
     this.#isFlushScheduled = true
     this.#owner.clock.afterTurn(() => {
       this.#isFlushScheduled = false
-      this.#flush()
+      this.flush()
     })
   }
 
-  #flush(): void {
+  flush(): void {
     if (this.#isClosed || this.#isFull || this.#waiting.length === 0) return
+    if (this.node !== undefined && this.#owner.isPartitionedFrom(this.node)) return
     const bytes = Buffer.concat(this.#waiting)
     this.#waiting = []
     this.#waitingBytes = 0

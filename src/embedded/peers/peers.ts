@@ -135,6 +135,7 @@ export class Peers implements LinkOwner {
   #isClosed = false
   #members: ReadonlyMap<string, PeerAddress> = new Map()
   #partitionedNodes: ReadonlySet<string> = new Set()
+  #blockedNodes: ReadonlySet<string> = new Set()
   /** All links, including those still in the handshake. */
   readonly #open = new Set<PeerLink>()
   readonly #linked = new Map<string, PeerLink[]>()
@@ -299,9 +300,20 @@ export class Peers implements LinkOwner {
     for (const node of nodes) for (const link of [...(this.#linked.get(node) ?? [])]) link.close()
   }
 
+  /**
+   * Fault injection: holds this node's messages to the given nodes until `heal`. As with TCP, their messages arrive until
+   * the heartbeat times out, and no new link can be opened.
+   */
+  block(nodes: readonly string[]): void {
+    this.#blockedNodes = new Set([...this.#blockedNodes, ...nodes])
+  }
+
   heal(): void {
+    const blocked = this.#blockedNodes
+    this.#blockedNodes = new Set()
     this.#partitionedNodes = new Set()
     this.lagMs = 0
+    for (const node of blocked) for (const link of this.#linked.get(node) ?? []) link.flush()
     for (const node of this.#members.keys()) this.#dialSoon(node, 0)
   }
 
@@ -311,8 +323,16 @@ export class Peers implements LinkOwner {
   }
 
   /** Returns the currently injected faults. */
-  faults(): { readonly cut: readonly string[]; readonly lagMs: number } {
-    return { cut: [...this.#partitionedNodes].toSorted(), lagMs: this.lagMs }
+  faults(): {
+    readonly cut: readonly string[]
+    readonly blocked: readonly string[]
+    readonly lagMs: number
+  } {
+    return {
+      cut: [...this.#partitionedNodes].toSorted(),
+      blocked: [...this.#blockedNodes].toSorted(),
+      lagMs: this.lagMs,
+    }
   }
 
   async close(): Promise<void> {
@@ -324,7 +344,7 @@ export class Peers implements LinkOwner {
   }
 
   isPartitionedFrom(node: string): boolean {
-    return this.#partitionedNodes.has(node)
+    return this.#partitionedNodes.has(node) || this.#blockedNodes.has(node)
   }
 
   onLinked(link: PeerLink, node: string): void {

@@ -21,6 +21,9 @@ import { tcpNetwork } from '../../common/adapters/tcp-network.ts'
 import { workerThreads } from '../../common/adapters/worker-threads.ts'
 import type { Certificate } from './authority.ts'
 import { createRiakUsers, TestCertificates, type SecurityOptions } from './test-security.ts'
+import type { Tenant } from '../commands/host.ts'
+import { createFaultMethods, type RiakFaults } from './fault-methods.ts'
+import { until, whenLinked } from './test-cluster.ts'
 import { InProcessNode, type TestNodeDeps, type TestNode } from './test-node.ts'
 
 export interface RiakOptions {
@@ -50,17 +53,11 @@ export interface RiakOptions {
 export type BucketProps = Readonly<Record<string, number | boolean | string>>
 
 /** `host` and the ports are those of the first node. */
-export interface Riak {
+export interface Riak extends RiakFaults {
   readonly host: string
   readonly pbPort: number
   readonly httpPort: number
   readonly nodes: readonly TestNode[]
-  /** Partitions the network into groups: `partition([1], [2, 3])`. Unlisted nodes are isolated. */
-  partition(...groups: readonly (readonly number[])[]): void
-  /** Delays every message between a node and its peers. `lag(2, 0)` removes the delay. */
-  lag(node: number, ms: number): void
-  /** Removes all partitions and delays. Resolves when the nodes have reconnected. */
-  heal(): Promise<void>
   /** Deletes all objects and per-bucket properties on all nodes. Keeps ports, connections and bucket types. */
   reset(): Promise<void>
   /** The CA certificate (PEM) that TLS clients must trust. Both ports support TLS. */
@@ -85,9 +82,6 @@ const quickTimers: ClusterTimers = {
   handoffTickMs: 20,
   handoffConcurrency: 64,
 }
-const pollMs = 5
-/** Long enough for a cluster to form on a busy machine. */
-const formMsMax = 60_000
 const anyPorts = { pb: 0, http: 0 }
 
 /** @throws Error if a port is in use, a bucket type is invalid, or another process has locked the folder. */
@@ -102,9 +96,11 @@ export async function startRiak(options: RiakOptions = {}): Promise<Riak> {
 export async function openTestRiak(
   options: RiakOptions,
   onIdentity: (identity: TlsIdentity) => Promise<void> = () => Promise.resolve(),
+  tenant?: Tenant,
 ): Promise<{
   readonly riak: Riak
-  readonly node: EmbeddedRiakNode
+  /** Returns the node that runs `riak admin` commands. */
+  readonly findConsoleNode: () => EmbeddedRiakNode
   readonly members: readonly InProcessNode[]
 }> {
   const count = options.nodes ?? 1
@@ -115,34 +111,35 @@ export async function openTestRiak(
   )
   for (let n = 1; n <= count; n++) {
     const ports = n === 1 ? { pb: options.pbPort ?? 0, http: options.httpPort ?? 0 } : anyPorts
-    nodes.push(new InProcessNode(`dev${n}@127.0.0.1`, world, ports))
+    nodes.push(new InProcessNode(`dev${n}@127.0.0.1`, { ...world, tenant }, ports))
   }
   const [first] = nodes as [InProcessNode]
-  const getNode = (n: number): InProcessNode => {
-    const node = nodes[n - 1]
-    if (node === undefined)
-      throw new RangeError(`there is no node ${n}: nodes are numbered from 1 to ${count}`)
-    return node
+  const findConsoleNode = (): EmbeddedRiakNode => {
+    const running = nodes.find(({ state }) => state === 'up')?.running
+    if (running === undefined) throw new Error('no node is up: restart or resume one first')
+    return running.node
   }
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.stop()))
     await close()
   }
   const admin = async (...args: readonly string[]): Promise<string> => {
-    const { stdout, exitCode } = await runConsole(first.nodeProxy(), args)
+    const { stdout, exitCode } = await runConsole(findConsoleNode(), args)
     if (exitCode !== 0) throw new Error(`riak admin ${args.join(' ')}: ${stdout.trim()}`)
     return stdout
   }
   try {
     for (const node of nodes) await node.start()
     if (count > 1) await formCluster(nodes)
+    if (tenant !== undefined)
+      await ensureBucketTypes(findConsoleNode().bucketTypes, tenant.bucketTypes)
     const types = Object.entries(options.bucketTypes ?? {})
     await ensureBucketTypes(
-      first.nodeProxy().bucketTypes,
+      findConsoleNode().bucketTypes,
       new Map(types.map(([type, props]) => [type, new Map(Object.entries(props))])),
     )
     if (options.security !== undefined) {
-      const { security } = first.nodeProxy()
+      const { security } = findConsoleNode()
       await createRiakUsers(options.security, admin, (name) => security.state.users.has(name))
     }
   } catch (error) {
@@ -154,23 +151,15 @@ export async function openTestRiak(
     pbPort: first.pbPort,
     httpPort: first.httpPort,
     nodes,
-    partition: (...groups) => {
-      for (const n of groups.flat()) getNode(n)
-      for (const [n, node] of nodes.entries()) {
-        const side = groups.find((group) => group.includes(n + 1)) ?? [n + 1]
-        const others = nodes.filter((_, other) => !side.includes(other + 1))
-        node.running?.peers?.cut(others.map(({ name }) => name))
-      }
-    },
-    lag: (n, ms) => getNode(n).running?.peers?.lag(ms),
-    heal: async () => {
-      for (const node of nodes) node.running?.peers?.heal()
-      await whenLinked(nodes)
-    },
+    ...createFaultMethods(nodes),
     reset: async () => {
+      for (const node of nodes) {
+        node.resume()
+        node.inject(['heal'])
+      }
       const running = nodes.filter((node) => node.running !== undefined)
       await Promise.all(running.map((node) => node.end()))
-      await Promise.all(nodes.map((node) => node.empty()))
+      await Promise.all(nodes.map((node) => node.empty({ needsRepair: false })))
       await Promise.all(running.map((node) => node.begin()))
       await whenLinked(nodes)
     },
@@ -181,7 +170,7 @@ export async function openTestRiak(
     admin,
     stop,
   }
-  return { riak, node: first.nodeProxy(), members: nodes }
+  return { riak, findConsoleNode, members: nodes }
 }
 
 function createEnvironment(
@@ -189,7 +178,7 @@ function createEnvironment(
   onIdentity: (identity: TlsIdentity) => Promise<void>,
   linked: () => Promise<void>,
 ): {
-  readonly world: TestNodeDeps
+  readonly world: Omit<TestNodeDeps, 'tenant'>
   readonly certificates: TestCertificates
   readonly close: () => Promise<void>
 } {
@@ -203,7 +192,7 @@ function createEnvironment(
   const disks = new Map<string, MemoryDisk>()
   const host = options.host ?? '127.0.0.1'
   const certificates = new TestCertificates(random, clock.nowMs(), host, options.security?.tls)
-  const world: TestNodeDeps = {
+  const world: Omit<TestNodeDeps, 'tenant'> = {
     clock,
     random,
     log,
@@ -270,32 +259,4 @@ async function formCluster(nodes: readonly InProcessNode[]): Promise<void> {
     return transfers.length === 0 && valid.length === nodes.length
   })
   await whenLinked(nodes)
-}
-
-/** Waits until all members that are not separated by a partition are connected. */
-async function whenLinked(nodes: readonly InProcessNode[]): Promise<void> {
-  const isLinked = (one: InProcessNode, other: InProcessNode): boolean => {
-    const here = one.running
-    const there = other.running
-    if (here?.peers === undefined || there?.peers === undefined) return true
-    const isMember = here.node.ring().members.includes(other.name)
-    const isCut =
-      here.peers.faults().cut.includes(other.name) || there.peers.faults().cut.includes(one.name)
-    return !isMember || isCut || here.peers.isServing(other.name)
-  }
-  await until('the nodes reach each other', () =>
-    nodes.every((one) => nodes.every((other) => isLinked(one, other))),
-  )
-}
-
-async function until(
-  description: string,
-  condition: () => boolean | Promise<boolean>,
-): Promise<void> {
-  const deadline = performance.now() + formMsMax
-  while (!(await condition())) {
-    if (performance.now() > deadline)
-      throw new Error(`timed out after ${formMsMax / 1_000} s waiting until ${description}`)
-    await new Promise((resolve) => setTimeout(resolve, pollMs))
-  }
 }

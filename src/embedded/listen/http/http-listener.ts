@@ -21,6 +21,7 @@ import type {
   Log,
   Listening,
 } from '../../../common/ports.ts'
+import { DroppedResponseError } from '../../node/injected-faults.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError } from '../shared/crash-text.ts'
 import { decide } from './http-decisions.ts'
@@ -86,7 +87,8 @@ function createHttpHandler(
     if (typeof authResult !== 'function') return authResult
     if (resource === undefined) return handleMapReduce(node, request, log, random, authResult)
     const { response, error } = await decide(resource, request, clock.nowMs())
-    if (error !== undefined) logCrash(log, request, error)
+    if (error instanceof DroppedResponseError) request.raw.disconnect?.()
+    else if (error !== undefined) logCrash(log, request, error)
     return response
   }
   return async (raw) => {

@@ -25,6 +25,7 @@ import type { Clock, Connection, Log, Timer } from '../../../common/ports.ts'
 import { FrameDecoder } from '../../../riak/protocol/frame.ts'
 import { encodeFrame } from '../../../riak/protocol/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
+import { DroppedResponseError } from '../../node/injected-faults.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError, PrintedCrashError, crashText, type Stage } from '../shared/crash-text.ts'
 import { PbAuthenticator, dispatchRequest } from './pb-dispatch.ts'
@@ -258,6 +259,10 @@ export class PbConnection {
   }
 
   #onRequestError(stage: Stage, error: unknown): void {
+    if (error instanceof DroppedResponseError) {
+      this.#end()
+      return
+    }
     if (error instanceof RiakError) {
       this.#sendError(toBytes(error.text))
       return

@@ -6,13 +6,7 @@ import { readEnvironment } from '../../../../src/assembly/startup/environment.ts
 import { systemClock } from '../../../../src/common/adapters/system-clock.ts'
 import { createLabNodes } from '../../../../src/embedded/laboratory/lab-nodes.ts'
 import { isPaused } from '../../../../src/embedded/laboratory/node-process.ts'
-import {
-  emptyNode,
-  healNodes,
-  partitionNodes,
-  pauseNode,
-  wipeNode,
-} from '../../../../src/embedded/laboratory/operations.ts'
+import { applyLabFault } from '../../../../src/embedded/laboratory/operations.ts'
 import type { NodeCommandContext } from '../../../../src/embedded/commands/host.ts'
 import { writeNodeFile } from '../../../../src/embedded/commands/node-file.ts'
 import { overrideLimits } from '../../../support/limits.ts'
@@ -80,8 +74,10 @@ const laboratory = (): NodeCommandContext => ({
 })
 
 test('wiping a node that never existed fails', async () => {
-  for (const wipe of [wipeNode, emptyNode]) {
-    await expect(wipe(laboratory(), '9')).rejects.toThrow('dev9 has no data in')
+  for (const alone of [false, true]) {
+    await expect(applyLabFault(laboratory(), 'wipe', ['9'], { alone })).rejects.toThrow(
+      'dev9 has no data in',
+    )
   }
 })
 
@@ -91,11 +87,11 @@ test('with a paused node, partition changes nothing, and heal reaches the other 
   await startMockNode('dev2', pid)
   await startMockNode('dev3', process.pid)
   const lab = laboratory()
-  await pauseNode(lab, '2')
+  await applyLabFault(lab, 'pause', ['2'])
   const expected = /^dev2 is paused: run .* riak resume dev2 first$/
-  await expect(partitionNodes(lab, '1', undefined)).rejects.toThrow(expected)
+  await expect(applyLabFault(lab, 'partition', ['1'])).rejects.toThrow(expected)
   expect(received).toEqual([])
-  await expect(healNodes(lab)).rejects.toThrow(expected)
+  await expect(applyLabFault(lab, 'heal', [])).rejects.toThrow(expected)
   expect(received.toSorted()).toEqual(['dev1 laboratory heal', 'dev3 laboratory heal'])
 })
 
@@ -111,7 +107,7 @@ test.runIf(spawnSync('ps').error === undefined)(
     system.hasProc = false
     await startMockNode('dev1', sleeper.pid!)
     expect(await isPaused({ pid: sleeper.pid! })).toBe(false)
-    await pauseNode(laboratory(), '1')
+    await applyLabFault(laboratory(), 'pause', ['1'])
     expect(await readLabStates()).toEqual(['paused'])
     expect(received).toEqual([])
   },
@@ -123,7 +119,7 @@ test('pause returns only when the process has stopped, although the signal is de
     if (signal === 'SIGSTOP') setTimeout(() => sleeper.kill(signal), 50)
     return true
   })
-  await pauseNode(laboratory(), '1')
+  await applyLabFault(laboratory(), 'pause', ['1'])
   expect(await isPaused({ pid: sleeper.pid! })).toBe(true)
 })
 
