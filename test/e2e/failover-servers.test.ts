@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { pageStaleMs } from '../../src/web/http/cache/page-cache.ts'
 import { limits } from '../../src/common/limits.ts'
 import { serve, serveUnready, stage, until } from '../support/program.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 import { openClusterBlog, publish, clusterServerEnv, writePost } from '../support/cluster-blog.ts'
 
 const sandbox = stage('servers')
@@ -117,7 +117,7 @@ describe('two servers on the same nodes', () => {
       shows(second.url, '/', 'By the first'),
     )
     const delaysMs: number[] = []
-    for (let n = 0; n < 3; n++) {
+    for (let n = 0; n < rounds(1, 3); n++) {
       const [from, to] = n % 2 === 0 ? [first, second] : [second, first]
       expect((await writePost(from.url, blog.token, `Crossing ${n}`)).status).toBe(201)
       const startedAt = performance.now()

@@ -1,10 +1,12 @@
-/** What shell scripts use to observe a cluster: `riak status --json`, `riak heal --wait` and `/stats`. */
+/** What scripts use to break and observe a cluster: the faults, `riak status --json`, `riak heal --wait` and `/stats`. */
 
+import { execFile, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
 import { Laboratory } from '../support/laboratory.ts'
-import { run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { ringpost, run, runToEnd, serve, stage, until } from '../support/program.ts'
 
 interface Status {
   readonly nodes: readonly { readonly http: string }[]
@@ -32,7 +34,9 @@ test('status and connected_nodes show a partition, and heal --wait returns after
   const url = `http://${partitioned.nodes[0]!.http}`
   const stats = async (): Promise<unknown> => (await fetch(`${url}/stats`)).json()
   expect(await stats()).toMatchObject({ connected_nodes: [] })
-  await fetch(`${url}/buckets/b/keys/k`, { method: 'PUT', body: 'written in a partition' })
+  await lab.riak('drop-responses', 'all', '--bucket', 'b', '--count', '1')
+  const write = fetch(`${url}/buckets/b/keys/k`, { method: 'PUT', body: 'written in a partition' })
+  await expect(write).rejects.toThrow('fetch failed')
   const arePrimaries = async () =>
     (await lab.replicas('default', 'b', 'k')).map(({ isPrimary }) => isPrimary)
   await expect.poll(arePrimaries).toContain(false)
@@ -42,7 +46,10 @@ test('status and connected_nodes show a partition, and heal --wait returns after
   expect(await stats()).toMatchObject({ connected_nodes: [dev2] })
   expect(await status()).toMatchObject({
     settled: true,
-    nodes: [{ connectedNodes: [dev2] }, { hints: 0 }],
+    nodes: [
+      { connectedNodes: [dev2], droppedResponses: 1 },
+      { hints: 0, dropping: null },
+    ],
   })
 
   await lab.kill(2)
@@ -72,25 +79,32 @@ test('network faults say that the node of a blog server is not part of a lab clu
   }
 })
 
-test('partition and heal control an in-memory cluster through its ready file', async () => {
+test('faults and status reach an in-memory cluster through its ready file', async () => {
   const file = join(sandbox.path(), 'riak.json')
   const riak = (command: string, ...args: readonly string[]) =>
     runToEnd(['riak', command, '--ready-file', file, ...args], sandbox.env())
   expect(await riak('heal')).toMatchObject({ code: 1, output: expect.stringContaining(file) })
   const options = ['--in-memory', '--nodes', '3', '--port', '0', '--ready-file', file]
   sandbox.remember(run(['riak', 'start', ...options], sandbox.env()))
-  const ready = await until('the cluster is ready', 60_000, () => readFileSync(file, 'utf8'))
-  const { nodes } = JSON.parse(ready) as { nodes: { http: { port: number } }[] }
-  const url = (index: number) => `http://127.0.0.1:${nodes[index]!.http.port}/buckets/b/keys/k`
+  await until('the cluster is ready', 60_000, () => readFileSync(file, 'utf8'))
 
-  expect((await riak('partition', '1', '--', '2,3')).stdout).toBe(
-    'no connection between dev1 and dev2, dev3\n',
+  expect((await riak('partition-one-way', '2', '--', '3')).code).toBe(0)
+  expect((await riak('stop', '1')).stdout).toBe('dev1 has stopped\n')
+  expect(await riak('pause', '1')).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('dev1 is not running'),
+  })
+  expect((await riak('status')).stdout).toMatch(
+    /dev1 is down: .* start dev1 --ready-file .*\n +dev2 cannot send to dev3/,
   )
-  expect((await fetch(url(0), { method: 'PUT', body: 'tea' })).status).toBe(204)
-  expect((await fetch(url(2))).status).toBe(404)
-
-  expect((await riak('heal', '--wait')).stdout).toContain('the cluster has settled')
-  // Only handoff can have moved the value to this side.
-  expect((await riak('partition', '1')).code).toBe(0)
-  expect(await (await fetch(url(2))).text()).toBe('tea')
+  expect((await riak('start', '1')).stdout).toBe('dev1 is up\n')
 })
+
+test.runIf(spawnSync('python3', ['--version']).status === 0)(
+  'the Python example survives a partition, a killed node and a lost response',
+  async () => {
+    const env = { PATH: process.env['PATH'], RINGPOST: `"${process.execPath}" "${ringpost}"` }
+    const { stderr } = await promisify(execFile)('python3', ['examples/test_failover.py'], { env })
+    expect(stderr).toMatch(/Ran 1 test.*OK/s)
+  },
+)

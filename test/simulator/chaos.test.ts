@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { bucketTypes } from '../../src/testing/bucket-types.ts'
 import { startRiak } from '../../src/embedded/testing/index.ts'
+import { rounds } from '../support/rounds.ts'
 import { createTemporaryFolder, ringpost } from './cli.ts'
 
 async function prepareCluster() {
@@ -33,14 +34,17 @@ async function prepareCluster() {
 }
 
 describe('ringpost chaos', () => {
+  // The run can be short, because `examples/test_failover.py` also partitions and kills the nodes of two servers.
   test('passes on a temporary cluster, ignores RINGPOST_DATA and leaves no files', async () => {
     const folder = createTemporaryFolder()
     const { code, stdout, stderr } = await ringpost(
-      ['chaos', '--seed', '1', '--seconds', '25', '--json'],
+      ['chaos', '--seed', '1', '--seconds', String(rounds(10, 25)), '--json'],
       { TMPDIR: folder, RINGPOST_DATA: folder, NODE_DISABLE_COMPILE_CACHE: '1' },
     )
     expect(code, stdout + stderr).toBe(0)
-    expect((JSON.parse(stdout) as { acknowledged: number }).acknowledged).toBeGreaterThan(30)
+    expect((JSON.parse(stdout) as { acknowledged: number }).acknowledged).toBeGreaterThan(
+      rounds(10, 30),
+    )
     expect(stderr).toMatch(/n\d is partitioned.*s\d is down.*n\d is down/s)
     expect(stderr).toMatch(/After \d+ s, every check passes/)
     expect(readdirSync(folder)).toEqual([])
