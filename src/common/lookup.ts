@@ -9,7 +9,7 @@ export type Lookup<T> =
       readonly object: T
       /**
        * A majority of the key's trusted primaries responded. Otherwise the value may be stale or partial. Only `latest`
-       * reads try to confirm a value.
+       * and `mail` reads try to confirm a value, and `mail` reads also accept weaker evidence.
        */
       readonly isConfirmed: boolean
     }

@@ -1,4 +1,4 @@
-/** What users and operators see while a node joins. */
+/** What users and operators see while nodes join or recover. */
 
 import { expect, onTestFinished, test } from 'vitest'
 
@@ -35,4 +35,24 @@ test('growth is logged once as rebalancing, and token lists say that they may be
     expect.stringContaining('is rebalancing'),
     'the cluster has finished rebalancing',
   ])
+})
+
+test('each outage logs its first unconfirmed lookup, and their number once it has settled', async () => {
+  const lines: unknown[] = []
+  const cluster = await startCluster({
+    servers: 1,
+    log: ({ level, event, fields }) => {
+      if (level !== 'debug' && /request failed|has settled/.test(event)) lines.push(fields)
+    },
+  })
+  onTestFinished(() => cluster.stop())
+  const [server] = cluster.servers
+  for (const unconfirmedLookups of [3, 2]) {
+    await Promise.all([cluster.kill('n1'), cluster.kill('n2')])
+    await Promise.all([cluster.restart('n1'), cluster.restart('n2')])
+    for (let n = 0; n < unconfirmedLookups; n++)
+      expect((await server.fetch(`/posts/unknown-${n}`)).status).toBe(503)
+    await cluster.advance(310_000)
+    expect(lines.splice(0)).toMatchObject([{ code: 'BLOG_UNSETTLED' }, { unconfirmedLookups }])
+  }
 })

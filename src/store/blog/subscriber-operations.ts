@@ -82,7 +82,7 @@ export interface DeliveryProgress {
 export interface Subscribers {
   /** @throws OperationError `BLOG_UNSETTLED` if the subscriber was not found but may exist. */
   read(reader: string): Promise<Subscriber | undefined>
-  /** @internal Like `read`, and says whether a primary quorum responded. */
+  /** @internal Like `read`, and says whether the primaries confirmed it. */
   lookUp(
     reader: string,
   ): Promise<{ readonly subscriber: Subscriber | undefined; readonly isConfirmed: boolean }>
@@ -210,7 +210,7 @@ export interface Newsletter {
   readonly postWork: LeasedJob
   readonly questionWork: LeasedJob
   read(): Promise<NewsletterState>
-  /** @internal Like `read`. While the cluster is unsettled, it also says whether a primary quorum responded. */
+  /** @internal Like `read`. While the cluster is unsettled, it also says whether the primaries confirmed it. */
   lookUp(): Promise<NewsletterState & { readonly isConfirmed: boolean }>
   /** Replaces the given parts; null removes one. */
   saveStatus(status: {
@@ -236,7 +236,7 @@ export interface Newsletter {
   ): Promise<readonly EmailForecast[]>
   /** @returns undefined if the post was withdrawn or is web only. */
   post(id: string): Promise<PostView | undefined>
-  /** @internal Like `post`. While the cluster is unsettled, it also says whether a primary quorum responded. */
+  /** @internal Like `post`. While the cluster is unsettled, it also says whether the primaries confirmed it. */
   lookUpPost(
     id: string,
   ): Promise<{ readonly post: PostView | undefined; readonly isConfirmed: boolean }>
@@ -244,4 +244,6 @@ export interface Newsletter {
   isUnsettled(): boolean
   /** @internal Whether a node is down or recovering. Unlike `isUnsettled`, it ignores mere timeouts. */
   hasFault(): boolean
+  /** @internal Reports each new phase of the cluster. @returns the unsubscribe function. */
+  onClusterChange(listener: () => void): () => void
 }

@@ -21,6 +21,8 @@ export interface ClusterHistory {
   readonly failed: Observation
   /** When each node was last down, cut off or given other partitions. It may lack data until handoff ends. */
   readonly failedNodes: ReadonlyMap<string, Observation>
+  /** When each node last failed together with another, or may have. A write can then have missed all of its primaries. */
+  readonly overlappingNodes: ReadonlyMap<string, Observation>
   /** When each node last gained or lost a partition. */
   readonly movedNodes: ReadonlyMap<string, Observation>
   /** The nodes that the last probe found down, and since when. */
@@ -37,6 +39,11 @@ export interface Observation {
   readonly latestMs: number
 }
 
+interface NodeReport {
+  readonly nodes: readonly string[]
+  readonly isRemote?: true
+}
+
 export type ClusterEvent =
   | { readonly kind: 'watch-started' }
   /** A completed ring probe. All nodes that it does not list are up. */
@@ -51,6 +58,12 @@ export type ClusterEvent =
   | { readonly kind: 'quorum-unmet' }
   | { readonly kind: 'failed'; readonly isRemote?: true }
   | { readonly kind: 'nodes-failed'; readonly nodes: readonly string[]; readonly isRemote?: true }
+  /** Another server saw these nodes fail together with others. */
+  | {
+      readonly kind: 'overlap-reported'
+      readonly nodes: readonly string[]
+      readonly isRemote: true
+    }
   | { readonly kind: 'moved'; readonly nodes: readonly string[]; readonly isRemote?: true }
   /** Other servers have seen the node down without interruption since the time of this event. */
   | { readonly kind: 'outage-reported'; readonly node: string }
@@ -68,6 +81,7 @@ export const emptyHistory: ClusterHistory = {
   quorumUnmetMs: -Infinity,
   failed: never,
   failedNodes: new Map(),
+  overlappingNodes: new Map(),
   movedNodes: new Map(),
   downSinceMs: new Map(),
   incompleteNodes: [],
@@ -91,7 +105,12 @@ export function applyEvent(
     case 'failed':
       return { ...history, failed: addObservation(history.failed, atMs, event.isRemote) }
     case 'nodes-failed':
-      return { ...history, failedNodes: addObservations(history.failedNodes, event, atMs) }
+      return applyFailure(history, event, atMs)
+    case 'overlap-reported':
+      return {
+        ...history,
+        overlappingNodes: addObservations(history.overlappingNodes, event, atMs),
+      }
     case 'moved':
       return {
         ...history,
@@ -120,15 +139,34 @@ function applyProbe(
   const hasGap = atMs - history.probedMs > observationGapMsMax
   const { downSinceMs } = hasGap ? emptyHistory : history
   return {
-    ...history,
+    ...applyFailure(history, { nodes }, atMs),
     ring: hasHadManyNodes ? 'many-nodes' : 'one-node',
     hasHadManyNodes,
     watchedSinceMs: hasGap ? atMs : history.watchedSinceMs,
     probedMs: atMs,
     isResponsive,
-    failedNodes: addObservations(history.failedNodes, { nodes }, atMs),
     downSinceMs: new Map(down.map((node) => [node, downSinceMs.get(node) ?? atMs])),
   }
+}
+
+function applyFailure(history: ClusterHistory, failure: NodeReport, atMs: number): ClusterHistory {
+  const overlap = { ...failure, nodes: findOverlap(history, failure, atMs) }
+  return {
+    ...history,
+    failedNodes: addObservations(history.failedNodes, failure, atMs),
+    overlappingNodes: addObservations(history.overlappingNodes, overlap, atMs),
+  }
+}
+
+function findOverlap(
+  history: ClusterHistory,
+  { nodes, isRemote }: NodeReport,
+  atMs: number,
+): readonly string[] {
+  // Releases up to 0.3 report no overlaps, so assume one for the time before this server began to watch.
+  if (isRemote) return atMs < history.watchedSinceMs ? nodes : []
+  const failed = new Set([...nodes, ...history.downSinceMs.keys()])
+  return failed.size > 1 ? [...failed] : []
 }
 
 /** A report counts only if this server has not seen the node up. */
@@ -148,7 +186,7 @@ function addObservation(
 
 function addObservations(
   before: ReadonlyMap<string, Observation>,
-  { nodes, isRemote }: { readonly nodes: readonly string[]; readonly isRemote?: true },
+  { nodes, isRemote }: NodeReport,
   atMs: number,
 ): ReadonlyMap<string, Observation> {
   const after = new Map(before)

@@ -16,6 +16,7 @@ import {
   hasFault,
   measureFailureAge,
   type ClusterSnapshot,
+  type MailEvidence,
 } from './cluster-trust.ts'
 
 export type ClusterPhase =
@@ -59,6 +60,8 @@ export interface PhasePolicy {
    * rewinds once the cluster is healthy.
    */
   readonly deliveries: 'advance' | 'hold' | 'rewind'
+  /** What else confirms a value for the newsletter, if its key has no majority of trusted primaries. */
+  readonly mail: MailEvidence
 }
 
 export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
@@ -68,6 +71,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'complete',
     scans: 'checkpoint',
     deliveries: 'advance',
+    mail: 'none',
   },
   suspect: {
     reads: 'quorum',
@@ -75,6 +79,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'partial',
     scans: 'hold',
     deliveries: 'hold',
+    mail: 'none',
   },
   degraded: {
     reads: 'all',
@@ -82,6 +87,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'partial',
     scans: 'restart',
     deliveries: 'rewind',
+    mail: 'all-primaries',
   },
   unresponsive: {
     reads: 'all',
@@ -89,6 +95,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'partial',
     scans: 'hold',
     deliveries: 'rewind',
+    mail: 'all-primaries',
   },
   'one-down': {
     reads: 'all',
@@ -96,6 +103,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'reachable',
     scans: 'provisional',
     deliveries: 'rewind',
+    mail: 'reachable-primaries',
   },
   healing: {
     reads: 'all',
@@ -103,6 +111,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'partial',
     scans: 'recheck',
     deliveries: 'rewind',
+    mail: 'all-primaries',
   },
   rebalancing: {
     reads: 'all',
@@ -110,6 +119,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'partial',
     scans: 'recheck',
     deliveries: 'rewind',
+    mail: 'all-primaries',
   },
   incomplete: {
     reads: 'all',
@@ -117,6 +127,7 @@ export const policies: Readonly<Record<ClusterPhase, PhasePolicy>> = {
     coverage: 'partial',
     scans: 'restart',
     deliveries: 'rewind',
+    mail: 'none',
   },
 }
 

@@ -5,6 +5,7 @@
  *     other servers' reports                     connections ─┴─▶ cluster-trust.ts   what one key's replicas prove
  */
 
+import { Listeners } from '../../common/async.ts'
 import { OperationError, ProvisionalAbsenceError, StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Location } from '../../common/location.ts'
@@ -19,6 +20,7 @@ import {
   type PhasePolicy,
 } from './cluster-phase.ts'
 import {
+  chooseMailQuorum,
   choosePrimaryQuorum,
   hasFault,
   mayMissWrites,
@@ -26,6 +28,7 @@ import {
   type ClusterSnapshot,
   type KeyOwners,
 } from './cluster-trust.ts'
+import type { ConfirmingPurpose } from './quorums.ts'
 import { describeDataLoss } from '../blog/data-loss.ts'
 
 /** The checks that the ring monitor makes on demand. Each gives up after a short wait. */
@@ -62,6 +65,8 @@ export class ClusterState {
   readonly #firstChangeMs: number
   #history = emptyHistory
   #checks = unwatched
+  readonly #phaseListeners = new Listeners<[]>()
+  #notifiedPhase: ClusterPhase = 'healthy'
 
   /**
    * @param options.isSingleNode - true for the embedded store, whose only node holds every replica and is settled
@@ -114,6 +119,19 @@ export class ClusterState {
 
   phase(): ClusterPhase {
     return findPhase(this.snapshot())
+  }
+
+  /** @returns the unsubscribe function. */
+  onPhaseChange(listener: () => void): () => void {
+    return this.#phaseListeners.add(listener)
+  }
+
+  /** The ring monitor calls this after each periodic probe, because time alone can change the phase. */
+  notifyIfPhaseChanged(): void {
+    const phase = this.phase()
+    if (phase === this.#notifiedPhase) return
+    this.#notifiedPhase = phase
+    this.#phaseListeners.emit()
   }
 
   policy(): PhasePolicy {
@@ -200,11 +218,17 @@ export class ClusterState {
     return mayMissWrites(this.snapshot())
   }
 
-  /** `choosePrimaryQuorum`, after a recent enough probe. */
-  async primaryQuorum(at: Location): Promise<Quorum | undefined> {
+  /** `choosePrimaryQuorum` or `chooseMailQuorum`, after a recent enough probe. */
+  async primaryQuorum(
+    at: Location,
+    purpose: ConfirmingPurpose = 'latest',
+  ): Promise<Quorum | undefined> {
     const isProbed = await this.#checks.probeSince(this.#probeNeededSinceMs())
     const found = isProbed ? await this.#checks.findOwners(at) : undefined
-    return found && choosePrimaryQuorum(this.snapshot(), found)
+    if (found === undefined) return undefined
+    return purpose === 'mail'
+      ? chooseMailQuorum(this.snapshot(), found, this.policy().mail)
+      : choosePrimaryQuorum(this.snapshot(), found)
   }
 
   /**

@@ -104,3 +104,45 @@ export function choosePrimaryQuorum(
   if (new Set(trusted).size < majority) return undefined
   return isAllUp ? 'all' : up.length
 }
+
+/** The nodes that have failed together so recently that a write may still be on fallbacks only. */
+export function listOverlapping({
+  nowMs,
+  history,
+  unsettledMs,
+}: ClusterSnapshot): readonly string[] {
+  const nodes = [...history.overlappingNodes]
+    .filter(([, { latestMs }]) => nowMs - latestMs < unsettledMs)
+    .map(([node]) => node)
+  return nodes.length > 1 ? nodes : []
+}
+
+/**
+ * `all-primaries`: if nodes have only failed one at a time, every write was sent to a primary, and a partition that moves
+ * keeps its data. Together, the primaries then have every write, although none of them is trusted alone.
+ *
+ * `reachable-primaries`: one node is down and the others have caught up. If it is only cut off, its servers see most of
+ * the ring down, and confirm nothing.
+ */
+export type MailEvidence = 'none' | 'all-primaries' | 'reachable-primaries'
+
+/**
+ * Like `choosePrimaryQuorum`, but also accepts the weaker `evidence`. It applies only to a value that is found, and
+ * never proves absence.
+ */
+export function chooseMailQuorum(
+  snapshot: ClusterSnapshot,
+  key: KeyOwners,
+  evidence: MailEvidence,
+): Quorum | undefined {
+  const majority = choosePrimaryQuorum(snapshot, key)
+  if (majority !== undefined || evidence === 'none') return majority
+  const { downSinceMs, incompleteNodes } = snapshot.history
+  // One failure can hide half of a smaller ring, or all primaries of a key with a single owner.
+  if (key.nodeCount < 3 || new Set(key.owners).size < 2) return undefined
+  if (findUntrusted(snapshot) === 'all' || incompleteNodes.length > 0) return undefined
+  if (listOverlapping(snapshot).length > 0) return undefined
+  const up = key.owners.filter((node) => !downSinceMs.has(node))
+  if (up.length === key.owners.length) return 'all'
+  return evidence === 'reachable-primaries' ? up.length : undefined
+}

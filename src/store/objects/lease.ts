@@ -105,7 +105,7 @@ export class Lease implements LeasedJob {
 
   confirm(): Promise<boolean> {
     return this.#serialise(async () => {
-      const lookup = await this.#objects.lookUp(catalogs, this.#key, 'latest')
+      const lookup = await this.#objects.lookUp(catalogs, this.#key, 'mail')
       if (lookup.status !== 'found' || !lookup.isConfirmed) return false
       const snapshot = this.#observe(lookup.object)
       return (

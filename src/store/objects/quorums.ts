@@ -47,8 +47,13 @@ export type ReadPurpose =
   | 'merge'
   /** Like `edit`, but always waits for every reachable replica, because handoff may take any time. */
   | 'latest'
+  /** Like `latest`, before sending a newsletter. Weaker evidence confirms a value that is found (`chooseMailQuorum`). */
+  | 'mail'
   /** Like `merge`, but first tries a quorum of primaries, which overlaps that of every `primaryWrite`. */
   | 'claim'
+
+/** The reads that try to confirm a value. */
+export type ConfirmingPurpose = Extract<ReadPurpose, 'latest' | 'mail'>
 
 export interface ReadPlan {
   /** Tried before all others. It may fail for as long as a node is down. */
@@ -129,6 +134,7 @@ const readPlans: Readonly<Record<ReadPurpose, ReadPlan>> = {
   },
   edit,
   latest: edit,
+  mail: edit,
   merge: { ...edit, mayMiss: true },
   claim: { ...edit, mayMiss: true, preferred: { ...edit.first, pr: 'quorum' } },
 }

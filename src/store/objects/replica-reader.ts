@@ -19,6 +19,7 @@ import {
   isTimeoutOrUnmetQuorum,
   planRead,
   allPrimaries,
+  type ConfirmingPurpose,
   type ReadPurpose,
 } from './quorums.ts'
 import { foundObject, type Lookup } from '../../common/lookup.ts'
@@ -70,12 +71,12 @@ export class ReplicaReader {
 
   async read(at: Location, request: ReadRequest): Promise<Lookup<Fetched>> {
     const { purpose, tuning, known } = request
-    const isLatest = purpose === 'latest' && !hasReadQuorum(tuning)
+    const confirms = (purpose === 'latest' || purpose === 'mail') && !hasReadQuorum(tuning)
     const read: ReadState = {
       plan: planRead(purpose, tuning),
       cluster: this.#cluster,
       known,
-      pr: isLatest ? await this.#confirmingQuorum(at) : undefined,
+      pr: confirms ? await this.#confirmingQuorum(at, purpose) : undefined,
       timedOutRecently: (options) => this.#timedOutRecently(options),
       notFound: {},
       errors: {},
@@ -97,8 +98,8 @@ export class ReplicaReader {
   }
 
   /** While no node has failed, the owners matter only after a miss, which a wiped node would report too. */
-  async #confirmingQuorum(at: Location): Promise<Quorum | undefined> {
-    return this.#cluster.policy().reads === 'all' ? this.#cluster.primaryQuorum(at) : 'all'
+  async #confirmingQuorum(at: Location, purpose: ConfirmingPurpose): Promise<Quorum | undefined> {
+    return this.#cluster.policy().reads === 'all' ? this.#cluster.primaryQuorum(at, purpose) : 'all'
   }
 
   async #runAttempts(

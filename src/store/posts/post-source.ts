@@ -22,7 +22,7 @@ import { currentMemberships, relationsByListing } from '../listings/relations.ts
 import { unsettled } from '../objects/cluster-state.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import type { PrimaryQuorum } from '../objects/partial-values.ts'
-import type { ReadPurpose } from '../objects/quorums.ts'
+import type { ConfirmingPurpose, ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/objects.ts'
 import { isConfirmed } from '../objects/replica-reader.ts'
 import type { History } from './history.ts'
@@ -75,8 +75,9 @@ export class PostSource {
   /** Reads every reachable replica. `isConfirmed` applies to the post or to its absence. */
   async readLatest(
     id: string,
+    purpose: ConfirmingPurpose = 'latest',
   ): Promise<{ readonly found: ReadPost | undefined; readonly isConfirmed: boolean }> {
-    const lookup = await this.#objects.lookUp(postBucket, id, 'latest')
+    const lookup = await this.#objects.lookUp(postBucket, id, purpose)
     const found = foundObject(lookup)
     return { found: found && (await this.#toReadPost(found)), isConfirmed: isConfirmed(lookup) }
   }

@@ -3,6 +3,7 @@
  *
  *     mark                        the last failure of any kind
  *     node/<node>                 the last failure of a node
+ *     many/<node>                 when a node last failed together with another
  *     move/<node>                 when a node last gained or lost a partition
  *     down/<node>, last/<node>    a continuing outage (`outage-marks.ts`)
  *
@@ -16,7 +17,12 @@
  */
 
 import type { ClusterEvent, Observation } from '../objects/cluster-history.ts'
-import { findUntrusted, isRingKnown, measureFailureAge } from '../objects/cluster-trust.ts'
+import {
+  findUntrusted,
+  isRingKnown,
+  listOverlapping,
+  measureFailureAge,
+} from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { singleMarkName, type Watermarks } from '../objects/watermark.ts'
 import {
@@ -29,6 +35,7 @@ import {
 
 const intervalMs = 60_000
 const nodePrefix = 'node/'
+const overlapPrefix = 'many/'
 const movePrefix = 'move/'
 
 type Mark = readonly [name: string, timeMs: number]
@@ -48,7 +55,7 @@ export class FailureGossip {
   #writtenMs = -Infinity
   /** Failures up to this monotonic time are published. */
   #publishedMs = -Infinity
-  /** Which nodes were down, and which untrusted, at the last write. */
+  /** Which nodes were down, untrusted and overlapping at the last write. */
   #reportedNodes = ''
 
   constructor(options: FailureGossipOptions) {
@@ -82,7 +89,12 @@ export class FailureGossip {
   async #publish(): Promise<void> {
     const { clock, cluster, failures } = this.#options
     const now = clock.monotonicMs()
-    const nodes = JSON.stringify([cluster.listDownNodes(), findUntrusted(cluster.snapshot())])
+    const snapshot = cluster.snapshot()
+    const nodes = JSON.stringify([
+      cluster.listDownNodes(),
+      findUntrusted(snapshot),
+      listOverlapping(snapshot),
+    ])
     if (now - this.#writtenMs < intervalMs && nodes === this.#reportedNodes) return
     const observed = this.#encodeFailures()
     if (observed.length === 0 && this.#listEndedOutages().length === 0) return
@@ -105,6 +117,7 @@ export class FailureGossip {
     const observed: readonly Mark[] = [
       [singleMarkName, snapshot.nowMs - measureFailureAge(snapshot, 'localMs')],
       ...listLocal(nodePrefix, snapshot.history.failedNodes),
+      ...listLocal(overlapPrefix, snapshot.history.overlappingNodes),
       ...listLocal(movePrefix, snapshot.history.movedNodes),
     ]
     return observed
@@ -156,5 +169,6 @@ function toRemoteEvent(name: string): ClusterEvent | undefined {
   if (name === singleMarkName) return { kind: 'failed', isRemote: true }
   const nodes = [name.slice(nodePrefix.length)]
   if (name.startsWith(nodePrefix)) return { kind: 'nodes-failed', nodes, isRemote: true }
+  if (name.startsWith(overlapPrefix)) return { kind: 'overlap-reported', nodes, isRemote: true }
   return name.startsWith(movePrefix) ? { kind: 'moved', nodes, isRemote: true } : undefined
 }

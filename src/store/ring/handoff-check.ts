@@ -3,6 +3,7 @@
  * of any failure. If the status of handoff is unknown, the wait ends as usual.
  */
 
+import { listOverlapping } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Leaves time for the check, and for every server to read its result (`failure-gossip.ts`). */
@@ -39,6 +40,8 @@ export class HandoffCheck {
     const nodes = recovering.map(({ node }) => node)
     if (cluster.phase() === 'rebalancing') {
       cluster.record({ kind: 'moved', nodes })
+      // Fallbacks may be among the pending transfers.
+      cluster.record({ kind: 'nodes-failed', nodes: listOverlapping(cluster.snapshot()) })
       return
     }
     log.write('warn', 'handoff is still pending, so the cluster stays unsettled', { nodes })

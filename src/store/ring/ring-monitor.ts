@@ -26,6 +26,7 @@ import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
 import { FailureGossip, type FailureGossipOptions } from './failure-gossip.ts'
+import { FaultLog } from './fault-log.ts'
 import { HandoffCheck, type HandoffCheckOptions } from './handoff-check.ts'
 import { RingView, type OwnerChange } from './ring-view.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
@@ -64,6 +65,7 @@ export function unwatchedRing(cluster: ClusterState): Ring {
     state: () => ({ isSettled: cluster.isSettled() }),
     isSteady: () => cluster.isSteady(),
     checkDisks: () => Promise.resolve(true),
+    countUnconfirmedLookup: () => false,
   }
 }
 
@@ -75,6 +77,7 @@ export function sharedRing(ring: Ring): Ring {
     state: () => ring.state(),
     isSteady: () => ring.isSteady(),
     checkDisks: () => ring.checkDisks(),
+    countUnconfirmedLookup: () => ring.countUnconfirmedLookup(),
   }
 }
 
@@ -83,6 +86,7 @@ export class RingMonitor implements Ring {
   readonly #view = new RingView()
   readonly #gossip: FailureGossip
   readonly #handoff: HandoffCheck
+  readonly #faultLog: FaultLog
   readonly #job: Job
   #isStarted = false
   /** False if Riak rejects preflist requests (2.0). They are retried later. */
@@ -92,7 +96,6 @@ export class RingMonitor implements Ring {
   #probing: Promise<void> | undefined
   #isFirst = true
   #isNodeDown = false
-  #isRebalancing = false
   /** Riak's message, while it denies the probes for lack of a permission. */
   #denial: string | undefined
   /** The latest change of each partition, newest first, with its monotonic time. */
@@ -102,6 +105,7 @@ export class RingMonitor implements Ring {
     this.#options = options
     this.#gossip = new FailureGossip(options)
     this.#handoff = new HandoffCheck(options)
+    this.#faultLog = new FaultLog(options)
     this.#job = options.jobRunner.define('probe-ring', { run: () => this.#tick() })
   }
 
@@ -161,8 +165,12 @@ export class RingMonitor implements Ring {
     return this.#options.cluster.checkDisks(0)
   }
 
+  countUnconfirmedLookup(): boolean {
+    return this.#faultLog.countUnconfirmedLookup()
+  }
+
   async #tick(): Promise<void> {
-    const { log, centres, disks } = this.#options
+    const { cluster, log, centres, disks } = this.#options
     await this.#probe()
     const tasks = {
       trouble: () => this.#gossip.exchange(),
@@ -175,22 +183,10 @@ export class RingMonitor implements Ring {
         logStoreError(log, 'debug', 'cluster watermarks are unavailable', error, { of })
       })
     }
-    this.#logRebalancing()
+    this.#faultLog.update()
+    cluster.notifyIfPhaseChanged()
     // It runs a command, which must not delay the next probe.
     this.#handoff.runIfDue().catch(throwLater)
-  }
-
-  #logRebalancing(): void {
-    const { cluster, log } = this.#options
-    if (!this.#isRebalancing && cluster.phase() === 'rebalancing') {
-      this.#isRebalancing = true
-      const event =
-        'the cluster is rebalancing; unknown URLs may get 503 until five minutes after the last transfer'
-      log.write('info', event, {})
-    } else if (this.#isRebalancing && cluster.isCaughtUp()) {
-      this.#isRebalancing = false
-      log.write('info', 'the cluster has finished rebalancing', {})
-    }
   }
 
   /** @returns whether the error is a denial. */

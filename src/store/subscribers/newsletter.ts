@@ -130,7 +130,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
   /** Only an unsettled cluster needs the slower read that can confirm a value. */
   const readMerged = async (id: string) => {
-    const latest = cluster.isSettled() ? undefined : await source.readLatest(id)
+    const latest = cluster.isSettled() ? undefined : await source.readLatest(id, 'mail')
     const found = latest === undefined ? await source.read(id, 'edit') : latest.found
     if (found === undefined) await cluster.assertSettled(`post ${id}`)
     else assertReadable(objects.at('posts', id), found.found)
@@ -193,6 +193,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     questionWork: options.jobRunner.lease('email-confirmations'),
     isUnsettled: () => !cluster.isSettled(),
     hasFault: () => cluster.policy().deliveries === 'rewind',
+    onClusterChange: (listener) => cluster.onPhaseChange(listener),
 
     async hasNews() {
       const stored = await read()
@@ -239,7 +240,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       const lookup = await objects.lookUp(
         newsletters,
         newsletterKey,
-        cluster.isSettled() ? 'edit' : 'latest',
+        cluster.isSettled() ? 'edit' : 'mail',
       )
       const found = foundObject(lookup)
       if (found !== undefined) assertReadable(objects.at(newsletters.type, newsletterKey), found)

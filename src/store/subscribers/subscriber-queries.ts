@@ -42,7 +42,7 @@ export function openSubscriberQueries(
 
   const lookUp: Subscribers['lookUp'] = async (reader) => {
     const key = subscriberObjectKey(reader)
-    const lookup = await objects.lookUp(subscribers, key, 'latest')
+    const lookup = await objects.lookUp(subscribers, key, 'mail')
     const found = requireKnown(lookup, 'a subscriber')
     if (found !== undefined) assertReadable(objects.at(subscribers.type, key), found)
     const subscriber = await records.toSubscriberIfKnown(reader, found?.value)

@@ -2,7 +2,6 @@
 
 import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
 
-import { StoreError } from '../../common/errors.ts'
 import { OperationError } from '../../common/errors.ts'
 import { addCorsHeaders } from './api/cors.ts'
 import { authenticate } from './api/endpoint.ts'
@@ -154,10 +153,7 @@ export function handleError(
   c: Context<Env>,
   error: unknown,
 ): Response | Promise<Response> {
-  // The ring monitor logs rebalancing once, instead of a warning for each unknown URL.
-  const isUnsettled = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-  if (!isUnsettled || web.blog.monitoring.status().state !== 'rebalancing')
-    logFailure(web, c, error)
+  logFailure(web, c, error)
   return isApi(c) ? problemResponse(error) : web.pages.once(c, errorPage(web, error))
 }
 

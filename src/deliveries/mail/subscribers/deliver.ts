@@ -49,7 +49,7 @@ export interface DeliveryTask {
   /** Lists the ids of the subscribers who are due. */
   readonly due: () => AsyncIterable<string>
   /**
-   * @param isConfirmed - the subscriber was read from a primary quorum.
+   * @param isConfirmed - the primaries confirmed the subscriber's record.
    * @returns whether more may be due.
    */
   readonly send: (

@@ -16,8 +16,8 @@ import { PostRound } from './post-round.ts'
 import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './schedule.ts'
 
 /**
- * While nodes are down, an email waits this long unless its lease, newsletter, posts and subscriber were each read from a
- * primary quorum. Otherwise a server on the other side of a partition might send it too.
+ * While nodes are down, an email waits this long unless its lease, newsletter, posts and subscriber were each confirmed by
+ * their primaries. Otherwise a server on the other side of a partition might send it too.
  */
 const nodeWaitMs = 3_600_000
 /** A round that only a timeout has interrupted is repeated immediately. After this many, the next poll continues. */
@@ -26,6 +26,7 @@ const heldRoundsMax = 5
 export function createPostMail(options: SubscriberMailOptions): JobGroup {
   const { blog, clock, log } = options
   const { subscribers, newsletter } = blog
+  let isWaitingForNodes = false
 
   const isAnyWaiting = (schedule: Schedule, withinMs = 0): Promise<boolean> =>
     isAnyDue({ due: () => waitingReaders(subscribers, schedule, clock.nowMs() + withinMs) })
@@ -35,6 +36,7 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
     wait === undefined || dueMs > wait.untilMs ? clock.nowMs() + nodeWaitMs : wait.untilMs
 
   const saveNodeWait = async (before: NodeWait | undefined, wait: NodeWait | undefined) => {
+    isWaitingForNodes = wait?.isStalled === true
     if (before?.untilMs === wait?.untilMs && before?.isStalled === wait?.isStalled) return
     if (wait?.isStalled === true) {
       log.write(
@@ -92,6 +94,10 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
   return blog.jobRunner.define('email-newsletter', {
     isDue: async () => (await newsletter.read()).isOn,
     run: (run) => sendDue(run).catch(waitForNodes),
+    onDue: (wake) =>
+      newsletter.onClusterChange(() => {
+        if (isWaitingForNodes) wake()
+      }),
     onError: warnOnError(log, 'newsletter delivery failed and will be retried'),
   })
 }

@@ -41,7 +41,7 @@ const missingReportsMax = 11
 const renewAfterMs = 86_400_000
 
 interface RoundSchedule extends Schedule {
-  /** The lease and the newsletter were each read from a primary quorum. */
+  /** The lease and the newsletter were each confirmed by their primaries. */
   readonly isConfirmed: boolean
 }
 
@@ -66,7 +66,7 @@ export class PostRound {
   #isStopped = false
   #isStalled = false
 
-  /** @param mustWait - whether emails without primary quorums have to wait for nodes that are down. */
+  /** @param mustWait - whether emails with unconfirmed reads have to wait for nodes that are down. */
   constructor(
     options: SubscriberMailOptions,
     round: JobRun,
@@ -196,7 +196,7 @@ export class PostRound {
 
   /**
    * Records whether an email has to wait.
-   * @param isConfirmed - its subscriber and posts were read from primary quorums.
+   * @param isConfirmed - its subscriber and posts were confirmed by their primaries.
    */
   #stallUnless(isConfirmed: boolean, schedule: RoundSchedule): boolean {
     if ((isConfirmed && schedule.isConfirmed) || !this.#mustWait(schedule)) return false

@@ -19,7 +19,7 @@ export interface DuePost extends Announcement {
 
 /** The earliest first. */
 export interface Schedule extends Readonly<Record<Frequency, readonly DuePost[]>> {
-  /** The due posts that were not read from a primary quorum, including those that appear to be withdrawn. */
+  /** The due posts that their primaries did not confirm, including those that appear to be withdrawn. */
   readonly unconfirmed: readonly Announcement[]
 }
 

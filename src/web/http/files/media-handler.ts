@@ -3,13 +3,13 @@
 import { Hono } from 'hono'
 
 import type { Env } from '../request/env.ts'
-import { logFailure, problemResponse, WebError } from '../request/problem.ts'
+import { logFailure, problemResponse, WebError, type FailureLogDeps } from '../request/problem.ts'
 import { defaultSecurityHeaders } from '../request/security.ts'
 import { routeMedia } from './media.ts'
 import { routeResizedImages } from './resized-images.ts'
 
 export function createMediaHandler(
-  deps: Parameters<typeof routeResizedImages>[1],
+  deps: FailureLogDeps & Parameters<typeof routeResizedImages>[1],
 ): (request: Request) => Promise<Response> {
   const app = new Hono<Env>()
   routeResizedImages(app, deps)

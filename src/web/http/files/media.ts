@@ -12,13 +12,12 @@ import type { Context, Hono } from 'hono'
 
 import { parseMediaId, shortNamePattern } from '../../../../buckets/media/urls.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
-import type { Log } from '../../../common/ports.ts'
 import { isHash } from '../../../common/ids.ts'
 import type { Media, OpenMedia } from '../../../store/blog/blog.ts'
 import { matchesIfNoneMatch } from '../request/headers.ts'
 import { applyPatches } from '../metadata/patch.ts'
 import { createMetadataScanner } from '../metadata/strip-metadata.ts'
-import { requireFound, WebError, logFailure } from '../request/problem.ts'
+import { requireFound, WebError, logFailure, type FailureLogDeps } from '../request/problem.ts'
 import { mediaPolicy, playerPolicy } from '../request/security.ts'
 import type { Env } from '../request/env.ts'
 
@@ -91,7 +90,7 @@ export async function requireNotDeleted(
 
 export function routeMedia(
   app: Hono<Env>,
-  web: { readonly blog: { readonly media: Pick<Media, 'open'> }; readonly log: Log },
+  web: FailureLogDeps & { readonly blog: { readonly media: Pick<Media, 'open'> } },
 ): void {
   const metadataScanner = createMetadataScanner(web.log)
 

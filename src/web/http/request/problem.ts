@@ -11,7 +11,13 @@ import {
 import type { Fault, Reason } from '../../../common/faults.ts'
 import type { Log } from '../../../common/ports.ts'
 import { SearchUnavailableError } from '../../../search/search-thread.ts'
+import type { Ring } from '../../../store/blog/blog.ts'
 import type { Env } from './env.ts'
+
+export interface FailureLogDeps {
+  readonly blog: { readonly ring: Pick<Ring, 'countUnconfirmedLookup'> }
+  readonly log: Log
+}
 
 interface ProblemType {
   readonly status: number
@@ -166,12 +172,14 @@ export function problemResponse(
 }
 
 /** Statuses below 500 are the sender's fault and are not logged. */
-export function logFailure({ log }: { readonly log: Log }, c: Context<Env>, error: unknown): void {
+export function logFailure({ blog, log }: FailureLogDeps, c: Context<Env>, error: unknown): void {
   const { problem } = describeError(error)
   if (problem.status < 500) return
   const isKnown = error instanceof StoreError || error instanceof WebError
   const stack = error instanceof Error ? error.stack : undefined
-  log.write(problem.status === 503 ? 'warn' : 'error', 'a request failed', {
+  const isRepeat = problem.code === 'BLOG_UNSETTLED' && blog.ring.countUnconfirmedLookup()
+  const level = problem.status === 503 ? 'warn' : 'error'
+  log.write(isRepeat ? 'debug' : level, 'a request failed', {
     method: c.req.method,
     // defence: queries-in-failures
     path: c.req.path,

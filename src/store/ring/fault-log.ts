@@ -1,0 +1,49 @@
+/** Logs the course of a fault in a few lines, however many requests it affects. */
+
+import type { StoreCore } from '../objects/core.ts'
+import { hasFault } from '../objects/cluster-trust.ts'
+
+type FaultLogOptions = Pick<StoreCore, 'cluster' | 'log'>
+
+export class FaultLog {
+  readonly #options: FaultLogOptions
+  #isRebalancing = false
+  /** Undefined between faults. */
+  #fault: { unconfirmedLookups: number } | undefined
+
+  constructor(options: FaultLogOptions) {
+    this.#options = options
+  }
+
+  /** Call it after each periodic probe. */
+  update(): void {
+    const { cluster, log } = this.#options
+    this.#logRebalancing()
+    if (hasFault(cluster.snapshot())) this.#fault ??= { unconfirmedLookups: 0 }
+    if (this.#fault === undefined || !cluster.isSettled()) return
+    log.write('info', 'the cluster has settled', this.#fault)
+    this.#fault = undefined
+  }
+
+  /** @returns whether the log already explains it. */
+  countUnconfirmedLookup(): boolean {
+    const { cluster } = this.#options
+    if (cluster.isSettled()) return false
+    this.#fault ??= { unconfirmedLookups: 0 }
+    this.#fault.unconfirmedLookups += 1
+    return this.#fault.unconfirmedLookups > 1 || cluster.phase() === 'rebalancing'
+  }
+
+  #logRebalancing(): void {
+    const { cluster, log } = this.#options
+    if (!this.#isRebalancing && cluster.phase() === 'rebalancing') {
+      this.#isRebalancing = true
+      const event =
+        'the cluster is rebalancing; unknown URLs may get 503 until five minutes after the last transfer'
+      log.write('info', event, {})
+    } else if (this.#isRebalancing && cluster.isCaughtUp()) {
+      this.#isRebalancing = false
+      log.write('info', 'the cluster has finished rebalancing', {})
+    }
+  }
+}
