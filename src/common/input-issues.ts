@@ -143,7 +143,7 @@ const isoTime =
   /^(\d{4}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2}(?::\d{2}(?:\.\d{1,9})?)?)(Z|[+-]\d{2}:?\d{2})?)?$/i
 
 /** @returns epoch ms; undefined unless it is a time between the years 1 and 9999. */
-function parseTime(text: string): number | undefined {
+export function parseTime(text: string): number | undefined {
   const match = isoTime.exec(text.trim())
   if (match === null) return undefined
   const [, day = '', time = '00:00', zone = 'Z'] = match

@@ -219,6 +219,8 @@ export const limits = {
   uploadFormBytesMax: 65_536,
   /** The maximum API page size. */
   apiLimitMax: 100,
+  /** Custom field filters in one query. Each is checked on every post that the query reads. */
+  dataFiltersMax: 20,
   /** Entries in a page of the change feed. Each costs one small read. */
   changesLimitMax: 1_000,
   /** The size of a page that links to a post here (Webmention). */

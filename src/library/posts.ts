@@ -12,6 +12,8 @@ import {
   type PostFields,
 } from '../../buckets/posts/fields/post-fields.ts'
 import { InvalidInputError, OperationError, ignoreProvisionalAbsence } from '../common/errors.ts'
+import { isJsonObject } from '../common/json.ts'
+import { limits } from '../common/limits.ts'
 import type { Clock } from '../common/ports.ts'
 import { systemActors } from '../common/reserved-names.ts'
 import type { Blog, PostView } from '../store/blog/blog.ts'
@@ -71,6 +73,20 @@ const time = z
   .union([z.iso.date(), z.iso.datetime({ offset: true })], 'must be an ISO 8601 date or time')
   .transform((text) => Date.parse(text))
 
+const dataFilters = z
+  .record(
+    z.string(),
+    z
+      .union([z.string().min(1), z.number(), z.boolean()], 'must be a string, number or boolean')
+      .optional(),
+  )
+  .transform((data) => Object.entries(data).filter(([, value]) => value !== undefined))
+  .refine(
+    ({ length }) => length <= limits.dataFiltersMax,
+    `at most ${limits.dataFiltersMax} fields`,
+  )
+  .transform((filters) => Object.fromEntries(filters.map(([name, value]) => [name, String(value)])))
+
 const querySchema = z
   .strictObject({
     status: z.enum(['draft', 'scheduled', 'published', 'deleted', 'conflict']),
@@ -78,6 +94,8 @@ const querySchema = z
     author: z.string().min(1),
     kind: z.enum(['post', 'page']),
     type: z.string().min(1),
+    data: dataFilters,
+    total: z.boolean(),
     from: time,
     before: time,
     order: z.enum(['newest', 'oldest']),
@@ -85,6 +103,10 @@ const querySchema = z
   .partial()
   // An undefined slug would return an unrelated post as the first result.
   .extend({ ...pagingShape, slug: z.string().min(1).exactOptional() })
+  .refine(({ type, data = {} }) => type !== undefined || Object.keys(data).length === 0, {
+    path: ['data'],
+    error: "requires type, such as { type: 'recipe' }",
+  })
 
 /** Includes the saves that readers do not see yet. */
 const authorView = { seen: [] }
@@ -117,6 +139,13 @@ const isWholePost = (value: object): value is Post =>
     (name) => name === 'resolves' || Reflect.get(value, name) !== undefined,
   )
 
+/** Lets a search result be passed back as it was read. Elsewhere, `snippet` is an unknown field. */
+function omitSnippet(change: PostChange & { readonly snippet?: unknown }): PostChange {
+  if (!isJsonObject(change) || !('revision' in change)) return change
+  const { snippet: _snippet, ...post } = change
+  return post
+}
+
 export function toPost(post: PostView, clock: Clock): Post {
   const isPending = post.isPending || post.isUnconfirmed === true
   return {
@@ -134,7 +163,8 @@ export function createPostMethods(blog: Blog, clock: Clock): Omit<ContentStore['
   const validate = (fields: PostChange, id?: string) =>
     withValidatedData({ posts: blog.posts, readSettings: () => blog.settings() }, fields, id)
 
-  const update: Store['posts']['update'] = async (base, change, options) => {
+  const update: Store['posts']['update'] = async (base, input, options) => {
+    const change = omitSnippet(input)
     const { id, revision } = parseArgument('base', baseSchema, base)
     const { resolves = [], id: changedId = id } = parseArgument('change', fieldsSchema, change)
     if (changedId !== id)
@@ -193,6 +223,8 @@ export function createPostMethods(blog: Blog, clock: Clock): Omit<ContentStore['
         posts: posts.map((post) => toPost(post, clock)),
         next: encodeCursor(page.next),
         incomplete,
+        ...(page.total !== undefined &&
+          posts.length === page.posts.length && { total: page.total }),
       }
     },
 

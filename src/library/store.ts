@@ -67,7 +67,7 @@ export interface Store {
     /** The approved comments on a post, oldest first. */
     list(postId: string, paging?: Paging): Promise<CommentPage>
     /** The comments of one status on all posts, newest first. Defaults to `pending`. */
-    queue(query?: Paging & { readonly status?: CommentStatus }): Promise<CommentPage>
+    queue(query?: Paging & { readonly status?: CommentStatus | undefined }): Promise<CommentPage>
     /** @throws `BLOG_COMMENT_CHANGED` if it would make the comment more public, and `revision` is not current. */
     moderate(
       comment: Pick<Comment, 'id' | 'postId' | 'revision'>,
@@ -129,23 +129,28 @@ export interface Siblings {
 
 export interface Paging {
   /** From 1 to 100. Defaults to 20. */
-  readonly limit?: number
+  readonly limit?: number | undefined
   /** The `next` of the previous page. */
   readonly cursor?: string | null | undefined
 }
 
 /** A post must match every filter. */
 export interface PostQuery extends Paging {
-  readonly status?: 'draft' | 'scheduled' | 'published' | 'deleted' | 'conflict'
+  readonly status?: 'draft' | 'scheduled' | 'published' | 'deleted' | 'conflict' | undefined
+  /** Cannot be undefined, because a lookup would then return an unrelated post. */
   readonly slug?: string
-  readonly tag?: string
-  readonly author?: string
-  readonly kind?: 'post' | 'page'
-  readonly type?: string
+  readonly tag?: string | undefined
+  readonly author?: string | undefined
+  readonly kind?: 'post' | 'page' | undefined
+  readonly type?: string | undefined
+  /** The values that custom fields must have. A list must contain the value. Requires `type`. */
+  readonly data?: Readonly<Record<string, string | number | boolean | undefined>> | undefined
   /** The inclusive start and exclusive end of the publication date, in ISO 8601. */
-  readonly from?: string
-  readonly before?: string
-  readonly order?: 'newest' | 'oldest'
+  readonly from?: string | undefined
+  readonly before?: string | undefined
+  readonly order?: 'newest' | 'oldest' | undefined
+  /** Whether to return `total`. */
+  readonly total?: boolean | undefined
 }
 
 export interface Page {
@@ -157,6 +162,8 @@ export interface Page {
 
 export interface PostPage extends Page {
   readonly posts: readonly Post[]
+  /** The number of posts on all pages, if it was requested and is known. */
+  readonly total?: number
 }
 
 export interface Comment extends Pick<
@@ -187,7 +194,7 @@ export interface Tag {
 export interface ChangeQuery {
   /** The `next` of the previous page, or `now`. Defaults to the beginning. */
   readonly since?: string | null | undefined
-  readonly limit?: number
+  readonly limit?: number | undefined
 }
 
 export interface ChangePage {

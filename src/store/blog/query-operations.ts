@@ -19,6 +19,10 @@ export interface PostQuery {
   /** Defaults to `post`, unless `slug` or `status` is set. */
   readonly kind?: PostKind | undefined
   readonly type?: string | undefined
+  /** @internal The values that custom fields must have, as text. Requires `type`. */
+  readonly data?: Readonly<Record<string, string>> | undefined
+  /** @internal Whether to return `total`, if it is known. */
+  readonly total?: boolean | undefined
   /** The inclusive start and exclusive end of the publication date, in epoch ms. */
   readonly fromMs?: number | undefined
   readonly beforeMs?: number | undefined
@@ -42,6 +46,10 @@ export interface PostQueryPage {
   readonly isIncomplete: boolean
   /** When a scheduled post may next change this page, in epoch ms. */
   readonly expiresAtMs: number
+  /** @internal The number of posts on all pages, if it was requested and is known. */
+  readonly total?: number | undefined
+  /** @internal Whether `total` may include crossposts on other pages. The store cannot tell whether readers see those. */
+  readonly mayCountCrossposts?: boolean
 }
 
 export interface PostQueries {

@@ -18,6 +18,8 @@ export interface OtherSites {
    * @throws StoreError
    */
   list(): Promise<readonly OtherSite[]>
+  /** @internal Whether a site has been removed, according to the list that was read last. */
+  hasRemovedSites(): boolean
   /** The value for `seen` in `add`. Read it before the list that is displayed. */
   version(): Promise<string>
   /**

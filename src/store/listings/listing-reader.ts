@@ -54,13 +54,15 @@ export interface ListingPart<D> {
   readonly inconsistentAt: string | undefined
 }
 
-interface PageRead<D> {
+export interface PageRead<D> {
   readonly page: Page<D>
   /** The time of the first entry that the request's `below` hides, epoch ms. */
   readonly nextShowingMs: number | undefined
   /** The objects that the page was built from, including their tombstones. */
   readonly directory: Directory<D>
   readonly segments: readonly Segment<D>[]
+  /** A segment was found to be missing or corrupt, and awaits its rebuild. */
+  readonly isDamaged: boolean
 }
 
 type Found<D> = MergedObject<Listing<D>> | undefined
@@ -141,6 +143,7 @@ export class ListingReader<D> {
       page: assemblePage(directory, plan, segments),
       directory,
       segments: [...segments.values()],
+      isDamaged: this.#damaged.has(name),
       nextShowingMs: nextShowingMs(directory, boundarySegments.values(), request.below),
     }
   }

@@ -7,9 +7,11 @@ import { parseSearchTerms } from '../../common/text.ts'
 import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
 import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
+import type { DataFilter } from './data-filter.ts'
 import type { TagFilter } from './tag-filter.ts'
 
-export interface ResolvedQuery extends Omit<PostQuery, 'tag'> {
+export interface ResolvedQuery extends Omit<PostQuery, 'tag' | 'data'> {
+  readonly data: DataFilter | undefined
   readonly tag: TagFilter | undefined
 }
 
@@ -32,8 +34,10 @@ export function matchesEntry(query: ResolvedQuery, post: PostEntry | PostView): 
 }
 
 export function matchesPost(query: ResolvedQuery, post: PostView, nowMs: number): boolean {
-  const { status, slug, type, by, find = '' } = query
+  const { status, slug, type, data, by, find = '' } = query
   if (!matchesEntry(query, post) || (type !== undefined && post.type !== type)) return false
+  // Readers may be shown the custom fields of a crosspost's original instead of its own.
+  if (data !== undefined && (post.carries !== undefined || !data(post.data ?? {}))) return false
   // A client that knows the slug of an unlisted post knows its URL.
   if (status === undefined) return (slug === undefined ? isListed : isPublic)(post, nowMs)
   const writers = [post.startedBy ?? '', post.author].map(writerKey)

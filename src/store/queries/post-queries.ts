@@ -1,13 +1,14 @@
 /** Chooses the index that serves a query. Its other filters are checked on the posts that the index yields. */
 
 import { isSlug } from '../../../buckets/names.ts'
-import type { PostQueries, PostQueryPage, PostView } from '../blog/blog.ts'
+import type { PostQueries, PostQuery, PostQueryPage, PostView, SiteSettings } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { isDraftOnlySlug } from '../posts/former-slugs.ts'
 import { findOwner } from '../posts/post-reads.ts'
 import type { Slugs } from '../posts/slugs.ts'
-import { matchesPost, selectView } from './post-filter.ts'
+import { createDataFilter } from './data-filter.ts'
+import { matchesPost, selectView, type ResolvedQuery } from './post-filter.ts'
 import { scanContentIndex, scanListing, scanStatusIndex, type QueryContext } from './scans.ts'
 import { readStablePage } from './stable-paging.ts'
 import { resolveTagFilter, type TagSources } from './tag-filter.ts'
@@ -20,29 +21,50 @@ interface PostQueryOptions extends Omit<QueryContext, 'query' | 'tuning'> {
    */
   readonly waitForContentIndex: () => Promise<boolean>
   readonly tagSources: TagSources
+  readonly readSettings: () => Promise<SiteSettings>
 }
 
 export function openPostQueries(options: PostQueryOptions): PostQueries {
   return {
-    async query({ tag: text, ...filters }, tuning) {
-      const tag = text === undefined ? undefined : await resolveTagFilter(options.tagSources, text)
-      const query = { ...filters, tag }
-      const { slug, status, type, kind = 'post' } = query
-      const context = { ...options, query, tuning: { ...tuning, isBulk: slug === undefined } }
-      if (slug !== undefined) return queryBySlug(context, slug)
-      if (status !== undefined) return readStablePage(context, scanStatusIndex(context, status))
-      const ofKind = { ...context, query: { ...query, kind } }
-      if (kind === 'post' && type === undefined) return readStablePage(ofKind, scanListing(ofKind))
-      const isComplete = await options.waitForContentIndex()
-      const page = await readStablePage(ofKind, scanContentIndex(ofKind))
-      return isComplete ? page : { ...page, isIncomplete: true }
+    async query(filters, tuning) {
+      const query = await resolveQuery(options, filters)
+      const context = { ...options, query, tuning: { ...tuning, isBulk: query.slug === undefined } }
+      const page = await readPage(context)
+      return query.total === true ? withTotal(context, page) : page
     },
   }
 }
 
-type SlugContext = PostQueryOptions & QueryContext
+async function resolveQuery(options: PostQueryOptions, query: PostQuery): Promise<ResolvedQuery> {
+  const { type, data = {} } = query
+  const tag =
+    query.tag === undefined ? undefined : await resolveTagFilter(options.tagSources, query.tag)
+  if (Object.keys(data).length === 0) return { ...query, tag, data: undefined }
+  const contentType = (await options.readSettings()).kinds.find(({ name }) => name === type)
+  return { ...query, tag, data: createDataFilter(data, contentType) }
+}
 
-async function queryBySlug(context: SlugContext, slug: string): Promise<PostQueryPage> {
+type PageContext = PostQueryOptions & QueryContext
+
+async function readPage(context: PageContext): Promise<PostQueryPage> {
+  const { slug, status, type, kind = 'post' } = context.query
+  if (slug !== undefined) return queryBySlug(context, slug)
+  if (status !== undefined) return readStablePage(context, scanStatusIndex(context, status))
+  const ofKind = { ...context, query: { ...context.query, kind } }
+  if (kind === 'post' && type === undefined) return readStablePage(ofKind, scanListing(ofKind))
+  const isComplete = await context.waitForContentIndex()
+  const page = await readStablePage(ofKind, scanContentIndex(ofKind))
+  return isComplete ? page : { ...page, isIncomplete: true }
+}
+
+/** Only listings store counts, but any query knows its total if it has a single page. */
+function withTotal({ query, cluster }: QueryContext, page: PostQueryPage): PostQueryPage {
+  if (page.isIncomplete || !cluster.isSteady()) return { ...page, total: undefined }
+  const isOnlyPage = query.cursor === undefined && page.next === null
+  return isOnlyPage ? { ...page, total: page.posts.length, mayCountCrossposts: false } : page
+}
+
+async function queryBySlug(context: PageContext, slug: string): Promise<PostQueryPage> {
   const { query, clock } = context
   if (query.cursor !== undefined) throw unknownCursor(query.cursor)
   const post = await readBySlug(context, slug.normalize('NFC').toLowerCase())
@@ -51,7 +73,7 @@ async function queryBySlug(context: SlugContext, slug: string): Promise<PostQuer
   return { posts, next: null, unread: [], isIncomplete: false, expiresAtMs }
 }
 
-async function readBySlug(context: SlugContext, slug: string): Promise<PostView | undefined> {
+async function readBySlug(context: PageContext, slug: string): Promise<PostView | undefined> {
   const { source, history, tuning, query } = context
   const isForReaders = query.status === undefined
   const owner = isSlug(slug) ? await findOwner(context, slug, tuning, isForReaders) : undefined

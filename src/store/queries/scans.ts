@@ -3,7 +3,13 @@
 import { newestFirstTerm, oldestFirstTerm } from '../../../buckets/bucket.ts'
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
 import { isWithin } from '../../../buckets/listings/listing-pages.ts'
-import { snapshotClock, sortKey, tombstoneRetentionMs } from '../../../buckets/listings/listing.ts'
+import {
+  countPresent,
+  findMisplacedEntries,
+  snapshotClock,
+  sortKey,
+  tombstoneRetentionMs,
+} from '../../../buckets/listings/listing.ts'
 import {
   adminListField,
   posts as postBucket,
@@ -18,7 +24,7 @@ import {
 import { compareText } from '../../common/text.ts'
 import type { AnyListing, PostEntry, PostQueryPage } from '../blog/blog.ts'
 import type { PostStatusFilter, PostView, ReadTuning } from '../blog/blog.ts'
-import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'
+import { assertCursor, type ListingReader, type PageRead } from '../listings/listing-reader.ts'
 import { listingKey, toPostEntry } from '../listings/listings.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -122,11 +128,30 @@ export function scanListing({ reader, clock, query, tuning }: QueryContext): Sca
         saves,
         next: page.next?.replace('\u0000', suffix) ?? null,
         unread: [],
-        isIncomplete: false,
+        isIncomplete: query.total === true && read.isDamaged,
+        ...(query.total === true && !isFiltered && countListing(read)),
         expiresAtMs: nextShowingMs < beforeMs ? nextShowingMs : Infinity,
       }
     },
   }
+}
+
+/** The total according to the directory's counts, unless the segments that were read contradict them. */
+function countListing({
+  page,
+  directory,
+  segments,
+}: PageRead<PostRow>): Pick<ScanPage, 'total' | 'mayCountCrossposts'> {
+  const parts = [directory, ...segments]
+  const counts = new Map(directory.segments.map(({ from, count }) => [from, count]))
+  const isStale =
+    segments.some((segment) => countPresent(directory, segment) !== counts.get(segment.from)) ||
+    parts.some((part) => findMisplacedEntries(directory, part).some(({ present }) => present))
+  if (isStale) return {}
+  const mayCountCrossposts =
+    segments.length < directory.segments.length ||
+    parts.some(({ entries }) => entries.some(({ data }) => data?.carries !== undefined))
+  return { total: page.total, mayCountCrossposts }
 }
 
 export function scanContentIndex(context: QueryContext): Scan {
@@ -187,7 +212,7 @@ async function readIndexPage(
   { riak, site, clock, cluster, source, query, tuning }: QueryContext,
   { field, isCurrent, ...range }: IndexRange,
 ): Promise<ScanPage> {
-  const { status, tag, author, kind, type, fromMs, beforeMs, find, limit } = query
+  const { status, tag, author, kind, type, data, fromMs, beforeMs, find, limit } = query
   const unindexed = status === undefined ? [] : [kind, type, fromMs, beforeMs, find]
   const nowMs = clock.nowMs()
   const { found, next, unread } = await paginateByIndex<Row>({
@@ -196,7 +221,7 @@ async function readIndexPage(
     clock,
     index: { type: postBucket.type, bucket: site, field },
     limit,
-    isSearch: [tag, author, ...unindexed].some((filter) => filter !== undefined),
+    isSearch: [tag, author, data, ...unindexed].some((filter) => filter !== undefined),
     async read({ key, term }) {
       const read = await readIndexedObject(() => source.find(key, 'edit', tuning))
       if (typeof read === 'string') return read

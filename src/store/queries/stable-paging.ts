@@ -192,7 +192,9 @@ async function findMove(
   if (merged === undefined || !matchesPost(query, merged.post, clock.nowMs())) return []
   const revision = await readRevisionAt(context, merged, snapshotMs)
   const former = revision && toFormerView(merged.post, revision)
-  if (former === undefined || !matchesPost(query, former, clock.nowMs())) return []
+  // Clients can choose the snapshot, so filtering an old revision would reveal the former values of custom fields.
+  const withoutData = { ...query, data: undefined }
+  if (former === undefined || !matchesPost(withoutData, former, clock.nowMs())) return []
   const position = scan.locate(former)
   const currentPosition = scan.locate(merged.post)
   return position === currentPosition ? [] : [{ position, currentPosition, post: merged.post }]

@@ -66,6 +66,8 @@ export function openOtherSites(
       lastRead = undefined
     },
 
+    hasRemovedSites: () => last.sites.length > activeSites.length,
+
     async list() {
       // Until a value is known, a false miss would route every host to the primary site.
       const found =

@@ -46,6 +46,41 @@ test('a search starts the index again after a failed start', async () => {
   expect((await store.search({ q: 'boats' })).posts).toMatchObject([{ id }])
 })
 
+test('updating with a search result keeps its other fields and later saves', async () => {
+  const fields = { body: 'Red boats.', summary: 'Short', type: 'boat', data: { masts: 2 } }
+  const post = await publish(fields)
+  const result = (await store.search({ q: 'boats' })).posts[0]!
+  const later = { body: 'Blue boats.', status: 'draft' } as const
+  await store.posts.update(post, later)
+  const saved = await store.posts.update(result, { ...result, title: 'Ships' })
+  expect(saved).toMatchObject({ ...fields, ...later, title: 'Ships' })
+  await expect(store.posts.update(saved, { snippet: 'Text' } as never)).rejects.toThrow('snippet')
+})
+
+test('posts.list filters by custom fields, and returns a total on request', async () => {
+  const { id } = await publish({ type: 'boat', data: { masts: 2, isOld: true } })
+  await publish({ type: 'boat', data: { masts: 3 } })
+  const data = { masts: 2, isOld: true, name: undefined }
+  expect((await store.posts.list({ type: 'boat', data })).posts).toMatchObject([{ id }])
+  await expect(store.posts.list({ data })).rejects.toThrow('data: requires type')
+  expect(await store.posts.list({ limit: 1, total: true })).toHaveProperty('total', 2)
+  expect(await store.posts.list()).not.toHaveProperty('total')
+})
+
+test('queries treat undefined as omitted', async () => {
+  await publish()
+  const paging = { limit: undefined, cursor: undefined }
+  const page = await store.posts.list({
+    ...{ ...paging, status: undefined, tag: undefined, author: undefined, kind: undefined },
+    ...{ type: undefined, from: undefined, before: undefined, order: undefined },
+    ...{ total: undefined, data: { masts: undefined } },
+  })
+  expect(page).toEqual(await store.posts.list())
+  expect((await store.comments.queue({ ...paging, status: undefined })).comments).toEqual([])
+  expect((await store.changes.list({ since: 'now', limit: undefined })).changes).toEqual([])
+  expect((await store.search({ ...paging, q: undefined })).posts).toEqual([])
+})
+
 describe('posts.resolve', () => {
   async function createConflict(fields: PostChange, earlier: PostChange, later: PostChange) {
     const base = await publish(fields)

@@ -28,6 +28,7 @@ import { requireFound, WebError, type WebErrorCode } from '../request/problem.ts
 import { readJsonObject } from '../request/read-body.ts'
 import { corsHeaders } from './cors.ts'
 import { IgnoredInput, listFieldNames, rejectMisnamedBody } from './ignored-input.ts'
+import { listRecordNames, readQueryString } from './query-string.ts'
 import { sendJson, toJsonPage, type Validity } from './send-json.ts'
 
 export type ErrorCode = StoreErrorCode | WebErrorCode
@@ -120,6 +121,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
     ...metadata
   } = definition
   const parameterNames = listFieldNames(query)
+  const recordNames = listRecordNames(query)
   return {
     ...metadata,
     query,
@@ -131,17 +133,13 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
       const caller = scope === 'none' ? authenticated : requireScope(authenticated, scope)
       if (definition.takesFile) extendTimeout(c.env, 'upload')
       const ignored = new IgnoredInput(c.req.header('prefer'))
-      const parameters = readParameters(c.req.url)
-      ignored.checkParameters(
-        parameters.map(([name]) => name),
-        parameterNames,
-      )
-      const firstValues = Object.fromEntries(parameters.toReversed())
+      const parameters = readQueryString(c.req.url, parameterNames, recordNames)
+      ignored.addParameters(parameters.ignored, parameterNames)
       const request = {
         web,
         c,
         caller: caller as ApiRequest<Q, B, S>['caller'],
-        query: requireValidQuery(ignored.parse(query, firstValues, definition.lenient)),
+        query: requireValidQuery(ignored.parse(query, parameters.values, definition.lenient)),
         param: (name: string) => c.req.param(name) ?? '',
         id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         body: async (bytesMax: number = limits.requestBytesMax) =>
@@ -152,7 +150,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         ignored.checkFields(await readJsonObject(c, limits.formBytesMax).catch(() => ({})), {})
       }
       if (isCached?.(request.query) === true) {
-        const key = apiKey(new URL(c.req.url).pathname, selectAccepted(parameters, request.query))
+        const key = apiKey(new URL(c.req.url).pathname, parameters.selectAccepted(request.query))
         const cached = await web.pages.cachedApi(c, key, async () => {
           const shared = await run(request)
           assert(!(shared instanceof Response), 'a cached endpoint returns a reply')
@@ -187,20 +185,6 @@ export function routeEndpoints(
 function isReadOfAbsentId(c: Context<Env>, error: unknown): boolean {
   if (!(error instanceof ProvisionalAbsenceError)) return false
   return ['GET', 'HEAD'].includes(c.req.method) && Object.values(c.req.param()).includes(error.id)
-}
-
-function readParameters(url: string): readonly [string, string][] {
-  const at = url.indexOf('?')
-  return at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
-}
-
-/** The first value of each parameter that validation has kept. */
-function selectAccepted(
-  parameters: readonly [string, string][],
-  query: unknown,
-): [string, string][] {
-  const unseen = new Set(Object.keys(query ?? {}))
-  return parameters.filter(([name]) => unseen.delete(name))
 }
 
 /** @throws WebError BLOG_BAD_PARAMETER */

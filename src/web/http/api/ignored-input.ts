@@ -28,11 +28,10 @@ export class IgnoredInput {
   }
 
   /**
-   * Only the first value of a repeated parameter is used.
+   * Adds unknown or repeated parameters.
    * @throws WebError BLOG_BAD_PARAMETER
    */
-  checkParameters(sent: readonly string[], known: readonly string[]): void {
-    const names = sent.filter((name, at) => !known.includes(name) || sent.indexOf(name) < at)
+  addParameters(names: readonly string[], known: readonly string[]): void {
     if (this.#isStrict && names.length > 0) {
       throw new WebError(
         'BLOG_BAD_PARAMETER',

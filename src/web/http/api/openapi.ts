@@ -18,6 +18,8 @@ export interface Parameter {
   readonly in: 'path' | 'query' | 'header'
   readonly required: boolean
   readonly description?: string
+  readonly style?: 'deepObject'
+  readonly explode?: true
   readonly schema: JsonSchema
 }
 
@@ -283,6 +285,7 @@ function queryParameters(query: z.ZodType): readonly Parameter[] {
       in: 'query',
       required: (required as readonly string[]).includes(name),
       ...(typeof description === 'string' ? { description } : {}),
+      ...(schema['type'] === 'object' && ({ style: 'deepObject', explode: true } as const)),
       schema,
     }
   })

@@ -4,6 +4,7 @@ import { isListed, isPublic } from '../../../../buckets/posts/fields/post-fields
 import type { PostEntry, PostQueryPage, PostView } from '../../../store/blog/blog.ts'
 import { anyPost } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
+import { mayHaveCrossposts } from '../page-data/crossposts.ts'
 import { readEntries } from '../queries/read-entries.ts'
 import { readTuning } from './endpoint.ts'
 import { splitFieldNames, toStoreQuery, type PostListQuery } from './post-query.ts'
@@ -53,12 +54,17 @@ export async function listPosts(
     else if (needsHtml) serialized.push(await serializePost(web, post, query.urls))
     else serialized.push(serializeSource(web, post))
   }
+  // The store's total includes posts that were dropped from this page, and crossposts whose original is hidden.
+  const hasTotal =
+    posts.length === page.posts.length &&
+    !(page.mayCountCrossposts === true && mayHaveCrossposts(web.blog, web.library))
   const value = {
     posts: serialized.map((post) => {
       const all = Object.entries({ ...post, commentCount: counts?.get(post.id) })
       return Object.fromEntries(all.filter(([name]) => names.has(name)))
     }),
     next: page.next,
+    ...(hasTotal && page.total !== undefined && { total: page.total }),
     ...((unread.length > 0 || status !== undefined) && { unread }),
     ...(page.isIncomplete && { incomplete: true }),
   }

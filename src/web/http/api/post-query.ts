@@ -25,6 +25,8 @@ export interface PostListQuery extends PostReadQuery, Paging {
   readonly author?: string
   readonly kind?: 'post' | 'page'
   readonly type?: string
+  readonly data?: Readonly<Record<string, string>>
+  readonly total?: boolean
   readonly from?: string
   readonly before?: string
   readonly order?: DateOrder | 'desc' | 'asc'
@@ -82,11 +84,27 @@ const listParams = {
     .describe('Only posts or only pages. Defaults to `post`, unless `slug` or `status` is set.')
     .exactOptional(),
   type: textFilter('type', 'The name of a content type, such as `recipe`.'),
+  data: z
+    .record(z.string(), z.string())
+    .describe(
+      'With `type`: the values that custom fields must have, as `data.cuisine=Thai` or `data[cuisine]=Thai`. A list must contain the value.',
+    )
+    .exactOptional(),
   from: dateFilter('from', 'Only posts published at or after this time.'),
   before: dateFilter('before', 'Only posts published before this time.'),
   order: z
     .enum([...dateOrders, 'desc', 'asc'], { error: 'order must be newest (desc) or oldest (asc).' })
     .describe('The order by publication date, `newest` by default. Not available with `status`.')
+    .exactOptional(),
+  total: z
+    .stringbool({
+      truthy: ['true', '1'],
+      falsy: ['false', '0'],
+      error: 'total must be true or false.',
+    })
+    .describe(
+      'Adds `total` if it is known: for all public posts, one tag or one author, with any dates, and for any result that has a single page.',
+    )
     .exactOptional(),
   view: z
     .enum(['whole', 'summary'], { error: 'view must be whole or summary.' })
@@ -100,10 +118,29 @@ const listParams = {
 }
 
 /** Parameters that earlier releases ignored. Never add a filter: ignoring one would select more posts. */
-export const lenientParams: readonly string[] = ['order', 'fields', 'include', 'urls']
+export const lenientParams: readonly string[] = ['order', 'fields', 'include', 'urls', 'total']
+
+function checkDataFilters(
+  { data = {}, type, status }: PostListQuery,
+  context: z.RefinementCtx,
+): void {
+  const report = (path: readonly string[], message: string, isIgnorable: boolean): void => {
+    context.addIssue({ code: 'custom', path: ['data', ...path], message, params: { isIgnorable } })
+  }
+  const filters = Object.entries(data)
+  if (filters.length > limits.dataFiltersMax)
+    return report([], `Filter by at most ${limits.dataFiltersMax} custom fields.`, !type)
+  for (const [name, value] of filters) {
+    if (!type) report([name], `data.${name} requires type, such as type=recipe.`, true)
+    else if (value === '')
+      report([name], `Omit data.${name} to list posts with any value.`, !status)
+  }
+}
 
 export const postReadQuery: z.ZodType<PostReadQuery> = z.object(readParams)
-export const taggedPostsQuery: z.ZodType<PostListQuery> = z.object(listParams)
+export const taggedPostsQuery: z.ZodType<PostListQuery> = z
+  .object(listParams)
+  .superRefine(checkDataFilters)
 
 const allListParams = z.object({
   slug: textFilter('slug', 'A current or former slug. Finds one post or page, even if unlisted.'),
@@ -134,7 +171,9 @@ const allListParams = z.object({
 
 /** Also finds the combinations that no index can serve. */
 export const postListQuery: z.ZodType<PostListQuery> = allListParams.superRefine(
-  ({ status, order, find, by, author, tag, type }, context) => {
+  (query, context) => {
+    const { status, order, find, by, author, tag, type } = query
+    checkDataFilters(query, context)
     const ignore = (name: string, message: string): void => {
       context.addIssue({ code: 'custom', path: [name], message, params: { isIgnorable: true } })
     }

@@ -50,7 +50,8 @@ export const tagEndpoints: readonly Endpoint[] = [
     isCached: isCachedList,
     async run({ web, query, param }) {
       const tag = parseTagSegment(param('tag'))
-      if (tag === undefined) return { value: { tag: null, posts: [], next: null } }
+      if (tag === undefined)
+        return { value: { tag: null, posts: [], next: null, ...(query.total && { total: 0 }) } }
       const { value, validity } = await listPosts(web, { ...query, tag })
       return { value: { tag, ...value }, validity }
     },

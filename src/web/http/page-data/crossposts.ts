@@ -70,6 +70,17 @@ export function hasOtherSites(library: Library | undefined): boolean {
   }
 }
 
+/** False only if the server is known never to have had another site. */
+export function mayHaveCrossposts(blog: Blog, library: Library | undefined): boolean {
+  try {
+    return (
+      library !== undefined && (library.sites().length > 1 || blog.otherSites.hasRemovedSites())
+    )
+  } catch {
+    return true
+  }
+}
+
 /** The maximum concurrent reads of originals for one listing. */
 const readConcurrency = 8
 /** The number of displayed crossposts that are tracked for cache invalidation. */

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
+import { overrideLimits } from '../../../support/limits.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
 import type { PostView } from '../../../../src/store/blog/blog.ts'
 import { requests } from '../../../support/filled-blog.ts'
@@ -94,6 +95,26 @@ describe('a crosspost', () => {
     expect((await kitchen.read('/tags/rosa')).text).toContain('Old roses')
     expect((await kitchen.read('/')).text).toContain('Corrected.')
   })
+
+  test.each([1_024, 65_536])(
+    'is not counted in a total while its original is hidden (%i-byte segments)',
+    async (segmentBytesMax) => {
+      overrideLimits({ segmentBytesMax })
+      const post = await publish('Roses')
+      await crosspost('garden', post)
+      await save(home, post, { status: 'draft' })
+      for (let n = 0; n < 10; n++) {
+        const tags = n < 2 ? ['own'] : []
+        await garden.blog.posts.create({ title: `p${n}`, status: 'published', tags }, { by: 'ada' })
+      }
+      await garden.blog.settle()
+      const list = async (query: string): Promise<unknown> =>
+        JSON.parse((await garden.read(`/api/posts?total=true&${query}`)).text)
+      for (const query of ['limit=1', 'limit=100', 'slug=roses'])
+        expect(await list(query)).not.toHaveProperty('total')
+      expect(await list('tag=own&limit=1')).toHaveProperty('total', 2)
+    },
+  )
 
   test('keeps the form’s base revision after a validation error', async () => {
     const id = await crosspost('garden', await publish('Roses'))

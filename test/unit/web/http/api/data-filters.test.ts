@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest'
+
+import { limits } from '../../../../../src/common/limits.ts'
+import { day, openQueryBlog } from '../../../../support/query-blog.ts'
+
+const type = 'recipe'
+const properties = {
+  vegan: { type: 'boolean', title: 'Vegan' },
+  served: { type: 'string', format: 'date-time', title: 'Served' },
+  source: { type: 'string', format: 'uri', title: 'Source' },
+} as const
+
+async function openRecipes() {
+  const site = await openQueryBlog()
+  const schema = { type: 'object', title: 'Recipe', properties } as const
+  await site.blog.changeSettings({ kinds: [{ name: type, schema }] }, 'ann')
+  const data = { cuisine: 'Créole', minutes: 20, vegan: true, items: ['salt, fine', 'rice'] }
+  const soup = await site.publish('soup', { type, data, tags: ['hot'] })
+  await site.publish('pie', { type, data: { minutes: 0, served: day(1), code: '007' } })
+  await site.publish('ham', { type, data: { vegan: false, source: 'https://example.com/ham' } })
+  await site.publish('other', { type: 'book', data })
+  await site.publish('draft', { type, data, status: 'draft' })
+  await site.publish('unlisted', { type, data, unlisted: true })
+  await site.publish('scheduled', { type, data, publishedAt: '2099-01-01T00:00:00Z' })
+  return { ...site, soup }
+}
+
+test('custom field filters select the visible posts with an equal value', async () => {
+  const { walk, request } = await openRecipes()
+  const expected = {
+    'data.cuisine=Créole': ['soup'],
+    'data[cuisine]=Cre%CC%81ole': ['soup'],
+    'data.cuisine=créole': [],
+    'data.cuisine=false': [],
+    'data.minutes=20.0': ['soup'],
+    'data.minutes=0': ['pie'],
+    'data.minutes=%20': [],
+    'data.code=7': [],
+    'data.vegan=true': ['soup'],
+    'data.vegan=false': ['ham', 'pie'],
+    'data.vegan=false&order=oldest': ['pie', 'ham'],
+    'data.vegan=false&data.minutes=0': ['pie'],
+    'data.items=salt, fine': ['soup'],
+    'data.items=salt': [],
+    'data.served=2020-01-01T01:00:00%2B01:00': ['pie'],
+    'data.source=example.com/ham': ['ham'],
+    'data.constructor=x': [],
+    'data.minutes=20&slug=draft': [],
+    'data.minutes=20&slug=pie': [],
+    'data.minutes=20&status=draft': ['draft'],
+  }
+  for (const [query, slugs] of Object.entries(expected))
+    expect(await walk(`type=recipe&limit=1&${query}`), query).toEqual(slugs)
+  const tagged = await request('/api/tags/hot?type=recipe&data.minutes=0')
+  expect(await tagged.json()).toMatchObject({ posts: [] })
+})
+
+test('unusable filters and totals are reported as ignored, or rejected under strict handling', async () => {
+  const { request } = await openRecipes()
+  for (const [base, name, value] of [
+    ['/api/posts?', 'data.minutes', '20'],
+    ['/api/tags/hot?', 'data.minutes', '1'],
+    ['/api/posts?type=recipe', 'data.minutes', ''],
+    ['/api/posts?type=recipe', 'data.__proto__', '1'],
+    ['/api/posts?type=recipe&data.minutes=0', 'data', '1'],
+    ['/api/posts?type=recipe&data[minutes]=0', 'data.minutes', '20'],
+    ['/api/posts?', 'total', '25'],
+  ] as const) {
+    const path = `${base}&${name}=${value}`
+    const response = await request(path)
+    expect(response.headers.get('ringpost-ignored'), path).toBe(name)
+    expect(await response.text()).toBe(await (await request(base)).text())
+    expect((await request(path, { headers: { prefer: 'handling=strict' } })).status).toBe(400)
+  }
+})
+
+test('too many custom field filters, or an empty one with status, get 400', async () => {
+  const { request, auth } = await openQueryBlog()
+  const many = Array.from({ length: limits.dataFiltersMax + 1 }, (_, n) => `data.f${n}=1`)
+  for (const query of [many.join('&'), 'status=draft&data.minutes='])
+    expect((await request(`/api/posts?type=recipe&${query}`, { headers: auth })).status).toBe(400)
+})
+
+test('the position of a moved post does not depend on its former custom fields', async () => {
+  const { publish, edit, list, clock } = await openQueryBlog()
+  const fields = (n: number, code: string) => ({ type, publishedAt: day(n), data: { code } })
+  const same = await publish('same', fields(1, 'a'))
+  const changed = await publish('changed', fields(2, 'secret'))
+  await publish('first', fields(3, 'a'))
+  const { next } = await list('type=recipe&limit=1')
+  clock.advance(100)
+  for (const { id } of [same, changed]) await edit(id, fields(4, 'a'))
+  const { posts } = await list(`type=recipe&data.code=a&cursor=${next}`)
+  expect(posts.map(({ slug }) => slug)).toEqual(['changed', 'same'])
+})
+
+test('cached lists vary by custom field filter, and follow an edit of the field', async () => {
+  const { walk, edit, soup, clock, blog } = await openRecipes()
+  clock.advance(limits.listingLagMs)
+  await blog.changes.poll?.()
+  expect(await walk('type=recipe&data.minutes=20')).toEqual(['soup'])
+  expect(await walk('type=recipe&data[minutes]=0')).toEqual(['pie'])
+  expect(await walk('type=recipe')).toHaveLength(3)
+  await edit(soup.id, { data: { minutes: 0 } })
+  expect(await walk('type=recipe&data.minutes=20')).toEqual([])
+  expect(await walk('type=recipe&data[minutes]=0')).toEqual(['pie', 'soup'])
+})
