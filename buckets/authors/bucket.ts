@@ -6,6 +6,7 @@
 
 import { z } from 'zod'
 
+import type { Role } from '../../src/common/roles.ts'
 import { fold } from '../../src/common/text.ts'
 import { limits } from '../../src/common/limits.ts'
 import { authorType } from '../bucket-types.ts'
@@ -23,7 +24,7 @@ import {
 } from './credentials.ts'
 import { mergePasskeys, passkeySetSchema } from './passkeys.ts'
 
-export type Role = 'admin' | 'editor' | 'author' | 'contributor'
+export type { Role }
 
 /**
  * A contributor is stored as a closed account with a flag, so that older releases, which lack that role, grant it no

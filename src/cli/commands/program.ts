@@ -1,6 +1,7 @@
 /** `ringpost`: all commands with their options. The code of a command is loaded only when it is called. */
 
 import { Command, Option } from 'commander'
+import { roles } from '../../common/roles.ts'
 import { collisionActions, importFormats } from '../../import-export/import/source/import-source.ts'
 import { fullCommandName, open, createActions } from './program-options.ts'
 import {
@@ -325,7 +326,7 @@ function roleOption(): Option {
   return new Option(
     '--role <role>',
     'contributors write drafts, authors also publish, editors also moderate, admins also change settings',
-  ).choices(['admin', 'editor', 'author', 'contributor'])
+  ).choices(roles)
 }
 
 function addDoctor(program: Command, terminal: Terminal): void {

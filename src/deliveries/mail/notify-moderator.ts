@@ -1,5 +1,6 @@
 /** Sends a moderator one email about the comments or submissions that they have not received, and records the result. */
 
+import { hasRole } from '../../common/roles.ts'
 import type { ModeratorTopic } from '../../../buckets/subscribers/reader.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Log } from '../../common/ports.ts'
@@ -42,7 +43,7 @@ export interface Notification<T extends Item> {
 
 /** Excludes pending invitations, whose email address may be mistyped. */
 export function isModerator({ role, email, hasPassword }: AuthorView): boolean {
-  return (role === 'admin' || role === 'editor') && email !== '' && hasPassword
+  return hasRole(role, 'editor') && email !== '' && hasPassword
 }
 
 /** @returns the ids of those items that this moderator no longer waits for. */

@@ -6,6 +6,7 @@
  * `src/common/adapters/scrypt-passwords.ts` for hashing and `src/web/http/admin` for authorization.
  */
 
+import { roles } from '../../common/roles.ts'
 import {
   accountId,
   accountName,
@@ -57,8 +58,6 @@ export interface AuthorsOptions extends CredentialOptions {
   readonly judgePassword: CheckPasswordStrength | undefined
   readonly siteTitle: () => Promise<string>
 }
-
-const roles: readonly Role[] = ['admin', 'editor', 'author', 'contributor']
 
 export function openAuthors(options: AuthorsOptions): Authors {
   const { source, clock, random } = options

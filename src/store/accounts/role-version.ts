@@ -5,6 +5,7 @@
  *     <hashes of the role's writes>.<hash of the username>-<rank>-<clock in base 36>
  */
 
+import { roleRanks } from '../../common/roles.ts'
 import { readRole, type AuthorValue, type Role } from '../../../buckets/authors/bucket.ts'
 import {
   joinVersions,
@@ -14,11 +15,9 @@ import {
 } from '../../../buckets/displayed-version.ts'
 import { UnseenRetractionError } from '../../common/errors.ts'
 
-const ranks = { none: 0, contributor: 1, author: 2, editor: 3, admin: 4 } as const
-
 export function toRoleVersion(account: AuthorValue): string {
   const { name, role } = account
-  const displayed = `${toVersion([name])}-${ranks[readRole(account)]}-${role.clock.toString(36)}`
+  const displayed = `${toVersion([name])}-${roleRanks[readRole(account)]}-${role.clock.toString(36)}`
   return joinVersions([toRegistersVersion([role]), displayed])
 }
 
@@ -33,7 +32,7 @@ function losesToDisplayed(
     new RegExp(`${toVersion([name])}-(\\d)-(\\w+)`).exec(displayedVersion) ?? []
   if (clock === undefined) return false
   if (stored === undefined) return true
-  return stored.role.clock < Number.parseInt(clock, 36) && Number(rank) < ranks[role]
+  return stored.role.clock < Number.parseInt(clock, 36) && Number(rank) < roleRanks[role]
 }
 
 /** @throws UnseenRetractionError unless both the user and the replica have seen what `role` would reverse. */
@@ -44,7 +43,7 @@ export function assertRoleSeen(
   displayedVersion: string | undefined,
 ): void {
   const isLower = (write: AuthorValue['role']): boolean =>
-    stored !== undefined && ranks[readRole({ ...stored, role: write })] < ranks[role]
+    stored !== undefined && roleRanks[readRole({ ...stored, role: write })] < roleRanks[role]
   if (
     reversesUnseen(stored?.role, displayedVersion, isLower) ||
     losesToDisplayed(name, stored, role, displayedVersion)

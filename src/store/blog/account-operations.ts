@@ -1,5 +1,6 @@
 /** `Blog` operations for API tokens, accounts, sessions, apps and passkeys. */
 
+import type { Role } from '../../common/roles.ts'
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
 import type { ReviewEmailSetting } from '../../../buckets/authors/review-emails.ts'
 import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
@@ -64,7 +65,7 @@ export interface Tokens {
   revoke(id: string, options?: WriteTuning): Promise<boolean>
 }
 
-export type Role = 'admin' | 'editor' | 'author' | 'contributor'
+export type { Role }
 
 /** An account, without its password. */
 export interface AuthorView {

@@ -3,6 +3,7 @@
  * an account. The admin offers to revoke them, and the CLI lists them.
  */
 
+import { hasRole } from '../../common/roles.ts'
 import { accountName } from '../../../buckets/authors/bucket.ts'
 import { mapConcurrent } from '../../common/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
@@ -35,10 +36,8 @@ export async function findRemainingTokens(blog: Store, user: User): Promise<Rema
   return { tokens, isReliable: unread.length === 0 && blog.ring.isSteady() }
 }
 
-const ranks = { none: 0, contributor: 1, author: 2, editor: 3, admin: 4 }
-
 export function isDemotion(from: AuthorView['role'], to: AuthorView['role']): boolean {
-  return ranks[to] < ranks[from]
+  return !hasRole(to, from)
 }
 
 /** A user's own posts, everybody else's, or both. */
@@ -50,8 +49,8 @@ export function getLostPreviewScope(
   from: AuthorView['role'],
   to: AuthorView['role'],
 ): PreviewScope | undefined {
-  if (!isDemotion(from, to) || ranks[to] >= ranks.editor) return undefined
-  if (ranks[from] >= ranks.editor) return to === 'none' ? 'all' : 'others'
+  if (!isDemotion(from, to) || hasRole(to, 'editor')) return undefined
+  if (hasRole(from, 'editor')) return to === 'none' ? 'all' : 'others'
   return to === 'none' ? 'own' : undefined
 }
 

@@ -1,5 +1,6 @@
 /** The admin bar that signed-in users see on public pages, with links to edit, write and moderate. */
 
+import { hasRole } from '../../../common/roles.ts'
 import { escapeHtml } from '../../../common/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -7,7 +8,7 @@ import { documentLanguage } from '../pages/layout.tsx'
 import { parseAcceptLanguage } from '../request/headers.ts'
 import { loadAdminLocale } from '../i18n/locale.ts'
 import { editorPath, newPostPath } from './common/paths.ts'
-import { isKnownWritable, hasRole, type SignedIn } from './common/signed-in.ts'
+import { isKnownWritable, type SignedIn } from './common/signed-in.ts'
 
 interface PageSubject {
   /** The post that the page shows. */

@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../common/roles.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../../store/blog/blog.ts'
@@ -23,7 +24,6 @@ import {
 import { explainUnsettled } from './common/cluster-notice.ts'
 import { draftName } from './common/post-name.ts'
 import { type Stat, Stats, formatCount } from './common/components.tsx'
-import { hasRole } from './common/signed-in.ts'
 import { activitySection } from './recent-activity.tsx'
 import { readOwnChanges } from './editor/autosave-notices.tsx'
 import { describePause } from './subscribers/delivery.tsx'

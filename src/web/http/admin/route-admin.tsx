@@ -10,6 +10,7 @@
 
 import type { Hono } from 'hono'
 
+import { hasRole } from '../../../common/roles.ts'
 import { InvalidInputError, OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -42,7 +43,7 @@ import {
 import { restrictToDrafts } from './common/contributor.ts'
 import { createLoginLimit } from './common/login-limit.ts'
 import { loginPath } from './common/paths.ts'
-import { sessionToken, requireRole, hasRole } from './common/signed-in.ts'
+import { sessionToken, requireRole } from './common/signed-in.ts'
 import { createSubscriberCount } from './common/subscriber-count.ts'
 import { createIdentify } from './login/password-login.ts'
 import { showLogin, signIn, signOut, forgottenPath } from './login/login.tsx'

@@ -2,13 +2,14 @@
 
 import type { Context } from 'hono'
 
+import { hasRole } from '../../../../common/roles.ts'
 import type { Blog, BoundedCount, Posts } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { type AdminLocale, loadAdminLocale } from '../../i18n/locale.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
 import type { LoginLimit } from './login-limit.ts'
-import { type SignedIn, hasRole } from './signed-in.ts'
+import type { SignedIn } from './signed-in.ts'
 import type { SubscriberCount } from './subscriber-count.ts'
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'

@@ -3,6 +3,7 @@
 import type { Context } from 'hono'
 import { getCookie, setCookie } from 'hono/cookie'
 
+import { hasRole } from '../../../../common/roles.ts'
 import type { AuthorView, Role, PostView } from '../../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { reason } from '../../../../common/faults.ts'
@@ -19,13 +20,6 @@ export interface SignedIn {
   readonly role: Role
   readonly sessionId: string
   readonly account: AuthorView
-}
-
-const rank: Readonly<Record<Role, number>> = { contributor: 0, author: 1, editor: 2, admin: 3 }
-
-/** Roles nest: admin ⊃ editor ⊃ author ⊃ contributor. */
-export function hasRole(role: Role, needed: Role): boolean {
-  return rank[role] >= rank[needed]
 }
 
 /**

@@ -3,6 +3,7 @@
  * the same thing, so both get one shape.
  */
 
+import { hasRole } from '../../../../common/roles.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { parseHeads } from '../../../../common/heads.ts'
@@ -26,7 +27,6 @@ import {
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
-import { hasRole } from '../common/signed-in.ts'
 import { conflictName } from '../diff/diff-view.tsx'
 import { groupConflicts, joinEnds, omitOverlapped, type ConflictGroup } from './duplicates.ts'
 import { parsePassage, repeatsImage, type Passage } from './passages.ts'

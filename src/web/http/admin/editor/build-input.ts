@@ -1,10 +1,10 @@
 /** Converts the editor's form to the fields of a save. */
 
+import { hasRole } from '../../../../common/roles.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { chooseSlug } from '../../../../store/blog/draft-slug.ts'
 import { validateCustomFields } from '../../../../store/blog/post-data.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { hasRole } from '../common/signed-in.ts'
 import { toPostInput, type PostFormValues } from './post-form.ts'
 import { followScheduledTitle } from './scheduled-slug.ts'
 

@@ -5,6 +5,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { ignoreStoreError, StoreError } from '../../../../common/errors.ts'
 import { getHeads } from '../../../../common/heads.ts'
 import type { AdminPostEntry, PostView } from '../../../../store/blog/blog.ts'
@@ -12,7 +13,7 @@ import type { TaggedPost } from '../../../../store/blog/retag.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
 import { Hidden } from '../common/field.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
-import { hasRole, mayWrite } from '../common/signed-in.ts'
+import { mayWrite } from '../common/signed-in.ts'
 import { createDraftIfEdited } from './first-edit.ts'
 
 /** What the list displayed of a post. */

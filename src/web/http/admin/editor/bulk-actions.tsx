@@ -6,6 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { tagDisplayNames, tagKey } from '../../../../../buckets/names.ts'
 import { isPublic } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { toVersion } from '../../../../../buckets/displayed-version.ts'
@@ -19,7 +20,7 @@ import { formatPlural } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
-import { hasRole, requireRole } from '../common/signed-in.ts'
+import { requireRole } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { readPlan } from '../publishing/plan.ts'

@@ -5,6 +5,7 @@
 
 import { getCookie, setCookie } from 'hono/cookie'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { ignoreStoreError, ignoreUnsettled, OperationError } from '../../../../common/errors.ts'
 import { reason } from '../../../../common/faults.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
@@ -13,7 +14,7 @@ import { WebError } from '../../request/problem.ts'
 import { verifySignature, createSignature } from '../../request/security.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { getPostId, getKnownRevisions } from '../common/post-access.ts'
-import { requirePostAccess, isKnownWritable, hasRole } from '../common/signed-in.ts'
+import { requirePostAccess, isKnownWritable } from '../common/signed-in.ts'
 
 const cookieName = 'ringpost_editable'
 const purpose = 'editable post 1'

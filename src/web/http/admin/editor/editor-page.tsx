@@ -3,6 +3,7 @@
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { mapTextFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../../buckets/sites/content-types.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../../store/blog/blog.ts'
@@ -28,7 +29,6 @@ import {
   Hidden,
 } from '../common/field.tsx'
 import { getPostId } from '../common/post-access.ts'
-import { hasRole } from '../common/signed-in.ts'
 import { LanguageField, MathField } from './content-fields.tsx'
 import {
   dataName,

@@ -11,6 +11,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { defaultFields, pickPostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import {
   ErasedPostError,
@@ -37,7 +38,7 @@ import {
   getPostId,
   readEditableOrNewPost,
 } from '../common/post-access.ts'
-import { requirePostAccess, hasRole } from '../common/signed-in.ts'
+import { requirePostAccess } from '../common/signed-in.ts'
 import { crosspostPath, editorPath, importPath } from '../common/paths.ts'
 import { parseAudience, readLastAudience } from '../publishing/publish.ts'
 import { readForSave, recordAccess, requireCopyAccess } from './edit-access.ts'

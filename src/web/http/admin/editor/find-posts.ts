@@ -5,6 +5,7 @@
  * posts come from the admin post index. Every post is checked against the full filter, because indexes can lag.
  */
 
+import { hasRole } from '../../../../common/roles.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
@@ -20,7 +21,6 @@ import type {
 import type { AppContext } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { hasRole } from '../common/signed-in.ts'
 import { getDisplayStatus } from './post-form.ts'
 import type { PostKind } from '../../../../../buckets/posts/schema.ts'
 import { tagKey } from '../../../../../buckets/names.ts'

@@ -6,6 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { pageSlug } from '../../page-data/layout-data.ts'
@@ -15,7 +16,6 @@ import { useAdminMessages } from '../../i18n/locale.ts'
 import { editorPath } from '../common/paths.ts'
 import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { requireEditablePost } from '../common/post-access.ts'
-import { hasRole } from '../common/signed-in.ts'
 import { storeAutosave } from './store-autosave.ts'
 import { readAutosaves } from './autosave-notices.tsx'
 import { Button } from '../common/field.tsx'

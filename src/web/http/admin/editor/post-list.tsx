@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { tagName } from '../../../../../buckets/names.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
@@ -46,7 +47,6 @@ import {
   UnreadableRecords,
 } from '../common/components.tsx'
 import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
-import { hasRole } from '../common/signed-in.ts'
 import { toPostsVersion } from '../common/displayed-version.ts'
 import {
   findPosts,

@@ -6,6 +6,7 @@
  * Invariant: only content that the user has seen, in the editor or on the publish step, is published.
  */
 
+import { hasRole } from '../../../../common/roles.ts'
 import { toVersion } from '../../../../../buckets/displayed-version.ts'
 import { OperationError } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
@@ -19,7 +20,6 @@ import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
 import { attempt, attemptLookup } from '../common/best-effort.ts'
 import { getPostId, readEditablePost } from '../common/post-access.ts'
 import { reversesUnseenStatus } from '../common/displayed-version.ts'
-import { hasRole } from '../common/signed-in.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { findLaterEdits, toBaseline } from '../publishing/later-edits.ts'
 import { findApplied, isEmailOverridden } from '../publishing/plan.ts'

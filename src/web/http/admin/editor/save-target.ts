@@ -1,5 +1,6 @@
 /** Finds the post that the editor's form saves, and checks that the user may change it. */
 
+import { hasRole } from '../../../../common/roles.ts'
 import { reason } from '../../../../common/faults.ts'
 import type { Heads } from '../../../../common/heads.ts'
 import { foundObject, toLookup, type Lookup } from '../../../../common/lookup.ts'
@@ -9,7 +10,6 @@ import { WebError } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { attemptLookup } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
-import { hasRole } from '../common/signed-in.ts'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited, findEmptyRevision } from './first-edit.ts'
 import type { SaveRequest } from './save-request.ts'

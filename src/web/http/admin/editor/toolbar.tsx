@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { useDates, useAdminMessages, type Locale } from '../../i18n/locale.ts'
 import { hasOtherSites } from '../../page-data/crossposts.ts'
@@ -18,7 +19,6 @@ import {
 } from '../common/paths.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
-import { hasRole } from '../common/signed-in.ts'
 import { type SaveAction, getDisplayStatus, type DisplayStatus } from './post-form.ts'
 import { isInMenu, MenuSwitch } from './in-menu.tsx'
 import { SavedAt, Svg } from '../common/components.tsx'

@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { UnseenRetractionError } from '../../../../common/errors.ts'
 import type { AuthorView, SessionView, Passkey } from '../../../../store/blog/blog.ts'
 import { useDates, useAdminMessages, formatPlural } from '../../i18n/locale.ts'
@@ -13,7 +14,6 @@ import {
   type AdminContext,
   type GuestContext,
 } from '../common/admin-page.tsx'
-import { hasRole } from '../common/signed-in.ts'
 import {
   toFieldErrors,
   Field,

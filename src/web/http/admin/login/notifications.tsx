@@ -2,10 +2,10 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { Form } from '../../pages/form.tsx'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Checkbox, Hidden, Submit } from '../common/field.tsx'
-import { hasRole } from '../common/signed-in.ts'
 
 export const notificationsPath = '/admin/account/notifications'
 

@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import { escapeLabel } from '../../../../content/syntax/escape-markdown.ts'
 import { mediaPath } from '../../../../../buckets/media/urls.ts'
 import { InvalidInputError, StoreError } from '../../../../common/errors.ts'
@@ -24,7 +25,6 @@ import { withQuery } from '../common/paths.ts'
 import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
 import { Pagination, Notice } from '../common/components.tsx'
 import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
-import { hasRole } from '../common/signed-in.ts'
 
 /** Files on a page of the media library. */
 export const mediaPageFiles = 24

@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hasRole } from '../../../../common/roles.ts'
 import type { CommentStatus, QueuedComment, QueuedPost } from '../../../../store/blog/blog.ts'
 import {
   isoSeconds,
@@ -17,7 +18,6 @@ import { renderCommentMarkdown } from '../../../../content/markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'
 import { erasePath } from '../common/paths.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { hasRole } from '../common/signed-in.ts'
 import type { DisplayNames } from '../common/display-names.ts'
 import { encodeSelection, actions, viewPath, type QueueView } from './moderation-form.ts'
 import { acceptsReplies, ReplyControls } from './reply.tsx'

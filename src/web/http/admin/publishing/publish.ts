@@ -8,12 +8,12 @@
  * Invariant: a confirmation saves the text, URL, date and audience of its plan (`plan.ts`) once, or saves nothing.
  */
 
+import { hasRole } from '../../../../common/roles.ts'
 import { hashId } from '../../../../../buckets/canonical-json.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { Posts, SaveResult } from '../../../../store/blog/blog.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
-import { hasRole } from '../common/signed-in.ts'
 import { confirmationPage } from './confirmation-page.tsx'
 import {
   findConsequences,

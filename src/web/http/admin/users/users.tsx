@@ -6,6 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { roles } from '../../../../common/roles.ts'
 import { joinVersions } from '../../../../../buckets/displayed-version.ts'
 import { parseUrl } from '../../../../common/text.ts'
 import type { AuthorView, Role } from '../../../../store/blog/blog.ts'
@@ -81,12 +82,10 @@ interface FormState extends FormErrors {
   readonly ownedPosts?: Child
 }
 
-const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
-
 /** The options of the role selector. Must be called during rendering. */
 const roleOptions = (): readonly (readonly [Role, string])[] => {
   const messages = useAdminMessages().accounts.roles
-  return roles.map((role) => [role, messages[role]])
+  return roles.toReversed().map((role) => [role, messages[role]])
 }
 
 /** @param done - the unvalidated `?done=` parameter. */

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
+import { hasRole } from '../../../../../src/common/roles.ts'
 import { adminRoutes } from '../../../../../src/web/http/admin/routes.ts'
-import { hasRole } from '../../../../../src/web/http/admin/common/signed-in.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import type { Role } from '../../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
