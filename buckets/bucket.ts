@@ -26,8 +26,8 @@ export interface BucketIndex {
 
 export type Parsed<T> =
   | { readonly kind: 'value'; readonly value: T }
-  /** The value is corrupt or was written by a newer version; see `reason`. */
-  | { readonly kind: 'unreadable'; readonly reason: string }
+  /** The value is corrupt, or was written by a newer version (`isNewer`). */
+  | { readonly kind: 'unreadable'; readonly reason: string; readonly isNewer?: true }
 
 /** Properties of a bucket type. `bucket-types.ts` explains the chosen values. */
 export interface BucketTypeProps {
@@ -88,9 +88,6 @@ export interface JsonCodec<T> {
   readonly encode: (value: T) => Uint8Array
 }
 
-/** Part of the parse error for a newer schema version. `doctor` matches on it to choose its advice. */
-export const writtenByNewer = 'was written by a newer version'
-
 /** Detects JSON that may parse but fail to serialise again: lone surrogates, out-of-range numbers and deep nesting. */
 const suspicious =
   /\\u[dD][89a-fA-F]|\d[eE]\+?\d{3}|\d{300}|\[\s*\[\s*\[\s*\[|(?:\{\s*"[^"]{0,40}"\s*:\s*){12}/
@@ -122,9 +119,8 @@ export function jsonCodec<T>(name: string, schema: z.ZodType<T>): JsonCodec<T> {
       }
       const version = readSchemaVersion(json)
       if (version !== undefined && version > schemaVersion) {
-        return unreadable(
-          `${name}: schema ${version} ${writtenByNewer}; this one reads up to ${schemaVersion}`,
-        )
+        const reason = `${name}: schema ${version} was written by a newer version; this one reads up to ${schemaVersion}`
+        return { kind: 'unreadable', reason, isNewer: true }
       }
       const parsed = schema.safeParse(json)
       if (parsed.success) return { kind: 'value', value: parsed.data }
@@ -146,7 +142,11 @@ export interface Resolved<T> {
   /** The merge of all readable siblings, or undefined if there are none. */
   readonly value: T | undefined
   /** Siblings that cannot be parsed, by their position. */
-  readonly unreadable: readonly { readonly index: number; readonly reason: string }[]
+  readonly unreadable: readonly {
+    readonly index: number
+    readonly reason: string
+    readonly isNewer?: true
+  }[]
   readonly tombstones: number
   /** Every sibling equals the merged value: nothing to write back. */
   readonly isUniform: boolean
@@ -157,7 +157,7 @@ export function resolveSiblings<T>(
   siblings: readonly { readonly value: Uint8Array; readonly isTombstone: boolean }[],
 ): Resolved<T> {
   const values: T[] = []
-  const unreadable: { index: number; reason: string }[] = []
+  const unreadable: Resolved<T>['unreadable'][number][] = []
   let tombstones = 0
   for (const [index, sibling] of siblings.entries()) {
     if (sibling.isTombstone) {
@@ -166,7 +166,7 @@ export function resolveSiblings<T>(
     }
     const parsed = bucket.parse(sibling.value)
     if (parsed.kind === 'value') values.push(parsed.value)
-    else unreadable.push({ index, reason: parsed.reason })
+    else unreadable.push({ index, reason: parsed.reason, ...(parsed.isNewer && { isNewer: true }) })
   }
   const first = values[0]
   if (first === undefined) return { value: undefined, unreadable, tombstones, isUniform: true }

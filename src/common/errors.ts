@@ -53,7 +53,17 @@ export type StoreErrorCode =
   /** A decision would make a comment more public, but is not based on its current state. */
   | 'BLOG_COMMENT_CHANGED'
 
+/** @internal Distinguishes errors that share a released code. */
+export type ErrorSubcode =
+  | 'invalid-cursor'
+  | 'too-many-siblings'
+  | 'wrong-protocol'
+  | 'security-off'
+  | 'authentication-failed'
+
 export interface StoreErrorOptions extends ErrorOptions {
+  /** @internal */
+  readonly subcode?: ErrorSubcode | undefined
   readonly node?: string | undefined
 }
 
@@ -62,11 +72,14 @@ export abstract class StoreError extends Error {
   abstract readonly outcome: Outcome
   /** The address of the Riak node that failed, or undefined if nothing was sent. */
   readonly node: string | undefined
+  /** @internal */
+  declare readonly subcode?: ErrorSubcode
 
   constructor(message: string, options?: StoreErrorOptions) {
     super(message, options)
     this.name = new.target.name
     this.node = options?.node
+    if (options?.subcode !== undefined) this.subcode = options.subcode
   }
 }
 

@@ -44,8 +44,8 @@ export const invalidCursor = (): OperationError =>
 
 /** A `.catch` handler. The store's message quotes the decoded cursor, which the caller has never seen. */
 export function explainCursorError(error: unknown): never {
-  const isBadRequest = error instanceof OperationError && error.code === 'BLOG_BAD_REQUEST'
-  throw isBadRequest && /\bcursor\b/.test(error.message) ? invalidCursor() : error
+  const isInvalidCursor = error instanceof OperationError && error.subcode === 'invalid-cursor'
+  throw isInvalidCursor ? invalidCursor() : error
 }
 
 export const parseId = (name: string, id: unknown): string => parseArgument(name, z.string(), id)

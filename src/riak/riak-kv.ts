@@ -333,10 +333,3 @@ export interface CompletedCall {
 export const noCalls = Object.fromEntries(
   Object.keys(callKinds).map((kind) => [kind, 0]),
 ) as Readonly<Record<CallKind, number>>
-
-/** Connection failures that have no system or TLS error code. `doctor` matches on these to choose its advice. */
-export const connectFailures = {
-  otherProtocol: 'it speaks HTTP or something else, not Protocol Buffers',
-  securityOff: 'its security is off, and RIAK_USER is for nodes where it is on',
-  signInRefused: 'may not sign in',
-} as const

@@ -13,6 +13,7 @@ import {
   JobRefusedError,
   OperationError,
   QuorumUnmetError,
+  type ErrorSubcode,
   type JobFailureReason,
   type Outcome,
   type StoreError,
@@ -30,6 +31,7 @@ const insufficient = /^\{insufficient_(?:vnodes|nodes),(?<answered>\d+),need,(?<
 interface ErrorRule {
   readonly pattern: RegExp
   readonly code: StoreErrorCode
+  readonly subcode?: ErrorSubcode
   /** Comes before Riak's own text in the message. */
   readonly description: string
   /** Some vnodes may have stored the write. If absent, Riak rejects it before storing anything. */
@@ -95,6 +97,7 @@ const errorRules: readonly ErrorRule[] = [
   {
     pattern: /^\{too_many_siblings,/,
     code: 'BLOG_REFUSED_BY_RIAK',
+    subcode: 'too-many-siblings',
     description: 'the object has too many siblings',
   },
   {
@@ -239,6 +242,6 @@ export function toStoreError(
     rule?.code ?? 'BLOG_REFUSED_BY_RIAK',
     `${call}: ${parseDiskFailure(text)?.refusal ?? description}`,
     outcome,
-    { node },
+    { node, subcode: rule?.subcode },
   )
 }

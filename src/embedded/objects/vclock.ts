@@ -42,9 +42,15 @@ export function gregorianSeconds(clock: Clock): number {
   return Math.floor(clock.nowMs() / 1_000) + gregorianEpochSeconds
 }
 
-/** An invalid vector clock. As in Riak, the message is `data_error` (zlib) or `badarg` (term decoding). */
+/** An invalid vector clock. As in Riak, the reason is `data_error` (zlib) or `badarg` (term decoding). */
 export class VclockError extends Error {
   override readonly name = 'VclockError'
+  readonly reason: 'data_error' | 'badarg'
+
+  constructor(reason: VclockError['reason'], options?: ErrorOptions) {
+    super(reason, options)
+    this.reason = reason
+  }
 }
 
 export function findActorEntry(clock: Vclock, actor: Uint8Array): Dot | undefined {

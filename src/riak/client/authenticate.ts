@@ -11,9 +11,9 @@
 import { once } from 'node:events'
 import { isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as startTls } from 'node:tls'
-import { connectFailures, type RiakLogin } from '../riak-kv.ts'
+import type { RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../protocol/messages.ts'
-import { ResponseDecoder } from './connection.ts'
+import { ConnectError, ResponseDecoder } from './connection.ts'
 import { utf8 } from '../../common/bytes.ts'
 import type { Message } from '../protocol/fields.ts'
 
@@ -41,7 +41,10 @@ export async function authenticate(plain: Socket, options: AuthOptions): Promise
   const tlsError = await roundTrip(plain, encodeFrame('RpbStartTls', {}), messageCodes.RpbStartTls)
   if (tlsError !== undefined) {
     if (login.mayBePlain && /STARTTLS not allowed/.test(tlsError)) return plain
-    throw new Error(connectFailures.securityOff)
+    throw new ConnectError(
+      'security-off',
+      'its security is off, and RIAK_USER is for nodes where it is on',
+    )
   }
 
   const { user, password, ca, certificate } = login
@@ -57,7 +60,7 @@ export async function authenticate(plain: Socket, options: AuthOptions): Promise
   })
   const authError = await roundTrip(secured, authRequest, messageCodes.RpbAuthResp)
   if (authError !== undefined)
-    throw new Error(`"${user}" ${connectFailures.signInRefused}: ${authError}`)
+    throw new ConnectError('authentication-failed', `"${user}" may not sign in: ${authError}`)
   return secured
 }
 

@@ -5,10 +5,10 @@
 
 import type { EventEmitter } from 'node:events'
 import { utf8 } from '../../common/bytes.ts'
-import { StoreError } from '../../common/errors.ts'
+import { StoreError, type ErrorSubcode } from '../../common/errors.ts'
 import type { Message } from '../protocol/fields.ts'
 import { messageCodes, decodeMessage, nameOfCode } from '../protocol/messages.ts'
-import { connectFailures, type RiakLogin } from '../riak-kv.ts'
+import type { RiakLogin } from '../riak-kv.ts'
 import type { Clock, Timer } from '../../common/ports.ts'
 import { FrameDecoder } from '../protocol/frame.ts'
 
@@ -130,6 +130,16 @@ export const fatalErrorPattern: RegExp =
 export const notReadyPattern: RegExp =
   /^Unknown message code: (?:9|11|13|25)$|^Error processing incoming message: error:badarg:\[\{ets,/
 
+/** A connection failure that has no system or TLS error code. */
+export class ConnectError extends Error {
+  readonly subcode: ErrorSubcode
+
+  constructor(subcode: ErrorSubcode, message: string) {
+    super(message)
+    this.subcode = subcode
+  }
+}
+
 /** Why a connection ended, for messages. */
 export function describeCloseReason(reason: unknown): string {
   if (reason instanceof Error) {
@@ -173,7 +183,11 @@ export class ResponseDecoder {
     for (;;) {
       const event = this.#frames.next()
       if (event.kind === 'more') return responses
-      if (event.kind === 'too-long') throw new Error(connectFailures.otherProtocol)
+      if (event.kind === 'too-long')
+        throw new ConnectError(
+          'wrong-protocol',
+          'it speaks HTTP or something else, not Protocol Buffers',
+        )
       if (event.kind === 'empty') throw new Error('response without a message code')
       responses.push({ code: event.code, message: decodeBody(event.code, event.body) })
     }

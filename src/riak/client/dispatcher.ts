@@ -171,7 +171,9 @@ export class Dispatcher {
     const reasons = this.#pools.map(({ name, lastFailure }) => `${name} (${lastFailure.reason})`)
     const isSecured = this.#pools.some(({ lastFailure }) => lastFailure.code === 'BLOG_SECURITY_ON')
     const code = isSecured ? 'BLOG_SECURITY_ON' : 'BLOG_UNAVAILABLE'
-    return new OperationError(code, `no Riak node is reachable: ${reasons.join('; ')}`)
+    const subcode = this.#pools.find(({ lastFailure }) => lastFailure.subcode)?.lastFailure.subcode
+    const message = `no Riak node is reachable: ${reasons.join('; ')}`
+    return new OperationError(code, message, 'definite', { subcode })
   }
 
   get #waiting(): number {

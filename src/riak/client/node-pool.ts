@@ -23,13 +23,14 @@
  */
 
 import type { Clock, Random, Timer } from '../../common/ports.ts'
-import { assert, type StoreErrorCode } from '../../common/errors.ts'
+import { assert, type ErrorSubcode, type StoreErrorCode } from '../../common/errors.ts'
 import { type NodeAddress, formatAddress } from '../addresses.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import { limits } from '../../common/limits.ts'
 import { toStoreError } from '../to-store-error.ts'
 import type { MembershipCheck } from './membership-check.ts'
 import {
+  ConnectError,
   deadline,
   describeCloseReason,
   interpretResponse,
@@ -118,10 +119,11 @@ export class NodePool {
   /** Undefined as long as no other node is known to share its ring. */
   membershipCheck: MembershipCheck | undefined
   /** Why the last probe failed. */
-  lastFailure: { readonly reason: string; readonly code: StoreErrorCode } = {
-    reason: '',
-    code: 'BLOG_UNAVAILABLE',
-  }
+  lastFailure: {
+    readonly reason: string
+    readonly code: StoreErrorCode
+    readonly subcode?: ErrorSubcode | undefined
+  } = { reason: '', code: 'BLOG_UNAVAILABLE' }
   /** The number of overdue responses, maintained by the dispatcher. */
   lateCount = 0
 
@@ -275,7 +277,7 @@ export class NodePool {
       sinceMs: this.#clock.monotonicMs(),
     }
     const lost = (_connection: unknown, reason: unknown): void =>
-      this.#onConnectionLost(link, describeCloseReason(reason))
+      this.#onConnectionLost(link, reason)
     connection.on('connectFailed', lost).on('connectionClosed', lost)
     connection.on('connected', () => {
       // Connecting proves nothing, because the kernel also accepts connections for a hung process.
@@ -304,12 +306,14 @@ export class NodePool {
     return exchange
   }
 
-  #onConnectionLost(link: PooledConnection, reason: string): void {
+  #onConnectionLost(link: PooledConnection, cause: unknown): void {
     if (link.state === 'gone') return
+    const reason = describeCloseReason(cause)
+    const subcode = cause instanceof ConnectError ? cause.subcode : undefined
     const exchange = this.#close(link)
     const isVerifying = this.#verification === 'running'
     this.#verification = 'needed'
-    if (this.#probe?.link === link) this.#probeFailed(reason)
+    if (this.#probe?.link === link) this.#probeFailed(reason, 'BLOG_UNAVAILABLE', subcode)
     else if (isVerifying) this.#probeLater()
     else this.#suspect()
     exchange?.end({ kind: 'broken', reason })
@@ -418,19 +422,23 @@ export class NodePool {
   }
 
   /** @returns whether there was a probe. */
-  #endProbe(reason: string, code: StoreErrorCode = 'BLOG_UNAVAILABLE'): boolean {
+  #endProbe(
+    reason: string,
+    code: StoreErrorCode = 'BLOG_UNAVAILABLE',
+    subcode?: ErrorSubcode,
+  ): boolean {
     const probe = this.#probe
     if (probe === undefined) return false
     probe.timer.cancel()
     this.#probe = undefined
-    this.lastFailure = { reason, code }
+    this.lastFailure = { reason, code, subcode }
     this.isStranger = false
     if (probe.link !== undefined && probe.link.state !== 'gone') this.#close(probe.link)
     return true
   }
 
-  #probeFailed(reason: string, code?: StoreErrorCode): void {
-    if (!this.#endProbe(reason, code)) return
+  #probeFailed(reason: string, code?: StoreErrorCode, subcode?: ErrorSubcode): void {
+    if (!this.#endProbe(reason, code, subcode)) return
     if (this.#links.size === 0) return this.#markDown(reason)
     // The node refuses new connections: it has hit a limit, or is about to drop the others too. In-flight requests may
     // still succeed, and the next ping uses an existing connection.

@@ -19,5 +19,7 @@ export function unknownCursor(cursor: string): OperationError {
   return new OperationError(
     'BLOG_BAD_REQUEST',
     `the cursor ${quoted} is not valid for this listing`,
+    'definite',
+    { subcode: 'invalid-cursor' },
   )
 }

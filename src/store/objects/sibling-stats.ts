@@ -51,5 +51,5 @@ export class SiblingStats {
 
 /** Whether Riak rejected a put for too many siblings, in which case nothing was stored. */
 export function isSiblingLimit(error: unknown): boolean {
-  return error instanceof StoreError && error.message.includes('{too_many_siblings,')
+  return error instanceof StoreError && error.subcode === 'too-many-siblings'
 }

@@ -50,9 +50,12 @@ describe('client with Riak security enabled', () => {
 
   test('includes the username in the error for a wrong password', async () => {
     const node = await openNode()
-    await expect(connect([node.address], { login: { ...login, password: 'x' } })).rejects.toThrow(
-      /"blog" may not sign in: Authentication failed/,
-    )
+    await expect(
+      connect([node.address], { login: { ...login, password: 'x' } }),
+    ).rejects.toMatchObject({
+      subcode: 'authentication-failed',
+      message: expect.stringContaining('"blog" may not sign in: Authentication failed'),
+    })
   })
 
   test('closes its connection when stopped during authentication', async () => {
@@ -84,7 +87,10 @@ describe('client with credentials and Riak security disabled', () => {
   test('connects only if TLS is optional', async () => {
     const node = await openNode()
     node.isOn = false
-    await expect(connect([node.address], { login })).rejects.toThrow(/its security is off/)
+    await expect(connect([node.address], { login })).rejects.toMatchObject({
+      code: 'BLOG_UNAVAILABLE',
+      subcode: 'security-off',
+    })
     const riak = await connect([node.address], { login: { ...login, mayBePlain: true } })
     expect(await riak.get(at)).toBeUndefined()
   })

@@ -2,7 +2,6 @@
 
 import { formatMs } from '../../../common/text.ts'
 import type { StoreError } from '../../../common/errors.ts'
-import { connectFailures } from '../../../riak/riak-kv.ts'
 import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
 import type { CheckContext } from './check.ts'
 import { groupBy } from '../../../common/group-by.ts'
@@ -57,7 +56,7 @@ function reportUnreachable(
   { isEmbedded, admin }: Pick<CheckContext, 'isEmbedded' | 'admin'>,
   labAdvice: string | undefined,
 ): Finding {
-  if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
+  if (error.code === 'BLOG_SECURITY_ON') {
     const message = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
     const advice =
       'set RIAK_USER and its credentials (docs/cluster.md), or disable security: ' +
@@ -66,7 +65,7 @@ function reportUnreachable(
   }
   const reason = extractReason(error, address)
   const message = `node ${address} is unreachable: ${reason}`
-  const advice = isEmbedded ? 'start it: npm start' : adviceFor(reason, address, labAdvice)
+  const advice = isEmbedded ? 'start it: npm start' : adviceFor(error, address, labAdvice)
   return withOutageRole('unreachable', wrong(message, advice))
 }
 
@@ -78,7 +77,9 @@ function extractReason(error: StoreError, address: string): string {
   return from < 0 ? message : message.slice(from + prefix.length).replace(/\)$/, '')
 }
 
-function adviceFor(reason: string, address: string, labAdvice: string | undefined): string {
+function adviceFor(error: StoreError, address: string, labAdvice: string | undefined): string {
+  // The reason quotes the system's or the TLS library's error.
+  const reason = error.subcode === undefined ? extractReason(error, address) : ''
   if (/ENOTFOUND|EAI_AGAIN/.test(reason)) {
     return 'the host name does not resolve: correct RIAK_NODES or DNS'
   }
@@ -101,10 +102,10 @@ function adviceFor(reason: string, address: string, labAdvice: string | undefine
       'authority in the file RIAK_TLS_CA'
     )
   }
-  if (reason.includes(connectFailures.signInRefused)) {
+  if (error.subcode === 'authentication-failed') {
     return 'compare RIAK_USER with riak admin security print-users, and this machine’s address with print-sources'
   }
-  if (reason.includes(connectFailures.securityOff)) {
+  if (error.subcode === 'security-off') {
     return 'riak admin security enable; or RIAK_TLS=optional until you have done so'
   }
   if (/ECONNREFUSED/.test(reason)) {
@@ -114,7 +115,7 @@ function adviceFor(reason: string, address: string, labAdvice: string | undefine
         `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
     )
   }
-  if (reason.includes(connectFailures.otherProtocol)) {
+  if (error.subcode === 'wrong-protocol') {
     return 'use the port of listener.protobuf.internal in its riak.conf: usually 8087, not the HTTP port 8098'
   }
   if (/EHOSTUNREACH|ENETUNREACH/.test(reason)) {

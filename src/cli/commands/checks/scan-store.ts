@@ -8,7 +8,7 @@
  */
 
 import { bucketTypes } from '../../../../buckets/bucket-types.ts'
-import { resolveSiblings, writtenByNewer } from '../../../../buckets/bucket.ts'
+import { resolveSiblings } from '../../../../buckets/bucket.ts'
 import { findKind, loadBucket } from '../../../../buckets/registry/lookup.ts'
 import { mapConcurrent } from '../../../common/async.ts'
 import { StoreError } from '../../../common/errors.ts'
@@ -51,7 +51,7 @@ export interface TypeFacts {
   /** Objects with siblings, those with the most first. */
   readonly siblings: { readonly key: string; readonly count: number }[]
   readonly tombstones: string[]
-  readonly unreadable: { readonly key: string; readonly reason: string }[]
+  readonly unreadable: { readonly key: string; readonly reason: string; readonly isNewer?: true }[]
   /** Why the type could not be read. */
   failure?: string
 }
@@ -135,8 +135,10 @@ export async function scanStore(
   )
   await readAll(values, false, async ([key, facts], siblings) => {
     const bucket = await loadBucket(findKind({ type: facts.type, key }))
-    const reason = bucket && resolveSiblings(bucket, siblings).unreadable[0]?.reason
-    if (reason !== undefined) facts.unreadable.push({ key, reason })
+    const sibling = bucket && resolveSiblings(bucket, siblings).unreadable[0]
+    if (sibling === undefined) return
+    const { index: _index, ...problem } = sibling
+    facts.unreadable.push({ key, ...problem })
   })
   for (const { facts } of lists) facts.siblings.sort((a, b) => b.count - a.count)
   return lists.map(({ facts }) => facts)
@@ -252,8 +254,7 @@ function assessObject(
 
 function assessValues(facts: readonly TypeFacts[], site: string): Findings {
   const all = facts.flatMap(({ type, unreadable }) => unreadable.map((item) => ({ type, ...item })))
-  const findings = all.map(({ type, key, reason }) => {
-    const isNewer = reason.includes(writtenByNewer)
+  const findings = all.map(({ type, key, reason, isNewer }) => {
     const advice = isNewer
       ? 'a newer Ringpost wrote it: run that version on every server (the value is not lost or overwritten)'
       : rebuildableTypes.has(type) && type !== 'posts' && type !== 'comments'

@@ -75,7 +75,7 @@ export function crashText(stage: Stage, error: unknown): Buffer {
 export function asCrash(error: unknown, handler: CrashedCall): CrashError {
   if (error instanceof CrashError) return error
   if (!(error instanceof VclockError)) return new CrashError('badarg', handler)
-  return error.message === 'data_error'
+  return error.reason === 'data_error'
     ? new CrashError(
         'data_error',
         ['zlib', 'inflateEnd_nif', '[#Ref<0.0.0.0>]'],

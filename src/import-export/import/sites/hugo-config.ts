@@ -29,7 +29,7 @@ export async function readHugoConfig(folder: SiteFolder): Promise<SiteConfig | u
       )?.hiddenReason,
       table: files.map(nestByFileName).reduce(mergeConfig),
       problem: files
-        .filter((file) => file === main || !file.problem.includes('no key-value pairs'))
+        .filter((file) => file === main || file.isProse !== true)
         .map(({ path, problem }) =>
           problem === '' || path === main.path ? problem : `${problem} in ${path}`,
         )

@@ -232,6 +232,8 @@ export interface SiteConfig {
   readonly table: MetadataTable
   /** A clause to append to the report if the file is unreadable, or an empty string. */
   readonly problem: string
+  /** The file has no key-value pairs. */
+  readonly isProse?: boolean
   /** Set if an unreadable part may hide pages. */
   readonly hiddenReason: string | undefined
 }
@@ -268,6 +270,7 @@ export async function readConfig(
     path,
     table: new Map(),
     problem: `; the configuration is unreadable and was ignored (${reason})`,
+    isProse: read.kind === 'prose',
     hiddenReason:
       read.kind === 'broken' && text.trim() !== '' ? describeUnreadable(path) : undefined,
   }

@@ -46,9 +46,6 @@ describe('assessNodes', () => {
     ],
     ['getaddrinfo ENOTFOUND riak3', /correct RIAK_NODES or DNS/],
     ['connect EHOSTUNREACH 10.0.0.3:8087', /is it up, and is there a route/],
-    ['it speaks HTTP or something else, not Protocol Buffers', /listener.protobuf.internal/],
-    ['"blog" may not sign in: Authentication failed', /compare RIAK_USER with/],
-    ['its security is off, and RIAK_USER is for nodes where it is on', /RIAK_TLS=optional/],
     ['CERT_HAS_EXPIRED: certificate has expired', /a new certificate.*ssl.certfile/],
     ['CERT_NOT_YET_VALID: certificate is not yet valid', /the clock of this machine/],
     [
@@ -67,6 +64,18 @@ describe('assessNodes', () => {
       state: 'wrong',
       what: `node riak3:8087 is unreachable: ${reason}`,
     })
+    expect(finding?.advice).toMatch(advice)
+  })
+
+  test.each([
+    ['wrong-protocol', /listener.protobuf.internal/],
+    ['authentication-failed', /compare RIAK_USER with/],
+    ['security-off', /RIAK_TLS=optional/],
+  ] as const)('gives specific advice for %s, whatever the message', (subcode, advice) => {
+    const error = new OperationError('BLOG_UNAVAILABLE', 'user "blog_cert"', 'definite', {
+      subcode,
+    })
+    const [finding] = assessNodes([{ kind: 'silent', address: 'riak3:8087', error }], context)
     expect(finding?.advice).toMatch(advice)
   })
 

@@ -315,7 +315,7 @@ describe('assessStored', () => {
     const findings = assess(
       typeFacts({
         unreadable: [
-          { key: 'new', reason: 'post: schema 9 was written by a newer version; …' },
+          { key: 'new', reason: 'post: schema 9 was written by a newer version; …', isNewer: true },
           { key: 'bad', reason: 'post: no JSON' },
         ],
       }),
