@@ -71,7 +71,7 @@ export const corrections: readonly Correction[] = [
     steps: ['post', 'config'],
     wrongResult: 'It threw for arguments of existing programs.',
   },
-  ...['18d9da53', 'd67d9d79', 'adce8297', '9b394100', '0.2.0', '0.3.0'].map((release) => ({
+  ...['18d9da53', 'd67d9d79', 'adce8297', '0.2.0', '0.3.0'].map((release) => ({
     release,
     scenario: 'merging a deleted paragraph with an edit of it',
     steps: ['result'],
