@@ -54,8 +54,8 @@ async function build() {
   const hasDevDependencies = existsSync(fromRoot('node_modules/typescript-7'))
   const toolsRoot = hasDevDependencies ? fromRoot('.') : installTools()
   const esbuild = createRequire(join(toolsRoot, 'package.json'))('esbuild')
-  // Type checking needs the `@types` packages, which are dev dependencies.
-  compile(toolsRoot, hasDevDependencies ? [] : ['--noCheck', '--types', ''])
+  // Type checking needs the `@types` packages, which are dev dependencies. An install leaves it to `npm run check`.
+  compile(toolsRoot, event !== 'prepare' && hasDevDependencies ? [] : ['--noCheck', '--types', ''])
   copyStaticFiles()
   await bundleBrowserCode(esbuild)
   writeBuildId()

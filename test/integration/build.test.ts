@@ -82,4 +82,13 @@ describe('build.js', () => {
     expect(status).not.toBe(0)
     expect(npx().stdout).toBe('third\n')
   })
+
+  test('an install builds the code and its declarations without checking types', () => {
+    writeFileSync(join(checkout, 'src/unchecked.ts'), 'export const wrong: number = "text"\n')
+    const env = { ...process.env, npm_command: 'ci', npm_lifecycle_event: 'prepare' }
+    expect(spawnSync(process.execPath, ['build.js'], { cwd: checkout, env }).status).toBe(0)
+    expect(readdirSync(join(checkout, 'dist/src'))).toEqual(
+      expect.arrayContaining(['unchecked.js', 'unchecked.d.ts']),
+    )
+  })
 })
