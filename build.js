@@ -39,6 +39,15 @@ const external = [
 /** An application may import these too: `createApp` returns an instance of its `Hono`, and Yjs must be loaded once. */
 const sharedWithApplications = /^(?:hono|yjs)$/
 
+/** The entry points of worker threads. A module in the same folder starts each one, as `./NAME`. */
+const workerThreads = {
+  'javascript-worker': 'embedded/javascript/javascript-worker',
+  'password-worker': 'assembly/startup/password-worker',
+  'render-worker': 'web/http/rendering/render-worker',
+  'search-worker': 'assembly/server/search-worker',
+}
+const workerUrl = new RegExp(`new URL\\([^;]*\\./(?:${Object.keys(workerThreads).join('|')})[.$]`)
+
 // The first `npx ringpost` in a checkout runs `prepare` again. Skip it: `bin` builds `dist` if it is missing.
 const { npm_command: command, npm_lifecycle_event: event } = process.env
 // An installed package is already built and has no sources.
@@ -127,8 +136,8 @@ async function bundleBrowserCode(esbuild) {
 }
 
 /**
- * Builds `dist/program`: the CLIs and the package's exports, bundled with their dependencies for a faster start. They
- * share their chunks, so each class exists once. Worker threads load `dist/src` instead.
+ * Builds `dist/program`: the CLIs, the package's exports and the workers, bundled with their dependencies for a faster
+ * start. They share their chunks, so each class exists once.
  */
 async function bundleServer(esbuild) {
   const entries = {
@@ -138,6 +147,7 @@ async function bundleServer(esbuild) {
     riak: 'embedded/testing/index',
     testing: 'testing/index',
     simulation: 'testing/simulation-worker',
+    ...workerThreads,
   }
   const entryPoints = Object.entries(entries)
     .map(([name, source]) => ({ in: `${staging}/src/${source}.js`, out: name }))
@@ -167,8 +177,10 @@ async function bundleServer(esbuild) {
     },
     plugins: [{ name: 'modules', setup: prepareModules(outdir) }],
   })
-  // `publish` keeps the chunks of earlier builds, which do not belong in the package.
-  const current = Object.keys(metafile.outputs).map((path) => `!${basename(path)}\n`)
+  // `publish` keeps the chunks of earlier builds, which do not belong in the package. Nor do source maps.
+  const current = Object.keys(metafile.outputs)
+    .filter((path) => path.endsWith('.js'))
+    .map((path) => `!${basename(path)}\n`)
   writeFileSync(join(outdir, '.npmignore'), `*\n${current.join('')}`)
   if ('program/simulation.js' in metafile.outputs) prepareSimulator(metafile)
 }
@@ -204,8 +216,12 @@ function prepareModules(outdir) {
     build.onResolve({ filter: sharedWithApplications }, () => ({ external: true }))
     build.onLoad({ filter: /[\\/]\.dist-\d+[\\/].*\.js$/ }, ({ path }) => {
       const modulePath = JSON.stringify(relative(outdir, path).replaceAll('\\', '/'))
-      const moduleUrl = `new URL(${modulePath}, import.meta.url).href`
-      const contents = readFileSync(path, 'utf8')
+      const source = readFileSync(path, 'utf8')
+      // A module that starts a worker thread finds the bundled worker next to its own chunk.
+      const moduleUrl = workerUrl.test(source)
+        ? 'import.meta.url'
+        : `new URL(${modulePath}, import.meta.url).href`
+      const contents = source
         .replaceAll('import.meta.url', moduleUrl)
         // esbuild drops the unused parts of a namespace import: half of zod.
         .replace("import { z } from 'zod'", "import * as z from 'zod'")

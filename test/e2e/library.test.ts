@@ -8,11 +8,14 @@ import {
   readdirSync,
   readFileSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { isBuiltin } from 'node:module'
+import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { buildSync } from 'esbuild'
 import { marked } from 'marked'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
@@ -28,6 +31,18 @@ const installed = join(project, 'node_modules/ringpost')
 const oldChunk = 'dist/program/chunk-OLD.js'
 const { env, remember } = stage('library-server')
 
+function listDependencies(): readonly string[] {
+  const packed = JSON.parse(
+    readFileSync(join(installed, 'package.json'), 'utf8'),
+  ) as typeof manifest
+  return Object.keys({ ...packed.dependencies, ...packed.optionalDependencies })
+}
+
+const listFiles = (folder: string, pattern: RegExp): string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => pattern.test(name))
+    .map((name) => join(folder, name))
+
 beforeAll(() => {
   // Packs a copy without scripts, because they rebuild the `dist` that other tests are running.
   const checkout = join(project, 'checkout')
@@ -39,12 +54,15 @@ beforeAll(() => {
     join(checkout, 'package.json'),
     JSON.stringify({ ...manifest, scripts: {}, overrides: {} }),
   )
+  symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'))
   execFileSync('node', ['pack.js', 'before'], { cwd: checkout })
+  // Otherwise npm would read every dependency.
+  unlinkSync(join(checkout, 'node_modules'))
   execFileSync('npm', ['pack', '--silent', '--no-update-notifier'], { cwd: checkout })
   mkdirSync(installed, { recursive: true })
   const tarball = join(checkout, `ringpost-${manifest.version}.tgz`)
   execFileSync('tar', ['-xzf', tarball, '--strip-components=1', '-C', installed])
-  for (const name of [...Object.keys(manifest.dependencies), '@types/node', 'vitest']) {
+  for (const name of [...listDependencies(), '@types/node', 'vitest']) {
     const link = join(project, 'node_modules', name)
     mkdirSync(dirname(link), { recursive: true })
     symlinkSync(join(root, 'node_modules', name), link)
@@ -81,6 +99,63 @@ test('every relative link in the packed Markdown resolves inside the package', (
 
 test('the package omits the chunks of earlier builds', () => {
   expect(existsSync(join(installed, oldChunk))).toBe(false)
+})
+
+test('the package has the licences of its bundles, but no source maps or second copy of the program', () => {
+  expect(listFiles(join(installed, 'dist'), /\.map$|^src\/store\/.*\.js$/)).toEqual([])
+  const licenses = readFileSync(join(installed, 'dist/third-party-licenses.txt'), 'utf8')
+  for (const name of ['prosemirror-view', 'postcss'])
+    expect(licenses).toContain(readFileSync(join(root, 'node_modules', name, 'LICENSE'), 'utf8'))
+})
+
+test('the package depends on everything that its code loads', () => {
+  // This also fails if a relative import is missing.
+  const { metafile } = buildSync({
+    entryPoints: listFiles(join(installed, 'dist'), /^(?:program|src)\/.*\.js$/),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    packages: 'external',
+    outdir: project,
+    metafile: true,
+    write: false,
+    logLevel: 'silent',
+  })
+  const imported = Object.values(metafile.inputs)
+    .flatMap(({ imports }) => imports)
+    .filter(({ external, path }) => external && !isBuiltin(path) && path !== '<runtime>')
+    .map(({ path }) => path.replace(/^((?:@[^/]+\/)?[^/]+).*/, '$1'))
+  const requiringCode = listFiles(join(root, 'dist/src'), /\.js$/)
+    .map((path) => readFileSync(path, 'utf8'))
+    .filter((code) => code.includes('createRequire'))
+    .join('')
+  const required = Object.keys(manifest.dependencies).filter((name) =>
+    new RegExp(`\\(.${name}['"/]`).test(requiringCode),
+  )
+  const loaded = [...imported, ...required]
+  expect(loaded).toEqual(expect.arrayContaining(['classic-level', 'temml']))
+  const declared = listDependencies()
+  expect(loaded.filter((name) => !declared.includes(name))).toEqual([])
+})
+
+test('the declarations of every entry point resolve their imports', () => {
+  const entries = Object.values(manifest.exports).map(({ types }) => join(installed, types))
+  compile('--noEmit', '--skipLibCheck', 'false', ...entries)
+})
+
+test('every worker thread is bundled, and started from the bundle', () => {
+  const workers = listFiles(join(root, 'src'), /(?<!simulation)-worker\.ts$/)
+    .filter((path) => readFileSync(path, 'utf8').includes('parentPort'))
+    .map((path) => basename(path, '.ts'))
+  expect(workers).toContain('render-worker')
+  const code = listFiles(join(installed, 'dist/program'), /\.js$/)
+    .map((path) => readFileSync(path, 'utf8').replace(/\\?\n/g, ''))
+    .join('')
+  for (const name of workers) {
+    expect(readdirSync(join(installed, 'dist/program'))).toContain(`${name}.js`)
+    const relativeToChunk = new RegExp(`\\./${name}(?:\\.js"|[^,]*\`),import\\.meta\\.url\\)`)
+    expect(relativeToChunk.test(code), name).toBe(true)
+  }
 })
 
 test('the example passes a strict type check, merges both edits and exits', () => {

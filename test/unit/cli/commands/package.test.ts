@@ -1,11 +1,12 @@
-/** Tests how `npm pack` rewrites package.json, because `overrides` do not apply to an installed package. */
+/** Tests how `npm pack` rewrites package.json, and restores it. */
 
-import { execFileSync } from 'node:child_process'
-import { copyFileSync, existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll, expect, test } from 'vitest'
-import { freshFolder } from '../../../support/program.ts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import manifest from '../../../../package.json' with { type: 'json' }
+import { freshFolder, until } from '../../../support/program.ts'
 
 interface Package {
   readonly files: readonly string[]
@@ -15,6 +16,17 @@ interface Package {
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 const read = (path: string): string => readFileSync(path, 'utf8')
 const { path: folder, remove } = freshFolder('package')
+const file = join(folder, 'package.json')
+const original = read(join(root, 'package.json'))
+
+beforeAll(() => {
+  for (const name of ['package.json', 'package-lock.json', 'pack.js'])
+    copyFileSync(join(root, name), join(folder, name))
+  for (const name of ['build.js', ...Object.values(manifest.exports).map(({ types }) => types)]) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), '')
+  }
+})
 afterAll(remove)
 
 const pack = (moment: 'before' | 'after'): void => {
@@ -22,9 +34,6 @@ const pack = (moment: 'before' | 'after'): void => {
 }
 
 test('packing bundles the Riak client, removes the prepare script and then restores package.json', () => {
-  const file = join(folder, 'package.json')
-  copyFileSync(join(root, 'package.json'), file)
-  const original = read(file)
   const bundled = (): unknown => (JSON.parse(read(file)) as Package).bundleDependencies
   pack('before')
   expect(bundled()).toEqual(['basho-riak-client'])
@@ -34,6 +43,12 @@ test('packing bundles the Riak client, removes the prepare script and then resto
   pack('after')
   expect(read(file)).toBe(original)
   expect(bundled()).toBeUndefined()
+})
+
+test('package.json is restored when npm fails before postpack', async () => {
+  const args = ['pack', '--no-update-notifier', '--loglevel=error', '--pack-destination', 'missing']
+  expect(spawnSync('npm', args, { cwd: folder, encoding: 'utf8' }).stderr).toMatch(/ENOENT.*\.tgz/)
+  await until('package.json is restored', 30_000, () => read(file) === original)
 })
 
 test('the package includes the cluster scripts and the Erlang module', () => {
