@@ -2,10 +2,19 @@ import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification, TestUserConfig } from 'vitest/node'
 
-/** What `npm test` covers. All other in-process tests belong to the `component` project. */
-const coreFolders = 'test/unit/{buckets,common,mapreduce,riak,store,web/http/api}'
 const testFiles = '**/*.test.{ts,tsx}'
-const slowFiles = '**/*.slow.test.{ts,tsx}'
+const slowFiles = 'test/unit/**/*.slow.test.{ts,tsx}'
+
+/**
+ * What `npm test` covers, apart from slow files. Tests of the store and the API open a blog, which is expensive, so it
+ * runs only the central ones. The others belong to the `component` project.
+ */
+const coreFiles = [
+  `test/contract/${testFiles}`,
+  `test/unit/{buckets,common,mapreduce,riak}/${testFiles}`,
+  'test/unit/store/{comments,field-conflicts,library,listing-siblings,partition-example,posts,quorums}.test.ts',
+  'test/unit/web/http/api/{api,conditional,drafts,index-jobs,partition,quorums,resolve,siblings}.test.ts',
+]
 
 /** Tests allocate many short-lived objects. */
 const largeYoungHeap = '--max-semi-space-size=64'
@@ -72,12 +81,12 @@ const projects = [
   project('exhaustive', [`test/exhaustive/${testFiles}`], 600_000),
   project('component', [`test/{unit,surface}/${testFiles}`, 'test/*.test.ts'], 60_000, {
     ...inProcess,
-    exclude: [`${coreFolders}/${testFiles}`],
+    exclude: [...coreFiles, slowFiles],
   }),
-  project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
-  project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
+  project('slow', [slowFiles], 60_000, inProcess),
+  project('unit', coreFiles, 60_000, {
     ...inProcess,
-    exclude: [`${coreFolders}/${slowFiles}`],
+    exclude: [slowFiles],
   }),
   project('budgets', [`test/bench/${testFiles}`], 60_000, inProcess),
 ]
