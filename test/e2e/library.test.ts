@@ -158,6 +158,12 @@ test('every worker thread is bundled, and started from the bundle', () => {
   }
 })
 
+test('the bundled password worker rejects a common password', () => {
+  const args = [join(installed, 'bin/ringpost.js'), 'author', 'add', 'ann', '--role', 'admin']
+  const options = { env: env(), input: 'password123456', encoding: 'utf8' } as const
+  expect(spawnSync(process.execPath, args, options).stderr).toContain('commonly used password')
+})
+
 test('the example passes a strict type check, merges both edits and exits', () => {
   writeFileSync(join(project, 'boats.mts'), example)
   compile('boats.mts')

@@ -8,4 +8,4 @@ const { password, known } = workerData as {
   readonly password: string
   readonly known: readonly string[]
 }
-parentPort?.postMessage({ weakness: await findPasswordWeakness(password, known) })
+parentPort?.postMessage({ weakness: findPasswordWeakness(password, known) })

@@ -2,11 +2,15 @@
  * Estimates password strength with zxcvbn, which detects leaked passwords, names, words, keyboard patterns, dates and
  * their variants. The user's own names and email addresses are added to its dictionary.
  *
- * Its dictionaries take some 60 MB. They are loaded when first needed, in a thread that ends afterwards
+ * Its dictionaries take some 60 MB, so import this module only in a thread that ends after the check
  * (`src/assembly/startup/machine.ts`).
  *
  * Source: Wheeler, "zxcvbn: Low-Budget Password Strength Estimation", USENIX Security 2016; NIST SP 800-63B §5.1.1.2.
  */
+
+import { ZxcvbnFactory } from '@zxcvbn-ts/core'
+import * as common from '@zxcvbn-ts/language-common'
+import * as english from '@zxcvbn-ts/language-en'
 
 import { limits } from '../limits.ts'
 
@@ -18,12 +22,7 @@ export const passwordCharsChecked = 32
 /** Well-known example passwords and the product name. */
 const commonInputs = ['ringpost', 'correcthorsebatterystaple', 'correct horse battery staple']
 
-async function loadEstimator() {
-  const [{ ZxcvbnFactory }, common, english] = await Promise.all([
-    import('@zxcvbn-ts/core'),
-    import('@zxcvbn-ts/language-common'),
-    import('@zxcvbn-ts/language-en'),
-  ])
+function createEstimator(): ZxcvbnFactory {
   const { warnings } = english.translations
   const personal =
     'It is based on a well-known example, or on your name, email address or blog title.'
@@ -34,18 +33,16 @@ async function loadEstimator() {
   })
 }
 
-let estimator: ReturnType<typeof loadEstimator> | undefined
+const zxcvbn = createEstimator()
 
 /**
  * @param known - the user's names and email addresses, and the blog title.
  * @returns a warning with suggestions, or undefined if the password is strong.
  */
-export async function findPasswordWeakness(
+export function findPasswordWeakness(
   password: string,
   known: readonly string[],
-): Promise<string | undefined> {
-  estimator ??= loadEstimator()
-  const zxcvbn = await estimator
+): string | undefined {
   const words = [...commonInputs, ...known.flatMap(dictionaryVariants)]
   const results = sampleEnds(password).map((part) => zxcvbn.check(part, words))
   const [best] = results.sort((a, b) => b.guesses - a.guesses)

@@ -85,15 +85,15 @@ test.each([
   expect(cpuMs() - startMs).toBeLessThan(1_000)
 })
 
-test('limits the cost of checking a password of maximum length', async () => {
+test('limits the cost of checking a password of maximum length', () => {
   const tricks = 'p4$$w0rd@1!|'
-  const timed = async (length: number): Promise<number> => {
+  const timed = (length: number): number => {
     const start = process.cpuUsage()
-    await findPasswordWeakness(tricks.repeat(30).slice(0, length), userInputs)
+    findPasswordWeakness(tricks.repeat(30).slice(0, length), userInputs)
     return process.cpuUsage(start).user / 1_000
   }
-  await timed(passwordCharsChecked)
-  const short = await timed(passwordCharsChecked)
+  timed(passwordCharsChecked)
+  const short = timed(passwordCharsChecked)
   // Only the two ends are checked. Checking everything takes sixty times as long.
-  expect(await timed(passwordCharsMax)).toBeLessThan(12 * short + 100)
+  expect(timed(passwordCharsMax)).toBeLessThan(12 * short + 100)
 })

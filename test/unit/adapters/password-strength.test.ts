@@ -18,8 +18,8 @@ describe('findPasswordWeakness', { timeout: 60_000 }, () => {
     ['the blog’s title', 'harbournotes7'],
     ['the product name', 'ringpost123'],
     ['one letter, 250 times', 'z'.repeat(250)],
-  ])('rejects a password based on %s, with advice', async (_what, password) => {
-    expect(await findPasswordWeakness(password, known)).toMatch(/^[A-Z].*\. .*\.$/)
+  ])('rejects a password based on %s, with advice', (_what, password) => {
+    expect(findPasswordWeakness(password, known)).toMatch(/^[A-Z].*\. .*\.$/)
   })
 
   test.each([
@@ -28,7 +28,7 @@ describe('findPasswordWeakness', { timeout: 60_000 }, () => {
     'kT9#xq2LmWv',
     'fire rolige hegrer ved gry',
     `${'z'.repeat(100)} lanterns under nine bridges`,
-  ])('accepts "%s', async (password) => {
-    expect(await findPasswordWeakness(password, known)).toBeUndefined()
+  ])('accepts "%s', (password) => {
+    expect(findPasswordWeakness(password, known)).toBeUndefined()
   })
 })
