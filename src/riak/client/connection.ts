@@ -5,12 +5,13 @@
 
 import type { EventEmitter } from 'node:events'
 import { utf8 } from '../../common/bytes.ts'
-import { StoreError, type ErrorSubcode } from '../../common/errors.ts'
+import { StoreError } from '../../common/errors.ts'
 import type { Message } from '../protocol/fields.ts'
 import { messageCodes, decodeMessage, nameOfCode } from '../protocol/messages.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import type { Clock, Timer } from '../../common/ports.ts'
 import { FrameDecoder } from '../protocol/frame.ts'
+import { ConnectError } from './node-failure.ts'
 
 /** A request in the form that basho-riak-client expects. */
 export interface Command {
@@ -129,16 +130,6 @@ export const fatalErrorPattern: RegExp =
  */
 export const notReadyPattern: RegExp =
   /^Unknown message code: (?:9|11|13|25)$|^Error processing incoming message: error:badarg:\[\{ets,/
-
-/** A connection failure that has no system or TLS error code. */
-export class ConnectError extends Error {
-  readonly subcode: ErrorSubcode
-
-  constructor(subcode: ErrorSubcode, message: string) {
-    super(message)
-    this.subcode = subcode
-  }
-}
 
 /** Why a connection ended, for messages. */
 export function describeCloseReason(reason: unknown): string {

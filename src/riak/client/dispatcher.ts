@@ -32,6 +32,7 @@ import { withMembershipCheck } from './membership-check.ts'
 import { deadline, type ExchangeResult, type Exchange } from './connection.ts'
 import { Job, lastRank, riakGraceMs, type Call, type Result, type Attempt } from './job.ts'
 import { HedgingPolicy, tracksLatency } from './hedging.ts'
+import { toUnreachableError } from './node-failure.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
 import { RingGuard, type ClusterRequirements } from './ring-guard.ts'
 
@@ -106,7 +107,7 @@ export class Dispatcher {
    */
   async start(options: { readonly mayBeDown: boolean }): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.start()))
-    if (this.#up === 0 && !options.mayBeDown) throw this.#unreachableError()
+    if (this.#up === 0 && !options.mayBeDown) throw toUnreachableError(this.#pools)
   }
 
   health(): RiakHealth {
@@ -166,16 +167,6 @@ export class Dispatcher {
     }
   }
 
-  /** Uses BLOG_SECURITY_ON if any node reported it, because retrying cannot fix that. */
-  #unreachableError(): OperationError {
-    const reasons = this.#pools.map(({ name, lastFailure }) => `${name} (${lastFailure.reason})`)
-    const isSecured = this.#pools.some(({ lastFailure }) => lastFailure.code === 'BLOG_SECURITY_ON')
-    const code = isSecured ? 'BLOG_SECURITY_ON' : 'BLOG_UNAVAILABLE'
-    const subcode = this.#pools.find(({ lastFailure }) => lastFailure.subcode)?.lastFailure.subcode
-    const message = `no Riak node is reachable: ${reasons.join('; ')}`
-    return new OperationError(code, message, 'definite', { subcode })
-  }
-
   get #waiting(): number {
     return this.#parked.size + this.#retries.size + this.#queue.size + this.#bulkReads.size
   }
@@ -193,7 +184,7 @@ export class Dispatcher {
   #probeOrFail(job: Job): void {
     const fail = (): void => {
       if (!this.#failsFast || job.state !== 'waiting') return
-      const { code, message } = this.#unreachableError()
+      const { code, message } = toUnreachableError(this.#pools)
       this.#fail(job, code, message)
     }
     job.probeTimer = this.#clock.after(limits.riakReprobeWaitMs, fail)

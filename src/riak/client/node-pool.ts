@@ -23,14 +23,13 @@
  */
 
 import type { Clock, Random, Timer } from '../../common/ports.ts'
-import { assert, type ErrorSubcode, type StoreErrorCode } from '../../common/errors.ts'
+import { assert } from '../../common/errors.ts'
 import { type NodeAddress, formatAddress } from '../addresses.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import { limits } from '../../common/limits.ts'
 import { toStoreError } from '../to-store-error.ts'
 import type { MembershipCheck } from './membership-check.ts'
 import {
-  ConnectError,
   deadline,
   describeCloseReason,
   interpretResponse,
@@ -41,6 +40,7 @@ import {
   type MakeConnection,
   type ExchangeResult,
 } from './connection.ts'
+import { notEmbeddedReason, toNodeFailure, type NodeFailure } from './node-failure.ts'
 import * as requests from './requests.ts'
 
 /** A connection carries one request at a time; more of them do not make a node faster. */
@@ -66,9 +66,6 @@ const riakStartingMs = 250
 const foreignRecheckMs = 3_000
 /** An in-process node that misses a ping is not down; the process is just busy. */
 const inProcessProbeMs = 60_000
-
-export const notEmbeddedReason =
-  'it is not an embedded node of this release, and RINGPOST_TEST_SETTLE_SECONDS is unsafe on real Riak: unset it'
 
 export interface NodePoolOptions {
   readonly address: NodeAddress
@@ -119,11 +116,7 @@ export class NodePool {
   /** Undefined as long as no other node is known to share its ring. */
   membershipCheck: MembershipCheck | undefined
   /** Why the last probe failed. */
-  lastFailure: {
-    readonly reason: string
-    readonly code: StoreErrorCode
-    readonly subcode?: ErrorSubcode | undefined
-  } = { reason: '', code: 'BLOG_UNAVAILABLE' }
+  lastFailure: NodeFailure = toNodeFailure('')
   /** The number of overdue responses, maintained by the dispatcher. */
   lateCount = 0
 
@@ -309,11 +302,10 @@ export class NodePool {
   #onConnectionLost(link: PooledConnection, cause: unknown): void {
     if (link.state === 'gone') return
     const reason = describeCloseReason(cause)
-    const subcode = cause instanceof ConnectError ? cause.subcode : undefined
     const exchange = this.#close(link)
     const isVerifying = this.#verification === 'running'
     this.#verification = 'needed'
-    if (this.#probe?.link === link) this.#probeFailed(reason, 'BLOG_UNAVAILABLE', subcode)
+    if (this.#probe?.link === link) this.#probeFailed(reason, cause)
     else if (isVerifying) this.#probeLater()
     else this.#suspect()
     exchange?.end({ kind: 'broken', reason })
@@ -380,7 +372,7 @@ export class NodePool {
       )
         return this.#probeFailed(notEmbeddedReason)
       const error = result.kind === 'refused' ? toStoreError(result.text, 'ping') : result.error
-      this.#probeFailed(error.message, error.code)
+      this.#probeFailed(error.message, error)
     }
     this.#execute(link, {
       request: requiresEmbedded ? requests.pingEmbedded() : requests.ping(),
@@ -422,23 +414,19 @@ export class NodePool {
   }
 
   /** @returns whether there was a probe. */
-  #endProbe(
-    reason: string,
-    code: StoreErrorCode = 'BLOG_UNAVAILABLE',
-    subcode?: ErrorSubcode,
-  ): boolean {
+  #endProbe(reason: string, cause?: unknown): boolean {
     const probe = this.#probe
     if (probe === undefined) return false
     probe.timer.cancel()
     this.#probe = undefined
-    this.lastFailure = { reason, code, subcode }
+    this.lastFailure = toNodeFailure(reason, cause)
     this.isStranger = false
     if (probe.link !== undefined && probe.link.state !== 'gone') this.#close(probe.link)
     return true
   }
 
-  #probeFailed(reason: string, code?: StoreErrorCode, subcode?: ErrorSubcode): void {
-    if (!this.#endProbe(reason, code, subcode)) return
+  #probeFailed(reason: string, cause?: unknown): void {
+    if (!this.#endProbe(reason, cause)) return
     if (this.#links.size === 0) return this.#markDown(reason)
     // The node refuses new connections: it has hit a limit, or is about to drop the others too. In-flight requests may
     // still succeed, and the next ping uses an existing connection.

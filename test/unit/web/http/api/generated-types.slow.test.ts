@@ -24,6 +24,9 @@ const params = { path: { id: post.id }, header: { 'If-Match': post.revision }, q
 await api.PUT('/api/posts/{id}', { params, body: post })
 // @ts-expect-error: the title must be a string.
 await api.POST('/api/posts', { body: { title: 1 } })
+const query = { type: 'recipe', data: { cuisine: 'Thai' }, total: true }
+const { data: page } = await api.GET('/api/posts', { params: { query } })
+page?.total?.toFixed()
 const { data: settings } = await api.GET('/api/settings')
 if (settings) await api.PATCH('/api/settings', { body: settings })
 await api.POST('/api/media', { body: new Blob([]), bodySerializer: (file) => file })
