@@ -13,9 +13,9 @@ const minuteMs = 60_000
 /** One poll, and the time to send. */
 const promptlyMs = 70_000
 
-/** Starts two servers, of which `s0` holds the lease. On three nodes, half of the keys have two primaries on one node. */
-async function startNewsletter(nodes: number, seed: number) {
-  const topology = { seed, nodes, servers: 2, ringSize: 16, poorRing: nodes === 3 }
+/** Starts two servers, of which `s0` holds the lease. On a poor ring, half of the keys have two primaries on one node. */
+async function startNewsletter(nodes: number, seed: number, poorRing = nodes === 3) {
+  const topology = { seed, nodes, servers: 2, ringSize: 16, poorRing }
   const world = new World(topology, () => ({ write: () => undefined }))
   const time = new TimeDriver(world.scheduler)
   onTestFinished(() => time.stop(new Error('finished')))
@@ -145,7 +145,8 @@ describe.each(variants(1, [1, 2, 3]))('with seed %i, the newsletter', (seed) => 
 
   test.runIf(isFullRun).each([
     { nodes: 2, sides: [['s1', 'n0']] },
-    { nodes: 3, sides: [['s1', failing]] },
+    // On this ring, `n0` can serve index queries alone, so only the lack of evidence stops its server.
+    { nodes: 3, sides: [['s1', 'n0']], poorRing: false },
     { nodes: 3, sides: [['s0', failing]] },
     { nodes: 3, sides: [[failing], ['n0', 'n1', 'n2'].filter((node) => node !== failing)] },
     {
@@ -155,14 +156,17 @@ describe.each(variants(1, [1, 2, 3]))('with seed %i, the newsletter', (seed) => 
         ['s1', `n${(seed + 1) % 3}`],
       ],
     },
-  ])('is sent once while $nodes nodes are partitioned at $sides', async ({ nodes, sides }) => {
-    const blog = await startNewsletter(nodes, seed)
-    await blog.unsubscribe(3)
-    await blog.publish('Scheduled', minuteMs)
-    await blog.partition(...sides)
-    await blog.advance(8 * minuteMs)
-    await blog.heal()
-    await blog.advance(7 * minuteMs)
-    await blog.expectDelivery(0)
-  })
+  ])(
+    'is sent once while $nodes nodes are partitioned at $sides',
+    async ({ nodes, sides, poorRing }) => {
+      const blog = await startNewsletter(nodes, seed, poorRing)
+      await blog.unsubscribe(3)
+      await blog.publish('Scheduled', minuteMs)
+      await blog.partition(...sides)
+      await blog.advance(8 * minuteMs)
+      await blog.heal()
+      await blog.advance(7 * minuteMs)
+      await blog.expectDelivery(0)
+    },
+  )
 })

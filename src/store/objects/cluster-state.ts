@@ -65,7 +65,7 @@ export class ClusterState {
   readonly #firstChangeMs: number
   #history = emptyHistory
   #checks = unwatched
-  readonly #phaseListeners = new Listeners<[]>()
+  readonly #phaseListeners = new Listeners()
   #notifiedPhase: ClusterPhase = 'healthy'
 
   /**
