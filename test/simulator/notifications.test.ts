@@ -77,11 +77,13 @@ test('a comment from the minority side of a week-long partition is emailed to a 
   for (const { blog } of [a, b]) expect(await blog.moderatorEmails.unsent()).toEqual([])
 })
 
-test('an outage and a join repeat each webhook event once, with its id, and cause one resync', async () => {
+test('an outage and a join cause one resync, and repeat each webhook event once unless repeats are off', async () => {
   const { cluster, a } = await setUp(4)
   const url = 'https://hooks.example.org'
   const received = cluster.receiveWebhooks(url)
   await a.blog.webhooks.create({ url })
+  const withoutRepeats = cluster.receiveWebhooks(`${url}/once`)
+  await a.blog.webhooks.create({ url: `${url}/once`, repeats: false })
   await cluster.advance(10_000)
   await cluster.kill('n3')
   await cluster.advance(2 * minuteMs)
@@ -103,4 +105,8 @@ test('an outage and a join repeat each webhook event once, with its id, and caus
   const counts = [...new Set(ids)].map((id) => ids.filter((each) => each === id).length)
   expect(counts).toEqual(Array.from({ length: posts }, () => 2))
   expect(resyncs).toHaveLength(1)
+  expect(withoutRepeats.map(({ body }) => (JSON.parse(body) as { type: string }).type)).toEqual([
+    ...Array.from({ length: posts }, () => 'post.created'),
+    'site.resync',
+  ])
 })

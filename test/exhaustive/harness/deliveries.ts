@@ -35,7 +35,11 @@ export interface DeliveryJob {
   readonly topics: readonly string[]
   readonly changes: readonly Change[]
   /** Set if the docs allow any message to be repeated after a Riak fault. Only these topics may get a new id. */
-  readonly repeatsAfterFault?: { readonly withNewId: readonly string[] }
+  readonly repeatsAfterFault?: {
+    readonly withNewId: readonly string[]
+    /** Whether the other topics are not repeated once their delivery is recorded. */
+    readonly isSkipped: boolean
+  }
   /** What users do after the first retries. It must not revive a cancelled topic. */
   readonly later?: Change
   readonly regressions?: RegExp
@@ -155,7 +159,7 @@ function verify(
       check(new Set(attempts.map(({ id }) => id)).size <= causes, 'has more ids than causes')
     // A Riak fault can lose the record of the first run's messages.
     const recorded = attempts.filter(({ reply, run }) => reply === 'accepted' && (run || !request))
-    if (repeats === undefined)
+    if (repeats === undefined || (repeats.isSkipped && !repeats.withNewId.includes(topic)))
       check(recorded.length <= causes, 'was repeated after it was accepted')
 
     const arrived = attempts.filter(({ reply }) => reply !== 'deferred' && reply !== 'unreachable')

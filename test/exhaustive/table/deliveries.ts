@@ -242,8 +242,8 @@ function toHttpFailure(reply: Reply) {
   return { reason: reply, isUnreachable: false, status: reply === 'deferred' ? 500 : 400 }
 }
 
-const webhooks: DeliveryJob = {
-  name: 'webhooks',
+const webhooks = (repeats: boolean): DeliveryJob => ({
+  name: repeats ? 'webhooks' : 'webhooks without repeats',
   open: ({ blog, clock }, receive) =>
     createWebhookDispatcher({
       blog,
@@ -267,12 +267,13 @@ const webhooks: DeliveryJob = {
       blog.webhooks.create({
         url: 'https://receiver.example/',
         events: ['post.created', 'post.updated', 'post.deleted', 'comment.created', 'site.changed'],
+        repeats,
       }),
     save({ title: 'Hike' }),
   ],
   topics: ['post.updated', 'site.changed'],
   // docs/webhooks.md#receiving-events: the feed repeats a change once the cluster has settled.
-  repeatsAfterFault: { withNewId: ['site.changed', 'site.resync'] },
+  repeatsAfterFault: { withNewId: ['site.changed', 'site.resync'], isSkipped: !repeats },
   changes: [
     { name: 'edit', apply: save({ title: 'Stroll' }), adds: ['post.updated', 'site.changed'] },
     { name: 'comment', apply: comment('ana'), adds: ['comment.created', 'site.changed'] },
@@ -287,7 +288,7 @@ const webhooks: DeliveryJob = {
       cancels: ['post.updated', 'site.changed'],
     },
   ],
-}
+})
 
 const linkTo = (...names: string[]) =>
   save({ body: names.map((name) => `https://other.example/${name}`).join(' ') })
@@ -336,6 +337,7 @@ export const deliveryJobs = [
   reviews,
   confirmations,
   newsletter,
-  webhooks,
+  webhooks(true),
+  webhooks(false),
   webmentions,
 ]

@@ -1,6 +1,6 @@
 /**
- * Two receivers that deduplicate by id keep a copy of some posts, while other webhooks are created and deleted. One
- * follows each change, and the other rebuilds on `site.changed`.
+ * Three receivers that deduplicate by id keep a copy of some posts, while other webhooks are created and deleted. Two
+ * follow each change, with and without repeats, and the third rebuilds on `site.changed`.
  */
 
 import { z } from 'zod'
@@ -69,18 +69,20 @@ export const webhooks: Workload<World> = defineWorkload(
   async ({ client, token, world }) => {
     const postIds = new Set<string>()
     const mirror = new Mirror(world, client.report, 'mirror', postIds)
+    const noRepeats = new Mirror(world, client.report, 'no-repeats', postIds)
     const builder = new Mirror(world, client.report, 'builder', postIds)
     builder.outageResponse = { status: 429, retryAfter: '30', reason: '', isUnreachable: false }
-    const creation = (url: string, events: readonly string[]) =>
+    const creation = (url: string, events: readonly string[], repeats = true) =>
       ({
         to: 'POST /api/webhooks',
         headers: { ...token, 'idempotency-key': url },
-        json: { url, events },
+        json: { url, events, repeats },
       }) as const
     const postEvents = ['post.created', 'post.updated', 'post.deleted']
     const registered = await client.request(creation(mirror.url, postEvents))
     const mirrorId = registered.parse(idSchema).id
     await client.request(creation(builder.url, ['site.changed']))
+    await client.request(creation(noRepeats.url, postEvents, false))
     const first = await createPost(client, token, 'mirrored')
     const posts = [first]
     postIds.add(first.id)
@@ -106,7 +108,8 @@ export const webhooks: Workload<World> = defineWorkload(
         edit: (actor) => save(actor, { title: actor.word }),
         unpublish: (actor) => save(actor, { status: 'draft' }),
         stopReceiver() {
-          mirror.downUntilMs = builder.downUntilMs = world.scheduler.nowMs + outageMs
+          for (const receiver of [mirror, noRepeats, builder])
+            receiver.downUntilMs = world.scheduler.nowMs + outageMs
         },
         async create(actor) {
           if (others.length >= othersMax) return
@@ -148,6 +151,12 @@ export const webhooks: Workload<World> = defineWorkload(
             'side-effects',
             'a webhook receiver converges to the store',
             `The webhook receiver did not get the last change to ${id}.`,
+          )
+          report.require(
+            noRepeats.copy.get(id) === stored,
+            'side-effects',
+            'a webhook receiver without repeats converges to the store',
+            `The webhook receiver without repeats did not get the last change to ${id}.`,
           )
           report.require(
             builder.copy.get(id) === stored,
