@@ -12,13 +12,13 @@ import { waitAtMost } from '../../common/async.ts'
 import { mapPaced, type Pace } from '../../common/background-pace.ts'
 import { logStoreError, OperationError } from '../../common/errors.ts'
 import type { Job } from '../../common/job-runner.ts'
-import { readFullyDerivedMs } from '../backups/import-runs.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
 import { isIndexed } from '../objects/merged-object.ts'
 import { contentIndexedKey } from '../objects/watermark.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
+import { openBackfillRun } from './backfill-run.ts'
 
 /** How long a query waits for a run to finish. */
 const queryWaitMs = 5_000
@@ -77,22 +77,16 @@ export class ContentBackfill {
   }
 
   async #backfill(pace: Pace): Promise<void> {
-    const { follower } = this.#options
-    const checkpoint = follower.storedCheckpoint(contentIndexedKey, 'site')
-    const { throughMs } = await pace(() => checkpoint.read())
-    if (throughMs > 0) this.#state = 'usable'
-    const changes = follower.follow({
+    const run = await openBackfillRun(this.#options, contentIndexedKey, pace)
+    if (!run.isFirst) this.#state = 'usable'
+    const isComplete = await run.scan({
       types: ['posts'],
-      checkpoint,
-      includesImports: true,
       handle: async (batch) => {
         await mapPaced(pace, batch.changes, ({ key }) => readIndexedObject(() => this.#index(key)))
         return true
       },
-      // An exclusive import writes the entries itself.
-      notBeforeMs: async () => Math.min(throughMs, await readFullyDerivedMs(this.#options)),
     })
-    this.#state = (await changes.catchUp({ pace })).isComplete ? 'complete' : 'usable'
+    this.#state = isComplete ? 'complete' : 'usable'
   }
 
   async #index(id: string): Promise<void> {

@@ -134,7 +134,7 @@ describe('the sweeper', () => {
     const { sweeper } = await blogOn(slow, { clock: fixture.clock })
     sweeper.start()
     await advance(fixture.clock, 5_000)
-    expect(queries.sort()).toEqual(['changed_int', 'desk_bin'])
+    expect(queries).toEqual(['changed_int', 'changed_int'])
     const stopped = sweeper.stop().then(() => 'stopped')
     await turns()
     expect(await Promise.race([stopped, Promise.resolve('still waits')])).toBe('stopped')

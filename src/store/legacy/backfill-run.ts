@@ -1,0 +1,40 @@
+/** Finds what an earlier release may have saved since a backfill's last complete run, as during a rollback. */
+
+import type { Pace } from '../../common/background-pace.ts'
+import { readFullyDerivedMs } from '../backups/import-runs.ts'
+import type { ChangeConsumer, ChangeFollower } from '../blog/blog.ts'
+import type { StoreCore } from '../objects/core.ts'
+
+interface BackfillRun {
+  /** Whether no run has stored a checkpoint yet. */
+  readonly isFirst: boolean
+  /**
+   * Delivers the objects saved since the checkpoint, or all of them after a restore.
+   *
+   * @returns whether the run is complete.
+   */
+  scan(consumer: Pick<ChangeConsumer, 'types' | 'handle'>): Promise<boolean>
+}
+
+export async function openBackfillRun(
+  options: StoreCore & { readonly follower: ChangeFollower },
+  checkpointKey: string,
+  pace: Pace,
+): Promise<BackfillRun> {
+  const { follower } = options
+  const checkpoint = follower.storedCheckpoint(checkpointKey, 'site')
+  const { throughMs } = await pace(() => checkpoint.read())
+  return {
+    isFirst: throughMs === 0,
+    async scan(consumer) {
+      const changes = follower.follow({
+        ...consumer,
+        checkpoint,
+        includesImports: true,
+        // An exclusive import writes the entries itself.
+        notBeforeMs: async () => Math.min(throughMs, await readFullyDerivedMs(options)),
+      })
+      return (await changes.catchUp({ pace })).isComplete
+    },
+  }
+}

@@ -1,0 +1,113 @@
+/** What a server's first sweep does about posts and comments that 0.1 stored without index entries. */
+
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import type { Location } from '../../../src/common/location.ts'
+import { dayMs } from '../../../src/common/time-zone.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import { blogOn } from '../../support/open-blog.ts'
+import { overrideLimits } from '../../support/limits.ts'
+import { removeIndex } from '../../support/remove-index.ts'
+import { ServerGroup } from '../../support/server-group.ts'
+
+let group: ServerGroup
+let blog: Blog
+let oldest: Record<'posts' | 'comments', Location>
+
+async function addPostAndComment(): Promise<typeof oldest> {
+  const id = await group.publish(blog, 'Boats')
+  const added = await group.run(
+    blog.comments.add(id, { author: 'Ada', body: 'Hi' }, { verdict: 'pending' }),
+  )
+  await group.run(blog.settle())
+  group.clock.advance(2 * dayMs)
+  // 0.1 advances the sweep's checkpoint too, so only the backfill can find these objects.
+  await group.run(
+    blog.follower.storedCheckpoint('sweep/mark').save({ throughMs: group.clock.nowMs() }),
+  )
+  return {
+    posts: { type: 'posts', bucket: 'blog', key: id },
+    comments: { type: 'comments', bucket: 'blog', key: `${id}/${added!.comment.id}` },
+  }
+}
+
+/** Runs a new server until its first sweep begins. @returns the keys that it read, and the indexes that it queried. */
+async function restart(hooks: Hooks = {}): Promise<string[]> {
+  const requests: string[] = []
+  const riak = interceptRiak(group.riak, {
+    ...hooks,
+    get(next, { key }) {
+      requests.push(key)
+      return next()
+    },
+    queryIndex(next, { type, field }) {
+      requests.push(`${type}/${field}`)
+      return next()
+    },
+  })
+  const { sweeper } = await blogOn(riak, { clock: group.clock })
+  sweeper.start()
+  while (!requests.includes('sweep/mark')) await group.advance(250)
+  await group.run(sweeper.stop())
+  return requests
+}
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  blog = await group.openBlog()
+  oldest = await addPostAndComment()
+  await addPostAndComment()
+  await restart()
+})
+
+describe.each([
+  ['posts', 'desk_bin'],
+  ['comments', 'queue_bin'],
+] as const)('the index backfill of %s', (type, field) => {
+  const hasEntry = async (at: Location): Promise<boolean> =>
+    (await group.riak.get(at))!.siblings[0]!.indexes.some((index) => index.field === field)
+
+  async function saveDuringRollback(): Promise<Location> {
+    const at = (await addPostAndComment())[type]
+    await removeIndex(group.riak, at, field)
+    await addPostAndComment()
+    return at
+  }
+
+  test('covers a rollback without listing all keys or reading older objects', async () => {
+    const at = await saveDuringRollback()
+    const requests = await restart()
+    expect(await hasEntry(at)).toBe(true)
+    expect(requests).not.toContain(`${type}/$bucket`)
+    expect(requests).not.toContain(oldest[type].key)
+  })
+
+  test('compares the complete index once if many objects have changed', async () => {
+    const at = await saveDuringRollback()
+    overrideLimits({ sweepPageKeys: 2 })
+    expect(await restart()).toContain(`${type}/$bucket`)
+    expect(await hasEntry(at)).toBe(true)
+    expect(await restart()).not.toContain(`${type}/$bucket`)
+  })
+
+  test('covers restored objects, which keep their timestamps', async () => {
+    await removeIndex(group.riak, oldest[type], field)
+    await group.run(blog.backups.noteRestored())
+    await restart()
+    expect(await hasEntry(oldest[type])).toBe(true)
+    expect(await restart()).not.toContain(oldest[type].key)
+  })
+
+  test('retries a failed object at the next start', async () => {
+    const at = await saveDuringRollback()
+    await restart({
+      beforePut({ key }) {
+        if (key === at.key) throw lost()
+      },
+    })
+    expect(await hasEntry(at)).toBe(false)
+    await restart()
+    expect(await hasEntry(at)).toBe(true)
+  })
+})
