@@ -34,7 +34,7 @@ export interface FaultOptions extends DropOptions {
   readonly alone?: boolean | undefined
 }
 
-export interface Fault {
+interface Fault {
   readonly description: string
   /** Descriptions, by command-line syntax. */
   readonly arguments: Readonly<Record<string, string>>

@@ -54,7 +54,9 @@ export async function applyLabFault(
       await (file === undefined ? startNode(lab, name) : restartNode(lab, file, false))
     },
     pause: async (name) => suspendNode(await requireLabNode(lab, name)),
-    resume: async (name) => signalNode(await requireRunningNode(lab, name), 'SIGCONT'),
+    resume: async (name) => {
+      signalNode(await requireRunningNode(lab, name), 'SIGCONT')
+    },
     wipe: (name, isAlone) => (isAlone ? emptyNode(lab, name) : wipeNode(lab, name)),
     inject: async (injections) => {
       for (const [name] of injections) {

@@ -25,7 +25,7 @@ export async function wipeDisk(disk: Disk, needsRepair = true): Promise<number> 
   const objects = rangeUnder(Buffer.from('o'))
   const indexEntries = rangeUnder(Buffer.from('i'))
   // Write the marker first, so that an interrupted wipe also triggers repair.
-  if (needsRepair) await setRepairMarker(disk, true)
+  await setRepairMarker(disk, needsRepair)
   let count = 0
   const ranges = [objects, indexEntries, metaKeys.allVnodes(), metaKeys.allTrees()]
   if (!needsRepair) ranges.push(metaKeys.allProps())

@@ -191,3 +191,7 @@ function decodeBody(code: number, body: Uint8Array): unknown {
   if (name === undefined) throw new Error(`response with unknown code ${code}`)
   return decodeMessage(name, body)
 }
+
+export function isUnknownMessage(result: ExchangeResult): boolean {
+  return result.kind === 'refused' && result.text.startsWith('Unknown message code')
+}

@@ -33,6 +33,7 @@ import {
   deadline,
   describeCloseReason,
   interpretResponse,
+  isUnknownMessage,
   fatalErrorPattern,
   notReadyPattern,
   type Exchange,
@@ -365,19 +366,12 @@ export class NodePool {
     const end = (result: ExchangeResult): void => {
       if (result.kind === 'done') return this.#probeSucceeded()
       if (result.kind === 'broken') return this.#probeFailed(result.reason)
-      if (
-        requiresEmbedded &&
-        result.kind === 'refused' &&
-        result.text.startsWith('Unknown message')
-      )
-        return this.#probeFailed(notEmbeddedReason)
+      if (requiresEmbedded && isUnknownMessage(result)) return this.#probeFailed(notEmbeddedReason)
       const error = result.kind === 'refused' ? toStoreError(result.text, 'ping') : result.error
       this.#probeFailed(error.message, error)
     }
-    this.#execute(link, {
-      request: requiresEmbedded ? requests.pingEmbedded() : requests.ping(),
-      end,
-    })
+    const request = requiresEmbedded ? requests.pingEmbedded() : requests.ping()
+    this.#execute(link, { request, end })
   }
 
   #probeSucceeded(): void {
