@@ -67,7 +67,7 @@ export interface ContentStore extends Store {
     ): AsyncIterableIterator<ChangePage>
   }
   /** Searches the posts that `posts.list` shows readers, best match first. */
-  search(query: Paging & { readonly q: string | undefined }): Promise<SearchPage>
+  search(query: Paging & { readonly q: string }): Promise<SearchPage>
 }
 
 export interface RevisionPage extends Pick<Page, 'next'> {

@@ -78,7 +78,7 @@ test('queries treat undefined as omitted', async () => {
   expect(page).toEqual(await store.posts.list())
   expect((await store.comments.queue({ ...paging, status: undefined })).comments).toEqual([])
   expect((await store.changes.list({ since: 'now', limit: undefined })).changes).toEqual([])
-  expect((await store.search({ ...paging, q: undefined })).posts).toEqual([])
+  expect((await store.search({ ...paging, q: '' })).posts).toEqual([])
 })
 
 describe('posts.resolve', () => {

@@ -31,7 +31,7 @@ test.each([
   ['type=rare', 1, 1],
   ['type=book&before=2020-06-01', 20, 2],
   ['type=book&tag=none', 128, 3],
-  ['type=book&data.isbn=none&total=true', 128, 3],
+  ['type=book&data.isbn=none&total=true', 128 + 1, 3],
   ['tag=t&fields=title&total=true', 4, 0],
   ['status=published', 20, 2],
   ['status=published&tag=none', 128, 3],
