@@ -63,7 +63,8 @@ async function startNewsletter(nodes: number, seed: number, poorRing = nodes ===
   }
 }
 
-describe.each(variants(1, [1, 2, 3]))('with seed %i, the newsletter', (seed) => {
+// With seed 3, the first node to fail has two primaries of the unsubscribe that was acknowledged just before.
+describe.each(variants(1, [3, 1, 2]))('with seed %i, the newsletter', (seed) => {
   const failing = `n${seed % 3}`
 
   test('is sent five minutes after one of three nodes fails, and promptly from then on', async () => {

@@ -32,7 +32,7 @@ import { leaseValidityMs, type LeasedJob } from '../../common/lease-keeper.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Random } from '../../common/ports.ts'
 import type { MergedObject } from './merged-object.ts'
-import type { PutTuning, ReadPurpose } from './quorums.ts'
+import { primaryWrite, type PutTuning, type ReadPurpose } from './quorums.ts'
 import type { Objects } from './objects.ts'
 
 /** After this many collisions in a row, a server gives up until its job next requests the lease. */
@@ -156,7 +156,7 @@ export class Lease implements LeasedJob {
     let hasWon = false
     try {
       snapshot = await this.#put(snapshot, this.#nextClaim(snapshot), undefined, {
-        prefersPrimaries: true,
+        preferred: primaryWrite,
       })
       if (snapshot.competing.size === 0) snapshot = await this.#read('claim')
       if (snapshot.competing.size > 0) return false

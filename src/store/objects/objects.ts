@@ -45,7 +45,6 @@ import {
   avoidFailedNode,
   hasReadQuorum,
   planWrite,
-  primaryWrite,
   type PutTuning,
   type ReadPurpose,
 } from './quorums.ts'
@@ -357,7 +356,7 @@ export class Objects {
     let failure: unknown
     const plan = planWrite(tuning)
     for (const [attempt, quorums] of plan.entries()) {
-      if (attempt > 0 && plan[attempt - 1] !== primaryWrite) this.#retryLog.record(at, failure)
+      if (attempt > 0 && plan[attempt - 1] !== tuning?.preferred) this.#retryLog.record(at, failure)
       try {
         return await this.#riak.put(at, content, {
           ...(quorums === plan.at(-1) ? quorums : this.#adaptTimeout(quorums)),
@@ -366,7 +365,7 @@ export class Objects {
           ...avoidFailedNode(failure),
         })
       } catch (error) {
-        if (quorums !== primaryWrite) this.#cluster.recordError(error)
+        if (quorums !== tuning?.preferred) this.#cluster.recordError(error)
         failure = preserveIndefinite(failure, error)
         if (!isRetryableError(error)) break
       }

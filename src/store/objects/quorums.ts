@@ -140,8 +140,8 @@ const readPlans: Readonly<Record<ReadPurpose, ReadPlan>> = {
 }
 
 export interface PutTuning extends WriteTuning {
-  /** Tries `primaryWrite` before the usual attempts. */
-  readonly prefersPrimaries?: boolean
+  /** Tried before the usual attempts. Its failure is not recorded as a fault. */
+  readonly preferred?: PutOptions
 }
 
 /** It fails for as long as a node with two of the key's primaries is down, which is no sign of a new failure. */
@@ -150,6 +150,9 @@ export const primaryWrite: PutOptions = {
   pw: 'quorum',
   timeoutMs: quorumWriteTimeoutMs,
 }
+
+/** A quorum can be two vnodes of one node, which may crash before it has sent the write to the third. */
+export const allVnodesWrite: PutOptions = { w: 'all', timeoutMs: shortTimeoutMs }
 
 const writePlan: readonly PutOptions[] = [
   // Two of three vnodes acknowledge. They share a disk if the ring or a fallback puts both on one node.
@@ -194,7 +197,7 @@ export function planRead(purpose: ReadPurpose, tuning: ReadTuning = {}): ReadPla
  */
 export function planWrite(tuning: PutTuning = {}): readonly PutOptions[] {
   if (!hasWriteQuorum(tuning))
-    return tuning.prefersPrimaries ? [primaryWrite, ...writePlan] : writePlan
+    return tuning.preferred ? [tuning.preferred, ...writePlan] : writePlan
   const { w = 'quorum', dw, pw } = tuning
   return [{ w, ...(dw === undefined ? {} : { dw }), ...(pw === undefined ? {} : { pw }) }]
 }

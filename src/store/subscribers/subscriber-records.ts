@@ -25,6 +25,7 @@ import type { EmailTaskPrefix, Subscriber } from '../blog/subscriber-operations.
 import type { StoreCore } from '../objects/core.ts'
 import { readCurrent } from '../objects/current-value.ts'
 import { idOfKey } from '../objects/keys.ts'
+import { allVnodesWrite, type PutTuning } from '../objects/quorums.ts'
 import { toSubscriber } from './subscriber-view.ts'
 
 /** Marks a subscription that an administrator restored, which is not the owner's own choice. */
@@ -131,8 +132,18 @@ export class SubscriberRecords {
           }
       if (stored === emptySubscriber)
         await recordSteps?.([{ kind: 'subscriber', hash: subscriptionHash(next) }])
-      return (await this.#core.objects.putUnion(subscribers, key, next, before)).value
+      return (
+        await this.#core.objects.putUnion(subscribers, key, next, before, this.#chooseTuning())
+      ).value
     })
+  }
+
+  /** Newsletters are sent while a node is down, so an unsubscribe or a delivery should not be on one node only. */
+  #chooseTuning(): PutTuning {
+    const { cluster } = this.#core
+    return cluster.mayUseFallbacks() && !cluster.hasRecentTimeout()
+      ? { preferred: allVnodesWrite }
+      : {}
   }
 
   async *readersIn(field: string, range: { from: string; to: string }): AsyncGenerator<string> {
