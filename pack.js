@@ -36,11 +36,12 @@ const installedDependencies = new Set([
   // Imported by the examples in the docs.
   '@hono/node-server',
   'standardwebhooks',
-  // Bundled, but small, and declared as the basis of rendering, merging and the CLI.
+  // Bundled, but small, and declared as the basis of rendering, merging, the protocol and the CLI.
   'cli-progress',
   'commander',
   'diff',
   'marked',
+  'protobufjs',
 ])
 
 /** The only modules that run outside the bundle. See `prepareSimulator` in `build.js`. */
