@@ -58,14 +58,12 @@ export function addFaultCommands(riak: Command, terminal: Terminal, host: Host):
       command.addOption(option)
     }
     if (name === 'heal') command.addOption(waitOption())
-    command
-      .addOption(readyFileOption())
-      .action(() =>
-        runFault(name, command.args, command.opts(), {
-          terminal,
-          openLab: () => openNodes(host, isStarted),
-        }),
-      )
+    command.addOption(readyFileOption()).action(() =>
+      runFault(name, command.args, command.opts(), {
+        terminal,
+        openLab: () => openNodes(host, isStarted),
+      }),
+    )
   }
 }
 
