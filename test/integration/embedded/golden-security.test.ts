@@ -23,7 +23,9 @@ let node: EmbeddedRiakNode
 
 beforeAll(async () => {
   const bucketTypes = { maps: { datatype: 'map' }, sib: { allow_mult: true } }
-  ;({ riak, node } = await openTestRiak({ ringSize: 8, bucketTypes }))
+  const opened = await openTestRiak({ ringSize: 8, bucketTypes })
+  riak = opened.riak
+  node = opened.findConsoleNode()
 })
 afterAll(() => riak.stop())
 
