@@ -18,8 +18,8 @@ import { Server, type Post } from './mixed-servers.ts'
 import { eventually, scenarios } from './upgrade-scenarios.ts'
 
 const chosenRelease = process.env['RINGPOST_LIVE_OLD']
-const oldReleases =
-  chosenRelease === undefined ? ['18d9da53', 'd67d9d79', 'adce8297', '9b394100'] : [chosenRelease]
+const releases = ['18d9da53', 'd67d9d79', 'adce8297', '9b394100', '6aa14c1a']
+const oldReleases = chosenRelease === undefined ? releases : [chosenRelease]
 
 function assertInHistory(release: string): void {
   const { status, stderr } = spawnSync('git', ['cat-file', '-e', release], { encoding: 'utf8' })
