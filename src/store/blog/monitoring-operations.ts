@@ -124,6 +124,11 @@ export interface Ring {
    * @returns false if the check failed.
    */
   checkDisks(): Promise<boolean>
-  /** @internal Counts a `BLOG_UNSETTLED` error. @returns whether the log already explains those of this fault. */
+  /**
+   * Counts a `BLOG_UNSETTLED` error.
+   *
+   * @returns whether the log already explains those of this fault.
+   * @internal
+   */
   countUnconfirmedLookup(): boolean
 }

@@ -244,6 +244,11 @@ export interface Newsletter {
   isUnsettled(): boolean
   /** @internal Whether a node is down or recovering. Unlike `isUnsettled`, it ignores mere timeouts. */
   hasFault(): boolean
-  /** @internal Reports each new phase of the cluster. @returns the unsubscribe function. */
+  /**
+   * Reports each new phase of the cluster.
+   *
+   * @returns the unsubscribe function.
+   * @internal
+   */
   onClusterChange(listener: () => void): () => void
 }

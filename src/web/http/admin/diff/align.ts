@@ -58,7 +58,9 @@ function* pairEdited<Item>(
       0,
       ...others.slice(at + 1, at + lookahead).map((each) => measureSimilarity(words, each)),
     )
-  for (let [from, to] = [0, 0]; from < before.length || to < after.length;) {
+  let from = 0
+  let to = 0
+  while (from < before.length || to < after.length) {
     const ifInserted = findBest(old[from], now, to)
     const ifDeleted = findBest(now[to], old, from)
     const skips =
