@@ -40,9 +40,9 @@ export function applyEdit(
     ...(isUnconfirmed && { isUnconfirmed }),
     ...(wasUnpublished && { wasUnpublished }),
   }
-  const isPrivate =
+  const unpublishesAgain =
     repeatsUnpublish && isRetracted(base.fields, 'unpublished') && isEdited(before, after)
-  const stated = isPrivate ? [...retracts, 'unpublished'] : retracts
+  const stated = unpublishesAgain ? [...retracts, 'unpublished'] : retracts
   const fields = tagRetractions(base.fields, saved, stated, tagSeed)
   // A first publication is more than a retraction, even if it is unlisted or web only. Each attempt would set a date.
   const setsDate = (input.publishedAt ?? before.publishedAt) === null && after.publishedAt !== null

@@ -340,7 +340,7 @@ export class HeadMerger {
     const nearest = isComplete ? ids : certain
     const newest = nearest.at(-1)
     if (newest === undefined)
-      return isComplete ? { ids: [], merge: this.#duplicateCreate(left, right) } : undefined
+      return isComplete ? { ids: [], merge: this.#planRootBase(left, right) } : undefined
     if (nearest.length === 1 || depth >= depthMax)
       return { ids: [newest], merge: this.#planSide(newest, depth) }
     return { ids: nearest, merge: this.#planMergedBase(nearest, [...left, ...right], depth + 1) }
@@ -371,7 +371,7 @@ export class HeadMerger {
    * that differ only in the date that each server set. The later one is the base, so the retry changes nothing.
    * The empty first revision of an editor's draft is the base too, so it changes nothing either.
    */
-  #duplicateCreate(left: readonly string[], right: readonly string[]): () => Side {
+  #planRootBase(left: readonly string[], right: readonly string[]): () => Side {
     const roots = (ids: readonly string[]): readonly (() => Side)[] =>
       [...collectAncestors(this.#graph, ids)]
         .filter((id) => this.#graph.known.get(id)?.parents.length === 0)

@@ -32,6 +32,12 @@ type Insertions = Both<readonly string[]>
 
 type Combine = (texts: Three<string>) => string
 
+/**
+ * If `ours` changes "100 euros" to "150 euros" and `theirs` to "200 euros", the result is "150 200 euros".
+ *
+ * @param ours - the text that is being edited. This file calls it `earlier`, whenever it was typed.
+ * @param theirs - the incoming edit, called `later`.
+ */
 export function mergeKeepingBoth(base: string, ours: string, theirs: string): CombinedText {
   const texts = { base, earlier: ours, later: theirs }
   const combined = combineTexts(texts, parseLines)

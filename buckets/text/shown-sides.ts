@@ -6,6 +6,13 @@
  *     earlier      X  c       a is deleted, and "X c" conflicts with "Y"
  *     later     a  Y
  *
+ * A replaced word counts as removed if the other side left its sentence alone (`removals.ts`). Here "Blue" conflicts
+ * with "Green", and readers see the earlier line, because the later one would restore "six":
+ *
+ *     base      Red boats sail at dawn. We eat at six.
+ *     earlier   Blue boats sail at dawn. We eat at ten.
+ *     later     Green boats sail at dawn. We eat at six.
+ *
  * Invariant: each part shows successive lines of one side, because a stored conflict names lines of revisions.
  */
 

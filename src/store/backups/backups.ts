@@ -296,8 +296,8 @@ async function restorePost(
   const heads = value.heads.filter((head) => 'fields' in head)
   if (!heads.every(hasValidHash)) throw invalidRecord(record, 'a revision does not match its hash')
   const written = await writer.restore(value, recordSteps, options.skipAnnouncement)
-  await deriver.derive(written.merged, written.isFresh)
-  return toOutcome(written.isFresh, written.changed)
+  await deriver.derive(written.merged, written.isNewPost)
+  return toOutcome(written.isNewPost, written.changed)
 }
 
 async function restoreRevision(

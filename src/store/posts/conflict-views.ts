@@ -159,9 +159,11 @@ export async function listIncomingSaves(
       const parents = await Promise.all(
         revision.parents.map((parent) => history.find(value, parent).catch(ignoreStoreError)),
       )
-      const known = parents.flatMap((parent) => (parent === undefined ? [] : [parent.fields]))
-      const hasAllParents = known.length === parents.length
-      const fields = hasAllParents ? changedFields(known, revision.fields) : []
+      const parentFields = parents.flatMap((parent) =>
+        parent === undefined ? [] : [parent.fields],
+      )
+      const hasAllParents = parentFields.length === parents.length
+      const fields = hasAllParents ? changedFields(parentFields, revision.fields) : []
       return [{ revision: id, by, savedAt: isoTime(savedAtMs), fields }]
     },
   )

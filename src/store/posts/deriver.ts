@@ -111,17 +111,17 @@ export class PostDeriver {
   }
 
   /**
-   * @param isFresh - the post was created by this request.
+   * @param isNewPost - the post was created by this request.
    * @param mode - `fresh` for sweeps and index jobs, which look for damage.
    * @returns the post, with a new slug if the requested one was taken.
    */
   derive(
     merged: MergedPost,
-    isFresh: boolean,
+    isNewPost: boolean,
     mode: WriteMode = 'cached',
     slug: SlugOptions = {},
   ): Promise<DeriveResult> {
-    const running = this.#derive(merged, isFresh, mode, slug)
+    const running = this.#derive(merged, isNewPost, mode, slug)
     const { id } = merged.value
     this.#running.add(running)
     const end = (hasFailed: boolean): void => {
@@ -151,11 +151,11 @@ export class PostDeriver {
   /** Like `derive`, but defers listing writes to the next `flush`. */
   async deriveBatched(
     merged: MergedPost,
-    isFresh: boolean,
+    isNewPost: boolean,
     slug: SlugOptions,
   ): Promise<MergedPost> {
     try {
-      return (await this.derive(merged, isFresh, 'batched', slug)).merged
+      return (await this.derive(merged, isNewPost, 'batched', slug)).merged
     } catch (error) {
       ignoreStoreError(error)
       return merged
@@ -197,14 +197,14 @@ export class PostDeriver {
 
   async #derive(
     merged: MergedPost,
-    isFresh: boolean,
+    isNewPost: boolean,
     mode: WriteMode,
     { isSlugImplicit = false, requestedSlug, onSlugClaimed }: SlugOptions,
   ): Promise<DeriveResult> {
     if (!merged.isDerivable)
       return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
     const claimed = await this.#claim(merged, {
-      isBlind: isFresh && mode === 'batched',
+      isBlind: isNewPost && mode === 'batched',
       isSave: mode !== 'fresh',
       isSlugImplicit,
     })
@@ -220,15 +220,15 @@ export class PostDeriver {
       this.#listings.put(listing, entry, mode, containedIn(value)),
     )
     if (mode === 'batched') {
-      if (isPublished && isFresh) this.#threads.openLater(id)
+      if (isPublished && isNewPost) this.#threads.openLater(id)
       else if (isPublished) await this.#threads.open(id, false)
       this.#batched.push({ id, clock, change: postChange(claimResult.merged) })
       return claimResult
     }
     // By the time a new draft is published, its thread is no longer known to be new.
-    const needsThread = isPublished || (isFresh && !this.#cluster.isSettled())
+    const needsThread = isPublished || (isNewPost && !this.#cluster.isSettled())
     const [isOpened, ...flushed] = await Promise.all([
-      needsThread ? this.#threads.open(id, isFresh) : false,
+      needsThread ? this.#threads.open(id, isNewPost) : false,
       ...puts,
     ])
     // If primaries did not respond, a count or thread may have been skipped. The next sweep writes it.
@@ -297,7 +297,7 @@ export class PostDeriver {
       if (!current.isDerivable || current.view.fields.slug !== collision.key)
         return { kind: 'nothing' }
       const next = this.#source.complete(current.with(rejectSlug(current.value, collision.key)))
-      return { kind: 'put', next, fresh: [], merge: 'none' }
+      return { kind: 'put', next, newRevisions: [], merge: 'none' }
     })
     if (renewed?.changed !== true || !renewed.merged.isDerivable) return { ...result, merged }
     await this.#slugs.withdraw(collision, attempt)
@@ -346,7 +346,7 @@ export class PostDeriver {
         revision,
       )
       const next = this.#source.complete(await this.#source.merged(renamed))
-      return { kind: 'put', next, fresh: [revision], merge: 'none' }
+      return { kind: 'put', next, newRevisions: [revision], merge: 'none' }
     })
   }
 

@@ -28,17 +28,17 @@ export class EmptyThreads {
   }
 
   /**
-   * @param isFresh - this request created the post, so the read is skipped.
+   * @param isNewPost - this request created the post, so the read is skipped.
    * @returns whether the thread was written.
    */
-  async open(postId: string, isFresh: boolean): Promise<boolean> {
+  async open(postId: string, isNewPost: boolean): Promise<boolean> {
     if (this.#known.get(postId) === true) return false
     const key = publicThreadName(postId)
     // A corrupt thread counts as existing. Reading it triggers a rebuild.
     const exists =
-      !isFresh && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
+      !isNewPost && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
     // An empty thread must not stand in for an unreachable one. The sweeper tries again.
-    if (!exists && !isFresh && (await this.#objects.mayExist(threads, key, 1))) return false
+    if (!exists && !isNewPost && (await this.#objects.mayExist(threads, key, 1))) return false
     if (!exists) await this.#objects.putWithoutReturn(threads, key, emptyDirectory(), undefined)
     this.#known.set(postId, true)
     return !exists

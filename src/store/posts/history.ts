@@ -3,7 +3,7 @@
  *
  *     post ──latest revisions, last 500 ancestors──▶ ids ──▶ revisions/<post>/<id> ──parents──▶ …
  *
- * Invariant: when `acknowledge` resolves, a quorum has stored the revision.
+ * Invariant: when `store` resolves, a quorum has stored the revision.
  *
  * A disk failure can lose a revision. Once the loss is certain, its nearest readable ancestor or an empty post is
  * substituted. The merge then finds more conflicts, but no post stays pending forever. A failed read is no evidence of
@@ -41,7 +41,7 @@ import type { Objects } from '../objects/objects.ts'
 const readAheadRatio = 1 / 32
 /** Maximum number of ancestors tried as a substitute for a lost revision. */
 const substituteDepthMax = 16
-const snapshotCacheSize = 256
+const revisionCacheSize = 256
 
 /** Longer bodies are not cached, because each would evict many short ones. */
 const cachedCharsMax = 65_536
@@ -50,8 +50,8 @@ export class History {
   readonly #objects: Objects
   readonly #log: Log
   readonly #cluster: ClusterState
-  readonly #acknowledged = createLruCache<true>(limits.acknowledgedRemembered)
-  readonly #snapshots = createLruCache<Revision>(snapshotCacheSize)
+  readonly #storedKeys = createLruCache<true>(limits.acknowledgedRemembered)
+  readonly #revisions = createLruCache<Revision>(revisionCacheSize)
 
   constructor(objects: Objects, log: Log, cluster: ClusterState) {
     this.#objects = objects
@@ -65,7 +65,7 @@ export class History {
    */
   async revision(postId: string, id: string): Promise<Revision | undefined> {
     const key = `${postId}/${id}`
-    const known = this.#snapshots.get(key)
+    const known = this.#revisions.get(key)
     if (known !== undefined) return known
     const revision = (await this.#objects.read(revisionBucket, key, 'page'))?.value
     if (revision?.id !== id) return undefined
@@ -110,19 +110,19 @@ export class History {
    * Stores a revision unless this server already has.
    * @param options.isNew - skips the read for a just-created revision.
    */
-  async acknowledge(
+  async store(
     postId: string,
     revision: Revision,
     options: { readonly isNew: boolean; readonly tuning?: WriteTuning | undefined },
   ): Promise<void> {
     const key = `${postId}/${revision.id}`
-    if (this.#acknowledged.get(key) === true) return
+    if (this.#storedKeys.get(key) === true) return
     // Without the context of a read, every put would leave one more equal sibling.
     const before = options.isNew
       ? undefined
       : await this.#objects.read(revisionBucket, key, 'merge').catch(ignoreStoreError)
     await this.#objects.putWithoutReturn(revisionBucket, key, revision, before, options.tuning)
-    this.#acknowledged.set(key, true)
+    this.#storedKeys.set(key, true)
     this.#cache(key, revision)
   }
 
@@ -133,13 +133,13 @@ export class History {
   async restore(postId: string, revision: Revision): Promise<boolean> {
     const key = `${postId}/${revision.id}`
     const { isWritten } = await this.#objects.mergeInto(revisionBucket, key, revision)
-    this.#acknowledged.set(key, true)
+    this.#storedKeys.set(key, true)
     return isWritten
   }
 
-  async acknowledgeAll(postId: string, revisions: readonly Revision[]): Promise<void> {
+  async storeAll(postId: string, revisions: readonly Revision[]): Promise<void> {
     await mapConcurrent(revisions, limits.storeConcurrency, (revision) =>
-      this.acknowledge(postId, revision, { isNew: false }),
+      this.store(postId, revision, { isNew: false }),
     )
   }
 
@@ -246,20 +246,20 @@ export class History {
 
   /** Evicts an erased post's revisions from the caches. */
   forget(postId: string): void {
-    for (const known of [this.#acknowledged, this.#snapshots]) {
+    for (const known of [this.#storedKeys, this.#revisions]) {
       for (const key of [...known.keys()]) if (key.startsWith(`${postId}/`)) known.delete(key)
     }
   }
 
   forgetAll(): void {
-    this.#acknowledged.clear()
-    this.#snapshots.clear()
+    this.#storedKeys.clear()
+    this.#revisions.clear()
   }
 
   #cache(key: string, revision: Revision): void {
     // Keep the earlier clock, as the store does: the clocks of replayed saves depend on it.
-    if ((this.#snapshots.get(key)?.clock ?? Infinity) < revision.clock) return
-    if (revision.fields.body.length <= cachedCharsMax) this.#snapshots.set(key, revision)
+    if ((this.#revisions.get(key)?.clock ?? Infinity) < revision.clock) return
+    if (revision.fields.body.length <= cachedCharsMax) this.#revisions.set(key, revision)
   }
 }
 

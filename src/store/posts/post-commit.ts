@@ -21,7 +21,7 @@ import type { PostSource } from './post-source.ts'
 
 interface PutOptions {
   /** This save's new revisions, which are also stored in `revisions`. */
-  readonly fresh: readonly Revision[]
+  readonly newRevisions: readonly Revision[]
   readonly tuning?: WriteTuning | undefined
 }
 
@@ -45,9 +45,9 @@ export class PostCommitter {
   }
 
   /**
-   * Replaces the value that was read with a completed one. Any siblings returned are merged, completed and written once
-   * more.
+   * Replaces the value that was read. If the put returns siblings, they are merged and written once more.
    *
+   * @param next - must record its slugs and listing memberships (`PostSource.complete`).
    * @returns the stored post, and whether a concurrent write was merged in.
    */
   async commit(
@@ -63,7 +63,7 @@ export class PostCommitter {
     }
     const union = this.#source.complete(merged)
     const rewritten = await this.#putInOrder(id, union.value, stored, {
-      fresh: [],
+      newRevisions: [],
       tuning: options.tuning,
     })
     const last = rewritten.value === undefined ? union : await this.#source.merged(rewritten.value)
@@ -80,17 +80,17 @@ export class PostCommitter {
     const retainedIds = new Set(fitted.value.heads.map((head) => head.id))
     const isDropped = (revision: Revision): boolean => !retainedIds.has(revision.id)
     await Promise.all([
-      this.#history.acknowledgeAll(id, [
+      this.#history.storeAll(id, [
         ...(before?.value === undefined ? [] : droppedHeads([before.value], fitted.value)),
         ...fitted.referenced,
       ]),
-      ...options.fresh
+      ...options.newRevisions
         .filter(isDropped)
         .map((revision) => this.#storeRevision(id, revision, options.tuning)),
     ])
     const [stored] = await Promise.all([
       this.#objects.put(postBucket, id, fitted.value, before, options.tuning),
-      ...options.fresh
+      ...options.newRevisions
         .filter((revision) => !isDropped(revision))
         .map((revision) => this.#copyRevision(id, revision)),
     ])
@@ -105,7 +105,7 @@ export class PostCommitter {
   }
 
   #storeRevision(id: string, revision: Revision, tuning: WriteTuning | undefined): Promise<void> {
-    return this.#history.acknowledge(id, revision, { isNew: true, tuning })
+    return this.#history.store(id, revision, { isNew: true, tuning })
   }
 
   #logRevisionFailure(postId: string): (error: unknown) => undefined {

@@ -1,5 +1,5 @@
 /**
- * Decides what a save writes. Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
+ * Decides what a save writes. `post-writer.ts` then stores that plan.
  *
  * A save names its base: the revisions that its author started from. It is stale if somebody else has saved since. Ana
  * and Ben both open revision P, and Ben saves first:
@@ -11,7 +11,7 @@
  *
  * Ana's input is applied to her base, not to the current post. That leaves two heads (revisions without children), H
  * and R, so the same put stores their three-way merge. If she had changed "Red" to "Green", her save would succeed too:
- * M would show "Green", and record a conflict with "Blue".
+ * M would show "Green", and record a conflict with "Blue". Her save is the "later" side of the merge, however old its base.
  *
  *     stored heads   base         new heads                                      `merge`
  *     H              H            R                                              none
@@ -59,13 +59,13 @@ import {
 } from './save-identity.ts'
 
 export type SavePlan =
-  /** A repeated save, or one without a change. */
+  /** A retry, or a save without a change. */
   | { readonly kind: 'nothing' }
   | {
       readonly kind: 'put'
       readonly next: MergedPost
       /** Revisions made by this save. */
-      readonly fresh: readonly Revision[]
+      readonly newRevisions: readonly Revision[]
       readonly merge: MergeOutcome
     }
 
@@ -82,8 +82,8 @@ export type AuthorSavePlan = SavePlan & {
   readonly known: readonly string[]
   /** The revision of the text as it was sent, before any merge. */
   readonly own: readonly string[]
-  /** The save is a retry of a stored one. This is unrelated to the replay of a deferred save. */
-  readonly isReplay?: true
+  /** The save is a retry of a stored one. */
+  readonly isRetry?: true
 }
 
 /**
@@ -118,23 +118,23 @@ export async function planSave(
     const planned = await planMerge(context, current, saved, options.yieldsInConflicts)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
-  const planRepeatedSave = (id: string): AuthorSavePlan => ({
+  const planRetry = (id: string): AuthorSavePlan => ({
     ...planWithoutRevision(context, current, identity),
     known: [...parents, id],
     own: [id],
-    isReplay: true,
+    isRetry: true,
   })
   if (base === undefined) {
     // Without the base, it is unknown what the author changed. Store the request itself, to be replayed later.
     const earlier = findEarlierAttempt(current.value, request, options)
-    if (earlier !== undefined) return planRepeatedSave(earlier)
+    if (earlier !== undefined) return planRetry(earlier)
     const descendsFromBase = descendsFrom(current, parents)
     return planPut(deferSave(edit, { ...current.view, descendsFromBase }, details))
   }
 
   const { isChanged, ...applied } = applyEdit(base, edit, details, resent === undefined)
   const earlier = findEarlierAttempt(current.value, applied.request, options)
-  if (earlier !== undefined) return planRepeatedSave(earlier)
+  if (earlier !== undefined) return planRetry(earlier)
   // Unpublishing a draft changes nothing here, but a save that this author has not seen may have published it. A
   // retraction is therefore stored anyway, unless a client only sends back the current post in a settled cluster.
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
@@ -160,7 +160,7 @@ export async function planSave(
   })
   return classifyRevision(current.value, saved.id) === undefined
     ? planPut(saved)
-    : planRepeatedSave(saved.id)
+    : planRetry(saved.id)
 }
 
 function descendsFrom({ value, bases, view }: MergedPost, ids: readonly string[]): boolean {
@@ -185,7 +185,12 @@ function planWithoutRevision(
 ): SavePlan {
   const value = key === undefined ? undefined : recordKeyUse(current.value, { key, request })
   if (value === undefined) return { kind: 'nothing' }
-  return { kind: 'put', next: source.complete(current.with(value)), fresh: [], merge: 'none' }
+  return {
+    kind: 'put',
+    next: source.complete(current.with(value)),
+    newRevisions: [],
+    merge: 'none',
+  }
 }
 
 function listBaseIds({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
@@ -262,22 +267,22 @@ async function planMerge(
 ): Promise<SavePlan> {
   const withSave = await source.mergeHeads(addRevision(current.value, saved))
   if (withSave.view.isPending) {
-    return { kind: 'put', next: withSave, fresh: [saved], merge: 'pending' }
+    return { kind: 'put', next: withSave, newRevisions: [saved], merge: 'pending' }
   }
   if (withSave.view.waiting?.includes(saved.id) === true) {
-    return { kind: 'put', next: source.complete(withSave), fresh: [saved], merge: 'pending' }
+    return { kind: 'put', next: source.complete(withSave), newRevisions: [saved], merge: 'pending' }
   }
   if (withSave.view.heads.length === 1) {
-    return { kind: 'put', next: source.complete(withSave), fresh: [saved], merge: 'none' }
+    return { kind: 'put', next: source.complete(withSave), newRevisions: [saved], merge: 'none' }
   }
   const merged = mergeRevision(yieldsInConflicts ? mergeAsEarliest(withSave, saved) : withSave.view)
   const next = await source.merged(addRevision(withSave.value, merged))
-  const known = new Set([...current.view.conflicts, ...saved.conflicts].map(({ id }) => id))
-  const isClean = withSave.view.conflicts.every(({ id }) => known.has(id))
+  const oldConflicts = new Set([...current.view.conflicts, ...saved.conflicts].map(({ id }) => id))
+  const isClean = withSave.view.conflicts.every(({ id }) => oldConflicts.has(id))
   return {
     kind: 'put',
     next: source.complete(next),
-    fresh: [saved, merged],
+    newRevisions: [saved, merged],
     merge: isClean ? 'clean' : 'conflict',
   }
 }

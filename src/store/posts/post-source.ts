@@ -109,7 +109,10 @@ export class PostSource {
     return (await this.#objects.read(postBucket, id, 'edit'))?.value !== undefined
   }
 
-  /** Merges a post's heads, using whichever common ancestors are readable. */
+  /**
+   * Merges a post's heads, using whichever common ancestors are readable. It never puts the post, but may store
+   * revisions: replays of deferred saves (`replay.ts`), and the merge itself (`stored-merge.ts`).
+   */
   async merged(value: PostValue): Promise<MergedPost> {
     const known = this.#merged.get(value)
     if (known !== undefined) return known

@@ -48,7 +48,7 @@ export interface PostWriteResult {
   readonly merge: MergeOutcome
   readonly changed: boolean
   /** The post did not exist before. */
-  readonly isFresh: boolean
+  readonly isNewPost: boolean
 }
 
 /** The result of cleaning up an already erased post. */
@@ -108,7 +108,8 @@ export class PostWriter {
       const current = read?.merged ?? (await this.#rebuild(id, options.knownRevisions ?? []))
       if (current === undefined) return undefined
       const planned = await plan(current, this.#clock.nowMs())
-      if (planned.kind === 'nothing') return this.#confirm(current, read?.found, options.tuning)
+      if (planned.kind === 'nothing')
+        return this.#saveUnchanged(current, read?.found, options.tuning)
       return this.#put(id, planned, read?.found, options.tuning)
     })
   }
@@ -139,15 +140,15 @@ export class PostWriter {
       if (isErased(read)) throw new ErasedPostError(id)
       if (read?.merged !== undefined) {
         await options.assertRetry(read.merged, revision)
-        return this.#confirm(read.merged, read.found, options.tuning)
+        return this.#saveUnchanged(read.merged, read.found, options.tuning)
       }
       await options.beforeNew?.()
       const next = this.#source.begin(id, revision, options.hasDefaultByline)
-      const fresh = options.isOneOfMany === true ? [] : [revision]
-      const planned = { kind: 'put', next, fresh, merge: 'none' } as const
+      const newRevisions = options.isOneOfMany === true ? [] : [revision]
+      const planned = { kind: 'put', next, newRevisions, merge: 'none' } as const
       const pr = (await options.isKnownToExist(revision)) ? 'quorum' : 'new'
       const written = await this.#put(id, planned, read?.found, options.tuning, pr)
-      return { ...written, isFresh: true }
+      return { ...written, isNewPost: true }
     })
   }
 
@@ -178,17 +179,22 @@ export class PostWriter {
         return unchanged(next)
       }
       // Heads that the stored post has replaced may not be among this store's revisions yet.
-      await this.#history.acknowledgeAll(id, droppedHeads([imported], next.value))
+      await this.#history.storeAll(id, droppedHeads([imported], next.value))
       const before = headIds(known)
       const after = headIds(next.value)
       if (before.join() !== after.join()) {
         await recordSteps?.([{ kind: 'post', id, before: earlier ?? before, after }])
       }
-      const isFresh = known === undefined || earlier?.length === 0
-      if (isFresh) await beforeCreate?.(next.post)
-      const planned = { kind: 'put', next, fresh: redo ? [redo] : [], merge: 'none' } as const
+      const isNewPost = known === undefined || earlier?.length === 0
+      if (isNewPost) await beforeCreate?.(next.post)
+      const planned = {
+        kind: 'put',
+        next,
+        newRevisions: redo ? [redo] : [],
+        merge: 'none',
+      } as const
       const written = await this.#put(id, planned, found, undefined, 1)
-      return { ...written, isFresh }
+      return { ...written, isNewPost }
     })
   }
 
@@ -256,8 +262,8 @@ export class PostWriter {
         if (merged.view.isPending || this.#source.isComplete(merged)) return unchanged(merged)
       }
       const next = this.#source.complete(merged)
-      const fresh = merge === undefined ? [] : [merge]
-      return this.#put(id, { kind: 'put', next, fresh, merge: 'none' }, found, undefined)
+      const newRevisions = merge === undefined ? [] : [merge]
+      return this.#put(id, { kind: 'put', next, newRevisions, merge: 'none' }, found, undefined)
     })
   }
 
@@ -267,14 +273,19 @@ export class PostWriter {
   }
 
   /** Handles a save that changes nothing. The post is written again only to meet an explicit quorum. */
-  async #confirm(
+  async #saveUnchanged(
     current: MergedPost,
     found: MergedObject<PostValue> | undefined,
     tuning: WriteTuning | undefined,
   ): Promise<PostWriteResult> {
     if (!hasWriteQuorum(tuning)) return unchanged(current)
     const next = this.#source.complete(current)
-    return this.#put(next.value.id, { kind: 'put', next, fresh: [], merge: 'none' }, found, tuning)
+    return this.#put(
+      next.value.id,
+      { kind: 'put', next, newRevisions: [], merge: 'none' },
+      found,
+      tuning,
+    )
   }
 
   /**
@@ -288,13 +299,13 @@ export class PostWriter {
     tuning: WriteTuning | undefined,
     pr: PrimaryQuorum | 'new' = 'quorum',
   ): Promise<PostWriteResult> {
-    const { next, fresh } = planned
+    const { next, newRevisions } = planned
     const isPartial = found
       ? found.value?.isPartial === true
       : pr !== 'new' && (await this.#source.mayExist(id, pr))
     const value = markPartial(next.value, isPartial)
     const { merged, hadConcurrentWrite } = await this.#committer.commit(id, value, found, {
-      fresh,
+      newRevisions,
       tuning,
     })
     // The post was erased concurrently, so delete the revisions that this save stored.
@@ -307,7 +318,7 @@ export class PostWriter {
       this.#events.emit({ kind: 'created', type: 'posts', key: id, changedMs })
     }
     const merge = hadConcurrentWrite ? concurrentOutcome(planned, merged) : planned.merge
-    return { merged, merge, changed: true, isFresh: false }
+    return { merged, merge, changed: true, isNewPost: false }
   }
 
   /** Reconstructs a post that was not found from its reachable revisions. */
@@ -344,7 +355,7 @@ export function headsBeforeUndone(
 }
 
 function unchanged(merged: MergedPost): PostWriteResult {
-  return { merged, merge: 'none', changed: false, isFresh: false }
+  return { merged, merge: 'none', changed: false, isNewPost: false }
 }
 
 /** The outcome after merging with a concurrent save. */
@@ -352,9 +363,9 @@ function concurrentOutcome(
   planned: Extract<SavePlan, { kind: 'put' }>,
   merged: MergedPost,
 ): MergeOutcome {
-  const ids = planned.fresh.map(({ id }) => id)
+  const ids = planned.newRevisions.map(({ id }) => id)
   if (merged.withOwnSave(ids).view.isPending) return 'pending'
   if (planned.merge === 'conflict') return 'conflict'
-  const known = new Set(planned.next.view.conflicts.map(({ id }) => id))
-  return merged.view.conflicts.every(({ id }) => known.has(id)) ? 'clean' : 'conflict'
+  const oldConflicts = new Set(planned.next.view.conflicts.map(({ id }) => id))
+  return merged.view.conflicts.every(({ id }) => oldConflicts.has(id)) ? 'clean' : 'conflict'
 }

@@ -69,7 +69,7 @@ export function openPosts(options: PostsOptions): Posts {
       const checked = isEmpty ? checkEmptyDraft(input) : checkPostInput(input, 'whole')
       const { id, isNewId } = chooseId(options, create)
       let submitted = ''
-      let replay: Pick<SaveResult, 'isReplay'> = {}
+      let retry: Pick<SaveResult, 'isReplay'> = {}
       const first = (nowMs: number): Revision => {
         const revision = firstRevision(id, checked, create, nowMs)
         submitted = revision.id
@@ -84,7 +84,7 @@ export function openPosts(options: PostsOptions): Posts {
             (isEmpty || hasDerivedObjects(options, id, fields.slug)),
           assertRetry: async (current, revision) => {
             submitted = await findEarlierCreate(options, current.value, revision)
-            replay = { isReplay: true }
+            retry = { isReplay: true }
           },
           beforeNew: create.beforeNew,
           hasDefaultByline: create.hasDefaultByline,
@@ -99,7 +99,7 @@ export function openPosts(options: PostsOptions): Posts {
       const finish = create.isOneOfMany === true ? afterBatchedWrite : afterWrite
       const isSlugImplicit = create.isSlugImplicit ?? checked.slug === undefined
       const saved = await finish(options, written, isSlugImplicit)
-      return { ...saved, ...replay, own: [submitted], cameIn: [] }
+      return { ...saved, ...retry, own: [submitted], cameIn: [] }
     },
 
     flushListings: options.flushListings,
@@ -129,14 +129,14 @@ export function openPosts(options: PostsOptions): Posts {
       )
       checked ??= checkSave(id, input, save)
       if (written !== undefined) {
-        const { known, own, isReplay } = planned
+        const { known, own, isRetry } = planned
         const [saved, incoming] = await Promise.all([
           afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before, save),
           listIncomingSaves(history, written.merged.value, known),
         ])
         const shown = findPendingSave(written, own) ?? saved.post
         const post = withPreviewVersion(shown, written.merged.value)
-        return { ...saved, post, own, cameIn: incoming, ...(isReplay && { isReplay }) }
+        return { ...saved, post, own, cameIn: incoming, ...(isRetry && { isReplay: true }) }
       }
       return saveUnreachablePost(options, id, checked, save)
     },
@@ -200,7 +200,7 @@ async function afterWrite(
   const slugClaimed = new Promise<MergedPost>((resolve) => {
     onSlugClaimed = resolve
   })
-  const deriving = deriver.derive(merged, written.isFresh, 'cached', {
+  const deriving = deriver.derive(merged, written.isNewPost, 'cached', {
     isSlugImplicit,
     requestedSlug,
     onSlugClaimed,
@@ -241,10 +241,10 @@ function findPendingSave(
 /** Like `afterWrite`, for posts created with `isOneOfMany`. */
 async function afterBatchedWrite(
   { deriver }: PostsOptions,
-  { merged, merge, changed, isFresh }: PostWriteResult,
+  { merged, merge, changed, isNewPost }: PostWriteResult,
   isSlugImplicit: boolean,
 ): Promise<SaveOutcome> {
-  const last = changed ? await deriver.deriveBatched(merged, isFresh, { isSlugImplicit }) : merged
+  const last = changed ? await deriver.deriveBatched(merged, isNewPost, { isSlugImplicit }) : merged
   return { post: last.post, merge, changed, isTrailing: changed }
 }
 
@@ -273,7 +273,7 @@ async function saveUnreachablePost(
     })
     const outcome = await afterWrite(
       options,
-      { ...written, isFresh: false },
+      { ...written, isNewPost: false },
       checked.slug === undefined,
     )
     const post = findPendingSave(written, [revision.id]) ?? outcome.post

@@ -34,7 +34,7 @@ export async function resetPreviewLinks(
   const written = await writer
     .update(id, (current) => {
       const next = current.with(addPreviewReset(current.value, freshId(clock, random)))
-      return { kind: 'put', next: source.complete(next), fresh: [], merge: 'none' }
+      return { kind: 'put', next: source.complete(next), newRevisions: [], merge: 'none' }
     })
     .catch((error: unknown) => {
       if (error instanceof ErasedPostError) return 'erased' as const

@@ -91,7 +91,7 @@ async function bypassWaitingHead(
     const next = addRevision(value, revision)
     // After a failure, the next read computes the same revision and tries again.
     await history
-      .acknowledgeAll(value.id, [...droppedHeads([value], next), revision])
+      .storeAll(value.id, [...droppedHeads([value], next), revision])
       .catch(ignoreStoreError)
     return next
   }
@@ -109,7 +109,7 @@ async function replay(
   if (replayed === undefined) return 'no base'
   const revisions = connectToHeads(value, replayed)
   const next = revisions.reduce(addRevision, value)
-  await history.acknowledgeAll(value.id, [...droppedHeads([value], next), ...revisions])
+  await history.storeAll(value.id, [...droppedHeads([value], next), ...revisions])
   return next
 }
 

@@ -1,11 +1,11 @@
 /**
  * Keeps a revision id meaning one text across releases.
  *
- * A post with several heads is served under their joined ids, and a save on that base merges them again. If two servers
- * merged differently, the save would revert text that its author never saw. Joined ids therefore always stand for the
+ * A post with several heads is served under a list of their ids, and a save on that base merges them again. If two servers
+ * merged differently, the save would revert text that its author never saw. Such a list therefore always stands for the
  * view with `mergeTextLegacy`, which does not recognise retries. Any other result is served as a revision of its own.
  *
- * Repair also stores clean merges, so that the text does not change when a later release merges differently.
+ * A sweep also stores clean merges, so that the text does not change when a later release merges differently.
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
@@ -26,7 +26,7 @@ interface Merged {
 /**
  * As in `replay.ts`, the revisions are stored immediately, and the post by the next save or sweep.
  *
- * @returns the post with the merge as its head, or undefined if the joined ids can stand for it.
+ * @returns the post with the merge as its head, or undefined if the list of head ids can stand for it.
  */
 export async function storeMerge(
   history: History,
@@ -44,12 +44,12 @@ export async function storeMerge(
   const next = addRevision(value, revision)
   // After a failure, the next read computes the same revision and tries again.
   await history
-    .acknowledgeAll(value.id, [...droppedHeads([value], next), revision])
+    .storeAll(value.id, [...droppedHeads([value], next), revision])
     .catch(ignoreStoreError)
   return next
 }
 
-/** @returns the revision for repair to store, if several heads merge without a new conflict and nothing is unread. */
+/** @returns the revision for a sweep to store, if several heads merge without a new conflict and nothing is unread. */
 export function findCleanMerge({ value, view: merged, bases }: Merged): Revision | undefined {
   if (merged.heads.length === 1 || value.isPartial === true) return undefined
   if (neededBases(value, bases).length > 0) return undefined

@@ -2,7 +2,10 @@
  * Advances a working copy to the post's heads.
  *
  *     a revision saved from this document   is already in its text, so only the base moves
- *     any other revision                    is merged into the current text, three-way
+ *     any other one, an "outside edit"      is merged into the current text, three-way
+ *
+ * A revision's `together.mark` tells them apart: it is the version of the working copy that was saved. An outside edit,
+ * such as a save through the API, is merged by the next request for the working copy.
  *
  * While something is unavailable, the base stays where it is. Saves are then stale, and are merged like any other.
  */
@@ -149,15 +152,16 @@ function findReplays(revisions: readonly Revision[], { provisional }: Revision):
 }
 
 /**
- * @param onOverlap - receives the content from before an outside edit that overlapped it.
+ * @param onReplaced - receives the content from before an outside edit that overlapped it.
  * @returns false if the document can never catch up, because its base is lost or it has diverged (`divergence.ts`).
+ *   Otherwise true, even if it is still behind and has to wait.
  * @throws StoreError if a read fails, which is no evidence of loss. The next call continues from the current base.
  */
 export async function followRevisions(
   { history, clock }: Dependencies,
   document: CopyDocument,
   post: MergedPost,
-  onOverlap: (before: ReplacedContent) => void,
+  onReplaced: (before: ReplacedContent) => void,
 ): Promise<boolean> {
   const { view } = post
   const { base } = document.content
@@ -205,9 +209,9 @@ export async function followRevisions(
       const hiddenLines = document.content.isChanged
         ? await readHiddenLines(history, post, current)
         : []
-      const overlaps = document.importEdit(current, next, hiddenLines)
-      if (overlaps === undefined) return false
-      overlaps.forEach(onOverlap)
+      const replaced = document.importEdit(current, next, hiddenLines)
+      if (replaced === undefined) return false
+      replaced.forEach(onReplaced)
     }
     current = next
     return true
@@ -238,17 +242,23 @@ export async function followRevisions(
     current = after
     // The save may have edited characters that were since replaced, or show text that a conflict was hiding.
     const isDoubtful = hasLosingSave || hasNewConflict(parent, before)
-    if (isDoubtful && lacksSavedText(document.savedBody, after.fields.body, before.fields.body))
+    if (
+      isDoubtful &&
+      lacksSavedText(document.bodyWithoutInsertions, after.fields.body, before.fields.body)
+    )
       return false
   }
   const { body } = current.fields
-  if (hasLosingSave && hasMisplacedText(removeOmittedFootnotes(document.savedBody, body), body))
+  if (
+    hasLosingSave &&
+    hasMisplacedText(removeOmittedFootnotes(document.bodyWithoutInsertions, body), body)
+  )
     return false
   return importUpTo(view)
 }
 
-/** Ids of the open conflicts between two saves that `version` includes. */
-export async function findResolvedConflicts(
+/** Ids of the open conflicts between two saves that `version` includes. Saving it can resolve them. */
+export async function findJoinedConflicts(
   history: History,
   post: MergedPost,
   version: Version,
