@@ -50,6 +50,11 @@ export interface FeedRecord {
   /** The position in the feed, or 0 if the object was never announced. */
   readonly sequence: number
   readonly state: FeedState
+  /**
+   * The `sourceClock` at which a post was visible, with no comments left to announce. Unlike `state`, it covers every
+   * sibling: the merge keeps the earliest, or none if a sibling has none. 0.3.0 and earlier never write it.
+   */
+  readonly visibleClock?: number
 }
 
 const headSchema: z.ZodType<FeedHead> = z.looseObject({
@@ -75,6 +80,7 @@ const recordSchema: z.ZodType<FeedRecord> = z.looseObject({
     affectsComments: z.boolean(),
     isConfirmed: z.boolean(),
   }),
+  visibleClock: clockSchema.exactOptional(),
 })
 
 export const feedField = 'feed_bin'
@@ -111,6 +117,7 @@ export const feedRecords: Bucket<FeedRecord> = {
     source: largerJson,
     sequence: Math.max,
     state: later,
+    visibleClock: (a, b) => (a === undefined || b === undefined ? undefined : Math.min(a, b)),
   }),
   indexes: ({ feed, source, sequence, state }) =>
     [

@@ -155,7 +155,7 @@ export class Announcer {
       return send()
     }
     const puts = await mapConcurrent(updates, limits.storeConcurrency, async (update) => {
-      const record = buildRecord(store.name, update, sequence)
+      const record = withVisibleClock(buildRecord(store.name, update, sequence))
       const stored = await preferAllReplicas((tuning) => store.put(record, update.before, tuning))
       return { record, stored }
     })
@@ -185,7 +185,7 @@ export class Announcer {
     // The record is read first, so that a put never replaces a later observation than its own.
     const before = await store.read(source)
     const { state: previous, sequence = 0 } = before?.value ?? {}
-    const observed = await observe(this.#context, source, previous)
+    const observed = await observe(this.#context, source, before?.value)
     if (observed === undefined) {
       if (!store.isReliable()) this.#doubtfulMisses++
       return undefined
@@ -208,10 +208,12 @@ export class Announcer {
       observed.sourceClock !== previous.sourceClock || observed.dueMs !== previous.dueMs
     if (!isNew && !isRepeated && !isOutdated) return undefined
 
+    // Two servers often announce the same edit. Their siblings affect comments only if one may have hidden the post.
+    const mayHaveHiddenSibling = hasSiblings && before.value?.visibleClock === undefined
     const mayHaveToggled =
       isVisible !== (previous.version !== null) ||
       observed.wasHidden === true ||
-      hasSiblings ||
+      mayHaveHiddenSibling ||
       isDue
     return {
       source,
@@ -228,8 +230,14 @@ export class Announcer {
   async #confirm({ record, stored, outcome }: Written): Promise<void> {
     if (outcome !== 'confirmable') return
     const state = { ...record.state, isConfirmed: true, affectsComments: false }
-    await this.#context.store.put({ ...record, state }, stored)
+    await this.#context.store.put(withVisibleClock({ ...record, state }), stored)
   }
+}
+
+function withVisibleClock(record: FeedRecord): FeedRecord {
+  const { version, affectsComments, sourceClock } = record.state
+  if (!isPostSource(record.source) || version === null || affectsComments) return record
+  return { ...record, visibleClock: sourceClock }
 }
 
 function buildRecord(feed: string, update: Update, sequence: number): FeedRecord {

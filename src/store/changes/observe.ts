@@ -1,7 +1,7 @@
 /** Determines what a feed's audience can currently read of a post or comment. */
 
 import { hashId } from '../../../buckets/canonical-json.ts'
-import { isPostSource, type FeedState } from '../../../buckets/changes/bucket.ts'
+import { isPostSource, type FeedRecord, type FeedState } from '../../../buckets/changes/bucket.ts'
 import { commentClock, effectiveStatus, textHash } from '../../../buckets/comments/bucket.ts'
 import { isListed, isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { postClock } from '../../../buckets/posts/bucket.ts'
@@ -47,11 +47,11 @@ export interface Observation extends Pick<
 export function observe(
   context: FeedContext,
   source: string,
-  previous: FeedState | undefined,
+  record: FeedRecord | undefined,
 ): Promise<Observation | undefined> {
   const { postId, id } = parseSource(source)
   return isPostSource(source)
-    ? observePost(context, id, previous)
+    ? observePost(context, id, record)
     : observeComment(context, postId, id)
 }
 
@@ -62,7 +62,7 @@ function hidden(sourceClock: number): Observation {
 async function observePost(
   { posts, history, clock, clockCheck, audience }: FeedContext,
   id: string,
-  previous: FeedState | undefined,
+  record: FeedRecord | undefined,
 ): Promise<Observation | undefined> {
   const read = await posts.read(id, 'edit')
   if (read?.found.value === undefined) return undefined
@@ -79,11 +79,14 @@ async function observePost(
   const dueMs = scheduleDelaysMs.map((ms) => dateMs + ms).find((ms) => ms > nowMs) ?? null
   const changedMs = dateMs <= nowMs ? Math.max(sourceClock, dateMs) : sourceClock
   const visible = { sourceClock, version, changedMs, dueMs }
+  if (audience === 'all') return visible
+  const isUnchanged = version === record?.state.version
   // A server with a slow clock does not withdraw a scheduled post that another has announced.
-  if (audience === 'all' || version === previous?.version) return visible
-  if (!isListed(post, nowMs)) return { ...hidden(sourceClock), dueMs }
-  if (previous === undefined || previous.version === null) return visible
-  return { ...visible, wasHidden: await wasHiddenSince(history, read.merged.value, previous) }
+  if (!isUnchanged && !isListed(post, nowMs)) return { ...hidden(sourceClock), dueMs }
+  if (record === undefined || record.state.version === null) return visible
+  const sinceClock = record.visibleClock ?? record.state.sourceClock
+  if (isUnchanged && sinceClock === record.state.sourceClock) return visible
+  return { ...visible, wasHidden: await wasHiddenSince(history, read.merged.value, sinceClock) }
 }
 
 /** The date at which each server's own clock makes the post public, or -Infinity. */
@@ -95,9 +98,9 @@ function findScheduledDate({ status, publishedAt, isDatedBySave }: PostView): nu
 async function wasHiddenSince(
   history: History,
   post: PostValue,
-  { sourceClock }: FeedState,
+  sinceClock: number,
 ): Promise<boolean> {
-  const skipped = post.ancestors.filter(({ clock }) => clock > sourceClock)
+  const skipped = post.ancestors.filter(({ clock }) => clock > sinceClock)
   if (skipped.length > skippedRevisionsMax) return true
   for (const { id } of skipped) {
     const revision = await history.revision(post.id, id)

@@ -34,6 +34,9 @@ describe('the merge of change feed records', () => {
   })
   mergeLaws<FeedRecord>(
     (a, b) => feedRecords.merge(a, b),
-    fc.record({ schema, feed: text, source: text, sequence: small, state }),
+    fc.record(
+      { schema, feed: text, source: text, sequence: small, state, visibleClock: small },
+      { requiredKeys: ['schema', 'feed', 'source', 'sequence', 'state'] },
+    ),
   )
 })

@@ -334,6 +334,72 @@ describe('the change feed', () => {
   })
 })
 
+describe('when two servers announce a post concurrently', () => {
+  let id: string
+  let commentId: string
+  let client: ReturnType<typeof follow>
+
+  beforeEach(async () => {
+    id = await create()
+    commentId = await comment(id, 'approved')
+    client = follow()
+  })
+
+  /** Runs `concurrently` after the reader has observed the post, and before it puts the record. */
+  async function race(concurrently: () => Promise<unknown>): Promise<void> {
+    hooks.beforePut = async ({ key }) => {
+      if (!key.endsWith(id)) return
+      hooks.beforePut = undefined
+      await concurrently()
+    }
+    await follow().sync()
+    expect(hooks.beforePut).toBeUndefined()
+  }
+
+  test.each(['the same edit', 'a later edit'])('%s does not repeat its comments', async (edit) => {
+    await client.sync()
+    await group.save(writer, id, { body: 'Edited.' })
+    await race(async () => {
+      if (edit === 'a later edit') await group.save(writer, id, { body: 'Edited again.' })
+      await follow().sync(writer)
+    })
+    expect(await client.sync()).toEqual([`updated ${id}`])
+  })
+
+  test.each([
+    ['hidden', { unlisted: true }],
+    ['republished', { unlisted: false }],
+  ])('a losing sibling that saw it %s has its comments announced', async (_name, fields) => {
+    await client.sync()
+    const otherHooks: Hooks = {}
+    const clock = { ...group.clock, nowMs: () => group.clock.nowMs() - 60_000 }
+    const other = await blogOn(interceptRiak(group.riak, otherHooks), { clock })
+    group.clock.advance(10_000)
+    await group.save(writer, id, { body: 'Edited.' })
+    await race(async () => {
+      await group.save(writer, id, { unlisted: true })
+      expect(await client.sync(other)).toContain(`deleted ${commentId}`)
+      await group.save(writer, id, fields)
+      otherHooks.beforePut = ({ key }) => {
+        if (key.endsWith(commentId)) throw lost()
+      }
+      await group.run(other.changeLog.read({ audience: 'public', limit: 9 }).catch(String))
+      await group.save(writer, id, { unlisted: false })
+    })
+    expect(await client.sync()).toContain(`created ${commentId}`)
+  })
+
+  test('its comments are repeated if it was unpublished between their observations', async () => {
+    await race(async () => {
+      await group.save(writer, id, { status: 'draft' })
+      await group.save(writer, id, { status: 'published' })
+      group.clock.advance(10)
+      await client.sync(writer)
+    })
+    expect(await client.sync()).toContain(`created ${commentId}`)
+  })
+})
+
 test('onChange reports bulk writes and erasures of other servers, and polls only while subscribed', async () => {
   const reported = new Set<string>()
   const unsubscribe = reader.onChange((change) => change.kind === 'post' && reported.add(change.id))
