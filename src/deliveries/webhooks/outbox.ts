@@ -44,7 +44,11 @@ export function enqueue(
   nowMs: number,
 ): Outbox {
   const included = page.changes.filter(({ changedMs }) => changedMs >= before.skipBeforeMs)
-  const { changes, ...state } = classifyChanges(before, { ...page, changes: included }, nowMs)
+  // Otherwise, comments would use up the entries of a webhook that follows only posts.
+  const followed = included.filter(({ type }) =>
+    webhook.events.some((event) => event === siteChangedType || event.startsWith(`${type}.`)),
+  )
+  const { changes, ...state } = classifyChanges(before, { ...page, changes: followed }, nowMs)
   // An old timestamp may also be an import or a slow clock, so a skipped change requires a resync.
   const needsResync = before.needsResync || included.length < page.changes.length
   let outbox: Outbox = { ...before, ...state, cursor: page.next, needsResync }
@@ -123,6 +127,8 @@ function enqueueChange(
     if (queued.data['id'] !== id) return true
     // This change would overtake the repeat of an earlier one.
     if (queued.isRepeat === true) return isRepeat && queued.id === event.id
+    // A creation that was first seen as an update has the same id, and would count as already queued.
+    if (action === 'created' && queued.id === event.id) return queued.type === type
     // Retries reorder events, so one that contradicts this change must not be sent after it.
     return (queued.data['action'] === 'deleted') === (action === 'deleted')
   })

@@ -89,6 +89,11 @@ describe.each([true, false])('with repeats: %s', (repeats) => {
     expect(deliver('settled', change('created', 'a'))).toEqual(['post.created a/1', 'site.resync'])
   })
 
+  test('a creation replaces a queued update with the same event id', () => {
+    readPage('fault', [change('updated', 'a')])
+    expect(deliver('settled', change('created', 'a'))).toEqual(['post.created a/1', 'site.resync'])
+  })
+
   test('a post is created again after an earlier release has sent its deletion', () => {
     deliver('fault', change('created', 'a'))
     outbox = { ...outbox, cursor: 'advanced by 0.3.0', creations: [] }
@@ -161,6 +166,13 @@ describe('without repeats', () => {
       nowMs += 5 * minuteMs
     }
     expect([deliver('fault'), deliver('settled')]).toEqual([['site.resync'], ['site.resync']])
+  })
+
+  test('comments do not count towards the limit of a webhook that follows only posts', () => {
+    webhook = { ...webhook, events: ['post.updated'] }
+    const comments = createMany(5_000).map((each) => ({ ...each, type: 'comment' as const }))
+    deliver('fault', ...comments, change('updated', 'a'))
+    expect(deliver('settled', change('updated', 'a'))).toEqual(['site.resync'])
   })
 
   test('a week-long fault repeats only the changes beyond the limit, and the outbox shrinks afterwards', () => {
