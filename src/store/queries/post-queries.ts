@@ -61,7 +61,7 @@ async function readPage(context: PageContext): Promise<PostQueryPage> {
 function withTotal({ query, cluster }: QueryContext, page: PostQueryPage): PostQueryPage {
   if (page.isIncomplete || !cluster.isSteady()) return { ...page, total: undefined }
   const isOnlyPage = query.cursor === undefined && page.next === null
-  return isOnlyPage ? { ...page, total: page.posts.length, mayCountCrossposts: false } : page
+  return isOnlyPage ? { ...page, total: page.posts.length } : page
 }
 
 async function queryBySlug(context: PageContext, slug: string): Promise<PostQueryPage> {

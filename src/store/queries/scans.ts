@@ -2,7 +2,7 @@
 
 import { newestFirstTerm, oldestFirstTerm } from '../../../buckets/bucket.ts'
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
-import { isWithin } from '../../../buckets/listings/listing-pages.ts'
+import { isWithin, type PageRequest } from '../../../buckets/listings/listing-pages.ts'
 import {
   countPresent,
   findMisplacedEntries,
@@ -129,7 +129,7 @@ export function scanListing({ reader, clock, query, tuning }: QueryContext): Sca
         next: page.next?.replace('\u0000', suffix) ?? null,
         unread: [],
         isIncomplete: query.total === true && read.isDamaged,
-        ...(query.total === true && !isFiltered && countListing(read)),
+        ...(query.total === true && !isFiltered && countListing(read, request)),
         expiresAtMs: nextShowingMs < beforeMs ? nextShowingMs : Infinity,
       }
     },
@@ -137,20 +137,22 @@ export function scanListing({ reader, clock, query, tuning }: QueryContext): Sca
 }
 
 /** The total according to the directory's counts, unless the segments that were read contradict them. */
-function countListing({
-  page,
-  directory,
-  segments,
-}: PageRead<PostRow>): Pick<ScanPage, 'total' | 'mayCountCrossposts'> {
+function countListing(
+  { page, directory, segments }: PageRead<PostRow>,
+  request: PageRequest,
+): Pick<ScanPage, 'total' | 'mayCountCrossposts'> {
   const parts = [directory, ...segments]
   const counts = new Map(directory.segments.map(({ from, count }) => [from, count]))
   const isStale =
     segments.some((segment) => countPresent(directory, segment) !== counts.get(segment.from)) ||
     parts.some((part) => findMisplacedEntries(directory, part).some(({ present }) => present))
   if (isStale) return {}
+  const allPages = { ...request, cursor: undefined }
   const mayCountCrossposts =
     segments.length < directory.segments.length ||
-    parts.some(({ entries }) => entries.some(({ data }) => data?.carries !== undefined))
+    parts.some(({ entries }) =>
+      entries.some(({ sort, data }) => data?.carries !== undefined && isWithin(sort, allPages)),
+    )
   return { total: page.total, mayCountCrossposts }
 }
 

@@ -54,17 +54,14 @@ export async function listPosts(
     else if (needsHtml) serialized.push(await serializePost(web, post, query.urls))
     else serialized.push(serializeSource(web, post))
   }
-  // The store's total includes posts that were dropped from this page, and crossposts whose original is hidden.
-  const hasTotal =
-    posts.length === page.posts.length &&
-    !(page.mayCountCrossposts === true && mayHaveCrossposts(web.blog, web.library))
+  const total = unread.length === 0 ? countVisible(web, query, page, posts.length) : undefined
   const value = {
     posts: serialized.map((post) => {
       const all = Object.entries({ ...post, commentCount: counts?.get(post.id) })
       return Object.fromEntries(all.filter(([name]) => names.has(name)))
     }),
     next: page.next,
-    ...(hasTotal && page.total !== undefined && { total: page.total }),
+    ...(total !== undefined && { total }),
     ...((unread.length > 0 || status !== undefined) && { unread }),
     ...(page.isIncomplete && { incomplete: true }),
   }
@@ -72,6 +69,22 @@ export async function listPosts(
   const isCacheable = !page.isIncomplete && unread.length === 0 && expiresAtMs > web.clock.nowMs()
   const dependsOn = listDependencies(query, ids, counts !== undefined)
   return { value, validity: isCacheable ? { dependsOn, expiresAtMs } : undefined }
+}
+
+/** The store's total includes posts that were dropped from this page, and crossposts whose original is hidden. */
+function countVisible(
+  web: AppContext,
+  { cursor }: PostListQuery,
+  page: PostQueryPage,
+  visibleOnPage: number,
+): number | undefined {
+  if (page.total === undefined) return undefined
+  // Omitting the total of a single page would reveal that a hidden post matches the query.
+  if (cursor === undefined && page.next === null) return visibleOnPage
+  const mayCountHidden =
+    visibleOnPage < page.posts.length ||
+    (page.mayCountCrossposts === true && mayHaveCrossposts(web.blog, web.library))
+  return mayCountHidden ? undefined : page.total
 }
 
 function listDependencies(

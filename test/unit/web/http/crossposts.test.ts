@@ -110,11 +110,20 @@ describe('a crosspost', () => {
       await garden.blog.settle()
       const list = async (query: string): Promise<unknown> =>
         JSON.parse((await garden.read(`/api/posts?total=true&${query}`)).text)
-      for (const query of ['limit=1', 'limit=100', 'slug=roses'])
-        expect(await list(query)).not.toHaveProperty('total')
+      expect(await list('limit=1')).not.toHaveProperty('total')
+      expect(await list('slug=roses')).toEqual(await list('slug=unknown'))
       expect(await list('tag=own&limit=1')).toHaveProperty('total', 2)
     },
   )
+
+  test('does not affect a total while it is scheduled', async () => {
+    const id = await crosspost('garden', await publish('Roses'))
+    for (const title of ['One', 'Two'])
+      await garden.blog.posts.create({ title, status: 'published' }, { by: 'ada' })
+    await save(garden, id, { publishedAt: '2099-01-01T00:00:00Z' })
+    const { text } = await garden.read('/api/posts?total=true&limit=1')
+    expect(JSON.parse(text)).toHaveProperty('total', 2)
+  })
 
   test('keeps the form’s base revision after a validation error', async () => {
     const id = await crosspost('garden', await publish('Roses'))
