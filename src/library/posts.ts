@@ -102,7 +102,13 @@ const querySchema = z
   })
   .partial()
   // An undefined slug would return an unrelated post as the first result.
-  .extend({ ...pagingShape, slug: z.string().min(1).exactOptional() })
+  .extend({
+    ...pagingShape,
+    slug: z
+      .string('must be a non-empty string; omit it to list posts with any slug')
+      .min(1)
+      .exactOptional(),
+  })
   .refine(({ type, data = {} }) => type !== undefined || Object.keys(data).length === 0, {
     path: ['data'],
     error: "requires type, such as { type: 'recipe' }",

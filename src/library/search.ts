@@ -16,7 +16,7 @@ import { toPost } from './posts.ts'
 const indexWaitMs = 10_000
 
 const querySchema = z.strictObject(
-  { q: z.string().trim().max(limits.searchQueryCharsMax), ...pagingShape },
+  { q: z.string().trim().max(limits.searchQueryCharsMax).default(''), ...pagingShape },
   "must be an object, such as { q: 'boats' }",
 )
 

@@ -79,6 +79,7 @@ test('queries treat undefined as omitted', async () => {
   expect((await store.comments.queue({ ...paging, status: undefined })).comments).toEqual([])
   expect((await store.changes.list({ since: 'now', limit: undefined })).changes).toEqual([])
   expect((await store.search({ ...paging, q: '' })).posts).toEqual([])
+  expect((await store.search({ q: undefined as never })).posts).toEqual([])
 })
 
 describe('posts.resolve', () => {
