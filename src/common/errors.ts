@@ -60,6 +60,7 @@ export type ErrorSubcode =
   | 'wrong-protocol'
   | 'security-off'
   | 'authentication-failed'
+  | 'not-embedded'
 
 export interface StoreErrorOptions extends ErrorOptions {
   /** @internal */

@@ -15,7 +15,6 @@ import { parseAddresses } from '../addresses.ts'
 import type { MakeConnection, PbRequest } from './connection.ts'
 import { Dispatcher } from './dispatcher.ts'
 import type { Call } from './job.ts'
-import { notEmbeddedReason } from './node-failure.ts'
 import { makeConnection } from './basho-connection.ts'
 import type { ClusterRequirements } from './ring-guard.ts'
 import type { RiakLogin } from '../riak-kv.ts'
@@ -72,8 +71,6 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
   })
   try {
     await dispatcher.start({ mayBeDown: options.mayStartDown === true })
-    const real = dispatcher.health().nodes?.find(({ reason }) => reason === notEmbeddedReason)
-    if (real !== undefined) throwBadRequest(`cannot use ${real.address}: ${real.reason}`)
   } catch (error) {
     dispatcher.stop()
     throw error

@@ -32,7 +32,7 @@ import { withMembershipCheck } from './membership-check.ts'
 import { deadline, type ExchangeResult, type Exchange } from './connection.ts'
 import { Job, lastRank, riakGraceMs, type Call, type Result, type Attempt } from './job.ts'
 import { HedgingPolicy, tracksLatency } from './hedging.ts'
-import { toUnreachableError } from './node-failure.ts'
+import { assertEmbeddedIfRequired, toUnreachableError } from './node-failure.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
 import { RingGuard, type ClusterRequirements } from './ring-guard.ts'
 
@@ -108,6 +108,7 @@ export class Dispatcher {
   async start(options: { readonly mayBeDown: boolean }): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.start()))
     if (this.#up === 0 && !options.mayBeDown) throw toUnreachableError(this.#pools)
+    assertEmbeddedIfRequired(this.#pools)
   }
 
   health(): RiakHealth {

@@ -13,8 +13,10 @@ export interface NodeFailure {
   readonly subcode?: ErrorSubcode
 }
 
-export const notEmbeddedReason =
-  'it is not an embedded node of this release, and RINGPOST_TEST_SETTLE_SECONDS is unsafe on real Riak: unset it'
+interface ProbedNode {
+  readonly name: string
+  readonly lastFailure: NodeFailure
+}
 
 /** A connection failure that has no system or TLS error code. */
 export class ConnectError extends Error {
@@ -26,15 +28,30 @@ export class ConnectError extends Error {
   }
 }
 
+export function createNotEmbeddedError(): ConnectError {
+  return new ConnectError(
+    'not-embedded',
+    'it is not an embedded node of this release, and RINGPOST_TEST_SETTLE_SECONDS is unsafe on real Riak: unset it',
+  )
+}
+
 export function toNodeFailure(reason: string, cause?: unknown): NodeFailure {
   const code = cause instanceof StoreError ? cause.code : 'BLOG_UNAVAILABLE'
   return { reason, code, ...(cause instanceof ConnectError && { subcode: cause.subcode }) }
 }
 
+/** @throws OperationError `BLOG_BAD_REQUEST` if a node had to be an embedded one, and is not. */
+export function assertEmbeddedIfRequired(nodes: readonly ProbedNode[]): void {
+  const real = nodes.find(({ lastFailure }) => lastFailure.subcode === 'not-embedded')
+  if (real === undefined) return
+  throw new OperationError(
+    'BLOG_BAD_REQUEST',
+    `cannot use ${real.name}: ${real.lastFailure.reason}`,
+  )
+}
+
 /** Uses BLOG_SECURITY_ON if any node reported it, because retrying cannot fix that. */
-export function toUnreachableError(
-  nodes: readonly { readonly name: string; readonly lastFailure: NodeFailure }[],
-): OperationError {
+export function toUnreachableError(nodes: readonly ProbedNode[]): OperationError {
   const reasons = nodes.map(({ name, lastFailure }) => `${name} (${lastFailure.reason})`)
   const isSecured = nodes.some(({ lastFailure }) => lastFailure.code === 'BLOG_SECURITY_ON')
   const code = isSecured ? 'BLOG_SECURITY_ON' : 'BLOG_UNAVAILABLE'

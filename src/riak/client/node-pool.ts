@@ -41,7 +41,7 @@ import {
   type MakeConnection,
   type ExchangeResult,
 } from './connection.ts'
-import { notEmbeddedReason, toNodeFailure, type NodeFailure } from './node-failure.ts'
+import { createNotEmbeddedError, toNodeFailure, type NodeFailure } from './node-failure.ts'
 import * as requests from './requests.ts'
 
 /** A connection carries one request at a time; more of them do not make a node faster. */
@@ -366,7 +366,10 @@ export class NodePool {
     const end = (result: ExchangeResult): void => {
       if (result.kind === 'done') return this.#probeSucceeded()
       if (result.kind === 'broken') return this.#probeFailed(result.reason)
-      if (requiresEmbedded && isUnknownMessage(result)) return this.#probeFailed(notEmbeddedReason)
+      if (requiresEmbedded && isUnknownMessage(result)) {
+        const error = createNotEmbeddedError()
+        return this.#probeFailed(error.message, error)
+      }
       const error = result.kind === 'refused' ? toStoreError(result.text, 'ping') : result.error
       this.#probeFailed(error.message, error)
     }
