@@ -63,6 +63,22 @@ async function startNewsletter(nodes: number, seed: number, poorRing = nodes ===
   }
 }
 
+test('the newsletter waits if only the link between two nodes fails, with a server at each end', async () => {
+  const blog = await startNewsletter(3, 3)
+  // Riak hands off only idle fallbacks.
+  await blog.setHandoff(false)
+  await blog.partition(['s0'], ['n1', 'n2'])
+  await blog.partition(['s1'], ['n0', 'n2'])
+  // These two have all primaries of `ring/trouble`.
+  await blog.partition(['n0'], ['n1'])
+  await blog.unsubscribe(12)
+  await blog.publish('Link')
+  await blog.advance(6 * minuteMs)
+  await blog.heal()
+  await blog.setHandoff(true)
+  await blog.expectDelivery(6 * minuteMs)
+})
+
 // With seed 3, the first node to fail has two primaries of the unsubscribe that was acknowledged just before.
 describe.each(variants(1, [3, 1, 2]))('with seed %i, the newsletter', (seed) => {
   const failing = `n${seed % 3}`

@@ -1,5 +1,5 @@
 /**
- * Shares what servers observe through the watermarks of one stored object.
+ * Shares what servers observe through stored watermarks (`failure-marks.ts`).
  *
  *     mark                        the last failure of any kind
  *     node/<node>                 the last failure of a node
@@ -16,6 +16,7 @@
  * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
+import type { WatermarkValues } from '../../../buckets/indexes/coordination.ts'
 import type { ClusterEvent, Observation } from '../objects/cluster-history.ts'
 import {
   findUntrusted,
@@ -24,7 +25,8 @@ import {
   measureFailureAge,
 } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { singleMarkName, type Watermarks } from '../objects/watermark.ts'
+import { singleMarkName } from '../objects/watermark.ts'
+import type { FailureMarks } from './failure-marks.ts'
 import {
   encodeOutage,
   encodeOutageEnd,
@@ -41,7 +43,7 @@ const movePrefix = 'move/'
 type Mark = readonly [name: string, timeMs: number]
 
 export interface FailureGossipOptions extends Pick<StoreCore, 'clock' | 'cluster'> {
-  readonly failures: Watermarks
+  readonly failures: Pick<FailureMarks, 'read' | 'raise'>
   /** The time on the Riak nodes, in epoch ms, or undefined if none responds. */
   readonly readNodeTimeMs: () => Promise<number | undefined>
 }
@@ -78,7 +80,7 @@ export class FailureGossip {
     if (sinceMs < intervalMs) return
     const marks = await failures.read()
     this.#readMs = now
-    for (const [name, markMs] of marks) {
+    for (const [name, markMs] of [...marks, ...inferOverlaps(marks)]) {
       const event = toRemoteEvent(name)
       if (!this.#advance(name, markMs) || event === undefined) continue
       // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
@@ -163,6 +165,17 @@ export class FailureGossip {
     if (isHigher) this.#known.set(name, markMs)
     return isHigher
   }
+}
+
+/** Releases up to 0.3 publish no overlaps, but give the same time to nodes that failed together, as they do after a move. */
+function inferOverlaps(marks: WatermarkValues): readonly Mark[] {
+  const failures = [...marks]
+    .filter(([name]) => name.startsWith(nodePrefix))
+    .map(([name, markMs]) => ({ node: name.slice(nodePrefix.length), markMs }))
+    .filter(({ node, markMs }) => markMs > (marks.get(movePrefix + node) ?? 0))
+  return failures
+    .filter((one) => failures.some((other) => other !== one && other.markMs === one.markMs))
+    .map(({ node, markMs }) => [overlapPrefix + node, markMs])
 }
 
 function toRemoteEvent(name: string): ClusterEvent | undefined {

@@ -9,6 +9,7 @@
  * failure times, since a newly started one cannot know that a node was down a minute ago.
  */
 
+import { catalogs } from '../../../buckets/indexes/bucket.ts'
 import {
   QuorumUnmetError,
   StoreError,
@@ -26,6 +27,7 @@ import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
 import { FailureGossip, type FailureGossipOptions } from './failure-gossip.ts'
+import { FailureMarks } from './failure-marks.ts'
 import { FaultLog } from './fault-log.ts'
 import { HandoffCheck, type HandoffCheckOptions } from './handoff-check.ts'
 import { RingView, type OwnerChange } from './ring-view.ts'
@@ -52,7 +54,7 @@ const presenceOnPrimaries: GetOptions = { ...presenceOptions, pr: 'all' }
 const firstPrimary: GetOptions = { ...presenceOptions, r: 1, firstOwnerOnly: true }
 
 export interface RingMonitorOptions
-  extends Omit<StoreCore, 'objects' | 'queue'>, FailureGossipOptions, HandoffCheckOptions {
+  extends Omit<StoreCore, 'queue'>, Omit<FailureGossipOptions, 'failures'>, HandoffCheckOptions {
   readonly disks: DiskCanaries
   readonly centres: DataCentres
 }
@@ -103,7 +105,14 @@ export class RingMonitor implements Ring {
 
   constructor(options: RingMonitorOptions) {
     this.#options = options
-    this.#gossip = new FailureGossip(options)
+    const failures = new FailureMarks({
+      ...options,
+      key: options.centres.localKey('ring/trouble'),
+      countNodes: () => this.#view.nodes().length,
+      listOwners: async (key) =>
+        this.#toOwners(await this.#preflist(options.objects.at(catalogs.type, key))),
+    })
+    this.#gossip = new FailureGossip({ ...options, failures })
     this.#handoff = new HandoffCheck(options)
     this.#faultLog = new FaultLog(options)
     this.#job = options.jobRunner.define('probe-ring', { run: () => this.#tick() })
@@ -219,8 +228,11 @@ export class RingMonitor implements Ring {
     const result = await waitAtMost(this.#options.clock, ringWaitMs, request, throwLater)
     if (result.kind !== 'done' || result.value === undefined) return undefined
     this.#recordMoves(this.#view.updateOwners(result.value))
-    const owners = result.value.map(({ partition, node }) => this.#view.owner(partition) ?? node)
-    return { owners, nodeCount: this.#view.nodes().length }
+    return { owners: this.#toOwners(result.value), nodeCount: this.#view.nodes().length }
+  }
+
+  #toOwners(preflist: readonly PreflistEntry[]): readonly string[] {
+    return preflist.map(({ partition, node }) => this.#view.owner(partition) ?? node)
   }
 
   /** Single-flight: concurrent calls share one probe. */
@@ -394,7 +406,6 @@ export function openRing(
     : new RingMonitor({
         ...core,
         ...checks,
-        failures: new Watermarks(objects, centres.localKey('ring/trouble')),
         disks,
         centres,
       })

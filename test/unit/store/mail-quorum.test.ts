@@ -6,6 +6,7 @@ import { limits } from '../../../src/common/limits.ts'
 import type { ClusterEvent } from '../../../src/store/objects/cluster-history.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { ReplicaReader } from '../../../src/store/objects/replica-reader.ts'
+import { FailureGossip } from '../../../src/store/ring/failure-gossip.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { memoryRiak } from '../../support/open-blog.ts'
 
@@ -83,6 +84,34 @@ test.each([
   for (const steps of [inTurn, forLong(probe('a'))])
     expect(await observe(steps, key).cluster.primaryQuorum(at, 'mail')).toBeUndefined()
 })
+
+test.each([
+  { situation: 'failed together', agesMs: { 'node/a': 9, 'node/b': 9 }, pr: undefined },
+  { situation: 'failed in turn', agesMs: { 'node/a': 9_000, 'node/b': 9 }, pr: 'all' },
+  {
+    situation: 'exchanged partitions',
+    agesMs: { 'node/a': 9, 'node/b': 9, 'move/a': 9, 'move/b': 9 },
+    pr: 'all',
+  },
+])(
+  'the mail quorum is $pr if a 0.3 server reports nodes that $situation',
+  async ({ agesMs, pr }) => {
+    const { clock, cluster } = observe([probe(), probe()])
+    const marks = new Map(
+      Object.entries({ mark: 9, ...agesMs }).map(([name, ageMs = 0]) => [
+        name,
+        clock.nowMs() - ageMs,
+      ]),
+    )
+    await new FailureGossip({
+      clock,
+      cluster,
+      failures: { read: () => Promise.resolve(marks), raise: () => Promise.resolve() },
+      readNodeTimeMs: () => Promise.resolve(undefined),
+    }).exchange()
+    expect(await cluster.primaryQuorum(at, 'mail')).toBe(pr)
+  },
+)
 
 test('the weaker evidence of a mail read confirms a value, but not its absence', async () => {
   for (const steps of [inTurn, [moved], forLong(probe('a'))]) {
