@@ -8,6 +8,7 @@
 import { isSingleObjectError } from './errors.ts'
 import type { JobName } from './job-table.ts'
 import type { Clock, Log } from './ports.ts'
+import { chooseLogLevel } from './unsettled.ts'
 
 /** How many failed items a job tracks. More indicate a general failure. */
 export const failedItemsMax = 1_000
@@ -21,17 +22,21 @@ export interface FailedItem {
   readonly error: string
 }
 
+interface FailedItemsOptions {
+  readonly clock: Clock
+  readonly log: Log
+  readonly countUnconfirmedLookup?: () => boolean
+}
+
 export class FailedItems {
   readonly #job: JobName
-  readonly #clock: Clock
-  readonly #log: Log
+  readonly #options: FailedItemsOptions
   /** `atMs` is the monotonic time of the last failure. */
   readonly #items = new Map<string, FailedItem & { readonly atMs: number }>()
 
-  constructor(job: JobName, { clock, log }: { readonly clock: Clock; readonly log: Log }) {
+  constructor(job: JobName, options: FailedItemsOptions) {
     this.#job = job
-    this.#clock = clock
-    this.#log = log
+    this.#options = options
   }
 
   /**
@@ -55,10 +60,15 @@ export class FailedItems {
     if (!this.#items.has(key)) {
       const count = this.list().length
       if (count >= failedItemsMax) return
-      const level = count < warningsMax ? 'warn' : 'debug'
-      this.#log.write(level, 'an item failed and will be retried', { job: this.#job, key, error })
+      const usualLevel = chooseLogLevel(this.#options, cause)
+      const level = count < warningsMax ? usualLevel : 'debug'
+      this.#options.log.write(level, 'an item failed and will be retried', {
+        job: this.#job,
+        key,
+        error,
+      })
     }
-    this.#items.set(key, { key, error, atMs: this.#clock.monotonicMs() })
+    this.#items.set(key, { key, error, atMs: this.#options.clock.monotonicMs() })
   }
 
   delete(key: string): void {
@@ -67,7 +77,7 @@ export class FailedItems {
 
   /** The longest failing first. */
   list(): readonly FailedItem[] {
-    const expiredMs = this.#clock.monotonicMs() - retentionMs
+    const expiredMs = this.#options.clock.monotonicMs() - retentionMs
     for (const { key, atMs } of this.#items.values()) if (atMs < expiredMs) this.delete(key)
     return [...this.#items.values()]
   }

@@ -15,8 +15,9 @@ import { FailedItems, type FailedItem } from './failed-items.ts'
 import { jobTable } from './job-table.ts'
 import type { JobName, JobRow, LeasedJobName, LeaseRule } from './job-table.ts'
 import { LeaseKeeper, type LeasedJob, type LeaseUser } from './lease-keeper.ts'
-import type { Clock, Log, Random, Timer } from './ports.ts'
+import type { Clock, Log, LogLevel, Random, Timer } from './ports.ts'
 import { recurring, type Recurring } from './recurring.ts'
+import { chooseLogLevel } from './unsettled.ts'
 
 /** How long a request in flight may take after its run is over. */
 export const stopGraceMs = 5_000
@@ -41,8 +42,11 @@ export interface JobDefinition {
    * @returns the unsubscribe function.
    */
   readonly onDue?: (wake: () => void) => () => void
-  /** Logs a failure. By default, a `StoreError` is logged at debug level, and any other error is rethrown as a bug. */
-  readonly onError?: (error: unknown) => void
+  /**
+   * Logs a failure. By default, a `StoreError` is logged at debug level, and any other error is rethrown as a bug.
+   * @param chooseLevel - returns `warn`, or `debug` if the log already explains the failure.
+   */
+  readonly onError?: (error: unknown, chooseLevel: () => LogLevel) => void
   /** Runs without the row's lease. For the embedded single-node store, whose disk renewals would keep busy. */
   readonly skipsLease?: boolean
   /** Replaces the period in the table. For simulations. */
@@ -115,6 +119,8 @@ export interface JobRunnerOptions {
   readonly log: Log
   /** Called once for each lease key. */
   readonly openLease: (rule: LeaseRule) => LeasedJob
+  /** As in `Ring`. */
+  readonly countUnconfirmedLookup?: () => boolean
 }
 
 /** Shared by all definitions of a row. */
@@ -384,7 +390,7 @@ class ScheduledJob implements Job {
     if (backoff) this.#rest(backoffMs(backoff, ++this.#failuresInRow))
     const { onError } = this.#definition
     const fields = { job: this.#name }
-    if (onError) onError(error)
+    if (onError) onError(error, () => chooseLogLevel(this.#ports, error))
     else logStoreError(this.#ports.log, 'debug', 'a background job failed', error, fields)
   }
 
@@ -399,6 +405,6 @@ class ScheduledJob implements Job {
 }
 
 /** An `onError` handler for a job that calls other services, so that any error is expected. */
-export function warnOnError(log: Log, event: string): (error: unknown) => void {
-  return (error) => log.write('warn', event, { error: String(error) })
+export function warnOnError(log: Log, event: string): NonNullable<JobDefinition['onError']> {
+  return (error, chooseLevel) => log.write(chooseLevel(), event, { error: String(error) })
 }

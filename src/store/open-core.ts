@@ -69,6 +69,7 @@ export function openCore(options: BlogOptions, shared: ClusterMonitors | undefin
     clockCheck,
     random,
     log,
+    countUnconfirmedLookup: (): boolean => ring.countUnconfirmedLookup(),
     openLease: ({ key, per, takeoverMs }): Lease =>
       new Lease({
         objects,

@@ -31,28 +31,31 @@ test('growth is logged once as rebalancing, and token lists say that they may be
   await cluster.advance(10_000)
   expect(await readStatus('/posts/b')).toBe(404)
   expect(await listTokens()).not.toHaveProperty('incomplete')
-  expect(events.filter((event) => /rebalancing|failed|down/.test(event))).toEqual([
+  expect(events.filter((event) => /rebalancing|failed|down|could not/.test(event))).toEqual([
     expect.stringContaining('is rebalancing'),
     'the cluster has finished rebalancing',
   ])
 })
 
 test('each outage logs its first unconfirmed lookup, and their number once it has settled', async () => {
-  const lines: unknown[] = []
+  const levels: string[] = []
+  const summaries: unknown[] = []
   const cluster = await startCluster({
     servers: 1,
     log: ({ level, event, fields }) => {
-      if (level !== 'debug' && /request failed|has settled/.test(event)) lines.push(fields)
+      if (/request failed|sidebar/.test(event)) levels.push(level)
+      if (event === 'the cluster has settled') summaries.push(fields)
     },
   })
   onTestFinished(() => cluster.stop())
   const [server] = cluster.servers
-  for (const unconfirmedLookups of [3, 2]) {
+  for (const requests of [3, 2]) {
     await Promise.all([cluster.kill('n1'), cluster.kill('n2')])
     await Promise.all([cluster.restart('n1'), cluster.restart('n2')])
-    for (let n = 0; n < unconfirmedLookups; n++)
+    for (let n = 0; n < requests; n++)
       expect((await server.fetch(`/posts/unknown-${n}`)).status).toBe(503)
     await cluster.advance(310_000)
-    expect(lines.splice(0)).toMatchObject([{ code: 'BLOG_UNSETTLED' }, { unconfirmedLookups }])
+    expect(summaries.splice(0)).toEqual([{ unconfirmedLookups: levels.length }])
+    expect(levels.splice(0).join()).toMatch(/^warn(,debug)+$/)
   }
 })

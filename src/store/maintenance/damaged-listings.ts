@@ -18,6 +18,7 @@ export function defineListingRebuild({
       for (const listings of lost) listings.clear()
       await jobs.rebuild()
     },
-    onError: (error) => logStoreError(log, 'warn', 'rebuilding damaged listings failed', error),
+    onError: (error, chooseLevel) =>
+      logStoreError(log, chooseLevel(), 'rebuilding damaged listings failed', error),
   })
 }

@@ -108,7 +108,8 @@ export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepair
   const sweeps = options.jobRunner.define('repair-changes', {
     run: sweep,
     skipsLease: options.isSingleNode,
-    onError: (error) => logStoreError(log, 'warn', 'a sweep failed and will be retried', error),
+    onError: (error, chooseLevel) =>
+      logStoreError(log, chooseLevel(), 'a sweep failed and will be retried', error),
   })
 
   return {

@@ -1,9 +1,10 @@
 /** Logs the course of a fault in a few lines, however many requests it affects. */
 
+import { formatSettleTime } from '../../common/unsettled.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { hasFault } from '../objects/cluster-trust.ts'
 
-type FaultLogOptions = Pick<StoreCore, 'cluster' | 'log'>
+type FaultLogOptions = Pick<StoreCore, 'cluster' | 'log' | 'riak'>
 
 export class FaultLog {
   readonly #options: FaultLogOptions
@@ -35,11 +36,10 @@ export class FaultLog {
   }
 
   #logRebalancing(): void {
-    const { cluster, log } = this.#options
+    const { cluster, log, riak } = this.#options
     if (!this.#isRebalancing && cluster.phase() === 'rebalancing') {
       this.#isRebalancing = true
-      const event =
-        'the cluster is rebalancing; unknown URLs may get 503 until five minutes after the last transfer'
+      const event = `the cluster is rebalancing; unknown URLs may get 503 until ${formatSettleTime(riak.testSettleMs)} after the last transfer`
       log.write('info', event, {})
     } else if (this.#isRebalancing && cluster.isCaughtUp()) {
       this.#isRebalancing = false

@@ -64,10 +64,10 @@ export function createReportWorker(options: {
       await purgeVisitors(run)
     },
     onDue: (wake) => reports.onDue(wake),
-    onError(error) {
+    onError(error, chooseLevel) {
       if (check.state() === 'unset')
         logStoreError(log, 'debug', 'comment maintenance is delayed by a store error', error)
-      else logStoreError(log, 'warn', 'Akismet reports are delayed by a store error', error)
+      else logStoreError(log, chooseLevel(), 'Akismet reports are delayed by a store error', error)
     },
   })
 }

@@ -20,6 +20,7 @@ import type { Random } from '../../../common/ports.ts'
 import { classifyNodes, ringMembers, type RingReport } from '../../../riak/cluster-identity.ts'
 import type { GetOptions, RiakKv } from '../../../riak/riak-kv.ts'
 import { mapConcurrent } from '../../../common/async.ts'
+import { formatSettleTime } from '../../../common/unsettled.ts'
 import type { ReachableNode } from './probe-nodes.ts'
 import {
   probeBucket,
@@ -76,6 +77,7 @@ interface ClusterObservations {
   readonly isOne: (a: string, b: string) => boolean
   /** Riak's tool as it is run on a node, never RIAK_ADMIN. */
   readonly admin: string
+  readonly testSettleMs?: number | undefined
 }
 
 /** A cluster with fewer members has two replicas of a key on one node. */
@@ -87,6 +89,7 @@ export async function checkCluster({
   isEmbedded,
   localAdmin,
   random,
+  riak,
   site,
 }: CheckContext): Promise<Findings> {
   if (isEmbedded || reachable.length === 0) return []
@@ -102,6 +105,7 @@ export async function checkCluster({
     unreachable: silent,
     isOne: (a, b) => aliases.has(`${a} ${b}`),
     admin: localAdmin,
+    testSettleMs: riak.testSettleMs,
   })
 }
 
@@ -312,7 +316,7 @@ function assessIdleNodes(facts: readonly ClusterFacts[], admin: string): Finding
 
 function assessDownNodes(
   facts: readonly ClusterFacts[],
-  { facts: all, unreachable, admin }: ClusterObservations,
+  { facts: all, unreachable, admin, testSettleMs }: ClusterObservations,
 ): Findings {
   const reachable = new Set(all.map(({ node }) => node))
   // A foreign node may share a member's name, and has already been reported.
@@ -336,7 +340,7 @@ function assessDownNodes(
   const subject = `${formatNames([...down])} ${down.size === 1 ? 'is' : 'are'}`
   const effect =
     down.size === 1
-      ? 'with one node down, the blog works normally after five minutes; if most primary replicas of a key are down, a missing page returns 503 instead of 404, and the newsletter can pause for an hour'
+      ? `with one node down, the blog works normally after ${formatSettleTime(testSettleMs)}; if most primary replicas of a key are down, a missing page returns 503 instead of 404`
       : 'with several nodes down, some pages come from the cache or return 503, and lists in /admin may fail'
   const isHung = [...down].every((node) =>
     facts.some(({ members }) => members?.get(node) === 'hung'),

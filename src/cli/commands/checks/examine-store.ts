@@ -2,6 +2,7 @@
 
 import { throwLater, waitAtMost } from '../../../common/async.ts'
 import { StoreError, type StoreErrorCode } from '../../../common/errors.ts'
+import { formatSettleTime } from '../../../common/unsettled.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
 import type { Environment } from '../../../assembly/startup/environment.ts'
 import type { Machine } from '../../../assembly/startup/machine.ts'
@@ -207,7 +208,7 @@ export async function runChecks(
 
 async function runWithTimeout(check: Check, context: CheckContext): Promise<Findings> {
   const work = Promise.resolve(check.run(context)).catch((error: unknown) =>
-    reportFailure(check, error),
+    reportFailure(check, context, error),
   )
   if (context.isFullScan) return work
   // Unexpected errors are rethrown, even after the timeout.
@@ -223,14 +224,13 @@ function reportTimeout({ name }: Check): Finding {
 }
 
 /** @throws `error` unless it is a StoreError. */
-function reportFailure({ name }: Check, error: unknown): Findings {
+function reportFailure({ name }: Check, { riak }: CheckContext, error: unknown): Findings {
   if (!(error instanceof StoreError)) throw error
   // `checkBucketTypes` reports this.
   if (error.code === 'BLOG_NO_BUCKET_TYPE') return []
   if (error.code === 'BLOG_UNSETTLED') {
     const message = `${name}: cannot be checked now, because too few replicas are reliable`
-    const advice =
-      'a node is down, recovering or rebalancing (try again in five minutes), or the cluster is responding slowly'
+    const advice = `a node is down, recovering or rebalancing (try again in ${formatSettleTime(riak.testSettleMs)}), or the cluster is responding slowly`
     return [withOutageRole('unchecked', note(message, advice))]
   }
   if (error.code === 'BLOG_NO_INDEXES') {

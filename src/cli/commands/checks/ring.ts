@@ -1,6 +1,6 @@
 /** Checks based on the ring monitor (`src/store/ring`). */
 
-import { limits } from '../../../common/limits.ts'
+import { formatSettleTime } from '../../../common/unsettled.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import {
@@ -13,12 +13,13 @@ import {
   type Findings,
 } from './finding.ts'
 
-export async function checkSettled({ blog }: CheckContext): Promise<Findings> {
+export async function checkSettled({ blog, riak }: CheckContext): Promise<Findings> {
   return assessSettled({
     ...(await blog.health()),
     troubleAgeMs: blog.ring.state().troubleAgeMs,
     denial: blog.ring.state().denial,
     isRebalancing: blog.monitoring.status().state === 'rebalancing',
+    testSettleMs: riak.testSettleMs,
   })
 }
 
@@ -33,6 +34,7 @@ interface SettledFacts {
   readonly isRebalancing?: boolean
   /** The time since any server saw a node fail or recover, if one has. */
   readonly troubleAgeMs?: number | undefined
+  readonly testSettleMs?: number | undefined
 }
 
 /** Whether a node is down, or was in the last minutes. */
@@ -45,9 +47,9 @@ export function assessSettled(facts: SettledFacts): Findings {
   if (facts.isSettled) return [ok('the store is reachable, and no node has been down recently')]
   const { troubleAgeMs: ageMs } = facts
   const age = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
-  const minutes = limits.unsettledMs / 60_000
+  const wait = formatSettleTime(facts.testSettleMs)
   if (facts.isRebalancing === true) {
-    const advice = `this clears automatically ${minutes} minutes after the last transfer`
+    const advice = `this clears automatically ${wait} after the last transfer`
     return [note('the cluster is rebalancing: missing pages may return 503 instead of 404', advice)]
   }
   return [
@@ -55,7 +57,7 @@ export function assessSettled(facts: SettledFacts): Findings {
       'effect',
       note(
         `the store is reachable, but a node is down or recovering${age}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
-        `this clears automatically ${minutes} minutes after the node recovers, or later while RIAK_TRANSFERS_COMMAND shows pending handoff`,
+        `this clears automatically ${wait} after the node recovers, or later while RIAK_TRANSFERS_COMMAND shows pending handoff`,
       ),
     ),
   ]

@@ -8,6 +8,7 @@ import type { Random } from '../../../common/ports.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
 import { mapConcurrent } from '../../../common/async.ts'
+import { formatSettleTime } from '../../../common/unsettled.ts'
 import {
   withProbe,
   type CheckContext,
@@ -27,6 +28,7 @@ export interface IndexFacts {
   readonly isFound: boolean | undefined
   /** Members excluded from coverage queries, if known. */
   readonly unqueried?: readonly string[] | undefined
+  readonly testSettleMs?: number | undefined
 }
 
 /** The bucket types that Ringpost queries. Each may use a different backend. */
@@ -66,6 +68,7 @@ export async function checkIndexes({
     failedTypes,
     isFound: mayPut && isThorough ? await isEntryFound(riak, random) : undefined,
     unqueried: mayPut ? await findUnqueried(riak, random) : undefined,
+    testSettleMs: riak.testSettleMs,
   })
 }
 
@@ -136,7 +139,7 @@ export function assessIndexes(facts: IndexFacts): Findings {
         'unchecked',
         wrong(
           'a query did not find a newly written index entry',
-          'if a node is down, recovering or rebalancing, try again in five minutes; otherwise check error.log on the nodes',
+          `if a node is down, recovering or rebalancing, try again in ${formatSettleTime(facts.testSettleMs)}; otherwise check error.log on the nodes`,
         ),
       ),
     ]

@@ -10,6 +10,7 @@ import { waitAtMost } from '../../../common/async.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Clock, Log } from '../../../common/ports.ts'
 import { tryDecodeUri } from '../../../common/text.ts'
+import { chooseLogLevel } from '../../../common/unsettled.ts'
 import { emptySettings, defaultColophon, defaultTagline } from '../../../store/blog/blog.ts'
 import type {
   Blog,
@@ -154,7 +155,9 @@ export function createLayoutCache(deps: {
     try {
       return await reading
     } catch (error) {
-      log.write('warn', 'the sidebar could not be read', { error: String(error) })
+      log.write(chooseLogLevel(blog.ring, error), 'the sidebar could not be read', {
+        error: String(error),
+      })
       return fallback()
     }
   }

@@ -10,6 +10,7 @@ import {
 } from '../../../common/errors.ts'
 import type { Fault, Reason } from '../../../common/faults.ts'
 import type { Log } from '../../../common/ports.ts'
+import { chooseLogLevel } from '../../../common/unsettled.ts'
 import { SearchUnavailableError } from '../../../search/search-thread.ts'
 import type { Ring } from '../../../store/blog/blog.ts'
 import type { Env } from './env.ts'
@@ -177,9 +178,8 @@ export function logFailure({ blog, log }: FailureLogDeps, c: Context<Env>, error
   if (problem.status < 500) return
   const isKnown = error instanceof StoreError || error instanceof WebError
   const stack = error instanceof Error ? error.stack : undefined
-  const isRepeat = problem.code === 'BLOG_UNSETTLED' && blog.ring.countUnconfirmedLookup()
-  const level = problem.status === 503 ? 'warn' : 'error'
-  log.write(isRepeat ? 'debug' : level, 'a request failed', {
+  const level = problem.status === 503 ? chooseLogLevel(blog.ring, error) : 'error'
+  log.write(level, 'a request failed', {
     method: c.req.method,
     // defence: queries-in-failures
     path: c.req.path,

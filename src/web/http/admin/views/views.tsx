@@ -12,6 +12,7 @@ import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Svg, Tabs } from '../common/components.tsx'
 import { isKnownWritable } from '../common/signed-in.ts'
+import { chooseLogLevel } from '../../../../common/unsettled.ts'
 import { groupReferrers } from './referrers.ts'
 
 /** The selectable periods, in days. */
@@ -68,7 +69,9 @@ export async function viewsSection(context: AdminContext): Promise<JSX.Element |
     reportMsMax,
     readReadership(context, period),
     (error) => {
-      web.log.write('warn', 'failed to read view statistics', { error: String(error) })
+      web.log.write(chooseLogLevel(web.blog.ring, error), 'failed to read view statistics', {
+        error: String(error),
+      })
     },
   )
   const tabs = periods.map((days) => ({

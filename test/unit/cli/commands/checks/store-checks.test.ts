@@ -448,4 +448,19 @@ describe('doctor listing, export and ring checks', () => {
     ])
     expect(assessSettled({ ...settled, answers: false })).toMatchObject([{ state: 'wrong' }])
   })
+
+  test.each([
+    { testSettleMs: undefined, wait: 'five minutes' },
+    { testSettleMs: 10_000, wait: '10 seconds' },
+  ])('says that the cluster settles after $wait', ({ testSettleMs, wait }) => {
+    for (const isRebalancing of [false, true]) {
+      const findings = assessSettled({
+        answers: true,
+        isSettled: false,
+        isRebalancing,
+        testSettleMs,
+      })
+      expect(JSON.stringify(findings)).toContain(`automatically ${wait} after`)
+    }
+  })
 })
