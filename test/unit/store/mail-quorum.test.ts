@@ -98,10 +98,7 @@ test.each([
   async ({ agesMs, pr }) => {
     const { clock, cluster } = observe([probe(), probe()])
     const marks = new Map(
-      Object.entries({ mark: 9, ...agesMs }).map(([name, ageMs = 0]) => [
-        name,
-        clock.nowMs() - ageMs,
-      ]),
+      Object.entries({ mark: 9, ...agesMs }).map(([name, ageMs]) => [name, clock.nowMs() - ageMs]),
     )
     await new FailureGossip({
       clock,
