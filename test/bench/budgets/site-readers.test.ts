@@ -17,7 +17,7 @@ const configs = new Map([
   ['content/a/a.txt', ['content/site.txt', ''] as const],
 ])
 
-test.each<readonly [path: string, piece: string, before?: string, after?: string]>([
+test.for<readonly [path: string, piece: string, before?: string, after?: string]>([
   ['pages/01.a/a.md', '\n', 'a', 'b'],
   ['content/a/contents.lr', '\n', 'tags: a', 'b'],
   ['content/a/a.txt', '(link: a ', 'Text: '],
@@ -43,7 +43,7 @@ test.each<readonly [path: string, piece: string, before?: string, after?: string
   ['posts/1.html', '<p class="button-wrapper">'],
   ['posts/1.html', ' class="footnote-anchor"', '<a'],
   ['posts/1.html', ' data-attrs=""', '<div'],
-])('reads %s with many repetitions of %j', async (path, piece, before = '', after = '') => {
+])('reads %s with many repetitions of %j', async ([path, piece, before = '', after = '']) => {
   const body = before + piece.repeat(piece.length > 1 ? 20_000 : 60_000) + after
   const texts = new Map<string, string>([[path, body], configs.get(path) ?? [path, body]])
 
