@@ -29,6 +29,7 @@ import {
   formatComparison,
   formatJson,
   formatTable,
+  sortResults,
 } from './report.ts'
 import { riakSuite } from './riak-suite.ts'
 import { mailSuite } from './mail-suite.ts'
@@ -66,6 +67,14 @@ const suites: readonly Suite[] = [
   collaborationSuite,
   editorSuite,
   simulatorSuite,
+]
+/** These do not start the CLI, so they cannot measure another revision. */
+const inProcessSuites = [
+  mergeSuite,
+  contentionSuite,
+  mergeAccuracySuite,
+  realMergeSuite,
+  changesSuite,
 ]
 const names = suites.flatMap((suite) => suite.names)
 
@@ -189,13 +198,10 @@ async function main(): Promise<number> {
     results.push(result)
   }
   const failures: Failure[] = []
-  // Some suites do not start the CLI, so they cannot measure another revision.
   const wanted = suites.filter(
     (suite) =>
-      !(
-        isComparisonChild() &&
-        [mergeSuite, contentionSuite, mergeAccuracySuite, changesSuite].includes(suite)
-      ) && !(only.length === 0 && suite.isExtra),
+      !(isComparisonChild() && inProcessSuites.includes(suite)) &&
+      !(only.length === 0 && suite.isExtra),
   )
   for (const suite of wanted.filter((suite) => suite.names.some(wants))) {
     const failure = await runSuite(suite, {
@@ -207,10 +213,7 @@ async function main(): Promise<number> {
     if (failure !== undefined) failures.push(failure)
   }
   sendResults({ results, failures })
-  const inOrder = names.flatMap((name) =>
-    // A benchmark may run at several sizes, e.g. `size.home@10000`.
-    results.filter((result) => result.name.split('@')[0] === name),
-  )
+  const inOrder = sortResults(results, names)
   process.stdout.write(
     isJson ? `${formatJson(inOrder)}\n` : `${describeMachine(root)}\n\n${formatTable(inOrder)}\n`,
   )
@@ -224,9 +227,7 @@ async function compare(revision: string, logProgress: (text: string) => void): P
     const args = withoutOption(process.argv.slice(2), '--against')
     const [current, reference] = await measureInTurn(args, [root, other.path])
     if (current === undefined || reference === undefined) return 1
-    const results = names.flatMap((name) =>
-      current.results.filter((result) => result.name === name),
-    )
+    const results = sortResults(current.results, names)
     const { text, isComplete } = formatComparison({ ...current, results }, reference, revision)
     process.stdout.write(`${describeMachine(root)}\n\n${text}\n`)
     return isComplete ? 0 : 1

@@ -29,8 +29,13 @@ const warmUpRounds = 5
 /** An import replaces the punctuation in file names. */
 const toKey = (name: string): string => name.toLowerCase().replace(/[^a-z\d]+/g, '-')
 
+const listBenchmarks = (engine: string): string[] => [
+  `relevance.${engine}.first`,
+  `relevance.${engine}.top`,
+]
+
 export const relevanceSuite: Suite = {
-  names: engines.flatMap((engine) => [`relevance.${engine}.first`, `relevance.${engine}.top`]),
+  names: engines.flatMap(listBenchmarks),
   isExtra: true,
 
   async run(context) {
@@ -39,7 +44,7 @@ export const relevanceSuite: Suite = {
     const folder = freshFolder('relevance')
     cleanUp(folder.remove)
     const data = await importBlog({ ...context, posts: undefined }, folder.path)
-    for (const engine of engines.filter((each) => wants(`relevance.${each}.top`))) {
+    for (const engine of engines.filter((each) => listBenchmarks(each).some(wants))) {
       if (engine === 'opensearch' && !hasOpenSearch) {
         logProgress('relevance: OpenSearch is skipped, because TEST_OPENSEARCH is not set')
         continue

@@ -54,6 +54,14 @@ export interface BuildResults {
   readonly failures: readonly Failure[]
 }
 
+/** Sorts results in the order of `names`. A benchmark can have one for each size or peer, such as `size.home@10000`. */
+export function sortResults(
+  results: readonly TableResult[],
+  names: readonly string[],
+): readonly TableResult[] {
+  return names.flatMap((name) => results.filter((result) => result.name.split('@')[0] === name))
+}
+
 /** Performance relative to the baseline, where 1 is equal. */
 export function ratio(result: Pick<Result, 'value' | 'unit' | 'floor'>): number {
   return rates.has(result.unit) ? result.value / result.floor : result.floor / result.value

@@ -12,6 +12,8 @@ async function measureSeeds(count: number, ...options: string[]) {
     '--json',
     '--workers',
     '1',
+    '--shrink-runs',
+    '0',
     '--nodes',
     '5',
     '--seeds',

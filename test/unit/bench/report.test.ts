@@ -5,6 +5,7 @@ import {
   formatJson,
   formatNumber,
   formatTable,
+  sortResults,
 } from '../../bench/report.ts'
 import { pairRounds } from '../../bench/statistics.ts'
 import type { TableResult } from '../../bench/report.ts'
@@ -33,6 +34,16 @@ describe('benchmark report', () => {
     expect(ratio(merge)).toBeCloseTo(0.2)
     expect(ratio({ value: 2, unit: 's', floor: 1 })).toBe(0.5)
     expect(ratio({ value: 900, unit: 'requests/s', floor: 900 })).toBe(1)
+  })
+
+  test('sorts results by benchmark and keeps every size', () => {
+    const small = { ...gets, name: 'size.home@10' }
+    const large = { ...gets, name: 'size.home@10000' }
+    expect(sortResults([small, merge, large], ['store.merge', 'size.home'])).toEqual([
+      merge,
+      small,
+      large,
+    ])
   })
 
   test('writes a JSON results array with exactly six fields in order', () => {
