@@ -136,6 +136,13 @@ export class PostDeriver {
     return running
   }
 
+  /** Whether this server has yet to derive this version, and can do so without writing the post back first. */
+  isDue(merged: MergedPost): boolean {
+    const { value } = merged
+    const isDerived = this.#derived.get(`posts/${value.id}`) === postClock(value)
+    return !isDerived && merged.isDerivable && this.#source.isComplete(merged)
+  }
+
   /** Reads and merges the post, writes it back if needed, and rederives everything. */
   async rederive(
     id: string,

@@ -186,14 +186,16 @@ async function afterWrite(
 ): Promise<SaveOutcome> {
   const { merged, merge, changed } = written
   const saved = { merge, changed }
-  if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
+  // A retry changes nothing if its first attempt stored the post. That attempt may have failed before deriving anything.
+  if (!changed && !deriver.isDue(merged))
+    return { ...saved, post: merged.forAuthors, isTrailing: false }
   events.emit(postChange(merged))
   if (merged.post.webOnly === true && isListed(merged.forAuthors, Infinity))
     await beforeListingWebOnly(merged.post)
   const { fields } = merged.view
   const isSameSlug = before?.view.fields.slug === fields.slug
   const requestedSlug =
-    isSameSlug && !keepsSlug && fields.status === 'published'
+    changed && isSameSlug && !keepsSlug && fields.status === 'published'
       ? await findRequestedSlug(history, before, clock.nowMs())
       : undefined
   let onSlugClaimed: (merged: MergedPost) => void = () => undefined

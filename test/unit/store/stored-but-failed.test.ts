@@ -4,6 +4,7 @@ import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { createPost, savePost } from '../../support/save-post.ts'
 
 const by = { by: 'ann' }
 
@@ -67,10 +68,25 @@ describe.each(failures)('a write that was stored although %s', (_, failure) => {
     const { post } = await other.posts.create(input, keyed)
     await other.settle()
     expect(post.revision.split('.')).toHaveLength(1)
-    await other.sweeper.sweepOnce(0)
     const page = await other.listings.page({ kind: 'all' }, { limit: 9 })
     expect(page.entries.map(({ id }) => id)).toEqual([post.id])
     expect(await other.jobs.verify()).toEqual([])
+  })
+
+  test.each([
+    ['publishes', 'draft', 'published', 1],
+    ['unpublishes', 'published', 'draft', 0],
+  ] as const)('%s the post on retry, without a sweep', async (_name, from, status, listed) => {
+    const { blog, fail } = await failing(memoryRiak(), 'posts', failure)
+    const post = await createPost(blog, { status: from })
+    await blog.settle()
+    const save = () => savePost(blog, post, { status, slug: 'moved' })
+    fail(3)
+    await expect(save()).rejects.toMatchObject({ outcome: 'indefinite' })
+    await save()
+    await blog.settle()
+    expect((await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries).toHaveLength(listed)
+    expect(await blog.jobs.verify()).toEqual([])
   })
 
   test.each([['k'], [undefined]])(
