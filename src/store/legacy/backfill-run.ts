@@ -11,9 +11,13 @@ interface BackfillRun {
   /**
    * Delivers the objects saved since the checkpoint, or all of them after a restore.
    *
+   * @param range.skipsOverlap - omits the follower's search for late writes before the checkpoint.
    * @returns whether the run is complete.
    */
-  scan(consumer: Pick<ChangeConsumer, 'types' | 'handle'>): Promise<boolean>
+  scan(
+    consumer: Pick<ChangeConsumer, 'types' | 'handle'>,
+    range?: { readonly skipsOverlap: boolean },
+  ): Promise<boolean>
 }
 
 export async function openBackfillRun(
@@ -26,13 +30,16 @@ export async function openBackfillRun(
   const { throughMs } = await pace(() => checkpoint.read())
   return {
     isFirst: throughMs === 0,
-    async scan(consumer) {
+    async scan(consumer, range) {
+      // A checkpoint in the future comes from a wrong clock.
+      const startsAtCheckpoint = range?.skipsOverlap === true && throughMs <= options.clock.nowMs()
       const changes = follower.follow({
         ...consumer,
         checkpoint,
         includesImports: true,
         // An exclusive import writes the entries itself.
-        notBeforeMs: async () => Math.min(throughMs, await readFullyDerivedMs(options)),
+        notBeforeMs: async () =>
+          startsAtCheckpoint ? throughMs : Math.min(throughMs, await readFullyDerivedMs(options)),
       })
       return (await changes.catchUp({ pace })).isComplete
     },

@@ -16,7 +16,7 @@ import type { ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
 import { isIndexed } from '../objects/merged-object.ts'
-import { contentIndexedKey } from '../objects/watermark.ts'
+import { contentIndexedKey, Watermark } from '../objects/watermark.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
 import { openBackfillRun } from './backfill-run.ts'
 
@@ -29,16 +29,17 @@ type BackfillOptions = StoreCore & {
 }
 
 export class ContentBackfill {
-  readonly job: Job
+  readonly #job: Job
   readonly #options: BackfillOptions
   /** `usable`: all posts were scanned once, but recent or unreachable ones remain to be checked. */
   #state: 'unknown' | 'usable' | 'complete' = 'unknown'
   /** Single-flight, because a query can start a run too. */
   #run: Promise<void> | undefined
+  #isServer = false
 
   constructor(options: BackfillOptions) {
     this.#options = options
-    this.job = options.jobRunner.define('backfill-content-index', {
+    this.#job = options.jobRunner.define('backfill-content-index', {
       isDue: () => this.#isDue(),
       run: ({ pace }) =>
         (this.#run ??= this.#backfill(pace).finally(() => (this.#run = undefined))),
@@ -52,6 +53,16 @@ export class ContentBackfill {
     })
   }
 
+  /** Only servers call this. In other processes, the first query starts a run. */
+  start(): void {
+    this.#isServer = true
+    this.#job.start()
+  }
+
+  stop(): Promise<void> {
+    return this.#job.stop()
+  }
+
   /**
    * @returns whether the index is complete.
    * @throws OperationError `BLOG_UNSETTLED` during the first run.
@@ -59,7 +70,7 @@ export class ContentBackfill {
   async waitUntilUsable(): Promise<boolean> {
     if (this.#isDue()) {
       // The job logs a failure.
-      const run = this.#run?.catch(() => undefined) ?? this.job.once()
+      const run = this.#run?.catch(() => undefined) ?? this.#job.once()
       await waitAtMost(this.#options.clock, queryWaitMs, run, () => undefined)
     }
     if (this.#state !== 'unknown') return this.#state === 'complete'
@@ -79,14 +90,23 @@ export class ContentBackfill {
   async #backfill(pace: Pace): Promise<void> {
     const run = await openBackfillRun(this.#options, contentIndexedKey, pace)
     if (!run.isFirst) this.#state = 'usable'
-    const isComplete = await run.scan({
-      types: ['posts'],
-      handle: async (batch) => {
-        await mapPaced(pace, batch.changes, ({ key }) => readIndexedObject(() => this.#index(key)))
-        return true
+    const isComplete = await run.scan(
+      {
+        types: ['posts'],
+        handle: async (batch) => {
+          await mapPaced(pace, batch.changes, ({ key }) =>
+            readIndexedObject(() => this.#index(key)),
+          )
+          return true
+        },
       },
-    })
+      { skipsOverlap: !this.#isServer },
+    )
     this.#state = isComplete ? 'complete' : 'usable'
+    // The follower stores no checkpoint for an empty blog, so other processes could not tell that a run has completed.
+    const { cluster, objects } = this.#options
+    if (run.isFirst && isComplete && cluster.policy().scans === 'checkpoint')
+      await new Watermark(objects, contentIndexedKey).raise(1)
   }
 
   async #index(id: string): Promise<void> {

@@ -215,6 +215,57 @@ describe('the content index', () => {
     expect(await (await openQueryBlog(site)).walk('kind=page')).toEqual(['second', 'first'])
   })
 
+  test('is usable in a second process if the first backfill found no posts', async () => {
+    const site = await openQueryBlog()
+    await site.walk('kind=page')
+    await site.publish('about', { kind: 'page' })
+    const { hooks, list } = await openQueryBlog(site)
+    hooks.beforeQuery = (field) => (field === 'changed_int' ? Promise.reject(lost()) : undefined)
+    expect(await list('kind=page')).toMatchObject({ posts: [{ slug: 'about' }], incomplete: true })
+  })
+
+  async function openWithCheckedPage() {
+    const site = await openQueryBlog()
+    const { id } = await site.publish('about', { kind: 'page' })
+    site.clock.advance(1_000)
+    await site.publish('newest')
+    await site.walk('kind=page')
+    return { ...(await openQueryBlog(site)), at: { type: 'posts', bucket: 'blog', key: id } }
+  }
+
+  test('is queried without rereading the posts before the checkpoint', async () => {
+    const { hooks, list, at } = await openWithCheckedPage()
+    const keys: string[] = []
+    hooks.get = (next, { key }) => {
+      keys.push(key)
+      return next()
+    }
+    expect(await list('type=recipe')).toEqual({ posts: [], next: null })
+    expect(keys).not.toContain(at.key)
+  })
+
+  test.each<[string, (site: QueryBlog) => unknown]>([
+    ['after a restore', ({ blog }) => blog.backups.noteRestored()],
+    [
+      'when a server starts',
+      ({ blog }) => {
+        blog.sweeper.start()
+      },
+    ],
+    [
+      'if the checkpoint is in the future',
+      ({ blog, clock }) =>
+        blog.follower
+          .storedCheckpoint('sweep/content-index', 'site')
+          .save({ throughMs: clock.nowMs() + 60_000 }),
+    ],
+  ])('is backfilled before the checkpoint %s', async (_, prepare) => {
+    const site = await openWithCheckedPage()
+    await removeIndex(site.riak, site.at, 'content_bin')
+    await prepare(site)
+    expect(await site.walk('kind=page')).toEqual(['about'])
+  })
+
   test('is repaired by the sweeper after an older server saves a page', async () => {
     const site = await openQueryBlog()
     expect(await site.walk('kind=page')).toEqual([])
