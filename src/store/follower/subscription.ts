@@ -14,6 +14,7 @@
  */
 
 import { pacedPages, unpaced, type Pace } from '../../common/background-pace.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import { failedItemsMax } from '../../common/failed-items.ts'
 import { limits } from '../../common/limits.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
@@ -181,7 +182,12 @@ export class Subscription implements ChangeSubscription {
     this.#provisional = hasFailed ? { ...next, mode: 'checkpoint' } : undefined
     const hasAdvanced =
       next.throughMs > stored.throughMs || (next.importedMs ?? 0) > (stored.importedMs ?? 0)
-    if (hasAdvanced && !hasFailed) await pace(() => this.#consumer.checkpoint.save(next))
+    if (!hasAdvanced || hasFailed) return
+    // A stopped pace abandons its work, but the write must finish before the store disconnects.
+    let saving: Promise<void> | undefined
+    await pace(() => (saving = this.#consumer.checkpoint.save(next))).finally(() =>
+      saving?.catch(ignoreStoreError),
+    )
   }
 
   #plan(

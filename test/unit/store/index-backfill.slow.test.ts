@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
+import { sleep } from '../../../src/common/async.ts'
 import type { Location } from '../../../src/common/location.ts'
 import { dayMs } from '../../../src/common/time-zone.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -59,6 +60,24 @@ beforeEach(async () => {
   oldest = await addPostAndComment()
   await addPostAndComment()
   await restart()
+})
+
+test('stopping the sweeper waits for a checkpoint write in progress', async () => {
+  await addPostAndComment()
+  const events: string[] = []
+  const riak = interceptRiak(group.riak, {
+    async beforePut({ key }) {
+      if (key !== 'sweep/admin-index') return
+      events.push('writing')
+      await sleep(group.clock, 500)
+      events.push('written')
+    },
+  })
+  const { sweeper } = await blogOn(riak, { clock: group.clock })
+  sweeper.start()
+  while (events.length === 0) await group.advance(250)
+  await group.run(sweeper.stop().then(() => events.push('stopped')))
+  expect(events).toEqual(['writing', 'written', 'stopped'])
 })
 
 describe.each([
