@@ -148,7 +148,7 @@ function checkNumber(
   return value > maximum ? reject(reason('most', { count: maximum })) : value
 }
 
-function isDate(text: string): boolean {
+export function isDate(text: string): boolean {
   const ms = Date.parse(`${text}T00:00:00Z`)
   return !Number.isNaN(ms) && new Date(ms).toISOString().startsWith(text)
 }

@@ -1,11 +1,13 @@
 /** Builds a page of `/api/posts` or `/api/tags/{tag}`. Posts are read only if the requested fields need them. */
 
 import { isListed, isPublic } from '../../../../buckets/posts/fields/post-fields.ts'
+import { InvalidInputError } from '../../../common/errors.ts'
 import type { PostEntry, PostQueryPage, PostView } from '../../../store/blog/blog.ts'
 import { anyPost } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { mayHaveCrossposts } from '../page-data/crossposts.ts'
 import { readEntries } from '../queries/read-entries.ts'
+import { WebError } from '../request/problem.ts'
 import { readTuning } from './endpoint.ts'
 import { splitFieldNames, toStoreQuery, type PostListQuery } from './post-query.ts'
 import { entryFields, postJsonFieldNames, renderedFieldNames } from './post-schemas.ts'
@@ -29,6 +31,13 @@ const hasBody = (post: Listed): post is PostView => 'body' in post
 export const isCachedList = ({ status, r, pr }: PostListQuery): boolean =>
   (status ?? r ?? pr) === undefined
 
+/** The store validates custom field filters. As query parameters, they get 400 instead of 422. */
+function rejectInvalidFilter(error: unknown): never {
+  throw error instanceof InvalidInputError
+    ? new WebError('BLOG_BAD_PARAMETER', `${error.message}.`)
+    : error
+}
+
 export async function listPosts(
   web: AppContext,
   query: PostListQuery,
@@ -39,7 +48,7 @@ export async function listPosts(
   const needsBodies = viewFields.whole.some((name) => names.has(name) && !(name in entryFields))
   const needsHtml = renderedFieldNames.some((name) => names.has(name))
   const tuning = readTuning(query)
-  const page = await web.blog.listings.query(toStoreQuery(query), tuning)
+  const page = await web.blog.listings.query(toStoreQuery(query), tuning).catch(rejectInvalidFilter)
   const { posts, unread } =
     status === undefined ? await resolvePublicPosts(web, page, query, needsBodies) : page
 

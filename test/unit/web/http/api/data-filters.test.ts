@@ -5,6 +5,8 @@ import { day, openQueryBlog } from '../../../../support/query-blog.ts'
 
 const type = 'recipe'
 const properties = {
+  price: { type: 'number', title: 'Price' },
+  added: { type: 'string', format: 'date', title: 'Added' },
   vegan: { type: 'boolean', title: 'Vegan' },
   served: { type: 'string', format: 'date-time', title: 'Served' },
   source: { type: 'string', format: 'uri', title: 'Source' },
@@ -72,6 +74,45 @@ test('unusable filters and totals are reported as ignored, or rejected under str
     expect(await response.text()).toBe(await (await request(base)).text())
     expect((await request(path, { headers: { prefer: 'handling=strict' } })).status).toBe(400)
   }
+})
+
+test('a custom field filter with an operator or a value of the wrong type gets 400 with advice', async () => {
+  const { request } = await openRecipes()
+  for (const [query, advice] of Object.entries({
+    'data.price=abc': 'data.price: must be a number',
+    'data.price=%20': 'must be a number',
+    'data.price=Infinity': 'must be a number',
+    'data.vegan=1': 'true or false',
+    'data.added=2020-02-30': 'must be a date',
+    'data.served=2020-01-01T01:00:00+01:00': '%2B',
+    'data.source=no url': 'must be a URL',
+    'data.price[gte]=5': 'data.price=VALUE',
+    'data[minutes][gte]=5': 'data.minutes=VALUE',
+    'data.price.gte=5': 'data.price=VALUE',
+    'data.price>=5': 'data.price=VALUE',
+  })) {
+    for (const path of ['/api/posts', '/api/tags/hot']) {
+      const response = await request(`${path}?type=recipe&${query}`)
+      expect(response.status, query).toBe(400)
+      expect(await response.json()).toMatchObject({
+        code: 'BLOG_BAD_PARAMETER',
+        detail: expect.stringContaining(advice),
+      })
+    }
+  }
+})
+
+test('filters find values of removed fields, and values outside the current choices or range', async () => {
+  const { blog, walk } = await openRecipes()
+  const changed = {
+    cuisine: { type: 'string', title: 'Cuisine', enum: ['Thai'] },
+    minutes: { type: 'integer', title: 'Minutes', maximum: 10 },
+  } as const
+  const schema = { type: 'object', title: 'Recipe', properties: changed } as const
+  await blog.changeSettings({ kinds: [{ name: type, schema }] }, 'ann')
+  const query = 'type=recipe&data.cuisine=Créole&data.minutes=20&data.vegan=true'
+  expect(await walk(query)).toEqual(['soup'])
+  expect(await walk('type=recipe&data.price=abc')).toEqual([])
 })
 
 test('too many custom field filters, or an empty one with status, get 400', async () => {
