@@ -73,11 +73,15 @@ const time = z
   .union([z.iso.date(), z.iso.datetime({ offset: true })], 'must be an ISO 8601 date or time')
   .transform((text) => Date.parse(text))
 
+const textFilter = z
+  .string()
+  .min(1, 'must not be empty; omit it or pass undefined to match any value')
+
 const dataFilters = z
   .record(
     z.string(),
     z
-      .union([z.string().min(1), z.number(), z.boolean()], 'must be a string, number or boolean')
+      .union([textFilter, z.number(), z.boolean()], 'must be a string, number or boolean')
       .optional(),
   )
   .transform((data) => Object.entries(data).filter(([, value]) => value !== undefined))
@@ -90,10 +94,10 @@ const dataFilters = z
 const querySchema = z
   .strictObject({
     status: z.enum(['draft', 'scheduled', 'published', 'deleted', 'conflict']),
-    tag: z.string().min(1),
-    author: z.string().min(1),
+    tag: textFilter,
+    author: textFilter,
     kind: z.enum(['post', 'page']),
-    type: z.string().min(1),
+    type: textFilter,
     data: dataFilters,
     total: z.boolean(),
     from: time,

@@ -63,6 +63,8 @@ test('posts.list filters by custom fields, and returns a total on request', asyn
   const data = { masts: 2, isOld: true, name: undefined }
   expect((await store.posts.list({ type: 'boat', data })).posts).toMatchObject([{ id }])
   await expect(store.posts.list({ data })).rejects.toThrow('data: requires type')
+  for (const empty of [{ tag: '' }, { author: '' }, { type: '' }, { data: { brand: '' } }])
+    await expect(store.posts.list({ type: 'boat', ...empty })).rejects.toThrow('must not be empty')
   expect(await store.posts.list({ limit: 1, total: true })).toHaveProperty('total', 2)
   expect(await store.posts.list()).not.toHaveProperty('total')
 })
