@@ -183,10 +183,11 @@ export function toCountedListing({ object, id }: IndexDifference): string {
 export async function catalogDifferences(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,
+  { mayBeUnsettled }: Pick<IndexRun, 'mayBeUnsettled'> = {},
 ): Promise<readonly IndexDifference[]> {
   return [
-    ...(await inspectCatalog(options, tagCatalog, counts)),
-    ...(await inspectCatalog(options, monthCatalog, counts)),
+    ...(await inspectCatalog(options, tagCatalog, counts, mayBeUnsettled === true)),
+    ...(await inspectCatalog(options, monthCatalog, counts, mayBeUnsettled === true)),
   ]
 }
 
@@ -194,6 +195,7 @@ async function inspectCatalog(
   { site, catalogs }: IndexJobsOptions,
   catalog: string,
   listingCounts: ReadonlyMap<string, number>,
+  mayBeUnsettled: boolean,
 ): Promise<readonly IndexDifference[]> {
   const object = formatLocation({ type: postListings.type, bucket: site, key: catalog })
   const counts = new Map<string, number>()
@@ -206,6 +208,9 @@ async function inspectCatalog(
     const ids = [...counts.keys(), ...stored.map((entry) => entry.id)]
     return compareCatalog(object, ids, counts, stored)
   } catch (error) {
+    const isUnknown = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+    // A blog without tags has no tag catalog, but that cannot be confirmed until the cluster has settled.
+    if (mayBeUnsettled && isUnknown && counts.size === 0) return []
     return [unreadable(object, error)]
   }
 }

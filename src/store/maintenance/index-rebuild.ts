@@ -10,7 +10,7 @@ import type { Entry } from '../../../buckets/listings/listing-schema.ts'
 import { compareFreshness, entryKey, newestByKey } from '../../../buckets/listings/listing.ts'
 import { toBatches, mapConcurrent } from '../../common/async.ts'
 import { mapPaced, type Pace } from '../../common/background-pace.ts'
-import { StoreError, ignoreStoreError } from '../../common/errors.ts'
+import { StoreError, ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { limits } from '../../common/limits.ts'
 import { compareText } from '../../common/text.ts'
@@ -209,7 +209,9 @@ async function recount(
   pace: Pace,
 ): Promise<number> {
   const corrected = await mapPaced(pace, [...names], (name) => counts.recountAllSegments(name))
-  const legacy = await pace(() => unlessUnreadable(() => counts.findLegacyCounts()))
+  const legacy =
+    (await pace(() => unlessUnreadable(() => counts.findLegacyCounts()).catch(ignoreUnsettled))) ??
+    []
   const misnamed = (await counts.findMisnamedTags(pace).catch(ignoreStoreError)) ?? []
   const updated = await mapPaced(pace, [...new Set([...legacy, ...misnamed])], (name) =>
     counts.recount(name),
@@ -222,7 +224,7 @@ async function findMiscounted(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,
 ): Promise<readonly string[]> {
-  const differences = await catalogDifferences(options, counts)
+  const differences = await catalogDifferences(options, counts, { mayBeUnsettled: true })
   return differences.flatMap((difference) => {
     const listing = toCountedListing(difference)
     return difference.kind === 'unreadable'

@@ -10,6 +10,7 @@ import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
 import { realClock } from '../../support/real-clock.ts'
+import { createPost } from '../../support/save-post.ts'
 
 const site = 'blog'
 
@@ -203,6 +204,17 @@ describe.each([
     const healthy = await blogOn(riak)
     expect((await healthy.listings.page({ kind: 'all' }, { limit: 20 })).entries).toHaveLength(12)
     await blog.stop()
+  })
+
+  test('rebuild succeeds on a blog without tags while nodes are down', async () => {
+    const riak = memoryRiak(realClock(), 1, modules)
+    const healthy = await blogOn(riak)
+    await createPost(healthy, { tags: [] })
+    await healthy.stop()
+    riak.setHealth(2, 3)
+    const degraded = await blogOn(riak, { isSingleNode: false })
+    await expect(degraded.listings.tags()).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
+    expect(await degraded.jobs.rebuild()).toMatchObject({ posts: 1, written: 0 })
   })
 
   test('rebuild preserves posts that are written concurrently', async () => {
