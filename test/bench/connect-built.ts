@@ -6,6 +6,9 @@ import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type * as randomModule from '../../src/common/adapters/crypto-random.ts'
 import type * as clockModule from '../../src/common/adapters/system-clock.ts'
 
+/** On a busy machine, the store's short read timeouts would fail a benchmark's setup. */
+const minTimeoutMs = 30_000
+
 /** @param address - `host:port`, Protocol Buffers. */
 export async function connectBuilt(address: string): Promise<RiakKv> {
   const { connectRiak } = await importBuilt<typeof riakModule>('src/riak/client/connect-riak')
@@ -14,5 +17,11 @@ export async function connectBuilt(address: string): Promise<RiakKv> {
     'src/common/adapters/crypto-random',
   )
   const log = { write: () => undefined }
-  return connectRiak({ nodes: [address], clock: systemClock(), random: cryptoRandom(), log })
+  return connectRiak({
+    nodes: [address],
+    clock: systemClock(),
+    random: cryptoRandom(),
+    log,
+    minTimeoutMs,
+  })
 }
