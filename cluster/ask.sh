@@ -4,7 +4,8 @@
 #   RIAK_ADMIN              the command that runs riak-admin on one cluster node. Defaults to the local
 #                           riak-admin or `riak admin`. Examples:
 #                           'riak admin' · riak-admin · '/opt/riak/bin/riak admin' ·
-#                           'docker exec riak1 riak admin' · 'ssh riak1 riak-admin' · 'sudo riak admin'
+#                           'docker exec riak1 riak admin' · 'ssh riak1 riak-admin' · 'sudo riak admin' ·
+#                           'npx ringpost riak admin' (embedded nodes)
 #   RIAK_ADMIN_SECOND_SHELL yes if another shell parses the arguments again, as with ssh; otherwise no.
 #                           Defaults to yes if the command starts with ssh.
 #   RIAK_TIMEOUT_S          timeout for each command (120)
@@ -116,7 +117,8 @@ parse_admin_command() {
     *) return 0 ;;
   esac
   case " $before" in
-    ' ') export USE_NODETOOL=true ;;
+    # These would take `env` for a script or a package.
+    ' ' | ' node '* | *'/bin/node '* | *[\ /]npx' '* | *' npm '* | *' pnpm '* | *' yarn '*) export USE_NODETOOL=true ;;
     *' USE_NODETOOL='*) ;;
     *) before="${before}env USE_NODETOOL=true " ;;
   esac
@@ -155,7 +157,12 @@ run_riak() {
 }
 
 admin() {
-  run_riak "$admin_command" "$@"
+  admin_output=$(run_riak "$admin_command" "$@")
+  case $admin_output in
+    # In `… ringpost riak admin`, only the response shows whether ringpost is the CLI, or a host or container.
+    *"unknown command 'env'"*) run_riak "$RIAK_ADMIN" "$@" ;;
+    *) printf '%s\n' "$admin_output" ;;
+  esac
 }
 
 # riak_eval EXPRESSION: evaluates an Erlang expression, ending in a dot, on one Riak 3.x node.

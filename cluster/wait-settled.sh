@@ -34,11 +34,15 @@ need_command
 check_riak() {
   output=$(admin cluster status)
   need_text "$output"
+  case $output in *'unknown command'*) fail "RIAK_ADMIN='$RIAK_ADMIN' failed to run 'cluster status': $output" ;; esac
   rows=$(member_rows "$output")
   [ -n "$rows" ] || { printf 'cluster status: %s\n' "$output" | head -n 1; return 0; }
-  unavailable=$(printf '%s\n' "$rows" | awk '$2 != "valid" || $3 != "up" { printf "%s is %s, %s; ", $1, $2, $3 }')
+  unavailable=$(printf '%s\n' "$rows" | awk '$2 != "valid" || $3 != "up" {
+    state = $3 ~ /^down/ ? "down" : $3 == "up!" ? "still marked as down" : $3 == "up" ? $2 : $3
+    printf "%s%s is %s", separator, $1, state; separator = "; "
+  }')
   [ -z "$unavailable" ] || { echo "$unavailable"; return 0; }
-  moving=$(printf '%s\n' "$rows" | awk '$4 != "--" { printf "%s will own %s %%; ", $1, $4 }')
+  moving=$(printf '%s\n' "$rows" | awk '$4 != "--" { printf "%s%s will own %s %%", separator, $1, $4; separator = "; " }')
   [ -z "$moving" ] || { echo "$moving"; return 0; }
   output=$(admin ringready)
   case $output in 'TRUE '*) ;; *) printf '%s\n' "$output" | head -n 1; return 0 ;; esac

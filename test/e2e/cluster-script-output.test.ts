@@ -55,6 +55,28 @@ describe('riak-admin invocation', () => {
     },
   )
 
+  test.each([
+    'ringpost riak admin',
+    'npx ringpost riak admin',
+    'npx riak-admin',
+    'docker exec blog ringpost riak admin',
+  ])('reaches an embedded node and names the member that is down (RIAK_ADMIN="%s")', (form) => {
+    addFakeAdmin(shell, { 'cluster status': captured('admin-down/04-cluster-status') })
+    shell.add('ringpost', `[ "$1" != riak ] || exec "$@"\necho "error: unknown command '$1'"\n`)
+    shell.add('npx', '[ "$1" != env ] && exec "$@"\n')
+    const { stdout } = shell.run('wait-settled', { RIAK_ADMIN: form, RIAK_WAIT_S: '0' })
+    expect(stdout).toBe('waiting: dev3@127.0.0.1 is down\n')
+  })
+
+  test('wait-settled.sh fails immediately if RIAK_ADMIN names an unknown subcommand', () => {
+    shell.add('ringpost', `echo "error: unknown command '$1'"\n`)
+    const { code, stdout, stderr } = shell.run('wait-settled', {
+      ...env,
+      RIAK_ADMIN: 'ringpost admin',
+    })
+    expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('RIAK_ADMIN=')])
+  })
+
   test('treats empty output as an error despite exit code 0', () => {
     addFakeAdmin(shell, {})
     const { code, stderr } = shell.run('bucket-types', env, { input: sib })
