@@ -35,11 +35,7 @@ type Erase = (command: BlogCommand, id: string, flags: EraseFlags) => Promise<vo
 const createEraseCommand =
   (kind: ErasureTarget['kind']): Erase =>
   (command, id, { yes = false, posts: withPosts = false }) =>
-    erase(
-      command,
-      kind === 'person' ? { kind, id, withPosts } : { kind, id: id.toUpperCase() },
-      yes,
-    )
+    erase(command, kind === 'person' ? { kind, id, withPosts } : { kind, id }, yes)
 
 export const erasePost: Erase = createEraseCommand('post')
 export const eraseComment: Erase = createEraseCommand('comment')
@@ -47,11 +43,13 @@ export const erasePerson: Erase = createEraseCommand('person')
 
 async function erase(
   { blog, terminal, machine, environment, firstSite }: BlogCommand,
-  target: ErasureTarget,
+  requested: ErasureTarget,
   isConfirmed: boolean,
 ) {
+  const target =
+    requested.kind === 'person' ? requested : { ...requested, id: requested.id.toUpperCase() }
   const preview = await blog.erasures.preview(target)
-  if (preview === undefined) throw new CommandError(formatNotFound(target))
+  if (preview === undefined) throw new CommandError(formatNotFound(requested))
   if (!isConfirmed) {
     terminal.printStderr(formatPreview(preview))
     const input = await promptLine(
@@ -65,7 +63,7 @@ async function erase(
   const result = await blog.erasures
     .erase(target, systemActors.operator, progress.reached)
     .finally(progress.end)
-  if (result === undefined) throw new CommandError(formatNotFound(target))
+  if (result === undefined) throw new CommandError(formatNotFound(requested))
   terminal.print(
     `${result.isPending === true ? 'Erasure pending' : 'Erased'}: ${formatErasureCounts(result.counts)}.`,
   )
@@ -207,7 +205,11 @@ function formatErasureCounts(counts: ErasureCounts): string {
 }
 
 function formatNotFound({ kind, id }: ErasureTarget): string {
-  return kind === 'person'
-    ? `no data found for ${id}: no account, and no comment with this email address`
-    : `there is no ${kind} with the id ${id}`
+  if (kind === 'person')
+    return `no data found for ${id}: no account, and no comment with this email address`
+  const source =
+    kind === 'post'
+      ? "the editor's URL, /admin/posts/ID, or from /api/posts?slug=SLUG"
+      : "the comment's link, /posts/…#comment-ID"
+  return `there is no ${kind} with the id ${id}: copy the id from ${source}`
 }
