@@ -34,7 +34,10 @@ test('status and connected_nodes show a partition, and heal --wait returns after
   const url = `http://${partitioned.nodes[0]!.http}`
   const stats = async (): Promise<unknown> => (await fetch(`${url}/stats`)).json()
   expect(await stats()).toMatchObject({ connected_nodes: [] })
-  await lab.riak('drop-responses', 'all', '--bucket', 'b', '--count', '1')
+  await expect(lab.riak('drop-responses', '1', '--type', 'post')).rejects.toThrow('no bucket type')
+  expect(await lab.riak('drop-responses', 'all', '--bucket', 'b', '--count', '1')).toContain(
+    'dev2 drops responses to writes (bucket "b", 1 remaining)',
+  )
   const write = fetch(`${url}/buckets/b/keys/k`, { method: 'PUT', body: 'written in a partition' })
   await expect(write).rejects.toThrow('fetch failed')
   const arePrimaries = async () =>
@@ -53,6 +56,7 @@ test('status and connected_nodes show a partition, and heal --wait returns after
   })
 
   await lab.kill(2)
+  await expect(lab.riak('kill', '2')).rejects.toThrow('dev2 is already down')
   expect(await runToEnd(['riak', 'heal', '--wait', '1'], lab.env)).toMatchObject({
     code: 1,
     output: expect.stringContaining('not settled after 1 s: dev1 cannot reach dev2; dev2 is down'),
@@ -88,7 +92,9 @@ test('faults and status reach an in-memory cluster through its ready file', asyn
   sandbox.remember(run(['riak', 'start', ...options], sandbox.env()))
   await until('the cluster is ready', 60_000, () => readFileSync(file, 'utf8'))
 
-  expect((await riak('partition-one-way', '2', '--', '3')).code).toBe(0)
+  const optionLast = ['riak', 'partition-one-way', '2', '--', '3', '--ready-file', file]
+  expect((await runToEnd(optionLast, sandbox.env())).code).toBe(0)
+  expect((await riak('partition', '1', '--', '2', '3')).code).toBe(2)
   expect((await riak('stop', '1')).stdout).toBe('dev1 has stopped\n')
   expect(await riak('pause', '1')).toMatchObject({
     code: 1,

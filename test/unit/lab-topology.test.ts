@@ -7,10 +7,17 @@ import {
   type Replica,
 } from '../../src/web/browser/lab/api.ts'
 import { listChanges, summarise } from '../../src/web/browser/lab/messages.ts'
-import { chooseNode, formatSides } from '../../src/web/browser/lab/topology.ts'
+import { canHandOff, chooseNode, formatSides } from '../../src/web/browser/lab/topology.ts'
 
-const up = (name: string, ...cut: string[]): ClusterNode => ({ name, state: 'up', cut })
-const down = (name: string): ClusterNode => ({ name, state: 'down', cut: [] })
+const up = (name: string, ...cut: string[]): ClusterNode => ({
+  name,
+  state: 'up',
+  cut,
+  blocked: [],
+  faults: [],
+  dropsResponses: false,
+})
+const down = (name: string): ClusterNode => ({ ...up(name), state: 'down' })
 
 describe("the Lab's sides and failover", () => {
   test.each([
@@ -43,6 +50,50 @@ describe("the Lab's guidance", () => {
 
   test('explains that a partition needs two running nodes', async () => {
     await expect(runAction('cut', [])).rejects.toThrow('Start a node first')
+  })
+})
+
+describe('injected faults in the Lab', () => {
+  const replica: Replica = {
+    node: 'b',
+    partition: 0,
+    isPrimary: false,
+    clock: {},
+    state: 'current',
+    values: [],
+  }
+  const createState = (nodes: readonly ClusterNode[], texts = ['one']): ClusterState => ({
+    nodes,
+    owners: ['a'],
+    isReady: true,
+    replicas: [{ ...replica, values: texts.map((text) => [{ by: 'Ana', text }]) }],
+  })
+  const blocked = { ...up('a'), blocked: ['b'], faults: ['cannot send to b'] }
+  const dropping = { ...up('a'), dropsResponses: true, faults: ['drops responses to writes'] }
+  const delaying = { ...up('a'), faults: ['delays responses by 9 ms'] }
+
+  test.each([blocked, dropping, delaying])(
+    'the summary and history show that a node $faults.0',
+    (node) => {
+      const healthy = createState([up('a'), up('b')])
+      const faulty = createState([node, up('b')])
+      const text = `a ${node.faults[0]}`
+      expect(summarise(faulty, false, []).text).toContain(text)
+      expect(listChanges(healthy, faulty)).toMatchObject([{ text }])
+      expect(listChanges(faulty, healthy)).toMatchObject([{ text: `Fault ended: ${text}` }])
+    },
+  )
+
+  test('a one-way partition prevents handoff in the other direction too', () => {
+    expect(canHandOff(createState([blocked, up('b')]), replica)).toBe(false)
+  })
+
+  test('identical siblings are explained as a repeated write, and merged once a node responds', () => {
+    const explain = (b: ClusterNode, texts: string[]) =>
+      summarise(createState([dropping, b], texts), false, []).detail
+    expect(explain(up('b'), ['one', 'one'])).toMatch(/retried.*in a few seconds/)
+    expect(explain(down('b'), ['one', 'one'])).toMatch(/retried.*after you heal/)
+    expect(explain(up('b'), ['one', 'two'])).toContain('concurrent')
   })
 })
 

@@ -1,6 +1,7 @@
 /** `ringpost riak status`, and a command for each row of the fault table. They act on the lab, or on a `--ready-file`. */
 
 import { Argument, Option, type Command } from 'commander'
+import { CommandError } from '../../common/terminal/command-error.ts'
 import { integerInRange } from '../../common/terminal/option-parsers.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import {
@@ -58,13 +59,29 @@ export function addFaultCommands(riak: Command, terminal: Terminal, host: Host):
       command.addOption(option)
     }
     if (name === 'heal') command.addOption(waitOption())
+    const hasSides = name === 'partition' || name === 'partition-one-way'
+    if (hasSides) command.allowExcessArguments()
     command.addOption(readyFileOption()).action(() =>
-      runFault(name, command.args, command.opts(), {
+      runFault(name, hasSides ? parseAfterSeparator(command) : command.args, command.opts(), {
         terminal,
         openLab: () => openNodes(host, isStarted),
       }),
     )
   }
+}
+
+/**
+ * Parses the options after `--`, which here separates the sides of a partition instead of ending the options.
+ * @returns the sides.
+ */
+function parseAfterSeparator(command: Command): readonly string[] {
+  const { operands, unknown } = command.parseOptions(command.args)
+  if (unknown.length > 0) throw new CommandError(`unknown option '${unknown[0]}'`, 2)
+  if (operands.length <= 2) return operands
+  throw new CommandError(
+    `too many arguments: separate the nodes of each side with commas, as in ${command.name()} 1,2 -- 3,4,5`,
+    2,
+  )
 }
 
 export async function runFault(

@@ -29,6 +29,8 @@ export interface NodeReport extends FaultReport {
     readonly next: number
     readonly isUp: boolean
   }[]
+  /** A node of 0.3.0 does not report them. */
+  readonly bucketTypes?: readonly string[]
   /** Partition → node. */
   readonly owners: readonly string[]
   /** Partitions that are being moved to a new owner. */
@@ -178,6 +180,7 @@ export function buildReport(
       isUp: peers?.isServing(name) ?? name === node.name,
     })),
     ...faults.report(),
+    bucketTypes: node.bucketTypes.list().map(({ type }) => type),
     owners: [...state.owners],
     transfers: state.transfers.length,
     hints: waiting.length,

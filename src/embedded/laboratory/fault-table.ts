@@ -7,7 +7,7 @@
 
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { parseNodeName, shortName } from '../commands/node-file.ts'
-import type { DropOptions, Injection } from '../node/injected-faults.ts'
+import type { DropOptions, FaultReport, Injection } from '../node/injected-faults.ts'
 import { parseNodes, parseSides } from './partition-sides.ts'
 
 /** A cluster that faults apply to. Methods take full node names, and resolve when the change is in effect. */
@@ -15,6 +15,10 @@ export interface FaultTarget {
   /** The nodes that a partition can name. */
   listPeers(): readonly string[]
   listRunning(): readonly string[]
+  /** Whether the node exists, but is not running. */
+  isDown(name: string): boolean
+  /** @returns undefined if the node does not report them. */
+  listBucketTypes(name: string): Promise<readonly string[] | undefined>
   print(message: string): void
   /** Formats a `ringpost riak` subcommand for this cluster. */
   formatCommand(args: string): string
@@ -86,15 +90,60 @@ function selectNodes(cluster: FaultTarget, text: string): readonly string[] {
   throw new CommandError('no node was specified: name at least one, or all', 2)
 }
 
+async function assertBucketType(cluster: FaultTarget, name: string, type: string): Promise<void> {
+  const types = await cluster.listBucketTypes(name)
+  if (types === undefined || types.includes(type)) return
+  throw new CommandError(
+    `there is no bucket type "${type}": use one of ${types.toSorted().join(', ')}`,
+  )
+}
+
+function assertNotDown(cluster: FaultTarget, name: string): void {
+  if (cluster.isDown(name)) throw new CommandError(`${shortName(name)} is already down`)
+}
+
+function describeDropping({ type, bucket, key, count }: DropOptions): string {
+  const filters = Object.entries({ type, bucket, key })
+    .filter(([, value]) => value !== undefined)
+    .map(([field, value]) => `${field} "${value}"`)
+  if (count !== undefined) filters.push(`${count} remaining`)
+  return `drops responses to writes${filters.length === 0 ? '' : ` (${filters.join(', ')})`}`
+}
+
+/** Describes a node's faults, except two-way partitions. Each `text` follows the node's name. */
+export function describeFaults(
+  report: FaultReport,
+): readonly { readonly fault: FaultName; readonly text: string }[] {
+  const { lagMs, blocked = [], responseDelayMs = 0, dropping } = report
+  const faults = [
+    lagMs > 0 && { fault: 'lag' as const, text: `has ${lagMs} ms of lag` },
+    blocked.length > 0 && {
+      fault: 'partition-one-way' as const,
+      text: `cannot send to ${formatNames(blocked)}`,
+    },
+    responseDelayMs > 0 && {
+      fault: 'delay-responses' as const,
+      text: `delays responses by ${responseDelayMs} ms`,
+    },
+    dropping !== undefined && {
+      fault: 'drop-responses' as const,
+      text: describeDropping(dropping),
+    },
+  ]
+  return faults.filter((each) => each !== false)
+}
+
 export const faultTable: Readonly<Record<FaultName, Fault>> = {
   start: nodeFault('start a stopped or killed node', (cluster, name, isAlone) =>
     cluster.start(name, isAlone),
   ),
   stop: nodeFault('stop a node gracefully', async (cluster, name) => {
+    assertNotDown(cluster, name)
     await cluster.stop(name)
     cluster.print(`${shortName(name)} has stopped`)
   }),
   kill: nodeFault('kill a node (kill -9)', async (cluster, name) => {
+    assertNotDown(cluster, name)
     await cluster.kill(name)
     cluster.print(`${shortName(name)} was killed`)
   }),
@@ -178,8 +227,10 @@ export const faultTable: Readonly<Record<FaultName, Fault>> = {
       if (count !== undefined && !(Number.isSafeInteger(count) && count > 0))
         throw new CommandError(`count must be a positive integer, not ${count}`, 2)
       const names = selectNodes(cluster, nodes)
-      await cluster.inject(onEach(names, ['drop', JSON.stringify({ type, bucket, key, count })]))
-      cluster.print(`responses from ${formatNames(names)} to matching writes are dropped`)
+      if (type !== undefined) for (const name of names) await assertBucketType(cluster, name, type)
+      const rule = { type, bucket, key, count }
+      await cluster.inject(onEach(names, ['drop', JSON.stringify(rule)]))
+      for (const name of names) cluster.print(`${shortName(name)} ${describeDropping(rule)}`)
     },
   },
   heal: {

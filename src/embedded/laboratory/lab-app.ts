@@ -14,6 +14,7 @@
 import { readFile } from 'node:fs/promises'
 import { z } from 'zod'
 import { utf8 } from '../../common/bytes.ts'
+import { StoreError } from '../../common/errors.ts'
 import { jsonBytes } from '../../common/json.ts'
 import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../common/ports.ts'
 import { parseUrl } from '../../common/text.ts'
@@ -22,6 +23,12 @@ export interface LabNode {
   readonly name: string
   readonly state: 'up' | 'paused' | 'down' | 'silent'
   readonly cut: readonly string[]
+  /** The nodes to which a one-way partition blocks its messages. */
+  readonly blocked: readonly string[]
+  /** Its injected faults other than `cut`, such as "has 50 ms of lag". */
+  readonly faults: readonly string[]
+  /** Whether it drops the responses to writes of the document. */
+  readonly dropsResponses: boolean
   /** The number of partitions held as a fallback for other nodes. */
   readonly hints: number
   readonly handoffs: readonly { readonly kind: string; readonly to: string }[]
@@ -244,7 +251,8 @@ export function createLab(
         ? json({ said: 'no such page' }, 400)
         : await routeRequest(request, url)
     } catch (error) {
-      return json({ said: error instanceof Error ? error.message : String(error) }, 503)
+      const said = error instanceof Error ? error.message : String(error)
+      return json({ said, outcome: error instanceof StoreError ? error.outcome : undefined }, 503)
     }
   }
 }

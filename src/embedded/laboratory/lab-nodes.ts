@@ -12,6 +12,7 @@ import {
   type DiscoveredNode,
 } from '../commands/node-report.ts'
 import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
+import { describeFaults } from './fault-table.ts'
 import { classifyUnresponsive, inspectNodes } from './status.ts'
 import { applyLabFault } from './operations.ts'
 
@@ -26,11 +27,12 @@ export function createLabNodes(
   let siblingsSinceMs: number | undefined
   let isMerging = false
   const mergeLater = (view: LabView): void => {
-    const isConnected = view.nodes.every(({ cut }) => cut.length === 0)
+    const isConnected = view.nodes.every(({ cut, blocked }) => cut.length + blocked.length === 0)
     const isSettled = view.replicas.every(({ siblings }) => siblings === 1)
     const nowMs = machine.clock.monotonicMs()
     siblingsSinceMs = isConnected && !isSettled ? (siblingsSinceMs ?? nowMs) : undefined
-    const node = view.nodes.find(({ state }) => state === 'up')
+    // Without a response, the merge would be retried, and each retry would add a sibling.
+    const node = view.nodes.find(({ state, dropsResponses }) => state === 'up' && !dropsResponses)
     if (siblingsSinceMs === undefined || node === undefined || isMerging) return
     if (nowMs - siblingsSinceMs < siblingsShownMs) return
     isMerging = true
@@ -49,7 +51,7 @@ export function createLabNodes(
       const nodes = await Promise.all(
         discovered.map((node) => withReplicas(environment.dataFolder, node, texts.at)),
       )
-      const view = buildView(nodes, listReplicas(nodes, texts))
+      const view = buildView(nodes, texts)
       mergeLater(view)
       return view
     },
@@ -82,22 +84,32 @@ async function runOperation(
 }
 
 /** Omits nodes that have left the cluster but still have data on disk. */
-function buildView(nodes: readonly DiscoveredNode[], replicas: readonly LabReplica[]): LabView {
+function buildView(nodes: readonly InspectedNode[], texts: LabTexts): LabView {
   const reports = nodes.flatMap(({ report }) => report ?? [])
   const members = new Set(reports.flatMap((report) => report.members.map(({ name }) => name)))
   return {
-    nodes: nodes.filter(({ name }) => members.size === 0 || members.has(name)).map(toLabNode),
+    nodes: nodes
+      .filter(({ name }) => members.size === 0 || members.has(name))
+      .map((node) => toLabNode(node, texts.at)),
     owners: reports[0]?.owners ?? [],
     isReady: reports.every(({ isReady, transfers }) => isReady && transfers === 0),
-    replicas,
+    replicas: listReplicas(nodes, texts),
   }
 }
 
-function toLabNode({ name, state, report }: DiscoveredNode): LabNode {
+function toLabNode({ name, state, report }: DiscoveredNode, at: LabTexts['at']): LabNode {
+  const rule = report?.dropping
   return {
     name,
     state,
     cut: report?.cut ?? [],
+    blocked: report?.blocked ?? [],
+    faults: report === undefined ? [] : describeFaults(report).map(({ text }) => text),
+    dropsResponses:
+      rule !== undefined &&
+      (['type', 'bucket', 'key'] as const).every(
+        (field) => (rule[field] ?? at[field]) === at[field],
+      ),
     hints: report?.hints ?? 0,
     handoffs: report?.active ?? [],
   }

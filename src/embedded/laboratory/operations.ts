@@ -17,6 +17,7 @@ import {
   type NodeFile,
   parseNodeName,
 } from '../commands/node-file.ts'
+import { fetchNodeReport } from '../commands/node-report.ts'
 import { sendNodeCommand } from '../commands/riak-admin.ts'
 import { formatCliCommand } from '../../common/terminal/terminal.ts'
 import {
@@ -40,9 +41,16 @@ export async function applyLabFault(
 ): Promise<void> {
   const { dataFolder } = lab.environment
   const names = (await readNodeFiles(dataFolder)).map(({ name }) => name)
+  const isLab = (await readSettings(dataFolder)) !== undefined
   const cluster: FaultTarget = {
     listPeers: () => names,
     listRunning: () => names,
+    isDown: (name) => isLab && !names.includes(name) && existsSync(levelFolder(dataFolder, name)),
+    listBucketTypes: async (name) => {
+      await requireRunningNode(lab, name)
+      await assertNotPaused(lab, name)
+      return (await fetchNodeReport(dataFolder, name))?.bucketTypes
+    },
     print: (message) => lab.terminal.print(message),
     formatCommand: (text) => nodeCommand(dataFolder, text),
     start: (name, isAlone) => startNode(lab, name, { isAlone }),
@@ -70,6 +78,10 @@ export async function applyLabFault(
   await faultTable[fault].apply(cluster, args, options)
 }
 
+async function isLabNode(dataFolder: string, name: string): Promise<boolean> {
+  return existsSync(levelFolder(dataFolder, name)) && (await readSettings(dataFolder)) !== undefined
+}
+
 /** @throws CommandError (1) if the node is not running. */
 async function requireRunningNode(
   { environment }: NodeCommandContext,
@@ -77,6 +89,10 @@ async function requireRunningNode(
 ): Promise<NodeFile> {
   const file = await findNode(environment.dataFolder, name)
   if (file !== undefined) return file
+  if (await isLabNode(environment.dataFolder, name)) {
+    const start = nodeCommand(environment.dataFolder, `start ${shortName(name)}`)
+    throw new CommandError(`${shortName(name)} is not running. To start it: ${start}`)
+  }
   throw new CommandError(
     `${shortName(name)} is not running on ${environment.dataFolder}: ` +
       'run the command where the lab was started, or set RINGPOST_DATA to its folder',

@@ -17,6 +17,7 @@ import {
   type NodeReport,
   type NodeState,
 } from '../commands/node-report.ts'
+import { describeFaults } from './fault-table.ts'
 import { isPaused } from './node-process.ts'
 import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './lab-folder.ts'
@@ -224,15 +225,11 @@ function listFaults(
 }
 
 function listInjectedFaults(report: NodeReport, formatCommand: CommandText): readonly string[] {
-  const { lagMs, blocked = [], responseDelayMs = 0, dropping } = report
   const node = shortName(report.name)
-  const heal = formatCommand('heal')
-  return [
-    lagMs > 0 && `${node} has ${lagMs} ms of lag: ${formatCommand(`lag ${node} 0`)}`,
-    blocked.length > 0 && `${node} cannot send to ${formatNames(blocked)}: ${heal}`,
-    responseDelayMs > 0 && `${node} delays responses by ${responseDelayMs} ms: ${heal}`,
-    dropping !== undefined && `${node} drops responses to writes: ${heal}`,
-  ].filter((line) => line !== false)
+  return describeFaults(report).map(
+    ({ fault, text }) =>
+      `${node} ${text}: ${formatCommand(fault === 'lag' ? `lag ${node} 0` : 'heal')}`,
+  )
 }
 
 /** Describes each network partition once, although both sides report it. */

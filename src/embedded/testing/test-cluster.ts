@@ -25,9 +25,9 @@ export function createTestTarget(
   }
   const findRunning = (name: string): InProcessNode => {
     const node = find(name)
-    if (node.state === 'down')
-      throw new CommandError(`${shortName(name)} is not running: restart it first`)
-    return node
+    if (node.state !== 'down') return node
+    const restart = output.formatCommand(`restart ${shortName(name)}`)
+    throw new CommandError(`${shortName(name)} is not running. To start it: ${restart}`)
   }
   const start = async (name: string): Promise<void> => {
     await find(name).start()
@@ -46,6 +46,13 @@ export function createTestTarget(
       return nodes.map(({ name }) => name)
     },
     listRunning: () => nodes.filter(({ state }) => state !== 'down').map(({ name }) => name),
+    isDown: (name) => find(name).state === 'down',
+    listBucketTypes: (name) =>
+      Promise.resolve(
+        findRunning(name)
+          .running?.node.bucketTypes.list()
+          .map(({ type }) => type),
+      ),
     start: (name, isAlone) => {
       assertNotAlone(isAlone)
       if (find(name).state !== 'down')

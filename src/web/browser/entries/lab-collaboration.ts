@@ -4,7 +4,7 @@ import { SyncClient } from '../../../common/collaboration/client.ts'
 import type { SyncState } from '../../../common/collaboration/protocol.ts'
 import { errorMessage, fetchState, request, runAction, shortName } from '../lab/api.ts'
 import { bindNetworkButtons } from '../lab/network-buttons.ts'
-import { chooseNode, describeFailover } from '../lab/topology.ts'
+import { chooseNode, describeFailover, listFaults } from '../lab/topology.ts'
 import { createMarkdownView } from '../markdown/view.ts'
 import { requireElement, setText } from '../shared/dom.ts'
 import { randomHex } from '../shared/random-hex.ts'
@@ -82,7 +82,8 @@ for (;;) {
   const state = await fetchState().catch(() => undefined)
   nodes = state?.nodes ?? nodes
   const isPartitioned = state?.nodes.some(({ cut }) => cut.length > 0) ?? false
-  const status = isPartitioned ? 'The network is partitioned' : 'The network is healthy'
+  const faults = [...(isPartitioned ? ['The network is partitioned'] : []), ...listFaults(nodes)]
+  const status = faults.join('; ') || 'The network is healthy'
   setText(networkStatus, state ? status : 'The Lab has stopped')
   document.body.classList.toggle('is-cut', isPartitioned)
   await sleep(500)

@@ -5,6 +5,12 @@ export interface ClusterNode {
   readonly state: 'up' | 'paused' | 'down' | 'silent'
   /** The nodes that it is partitioned from. */
   readonly cut: readonly string[]
+  /** The nodes to which a one-way partition blocks its messages. */
+  readonly blocked: readonly string[]
+  /** Its injected faults other than `cut`, such as "has 50 ms of lag". */
+  readonly faults: readonly string[]
+  /** Whether it drops the responses to writes of the post. */
+  readonly dropsResponses: boolean
 }
 
 export interface Replica {
@@ -47,6 +53,9 @@ export interface Post {
   readonly clashes: readonly Conflict[]
 }
 
+/** The request may have taken effect. */
+export class IndefiniteError extends Error {}
+
 /** A read that reaches a node just as it is paused must not stop the polling. */
 const readTimeoutMs = 5_000
 
@@ -62,7 +71,8 @@ export async function request<T>(path: string, body?: object): Promise<T> {
       ? { method: 'POST', body: JSON.stringify(body) }
       : { cache: 'no-store', signal: AbortSignal.timeout(readTimeoutMs) },
   )
-  const json = (await response.json()) as T & { said?: string; hasFailed?: true }
+  const json = (await response.json()) as T & { said?: string; hasFailed?: true; outcome?: string }
+  if (json.outcome === 'indefinite') throw new IndefiniteError(json.said)
   if (!response.ok || json.hasFailed) throw new Error(json.said ?? `status ${response.status}`)
   return json
 }

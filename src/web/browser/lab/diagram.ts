@@ -3,7 +3,7 @@
 import { requireElement } from '../shared/dom.ts'
 import { shortName, type ClusterNode, type ClusterState } from './api.ts'
 import type { Snapshot } from './snapshot.ts'
-import { findSides, formatSides, isLinkBroken, isUp } from './topology.ts'
+import { canCommunicate, findSides, formatSides, isLinkBroken, isUp } from './topology.ts'
 
 type Point = readonly [x: number, y: number]
 
@@ -44,7 +44,7 @@ function drawRing(state: ClusterState, side: readonly ClusterNode[], x: number):
   const partitions = [...new Set(replicas.map(({ partition }) => partition))]
   const reachable = nodes
     .filter(
-      (node) => isUp(node) && side.some((member) => isUp(member) && !isLinkBroken(node, member)),
+      (node) => isUp(node) && side.some((member) => isUp(member) && canCommunicate(node, member)),
     )
     .map(({ name }) => name)
   const segments = owners.map((owner, partition) => {
@@ -92,6 +92,11 @@ function drawHost(label: string, at: Point, scale = 1): SVGElement {
 const drawLink = (from: Point, to: Point, kind: string): SVGElement =>
   createShape('path', { class: `link ${kind}`, d: `M${from.join()}L${to.join()}` })
 
+function classifyLink(a: ClusterNode, b: ClusterNode): string {
+  if (!canCommunicate(a, b)) return 'broken'
+  return isUp(a) && isUp(b) ? '' : 'offline'
+}
+
 /** The cross is in the gap to the right of the first ring. */
 function drawBrokenLink(from: Point, to: Point): SVGElement {
   const x = Math.ceil(Math.min(from[0], to[0]) / sideWidth) * sideWidth
@@ -104,13 +109,27 @@ function drawBrokenLink(from: Point, to: Point): SVGElement {
   )
 }
 
+/** An arrow that ends at a bar in front of the receiver. */
+function drawBlockedDirection(from: Point, to: Point): SVGElement {
+  return createShape('path', {
+    class: 'blocked',
+    d: `M${hostRadius + 6} -9v18m12 -15l-8 6l8 6`,
+    transform: alignWithLink(from, to),
+  })
+}
+
+/** A transform that puts the origin at `to`, with the x axis pointing at `from`. */
+function alignWithLink(from: Point, to: Point): string {
+  const degrees = (Math.atan2(from[1] - to[1], from[0] - to[0]) * 180) / Math.PI
+  return `translate(${to.join()}) rotate(${degrees})`
+}
+
 function drawHandoff(from: Point, to: Point): SVGElement {
   const tail = Math.hypot(from[0] - to[0], from[1] - to[1])
-  const degrees = (Math.atan2(from[1] - to[1], from[0] - to[0]) * 180) / Math.PI
   return createShape('path', {
     class: 'handoff',
     d: `M${hostRadius} 0l13 -8v6H${tail}v4H${hostRadius + 13}v6z`,
-    transform: `translate(${to.join()}) rotate(${degrees})`,
+    transform: alignWithLink(from, to),
   })
 }
 
@@ -148,7 +167,7 @@ export function renderDiagram({ cluster: state, authors, handoffs }: Snapshot): 
       .map((b) =>
         isLinkBroken(a, b)
           ? drawBrokenLink(locate(a.name), locate(b.name))
-          : drawLink(locate(a.name), locate(b.name), isUp(a) && isUp(b) ? '' : 'offline'),
+          : drawLink(locate(a.name), locate(b.name), classifyLink(a, b)),
       ),
   )
   const hosts = sides.flatMap((side) =>
@@ -167,6 +186,9 @@ export function renderDiagram({ cluster: state, authors, handoffs }: Snapshot): 
   diagram.replaceChildren(
     ...sides.map((side, index) => drawRing(state, side, centre(index))),
     ...links,
+    ...nodes.flatMap(({ name, blocked }) =>
+      blocked.map((to) => drawBlockedDirection(locate(name), locate(to))),
+    ),
     ...handoffs.map(({ from, to }) => drawHandoff(locate(from), locate(to))),
     ...authors.map(({ name, node = '' }, index) =>
       drawAuthor(name, [index === 0 ? -authorOffset : width + authorOffset, 0], points.get(node)),

@@ -8,6 +8,7 @@ import {
   findSides,
   formatSides,
   isUp,
+  listFaults,
 } from './topology.ts'
 
 export type Tone = 'neutral' | 'good' | 'warning' | 'bad' | 'siblings'
@@ -38,7 +39,34 @@ function suggestPartitionStep(
     : 'Fallbacks replace unreachable primaries. Save an edit on each side, or set pw to 3 to see a strict write fail.'
 }
 
+function explainSiblings({ nodes, replicas }: ClusterState): string {
+  const areIdentical = replicas.every(
+    ({ values }) => new Set(values.map((value) => JSON.stringify(value))).size <= 1,
+  )
+  const cause = areIdentical
+    ? 'They are identical: a write that is retried after a lost response is stored again.'
+    : 'The writes were concurrent.'
+  const canMerge = nodes.some((node) => isUp(node) && !node.dropsResponses)
+  return `${cause} Reads already merge them, and the merge is stored ${canMerge ? 'in a few seconds' : 'after you heal the network'}.`
+}
+
 export function summarise(
+  state: ClusterState,
+  hasConflict: boolean,
+  authorNodes: readonly string[],
+): Summary {
+  const summary = summariseReplication(state, hasConflict, authorNodes)
+  const faults = listFaults(state.nodes)
+  if (faults.length === 0) return summary
+  const text = [summary.text, ...faults].join('; ')
+  if (summary.tone !== 'good') return { ...summary, text }
+  const effect = state.nodes.some(({ dropsResponses }) => dropsResponses)
+    ? 'A save may be stored without being acknowledged. '
+    : ''
+  return { tone: 'warning', text, detail: `${effect}Heal the network to end the injected faults.` }
+}
+
+function summariseReplication(
   state: ClusterState,
   hasConflict: boolean,
   authorNodes: readonly string[],
@@ -55,11 +83,17 @@ export function summarise(
       suggestPartitionStep(state, authorNodes),
     )
   }
+  if (nodes.some(({ blocked }) => blocked.length > 0))
+    return summary(
+      'bad',
+      'The network has a one-way partition',
+      'The other direction works until the heartbeat times out. Then fallbacks replace unreachable primaries until you heal the network.',
+    )
   if (countSiblings(state) > 1)
     return summary(
       'siblings',
       `Riak keeps ${countSiblings(state)} siblings`,
-      'The writes were concurrent. Reads already merge them, and the merge is stored in a few seconds.',
+      explainSiblings(state),
     )
   if (offline.length > 0)
     return summary(
@@ -116,6 +150,20 @@ function listNodeChanges(before: ClusterState, after: ClusterState): readonly Me
   return changes
 }
 
+function listFaultChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+  // A paused node keeps its faults, but cannot report them.
+  return after.nodes.filter(isUp).flatMap((node): readonly Message[] => {
+    const previous = listFaults(before.nodes.filter(({ name }) => name === node.name))
+    const current = listFaults([node])
+    const added = current.filter((fault) => !previous.includes(fault))
+    // A fault whose delay or count has changed has not ended.
+    if (added.length > 0) return added.map((text) => ({ tone: 'bad', text }))
+    return previous
+      .filter((fault) => !current.includes(fault))
+      .map((fault) => ({ tone: 'good', text: `Fault ended: ${fault}` }))
+  })
+}
+
 function listFallbackChanges(before: ClusterState, after: ClusterState): readonly Message[] {
   const created = new Set(
     subtractFallbacks(after, before)
@@ -136,7 +184,7 @@ function listFallbackChanges(before: ClusterState, after: ClusterState): readonl
 }
 
 export function listChanges(before: ClusterState, after: ClusterState): readonly Message[] {
-  const changes = [...listNodeChanges(before, after)]
+  const changes = [...listNodeChanges(before, after), ...listFaultChanges(before, after)]
   const siblings = countSiblings(after)
   if (siblings > Math.max(1, countSiblings(before)))
     changes.push({ tone: 'siblings', text: `${siblings} siblings` })

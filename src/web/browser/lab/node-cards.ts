@@ -129,6 +129,9 @@ function createCard(
       isUp(node) ? '' : createBadge('bad', describeNodeState(node)),
       createBox('bar actions', ...buttons),
     ),
+    node.faults.length === 0
+      ? ''
+      : createBox('bar faults', ...node.faults.map((fault) => createBadge('bad', fault))),
     ...replicas,
   )
   if (replicas.length === 0)
@@ -150,7 +153,7 @@ let renderedJson = ''
 export function renderNodes(snapshot: Snapshot, onAction: OnAction | undefined): void {
   const { nodes, replicas } = snapshot.cluster
   const json = JSON.stringify([
-    nodes.map(({ name, state, cut }) => [name, state, cut]),
+    nodes.map(({ name, state, cut, faults }) => [name, state, cut, faults]),
     replicas,
     snapshot.handoffs,
     !onAction,

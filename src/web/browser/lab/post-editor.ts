@@ -3,6 +3,7 @@ import {
   enqueue,
   errorMessage,
   fetchState,
+  IndefiniteError,
   request,
   shortName,
   type ClusterNode,
@@ -54,6 +55,8 @@ export class PostEditor {
   #preferredNode = ''
   #draft = ''
   #savedBody = ''
+  /** The body of the last save, if its outcome is unknown. */
+  #unacknowledgedBody: string | undefined
   #revision = ''
   #conflicts: readonly Conflict[] = []
   #saveStatus: Message | undefined
@@ -159,6 +162,13 @@ export class PostEditor {
     this.#read = undefined
     this.#readError = ''
     this.#conflicts = post.clashes
+    if (post.body === this.#unacknowledgedBody) {
+      // Base the next save on this one, so that they do not conflict.
+      this.#unacknowledgedBody = undefined
+      this.#savedBody = post.body
+      this.#revision = post.revision
+      this.#saveStatus = { tone: 'warning', text: 'Write not acknowledged, but it was stored' }
+    }
     // Preserve unsaved changes. Saving merges them with the stored post.
     if (this.#draft !== this.#savedBody) return
     this.#draft = this.#savedBody = post.body
@@ -171,6 +181,7 @@ export class PostEditor {
     const by = this.#name
     const quorums = readQuorums('w', 'pw')
     this.isSaving = true
+    this.#unacknowledgedBody = undefined
     this.#saveStatus = { tone: 'neutral', text: 'Saving…' }
     this.render()
     try {
@@ -185,7 +196,12 @@ export class PostEditor {
       this.#saveStatus = { tone: 'good', text: `Saved ${result}` }
       return { tone: 'neutral', text: `${by} saved ${result}` }
     } catch (error) {
-      const result = `${formatQuorums(quorums)} failed: ${errorMessage(error)}`
+      if (error instanceof IndefiniteError) this.#unacknowledgedBody = body
+      const outcome =
+        error instanceof IndefiniteError
+          ? 'not acknowledged: it may have been stored'
+          : `failed: ${errorMessage(error)}`
+      const result = `${formatQuorums(quorums)} ${outcome}`
       this.#saveStatus = { tone: 'bad', text: `Write${result}` }
       return { tone: 'bad', text: `${by}'s write${result}` }
     } finally {

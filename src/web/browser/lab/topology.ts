@@ -8,6 +8,13 @@ export const isUp = ({ state }: ClusterNode): boolean => state === 'up'
 export const isLinkBroken = (a: ClusterNode, b: ClusterNode): boolean =>
   a.cut.includes(b.name) || b.cut.includes(a.name)
 
+/** A request and its response need both directions of a link. */
+export const canCommunicate = (a: ClusterNode, b: ClusterNode): boolean =>
+  !isLinkBroken(a, b) && !a.blocked.includes(b.name) && !b.blocked.includes(a.name)
+
+export const listFaults = (nodes: readonly ClusterNode[]): readonly string[] =>
+  nodes.flatMap(({ name, faults }) => faults.map((fault) => `${shortName(name)} ${fault}`))
+
 export const describeNodeState = ({ state }: ClusterNode): string =>
   state === 'silent' ? 'not responding' : state
 
@@ -61,7 +68,7 @@ export function canHandOff({ nodes, owners }: ClusterState, replica: Replica): b
   const from = nodes.find(({ name }) => name === replica.node)
   const to = nodes.find(({ name }) => name === owners[replica.partition])
   if (replica.isPrimary || !from || !to) return false
-  return isUp(from) && isUp(to) && !isLinkBroken(from, to)
+  return isUp(from) && isUp(to) && canCommunicate(from, to)
 }
 
 export interface Handoff {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
+import { QuorumUnmetError } from '../../../../src/common/errors.ts'
 import {
   createLab,
   type LabNodes,
@@ -26,7 +27,11 @@ function openLab() {
   const texts = {
     script: (path: string) => (path === '/lab.js' ? 'export {}' : undefined),
     read: async (_node: string, quorums: object) => ({ ...text, body: JSON.stringify(quorums) }),
-    write: async (_node: string, body: string) => ({ ...text, body }),
+    write: async (_node: string, body: string) => {
+      if (body === 'unacknowledged')
+        throw new QuorumUnmetError({ operation: 'write', required: 2, answered: 1 })
+      return { ...text, body }
+    },
     settle: async (_node: string, clash: string, choice: string) => ({
       ...text,
       body: `${clash}: ${choice}`,
@@ -77,6 +82,12 @@ describe('Lab HTTP handler', () => {
     const read = (query: string) => request(`/text?node=dev1&${query}`, '127.0.0.1:8000')
     expect(await (await read('pr=2')).json()).toMatchObject({ body: '{"pr":2}' })
     for (const query of ['r=0', 'pw=4', 'w=all']) expect((await read(query)).status).toBe(400)
+  })
+
+  test('reports that an unacknowledged write may have taken effect', async () => {
+    const body = JSON.stringify({ node: 'dev1', body: 'unacknowledged', revision: 'r', by: 'Ana' })
+    const response = await openLab().ask('/text', '127.0.0.1:8000', { method: 'POST', body })
+    expect([response.status, await response.json()]).toMatchObject([503, { outcome: 'indefinite' }])
   })
 
   test('accepts only known choices when resolving a conflict', async () => {

@@ -127,9 +127,13 @@ test('an invalid fault is rejected with its reason, and changes nothing', async 
   await expect(riak.dropResponses([1, 2])).rejects.toThrow('there is no node dev2')
   await expect(riak.dropResponses(1, { count: 0 })).rejects.toThrow('positive integer')
   await expect(riak.dropResponses(1, 50 as never)).rejects.toThrow('expected options')
+  await expect(riak.dropResponses(1, { type: 'counter' })).rejects.toThrow(
+    'there is no bucket type "counter": use one of counters, default',
+  )
   await expect(riak.delayResponses(1, -1)).rejects.toThrow('from 0 to 600000')
   await expect(riak.partitionOneWay([1], [2])).rejects.toThrow('only one node')
   expect(await put(1, 'b/keys/k')).toBe(204)
   await riak.kill(1)
-  await expect(riak.pause(1)).rejects.toThrow('dev1 is not running: restart it first')
+  await expect(riak.pause(1)).rejects.toThrow('dev1 is not running. To start it: restart dev1')
+  await expect(riak.kill(1)).rejects.toThrow('dev1 is already down')
 })
