@@ -60,7 +60,8 @@ export function addFaultCommands(riak: Command, terminal: Terminal, host: Host):
     }
     if (name === 'heal') command.addOption(waitOption())
     const hasSides = name === 'partition' || name === 'partition-one-way'
-    if (hasSides) command.allowExcessArguments()
+    // In a hook, because the host program overwrites the settings of its subcommands.
+    if (hasSides) riak.hook('preSubcommand', () => void command.allowExcessArguments())
     command.addOption(readyFileOption()).action(() =>
       runFault(name, hasSides ? parseAfterSeparator(command) : command.args, command.opts(), {
         terminal,
