@@ -58,12 +58,12 @@ export const defences: Readonly<Record<string, Defence>> = {
   csrf: {
     against: 'CSRF',
     by: 'cross-site form submissions are rejected',
-    test: 'test/unit/web/http/same-site.test.ts test/unit/web/http/admin',
+    test: 'test/unit/web/http/same-site.test.ts test/unit/web/http/admin/access-control.test.ts',
   },
   'admin-csrf': {
     against: 'CSRF on any admin route, including new ones',
     by: 'the admin guard checks before every route',
-    test: 'test/unit/web/http/admin',
+    test: 'test/unit/web/http/admin/access-control.test.ts',
   },
   'next-path': {
     against: 'Open redirect after signing in',
