@@ -293,6 +293,9 @@ describe.runIf(hasBrowser && isFullRun)(
           if (findNew(before, shown).length === 0) expect(live).toBe(shown)
         },
         async discard(page, other) {
+          // With an open overlap, the snapshot would hold its versions instead of the joined text.
+          await converge()
+          await keepJoinedText(page)
           lastDiscardedBody = await converge()
           await other.context().setOffline(true)
           discarded += findNew(lastDiscardedBody, live).join('') + (await type(other))

@@ -93,6 +93,8 @@ describe.runIf(isFullRun)('syndicated posts during a network partition', () => {
     }
     const editor = new FormBrowser(north.url, new Map(), { 'x-forwarded-host': 'first.test' })
     expect((await editor.post('/admin/login', { name: 'ada', password })).status).toBe(303)
+    // Signing in does not cache the session, whose replicas may also end up on the other side.
+    expect((await editor.get('/admin')).status).toBe(200)
 
     const riak = (...commandArgs: string[]) => runToEnd(['riak', ...commandArgs], env())
     expect((await riak('partition', '1,2', '--', '3,4,5')).code).toBe(0)
@@ -106,7 +108,7 @@ describe.runIf(isFullRun)('syndicated posts during a network partition', () => {
       was: tulips.revision,
       do: 'withdraw',
     })
-    expect(withdrawn.status).toBe(303)
+    expect(withdrawn.status, await withdrawn.text()).toBe(303)
     expect((await riak('heal')).code).toBe(0)
 
     const readAllPages = (server: RunningServer): Promise<readonly string[]> =>
