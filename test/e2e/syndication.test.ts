@@ -113,12 +113,15 @@ describe.runIf(isFullRun)('syndicated posts during a network partition', () => {
 
     const readAllPages = (server: RunningServer): Promise<readonly string[]> =>
       Promise.all(sites.flatMap((site) => paths.map((at) => read(server, site, at))))
-    const convergedPages = await until('both servers return the same pages', 300_000, async () => {
+    const convergedPages = await until('both servers show all edits', 300_000, async () => {
       const [one, other] = [await readAllPages(north), await readAllPages(south)]
       const isConverged = one.every((page, at) => page === other[at])
-      return (
-        isConverged && one[4]?.includes('Two, south.') === true && one[5]?.startsWith('410') && one
-      )
+      // Both servers can agree on a page that lacks an edit while that awaits handoff.
+      const hasAllEdits = sites.every((_, at) => {
+        const [edited = '', gone = ''] = one.slice(at * paths.length + 4)
+        return /One, north\..*Two, south\./s.test(edited) && gone.startsWith('410')
+      })
+      return isConverged && hasAllEdits && one
     })
     for (const [at] of sites.entries()) {
       const pages = convergedPages.slice(at * paths.length, (at + 1) * paths.length)
