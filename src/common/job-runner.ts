@@ -42,11 +42,8 @@ export interface JobDefinition {
    * @returns the unsubscribe function.
    */
   readonly onDue?: (wake: () => void) => () => void
-  /**
-   * Logs a failure. By default, a `StoreError` is logged at debug level, and any other error is rethrown as a bug.
-   * @param chooseLevel - returns `warn`, or `debug` if the log already explains the failure.
-   */
-  readonly onError?: (error: unknown, chooseLevel: () => LogLevel) => void
+  /** Logs a failure. By default, a `StoreError` is logged at debug level, and any other error is rethrown as a bug. */
+  readonly onError?: (error: unknown) => void
   /** Runs without the row's lease. For the embedded single-node store, whose disk renewals would keep busy. */
   readonly skipsLease?: boolean
   /** Replaces the period in the table. For simulations. */
@@ -98,6 +95,8 @@ export interface JobRunner {
   lease(name: LeasedJobName): LeasedJob
   /** @internal */
   failedItems(name: JobName): FailedItems
+  /** @internal `warn`, or `debug` if the log already explains this failure. */
+  chooseLogLevel(error: unknown): LogLevel
   /** The jobs that have been defined, in the order of the table. */
   statuses(): readonly JobStatus[]
 }
@@ -158,6 +157,7 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
       return new ScheduledJob(options, name, definition, shared, lease && findKeeper(lease))
     },
     lease: (name) => findKeeper(jobTable[name].lease).lease,
+    chooseLogLevel: (error) => chooseLogLevel(options, error),
     failedItems(name) {
       const failed = failedByJob.get(name) ?? new FailedItems(name, options)
       failedByJob.set(name, failed)
@@ -390,7 +390,7 @@ class ScheduledJob implements Job {
     if (backoff) this.#rest(backoffMs(backoff, ++this.#failuresInRow))
     const { onError } = this.#definition
     const fields = { job: this.#name }
-    if (onError) onError(error, () => chooseLogLevel(this.#ports, error))
+    if (onError) onError(error)
     else logStoreError(this.#ports.log, 'debug', 'a background job failed', error, fields)
   }
 
@@ -405,6 +405,6 @@ class ScheduledJob implements Job {
 }
 
 /** An `onError` handler for a job that calls other services, so that any error is expected. */
-export function warnOnError(log: Log, event: string): NonNullable<JobDefinition['onError']> {
-  return (error, chooseLevel) => log.write(chooseLevel(), event, { error: String(error) })
+export function warnOnError(runner: JobRunner, log: Log, event: string): (error: unknown) => void {
+  return (error) => log.write(runner.chooseLogLevel(error), event, { error: String(error) })
 }

@@ -80,7 +80,7 @@ export function createCommentMail(options: ModeratorMailOptions): JobGroup {
       await notifyModerators(run)
       await notifyReviewers(run)
     },
-    onError: warnOnError(log, 'moderator notifications failed and will be retried'),
+    onError: warnOnError(blog.jobRunner, log, 'moderator notifications failed and will be retried'),
   })
 }
 

@@ -190,6 +190,6 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
     run: pass,
     // Send the confirmation email immediately after a comment.
     onDue: (wake) => notifications.onDue(wake),
-    onError: warnOnError(log, 'reply notifications failed and will be retried'),
+    onError: warnOnError(options.jobRunner, log, 'reply notifications failed and will be retried'),
   })
 }

@@ -132,6 +132,6 @@ export function createSender(
   return blog.jobRunner.define('send-webhook', {
     everyMs: feedPollMs,
     run: deliver,
-    onError: warnOnError(log, 'sending webhooks failed and will be retried'),
+    onError: warnOnError(blog.jobRunner, log, 'sending webhooks failed and will be retried'),
   })
 }

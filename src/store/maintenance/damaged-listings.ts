@@ -18,7 +18,12 @@ export function defineListingRebuild({
       for (const listings of lost) listings.clear()
       await jobs.rebuild()
     },
-    onError: (error, chooseLevel) =>
-      logStoreError(log, chooseLevel(), 'rebuilding damaged listings failed', error),
+    onError: (error) =>
+      logStoreError(
+        log,
+        jobRunner.chooseLogLevel(error),
+        'rebuilding damaged listings failed',
+        error,
+      ),
   })
 }

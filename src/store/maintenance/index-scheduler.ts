@@ -63,8 +63,13 @@ export class NightlyIndexScheduler implements IndexScheduler {
       isDue: () => this.#check(),
       // Also paced as a whole, so that an interruption need not wait for a running request.
       run: ({ pace }) => pace(() => this.#run(pace)),
-      onError: (error, chooseLevel) =>
-        logStoreError(log, chooseLevel(), 'index verification failed and will be retried', error),
+      onError: (error) =>
+        logStoreError(
+          log,
+          jobRunner.chooseLogLevel(error),
+          'index verification failed and will be retried',
+          error,
+        ),
     })
   }
 

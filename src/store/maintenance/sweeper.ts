@@ -108,8 +108,13 @@ export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepair
   const sweeps = options.jobRunner.define('repair-changes', {
     run: sweep,
     skipsLease: options.isSingleNode,
-    onError: (error, chooseLevel) =>
-      logStoreError(log, chooseLevel(), 'a sweep failed and will be retried', error),
+    onError: (error) =>
+      logStoreError(
+        log,
+        options.jobRunner.chooseLogLevel(error),
+        'a sweep failed and will be retried',
+        error,
+      ),
   })
 
   return {

@@ -64,10 +64,16 @@ export function createReportWorker(options: {
       await purgeVisitors(run)
     },
     onDue: (wake) => reports.onDue(wake),
-    onError(error, chooseLevel) {
+    onError(error) {
       if (check.state() === 'unset')
         logStoreError(log, 'debug', 'comment maintenance is delayed by a store error', error)
-      else logStoreError(log, chooseLevel(), 'Akismet reports are delayed by a store error', error)
+      else
+        logStoreError(
+          log,
+          jobRunner.chooseLogLevel(error),
+          'Akismet reports are delayed by a store error',
+          error,
+        )
     },
   })
 }

@@ -19,7 +19,7 @@ test('jobs and their items warn about the first unconfirmed lookup of a fault, a
 
   for (const code of ['BLOG_UNSETTLED', 'BLOG_UNSETTLED', 'BLOG_UNREADABLE_VALUE'] as const) {
     const error = new OperationError(code, code)
-    const onError = warnOnError(log, 'a job failed and will be retried')
+    const onError = warnOnError(blog.jobRunner, log, 'a job failed and will be retried')
     await blog.jobRunner.define('flush-views', { run: () => Promise.reject(error), onError }).once()
     blog.jobRunner.failedItems('flush-views').add(code, error)
   }

@@ -174,6 +174,6 @@ export function createMentionSender(options: MentionOptions): JobGroup {
       await subscription.catchUp()
       await processPosts(await mentions.due(), current)
     },
-    onError: warnOnError(log, 'sending webmentions failed and will be retried'),
+    onError: warnOnError(blog.jobRunner, log, 'sending webmentions failed and will be retried'),
   })
 }

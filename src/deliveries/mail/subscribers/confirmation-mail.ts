@@ -68,13 +68,21 @@ export function createConfirmationMail(options: SubscriberMailOptions): JobGroup
       isDue: () => isAnyDue(task),
       run: sendAll,
       onDue: (wake) => subscribers.onAsked(wake),
-      onError: warnOnError(log, 'subscription confirmation emails failed and will be retried'),
+      onError: warnOnError(
+        blog.jobRunner,
+        log,
+        'subscription confirmation emails failed and will be retried',
+      ),
     }),
     blog.jobRunner.define('purge-unconfirmed', {
       async run() {
         await subscribers.forgetUnconfirmed()
       },
-      onError: warnOnError(log, 'deleting unconfirmed subscribers failed and will be retried'),
+      onError: warnOnError(
+        blog.jobRunner,
+        log,
+        'deleting unconfirmed subscribers failed and will be retried',
+      ),
     }),
   ])
 }

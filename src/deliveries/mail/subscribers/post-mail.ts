@@ -98,6 +98,6 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
       newsletter.onClusterChange(() => {
         if (isWaitingForNodes) wake()
       }),
-    onError: warnOnError(log, 'newsletter delivery failed and will be retried'),
+    onError: warnOnError(blog.jobRunner, log, 'newsletter delivery failed and will be retried'),
   })
 }
