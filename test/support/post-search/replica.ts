@@ -83,7 +83,7 @@ export function openServer(
     random: seededRandom(seed),
     source: new PostSource({ objects, history }),
     queue: new KeyedQueue(),
-    deriver: { derive: (merged: MergedPost) => Promise.resolve({ merged }) },
+    deriver: { isDue: () => false, derive: (merged: MergedPost) => Promise.resolve({ merged }) },
     absence: { assertAbsent: reject },
     events: { emit: ignore },
     objects,
