@@ -1,5 +1,7 @@
 /** Everything that an anonymous reader can request. At the end, each server must show what one without caches shows. */
 
+import { z } from 'zod'
+
 import { limits } from '../../../common/limits.ts'
 import { commentsSchema, createPost, listingSchema, savePostRequest } from '../clients/api.ts'
 import { Client } from '../clients/client.ts'
@@ -10,6 +12,7 @@ import { defineWorkload, type Workload } from './workload.ts'
 
 const weights = { browse: 4, addPage: 1, unlistPage: 1 }
 const derivationMs = 3_000
+const indexingMs = 3_000
 const settlingMs = limits.unsettledMs + 2 * limits.ringPollMs
 
 const pathsBySurface = {
@@ -33,12 +36,23 @@ const pathsBySurface = {
 }
 const allPaths = Object.values(pathsBySurface).flat()
 
-async function readSurface(observer: Observer, path: string): Promise<string> {
+const searchStateSchema = z.object({ isWhole: z.boolean() })
+
+/** @param waitForIndex - for a server that may still be building its search index. */
+async function readSurface(
+  observer: Observer,
+  path: string,
+  waitForIndex?: () => Promise<void>,
+): Promise<string> {
   const response = await observer.find(path)
   if (response === undefined) return 'absent'
   // The comment form's ticket depends on the time of rendering.
   if (!path.startsWith('/api/search'))
     return response.text.replace(/ticket(?:=|" value=")[^"]*/g, '')
+  if (waitForIndex !== undefined && !response.parse(searchStateSchema).isWhole) {
+    await waitForIndex()
+    return readSurface(observer, path)
+  }
   // Ranks depend on deleted documents that an index has not compacted yet.
   const results = response.parse(listingSchema).map(({ slug, title }) => `${slug} ${title}`)
   return results.sort().join('\n')
@@ -56,9 +70,10 @@ export const surfaces: Workload<World> = defineWorkload(
       // A server that starts cannot tell the age of a failure that a fast clock has dated, so it is unsettled at first.
       if (observer.isSettled && world.hasClockJumped) await world.scheduler.sleep(settlingMs)
       const fresh = observer.through(server)
+      const waitForIndex = () => world.scheduler.sleep(indexingMs)
       try {
         const views = new Map<string, string>()
-        for (const path of allPaths) views.set(path, await readSurface(fresh, path))
+        for (const path of allPaths) views.set(path, await readSurface(fresh, path, waitForIndex))
         return views
       } finally {
         server.host.crash()
