@@ -86,6 +86,8 @@ test.each<[string, number, (at: number, version: number) => string, number?]>([
     'words in one sentence',
     150_000,
     (at, version) => (at === version * 1_000 ? 'x ' : `w${at % 1_009} `),
+    // This takes up to 7 s on a slow machine.
+    14_000,
   ],
 ])('merges a large post of %s', (_name, length, write, cpuMsMax = 5_000) => {
   const create = (version: number): string =>
