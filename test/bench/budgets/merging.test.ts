@@ -37,12 +37,15 @@ test('merges three revisions with 200 conflicting lines each', () => {
   const saves = ['ana', 'ben', 'cho'].map((name, at) =>
     save([start], { body: by(name) }, 3_000 + at),
   )
+  const pairStartMs = cpuMs()
+  mergeText(start.fields.body, by('dan'), by('eve'))
   const startedMs = cpuMs()
+  const pairMs = startedMs - pairStartMs
   const result = resolveView(post(start, ...saves), byId(root, start))
   expect(result.conflicts).toHaveLength(400)
-  // This takes half a second, or ten if the bodies are diffed again for each conflict.
+  // It would cost far more if the bodies were diffed again for each conflict.
   const tookMs = cpuMs() - startedMs
-  expect(tookMs).toBeLessThan(5_000)
+  expect(tookMs / pairMs).toBeLessThan(15)
   // Finding the needed revisions must not merge any text.
   const lookupStartMs = cpuMs()
   expect(neededBases(post(start, ...saves), byId(root, start))).toEqual([])
@@ -67,13 +70,11 @@ test('skips the word diff when a megabyte is replaced completely', () => {
   expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])
 })
 
-test.each<[string, number, (at: number, version: number) => string, number?]>([
+test.each<[string, number, (at: number, version: number) => string]>([
   [
     'lines that both sides edited',
     20_000,
     (at, version) => `${version % 2} line w${at} is here ${version >> 1}\n`,
-    // Every line is compared, which takes 10 s on a slow machine.
-    20_000,
   ],
   ['identical lines', 450_000, (at, version) => (at === version * 1_000 ? 'b\n' : 'a\n')],
   ['shuffled lines', 30_000, (at, version) => `w${(at * (6 * version + 1)) % 30_000}\n`],
@@ -86,16 +87,19 @@ test.each<[string, number, (at: number, version: number) => string, number?]>([
     'words in one sentence',
     150_000,
     (at, version) => (at === version * 1_000 ? 'x ' : `w${at % 1_009} `),
-    // This takes up to 7 s on a slow machine.
-    14_000,
   ],
-])('merges a large post of %s', (_name, length, write, cpuMsMax = 5_000) => {
-  const create = (version: number): string =>
-    Array.from({ length }, (_, at) => write(at, version)).join('')
-  const texts = [create(0), create(1), create(2)] as const
-  const startedMs = cpuMs()
-  expect(mergeText(...texts).conflicts).not.toEqual([])
-  expect(cpuMs() - startedMs).toBeLessThan(cpuMsMax)
+])('merges a large post of %s in about linear time', (_name, fullLength, write) => {
+  function measureMs(length: number): number {
+    const create = (version: number): string =>
+      Array.from({ length }, (_, at) => write(at, version)).join('')
+    const texts = [create(0), create(1), create(2)] as const
+    const startedMs = cpuMs()
+    expect(mergeText(...texts).conflicts).not.toEqual([])
+    return cpuMs() - startedMs
+  }
+  const tenthMs = measureMs(fullLength / 10)
+  // Linear growth gives 10, and quadratic growth 100.
+  expect(measureMs(fullLength) / tenthMs).toBeLessThan(40)
 })
 
 test('repairs 1,500 edits that two editors have both made in a long post', async () => {
