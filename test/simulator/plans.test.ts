@@ -25,11 +25,11 @@ function writePlan(plan: Plan): string {
   return file
 }
 
-/** Faster tests, such as `wrong-clocks.test.ts`, cover the failures in the subfolder `long`. Those in `open` are unfixed. */
+/** Faster tests, such as `wrong-clocks.test.ts`, cover the failures in the subfolder `long`. */
 function listRegressions(): string[] {
   const folder = 'test/simulator/regressions'
   return readdirSync(folder, { recursive: isFullRun, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.json') && !name.startsWith('open/'))
+    .filter((name) => name.endsWith('.json'))
     .map((name) => `${folder}/${name}`)
 }
 

@@ -53,7 +53,8 @@ interface KnownComment extends CommentModel {
 const isRetriedLate = ({ requests, wallClocksMs }: Write): boolean =>
   requests.length > 1 && Math.max(...wallClocksMs) - Math.min(...wallClocksMs) >= 600_000
 
-export const comments: Workload = defineWorkload(weights, async ({ client, token, settings }) => {
+export const comments: Workload = defineWorkload(weights, async (context) => {
+  const { world, client, token, settings } = context
   const post = await createPost(client, token, 'discussed')
   const pagePath = `/posts/${post.slug}`
   const apiPath = `/api/posts/${post.id}/comments`
@@ -83,6 +84,10 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
         : status < 500 &&
           (history.mayBeRetracted('comment is public') || history.mayBeRetracted('comment exists')),
   })
+
+  /** Without a key, a retry is recognised by its time. After skipped time, the servers may disagree on that. */
+  const keyHeader = ({ word }: Actor, isWanted = false): HeaderMap =>
+    isWanted || world.hasSkippedTime ? { 'idempotency-key': word } : {}
 
   const onComment =
     (operate: (actor: Actor, comment: KnownComment) => Promise<unknown>) =>
@@ -131,7 +136,7 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
         const model = begin(actor)
         const headers = {
           ...(actor.choose.oneIn(2) && token),
-          ...(actor.choose.oneIn(2) && { 'idempotency-key': model.name }),
+          ...keyHeader(actor, actor.choose.oneIn(2)),
         }
         const json = { author: model.name, body: model.name }
         const response = await actor.send(
@@ -200,7 +205,7 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
         const json = { author: 'Anna', body: 'Thank you!', [field]: value }
         await actor.send(
           write,
-          { to: `POST ${apiPath}`, headers: token, json },
+          { to: `POST ${apiPath}`, headers: { ...token, ...keyHeader(actor) }, json },
           { what: 'a comment' },
         )
       },

@@ -211,6 +211,7 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
       skipTime({ choose, trace }) {
         const minutes = choose.one([5, 20, 90, 26 * 60])
         scheduler.epochMs += minutes * 60_000
+        world.hasSkippedTime = true
         trace(`${minutes} minutes pass`)
       },
       join({ trace }) {

@@ -44,6 +44,8 @@ export abstract class System<S extends Server = Server> {
   disruptedAtMs: number = -Infinity
   /** Whether a server's clock has been off by days. */
   hasClockJumped = false
+  /** Whether all wall clocks have skipped ahead. A server that cannot read a node's clock ignores that as a jump of its own. */
+  hasSkippedTime = false
 
   /** Whether the availability guarantee currently applies to requests on this server. */
   abstract mustBeAvailable(server: S): boolean
