@@ -11,6 +11,7 @@ import {
   type NodeReplica,
   type DiscoveredNode,
 } from '../commands/node-report.ts'
+import { selectsWrite } from '../node/injected-faults.ts'
 import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
 import { describeFaults } from './fault-table.ts'
 import { classifyUnresponsive, inspectNodes } from './status.ts'
@@ -105,11 +106,7 @@ function toLabNode({ name, state, report }: DiscoveredNode, at: LabTexts['at']):
     cut: report?.cut ?? [],
     blocked: report?.blocked ?? [],
     faults: report === undefined ? [] : describeFaults(report).map(({ text }) => text),
-    dropsResponses:
-      rule !== undefined &&
-      (['type', 'bucket', 'key'] as const).every(
-        (field) => (rule[field] ?? at[field]) === at[field],
-      ),
+    dropsResponses: rule !== undefined && selectsWrite(rule, at),
     hints: report?.hints ?? 0,
     handoffs: report?.active ?? [],
   }

@@ -41,11 +41,11 @@ export async function applyLabFault(
 ): Promise<void> {
   const { dataFolder } = lab.environment
   const names = (await readNodeFiles(dataFolder)).map(({ name }) => name)
-  const isLab = (await readSettings(dataFolder)) !== undefined
+  const isLabNode = await readLabMembership(dataFolder)
   const cluster: FaultTarget = {
     listPeers: () => names,
     listRunning: () => names,
-    isDown: (name) => isLab && !names.includes(name) && existsSync(levelFolder(dataFolder, name)),
+    isDown: (name) => isLabNode(name) && !names.includes(name),
     listBucketTypes: async (name) => {
       await requireRunningNode(lab, name)
       await assertNotPaused(lab, name)
@@ -78,8 +78,10 @@ export async function applyLabFault(
   await faultTable[fault].apply(cluster, args, options)
 }
 
-async function isLabNode(dataFolder: string, name: string): Promise<boolean> {
-  return existsSync(levelFolder(dataFolder, name)) && (await readSettings(dataFolder)) !== undefined
+/** Returns a predicate for the nodes of the folder's lab, whether or not they are running. */
+async function readLabMembership(dataFolder: string): Promise<(name: string) => boolean> {
+  const isLab = (await readSettings(dataFolder)) !== undefined
+  return (name) => isLab && existsSync(levelFolder(dataFolder, name))
 }
 
 /** @throws CommandError (1) if the node is not running. */
@@ -89,7 +91,8 @@ async function requireRunningNode(
 ): Promise<NodeFile> {
   const file = await findNode(environment.dataFolder, name)
   if (file !== undefined) return file
-  if (await isLabNode(environment.dataFolder, name)) {
+  const isLabNode = await readLabMembership(environment.dataFolder)
+  if (isLabNode(name)) {
     const start = nodeCommand(environment.dataFolder, `start ${shortName(name)}`)
     throw new CommandError(`${shortName(name)} is not running. To start it: ${start}`)
   }

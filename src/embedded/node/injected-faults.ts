@@ -141,9 +141,8 @@ export class InjectedFaults {
     const result = await this.#delay(request)
     const rule = this.#dropping
     if (rule === undefined) return result
-    const isMatch =
-      matches(rule.type, of.type) && matches(rule.bucket, of.bucket) && matches(rule.key, key)
-    if (!isMatch) return result
+    const target = { type: utf8(of.type), bucket: utf8(of.bucket), key: key && utf8(key) }
+    if (!selectsWrite(rule, target)) return result
     this.#droppedResponses++
     if (rule.count !== undefined)
       this.#dropping = rule.count > 1 ? { ...rule, count: rule.count - 1 } : undefined
@@ -151,6 +150,8 @@ export class InjectedFaults {
   }
 }
 
-function matches(expected: string | undefined, name: Uint8Array | undefined): boolean {
-  return expected === undefined || (name !== undefined && utf8(name) === expected)
+export function selectsWrite(rule: DropOptions, target: Omit<DropOptions, 'count'>): boolean {
+  return (['type', 'bucket', 'key'] as const).every(
+    (field) => rule[field] === undefined || rule[field] === target[field],
+  )
 }
