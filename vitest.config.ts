@@ -2,6 +2,8 @@ import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification, TestUserConfig } from 'vitest/node'
 
+import { isFullRun } from './test/support/rounds.ts'
+
 const testFiles = '**/*.test.{ts,tsx}'
 const slowFiles = 'test/unit/**/*.slow.test.{ts,tsx}'
 
@@ -46,9 +48,12 @@ const constantImports: Plugin = {
   }),
 }
 
+/** A full run repeats property tests and exhaustive checks many times as often. */
+const fullRunTimeoutMs = 1_200_000
+
 function project(name: string, include: string[], timeoutMs: number, options: TestUserConfig = {}) {
   const defaults: TestUserConfig = {
-    testTimeout: timeoutMs,
+    testTimeout: isFullRun ? Math.max(timeoutMs, fullRunTimeoutMs) : timeoutMs,
     hookTimeout: timeoutMs,
     // Each worker then loads the sources once. Modules must not keep state between test files.
     isolate: false,
