@@ -101,7 +101,13 @@ describe.runIf(hasBrowser && isFullRun)(
       const ownCharacters = [...typist.characters]
 
       if (kind < 12 || ownCharacters.length === 0) {
-        await selectRange(page, `${position} % (text.length + 1)`, 0)
+        // Typing on a blank line would join two paragraphs, and an overlap can then hold text only in its versions.
+        const characters = String.raw`[...text.slice(0, text.lastIndexOf('.')).matchAll(/[^\n]/g)]`
+        await selectRange(
+          page,
+          `(all => all[${position} % all.length].index + 1)(${characters})`,
+          0,
+        )
         await page.keyboard.insertText(typist.fresh(kind < 9 ? 1 : 12))
       } else if (kind < 16) {
         const character = ownCharacters[position % ownCharacters.length] ?? ''
@@ -199,30 +205,51 @@ describe.runIf(hasBrowser && isFullRun)(
       const apiClient = new Typist(pages.length)
 
       const appended: string[] = []
-      const editViaApi = async (author: Author) =>
-        appended.push(await appendViaApi(author, id, apiClient.fresh(3)))
+      async function editViaApi(author: Author): Promise<void> {
+        const line = apiClient.fresh(3)
+        appended.push(await appendViaApi(author, id, line))
+        // A keystroke from each server shows that the other has joined its merge of the edit.
+        for (const { page, typist } of writers.slice(0, 2)) {
+          await until('the edit arrives', 120_000, async () =>
+            (await readBody(page)).includes(line),
+          )
+          await selectRange(page, '1', 0)
+          await page.keyboard.insertText(typist.fresh(1))
+        }
+        await until('all editors show the same body', 120_000, async () => {
+          return new Set(await Promise.all(pages.map((page) => readBody(page)))).size === 1
+        })
+      }
       const setOffline = (isOffline: boolean) => pages[4]?.context().setOffline(isOffline)
       const nodeToKill = 3 + randomBelow(3)
-      const phases = [
-        () => editViaApi(ana),
-        () =>
-          Promise.all([
-            editViaApi(ben).then(() => laboratory?.cut([1, 2], [3, 4, 5])),
-            setOffline(true),
-          ]),
-        () => laboratory?.kill(nodeToKill),
-        () => laboratory?.heal(),
-        () => Promise.all([setOffline(false), laboratory?.riak('start', String(nodeToKill))]),
+      // If both sides of a partition merge an edit or publish, the working copy can restart, which moves unsaved text to
+      // a snapshot. The simulator checks that. The fifth browser never publishes, because it may be offline.
+      const bothSides = [0, 1, 2, 3]
+      const smallSide = [0, 2]
+      const phases: [publishers: number[], begin: () => unknown][] = [
+        [bothSides, () => editViaApi(ana)],
+        [
+          smallSide,
+          async () => {
+            await editViaApi(ben)
+            await Promise.all([laboratory?.cut([1, 2], [3, 4, 5]), setOffline(true)])
+          },
+        ],
+        [smallSide, () => laboratory?.kill(nodeToKill)],
+        [bothSides, () => laboratory?.heal()],
+        [
+          bothSides,
+          () => Promise.all([setOffline(false), laboratory?.riak('start', String(nodeToKill))]),
+        ],
       ]
       const published: string[] = []
-      for (const begin of phases) {
+      for (const [publishers, begin] of phases) {
         await begin()
         for (let step = 0; step < stepsOfPhase; step++) {
           const writer = writers[randomBelow(writers.length)]
           if (writer !== undefined) await act(writer.page, writer.typist)
         }
-        // The fifth browser may be offline.
-        const publisher = randomBelow(4)
+        const publisher = publishers[randomBelow(publishers.length)]!
         const other = writers[(publisher + 1) % 4]!
         published.push(await pressUpdate(pages[publisher]!, () => act(other.page, other.typist)))
         await other.page.reload()
