@@ -197,6 +197,19 @@ test('live typists who replace the same character while a response is on its way
   expect((await readCopy()).overlaps).toEqual([])
 })
 
+test('a deletion that was sent to two servers applies to a paragraph that is moved offline', async () => {
+  const [ann, ben] = await openTabs()
+  await servers.replicate(0, 1)
+  type(ann, ' on 555 0100', '')
+  const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
+  await servers.blog(1).workingCopies.sync(post.id, ann.closingRequest(), editor)
+  await ann.sync()
+  await servers.replicate(1, 0)
+  move(ben)
+  await sync(ann, ben)
+  expect(await readOutcomes()).toEqual([moved('Call Jo for tickets.')])
+})
+
 test('a deletion in a recovered backup applies to the moved paragraph', async () => {
   const [closed, ben] = await openTabs()
   type(closed, ' on 555 0100', '')

@@ -2,6 +2,7 @@
 
 import type * as Y from 'yjs'
 
+import { toTabId } from '../../../common/collaboration/client-ids.ts'
 import { getResolvedOverlaps } from '../../../common/collaboration/document.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { listStepDeletions, type Deletion } from '../deleted-text.ts'
@@ -30,7 +31,7 @@ const isCut = ({ by, runs }: Deletion): boolean =>
   runs.reduce((sum, [, , text]) => sum + text.length, 0) >= cutCharsMin
 
 const hasSameAuthor = (a: Deletion, b: Deletion): boolean =>
-  a.by.some(([client]) => b.by.some(([other]) => other === client))
+  a.by.some(([client]) => b.by.some(([other]) => toTabId(other) === toTabId(client)))
 
 /** The same on every server that has received the request. */
 const identify = ({ by, runs: [first] }: Deletion): string =>

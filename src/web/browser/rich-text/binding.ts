@@ -14,7 +14,7 @@ import * as Y from 'yjs'
 
 import { readDelta, writeChanges } from '../shared/text-change.ts'
 import { wrapsCaption, writeCaptionSyntax } from '../working-copy/caption-syntax.ts'
-import { clientRanges, editInRange } from '../working-copy/client-ids.ts'
+import { clientRanges, editInRange } from '../../../common/collaboration/client-ids.ts'
 import type { DeduplicatingUndoManager } from '../working-copy/undo.ts'
 import { canAddCaptions, convertToFigures, isFigureSelection } from './content/figures.ts'
 import { HeldChanges } from './held-changes.ts'

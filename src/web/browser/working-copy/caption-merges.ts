@@ -7,7 +7,7 @@ import * as Y from 'yjs'
 
 import { mapOffset } from '../rich-text/markdown/changes.ts'
 import { readDelta, writeChanges, type TextChange } from '../shared/text-change.ts'
-import { isOwnClient } from './client-ids.ts'
+import { isOwnClient } from '../../../common/collaboration/client-ids.ts'
 
 export const readItem = ({ content, deleted }: Y.Item): string =>
   !deleted && content instanceof Y.ContentString ? content.str : ''

@@ -7,7 +7,7 @@ import * as Y from 'yjs'
 
 import { writeChanges, type TextChange } from '../shared/text-change.ts'
 import { findCharacterId, readItem } from './caption-merges.ts'
-import { isOwnClient } from './client-ids.ts'
+import { isOwnClient } from '../../../common/collaboration/client-ids.ts'
 import { characterKey } from './superseded-steps.ts'
 
 export interface CaptionSyntax {

@@ -5,7 +5,7 @@
 
 import * as Y from 'yjs'
 
-import { isOwnClient } from './client-ids.ts'
+import { isOwnClient } from '../../../common/collaboration/client-ids.ts'
 import { characterKey } from './superseded-steps.ts'
 
 type DeleteSet = ReturnType<typeof Y.createDeleteSet>

@@ -13,8 +13,10 @@ export const clientRanges = {
 
 export const findClientRange = (client: number): number => Math.floor(client / rangeSize)
 
-export const isOwnClient = (doc: Y.Doc, client: number): boolean =>
-  client % rangeSize === doc.clientID
+/** The same for all client ids of one tab. */
+export const toTabId = (client: number): number => client % rangeSize
+
+export const isOwnClient = (doc: Y.Doc, client: number): boolean => toTabId(client) === doc.clientID
 
 export function editInRange<T>(doc: Y.Doc, range: number, edit: () => T): T {
   doc.clientID += range * rangeSize
