@@ -180,9 +180,11 @@ test('a tab that keeps typing through a discard is offered only its latest text'
   expect(await servers.readOffers('ann', 0, 'superseded')).toMatchObject([{ body: owls }])
 })
 
-const seeds = Array.from({ length: rounds(18, 450) }, (_, seed) => seed)
+const seeds = Array.from({ length: rounds(14, 450) }, (_, seed) => seed)
+/** A losing step displaces a typed word, and only one of its two positions can be repaired. */
+const displacingSeeds = [181, 221, 275, 355]
 
-test.each(seeds)(
+test.each([...new Set([...seeds, ...displacingSeeds])])(
   'each change is imported once, on any server and in any order (seed %i)',
   async (seed) => {
     const random = seededRandom(seed)
@@ -250,7 +252,9 @@ test.each(seeds)(
       expect(await servers.readOffers('ann')).not.toEqual([])
     else expect(words).toEqual([...new Set(words)])
     const offered = await servers.readOffers('ann', 0, 'superseded')
-    const recoverable = [...words, ...findWords(JSON.stringify(offered))]
+    const { overlaps } = (await servers.blog().workingCopies.read(postId, 'UTC'))!
+    const versions = overlaps.flatMap((overlap) => overlap.versions)
+    const recoverable = [...words, ...findWords(JSON.stringify([offered, versions]))]
     expect(
       [...unsaved].filter((word) => !recoverable.includes(word)),
       'unsaved',

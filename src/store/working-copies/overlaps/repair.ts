@@ -11,12 +11,13 @@ import * as Y from 'yjs'
 
 import { splitWords } from '../../../../buckets/text/hunks.ts'
 import { wordPatches, type Patch } from '../../../../buckets/text/patches.ts'
+import { subtract } from '../../../../buckets/text/similarity.ts'
 import { encodeUpdate, type TextName } from '../../../common/collaboration/document.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
 import { applyPatches, deriveClient, patchText, writeAs } from '../yjs-items.ts'
-import type { Segment } from './align-sides.ts'
+import { readTexts, sliceSegments, type Segment } from './align-sides.ts'
 import { mapSides, type JoinedPassage } from './passages.ts'
 
 /** Each adds a client to the state vector, so a larger repair uses one client per author. */
@@ -83,6 +84,36 @@ function listPatches({ range: [start], text, sides }: JoinedPassage): readonly P
     const at = start + from
     return insert === '' ? [at + index, at + index + remove, ''] : [at, start + to, words]
   })
+}
+
+/**
+ * The merge may have a word in another passage than the joined text does. Repairing only one of the two would lose or
+ * duplicate the word.
+ *
+ * @param skipped - passages that differ from the merge, but stay as they are.
+ */
+export function isHalfOfMove(
+  { patches }: Repair,
+  segments: readonly Segment[],
+  skipped: readonly JoinedPassage[],
+): boolean {
+  if (patches.length === 0 || skipped.length === 0) return false
+  const listWords = (text: string): string[] => locateWords(text).map((word) => word.text)
+  // The join can run two sides' words together, so each side's part is read as well.
+  function listReadings(from: number, to: number): string[][] {
+    const visible = sliceSegments(segments, from, to).filter((each) => each.joined !== '')
+    const { joined, sides } = readTexts(visible)
+    return [joined, ...sides].map(listWords)
+  }
+  const deleted = new Set(patches.flatMap(([from, to]) => listReadings(from, to).flat()))
+  const inserted = new Set(patches.flatMap(([, , text]) => listWords(text)))
+  return skipped.some(({ range, text, sides }) =>
+    sides.map(listWords).some((merged) => {
+      const missing = subtract(merged, listWords(text))
+      const surplus = listReadings(...range).flatMap((words) => subtract(words, merged))
+      return missing.some((word) => deleted.has(word)) || surplus.some((word) => inserted.has(word))
+    }),
+  )
 }
 
 /** The words of a side that a repair can have copied: all except those that stay where both sides have them. */
