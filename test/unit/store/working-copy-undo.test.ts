@@ -14,7 +14,7 @@ afterAll(() => servers.stop())
 const body = 'Call Jo on 555 0100 at the hall for tickets.\n\nDogs are welcome.\n\nBring a coat.'
 const offset = 'Call Jo'.length
 
-type Edit = (tab: SyncClient, undoManager: DeduplicatingUndoManager) => unknown
+type Edit = (tab: SyncClient, undoManager: DeduplicatingUndoManager) => void
 const edits: Record<string, Edit> = {
   delete: (tab) => tab.body.delete(offset, ' on 555 0100'.length),
   paste: (tab) => tab.body.insert(offset, ' or her brother'),
