@@ -194,7 +194,8 @@ class Author extends HeadlessEditor {
     const pasted = convertText(text) ?? []
     insertBlocks(tr, { from: position, to: position }, pasted)
     // A pasted footnote may get another label.
-    for (const word of pasted.flatMap(({ textContent }) => textContent.match(/[a-z]{3}/g) ?? []))
+    const source = pasted.map((node) => node.textBetween(0, node.content.size, ' ', ' ')).join(' ')
+    for (const word of source.match(/[a-z]{3}/g) ?? [])
       expect(readText(tr.doc), this.markdown).toContain(word)
     this.dispatch(tr)
   }
@@ -244,6 +245,9 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
           )
             return
           expect(outlinePage(author.html), markdown).toEqual(outlineDocument(state.doc))
+          // An empty caption exists only while the caret is in it.
+          const { parent } = state.selection.$head
+          if (parent.type === nodes.figure && readText(parent) === '') continue
           expect(isEquivalent(parseMarkdown(markdown), state.doc), markdown).toBe(true)
         }
         expect(author.rejections).toBe(0)
