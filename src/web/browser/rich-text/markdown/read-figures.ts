@@ -67,10 +67,20 @@ const galleryPattern = /^<div class="gallery">([^]*)<\/div>$/
 /** The end of a paragraph around the whole caption, or the last line break of indented HTML. */
 const captionEnd = /(?:<\/p>\s*|\n[ \t]*)$/
 
+/** On the page, the end of a span also ends any format that began inside it. */
+function hasFormatAcrossSpan(html: string): boolean {
+  const open: string[] = []
+  for (const [, slash, name = ''] of html.matchAll(/<(\/?)(?!(?:w?br|img)\b)([a-z]+)/gi)) {
+    if (slash === '') open.push(name)
+    else if (open.pop() !== name && name === 'span') return true
+  }
+  return false
+}
+
 function readCaption(scanner: Scanner, caption: string): Node[] {
   if (/<\/?(?:p|div|[ou]l|h\d|pre|table|blockquote)\b/.test(caption)) throw new UnsupportedSyntax()
   // Ghost puts all text into spans, which have no effect without their attributes.
-  const skipsSpans = !/<span\s/.test(caption)
+  const skipsSpans = !/<span\s/.test(caption) && !hasFormatAcrossSpan(caption)
   const tokens = caption.split(/(<[a-z/!][^<>]*>)/i).map((raw, index) => {
     if (skipsSpans && /^<\/?span>$/.test(raw)) return { type: 'wrapper', raw }
     return { type: index % 2 === 0 ? 'text' : 'html', raw }

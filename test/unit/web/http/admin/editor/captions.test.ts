@@ -420,3 +420,10 @@ describe.each([
     })
   },
 )
+
+test('a format that crosses the end of an imported span applies to the whole selection', () => {
+  const editor = open(figure('<span>By </span><b>Jo</b>'))
+  const from = editor.select('y ').state.selection.from
+  editor.selectPositions(from, from + 'y Jo'.length).press('Mod-Shift-x')
+  expect(editor.html).toMatch(/B(<\/span>)?<del>y <(b|strong)>Jo<\/(b|strong)><\/del>/)
+})
