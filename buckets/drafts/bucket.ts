@@ -101,7 +101,8 @@ export const mergeDrafts: Merge<DraftValue> = struct<DraftValue, 'heads' | 'ance
     const stale = [...a.heads, ...b.heads]
       .map(({ id }) => id)
       .filter((id) => fingerprint(id) in replaced)
-    return joinHeads(a, b, joinVersions, new Set(stale))
+    // A discard that is repeated on another server has the same id, but may replace a later tombstone. That is a cycle.
+    return joinHeads(a, b, joinVersions, new Set(stale), ({ isSettled }) => isSettled === true)
   },
 )
 

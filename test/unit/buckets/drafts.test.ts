@@ -51,3 +51,15 @@ describe('the merge of autosaves with long histories', () => {
     40,
   )
 })
+
+test('a discard that is repeated on the other side of a partition restores no autosave', () => {
+  const discard = (before: DraftValue | undefined, n: number, clock: number): DraftValue =>
+    retireVersions(identity, before, { versions: [id(n)], clock, savedAtMs: clock })
+  const left = type(discard(states[0], 1, 2), 10)
+  const right = discard(discard(states[0], 10, 11), 1, 12)
+  const merged = mergeDrafts(left, right)
+  expect(activeAutosaves(merged)).toEqual([])
+  expect(mergeDrafts(right, left)).toEqual(merged)
+  expect(mergeDrafts(merged, left)).toEqual(merged)
+  expect(activeAutosaves(type(merged, 20))).toMatchObject([{ id: id(20) }])
+})
