@@ -89,3 +89,15 @@ test('an idle server rejects tokens that were revoked before a partition', async
   await isolateSecondServer()
   for (const { token } of tokens) expect(await idle.blog.tokens.authenticate(token)).toBeUndefined()
 })
+
+test('signing out does not claim success for a session that only a cut-off node has', async () => {
+  const [main, isolated] = cluster.servers
+  const ana = (await main.blog.authors.read('ana'))!
+  await cluster.partition([isolated, 'n4'])
+  await cluster.advance(360_000)
+  const { token } = await isolated.blog.sessions.start(ana, { agent: '' })
+  await expect(main.blog.sessions.signOut(token)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
+  const known = await main.blog.sessions.start(ana, { agent: '' })
+  await main.blog.sessions.signOut(known.token)
+  await expect(main.blog.sessions.signOut(known.token)).resolves.toBeUndefined()
+})

@@ -95,6 +95,8 @@ export function revokeCredential(
 /**
  * Revokes a credential for its bearer. It does not read the account, because a stale replica of that would make a valid
  * credential look revoked. Anybody can send a credential, so an unknown or revoked one costs only a read.
+ *
+ * @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist.
  */
 export async function revokeForBearer(
   core: CredentialOptions,
@@ -102,6 +104,8 @@ export async function revokeForBearer(
   id: string,
 ): Promise<void> {
   if ((await readUnrevoked(core, kind, id)) !== undefined) await revokeCredential(core, kind, id)
+  // It may have been created on a node that is cut off, and would work again after the partition.
+  else if (!core.revocations.has(id) && !core.cluster.isSettled()) throw unsettled(`the ${kind}`)
 }
 
 /** @param lastMs - returns the stored last-use time, in epoch ms. */
