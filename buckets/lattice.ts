@@ -206,14 +206,12 @@ export function newestFirst(a: Lineage, b: Lineage): number {
  *
  * @param joinHead - merges two copies of one head; keeps the smaller clock.
  * @param knownAncestors - further ids that are known to be ancestors, from `revisions`.
- * @param isTombstone - selects the heads to keep if a cycle makes all of them ancestors.
  */
 export function joinHeads<H extends Lineage>(
   a: HeadSet<H, Lineage>,
   b: HeadSet<H, Lineage>,
   joinHead: (a: H, b: H) => H,
   knownAncestors: ReadonlySet<string> = new Set(),
-  isTombstone: (version: H) => boolean = () => false,
 ): HeadSet<H, Lineage> {
   const getId = (version: Lineage): string => version.id
   const versions = unionBy(a.heads, b.heads, getId, joinHead, byClock)
@@ -224,10 +222,8 @@ export function joinHeads<H extends Lineage>(
     for (const parent of version.parents) ancestorIds.add(parent)
   }
   for (const version of versions) for (const parent of version.parents) ancestorIds.add(parent)
-  if (versions.every(({ id }) => ancestorIds.has(id)))
-    for (const { id } of versions.filter(isTombstone)) ancestorIds.delete(id)
   const heads = versions.filter((version) => !ancestorIds.has(version.id))
-  // Only forged data has a cycle without a tombstone. Keep all versions in that case.
+  // Ids are hashes that include the parents, so only forged data has a cycle. Keep all versions in that case.
   if (heads.length === 0) return { heads: versions, ancestors: superseded }
   const dropped = versions.filter((version) => ancestorIds.has(version.id)).map(toLineage)
   return { heads, ancestors: unionBy(superseded, dropped, getId, joinLineage, newestFirst) }

@@ -101,8 +101,7 @@ export const mergeDrafts: Merge<DraftValue> = struct<DraftValue, 'heads' | 'ance
     const stale = [...a.heads, ...b.heads]
       .map(({ id }) => id)
       .filter((id) => fingerprint(id) in replaced)
-    // A discard that is repeated on another server has the same id, but may replace a later tombstone. That is a cycle.
-    return joinHeads(a, b, joinVersions, new Set(stale), ({ isSettled }) => isSettled === true)
+    return joinHeads(a, b, joinVersions, new Set(stale))
   },
 )
 
@@ -198,14 +197,28 @@ export function retireVersions(
   )
 }
 
+/**
+ * A discard that is repeated on another server has the same id, but may replace a later tombstone. In that cycle, every
+ * head has been replaced, and the merge keeps them all until the next write.
+ */
+function listCurrentHeads({ heads, ancestors }: DraftValue): readonly DraftVersion[] {
+  if (!heads.some(({ isSettled }) => isSettled)) return heads
+  const replaced = new Set([...heads, ...ancestors].flatMap(({ parents }) => parents))
+  return heads.filter(({ id }) => !replaced.has(id))
+}
+
 /** The autosaves that are not archived, newest first. */
 export function activeAutosaves(value: DraftValue): readonly DraftVersion[] {
-  return value.heads.filter(({ isSettled, isAside }) => !isSettled && !isAside).toReversed()
+  return listCurrentHeads(value)
+    .filter(({ isSettled, isAside }) => !isSettled && !isAside)
+    .toReversed()
 }
 
 /** The archived autosaves, newest first. */
 export function archivedAutosaves(value: DraftValue): readonly DraftVersion[] {
-  return value.heads.filter(({ isAside }) => isAside).sort((a, b) => b.savedAtMs - a.savedAtMs)
+  return listCurrentHeads(value)
+    .filter(({ isAside }) => isAside)
+    .sort((a, b) => b.savedAtMs - a.savedAtMs)
 }
 
 function addVersion(
