@@ -141,13 +141,14 @@ export function holdSlug(
   atMs: number,
 ): readonly HeldSlug[] {
   const isOpen = (entry: HeldSlug): boolean => entry.untilMs === undefined
-  const open = held.filter((entry) => isOpen(entry) && entry.slug === slug)
+  // Only the latest period is a claim. After a partition, an earlier one can be open while that one has ended.
+  const isClaimed = latestSlugClaims(held).some((entry) => isOpen(entry) && entry.slug === slug)
   const closed = held.map((entry) =>
     isOpen(entry) && entry.slug !== slug
       ? { ...entry, untilMs: Math.max(atMs, entry.sinceMs) }
       : entry,
   )
-  if (open.length > 0 || slug === '') return closed
+  if (isClaimed || slug === '') return closed
   // A slug that the post had before gets a new period, which must begin after the earlier ones.
   const earlier = held.filter((entry) => entry.slug === slug)
   const sinceMs = earlier.reduce((ms, entry) => Math.max(ms, entry.sinceMs + 1), atMs)

@@ -202,6 +202,19 @@ describe('slugs of a post', () => {
     expect(holdSlug(held, 'new', 30)).toEqual(held)
   })
 
+  test.each([0, 25])(
+    'claims the slug again when another server ended a later period at %i',
+    (untilMs) => {
+      const merged = [
+        { slug: 'a', sinceMs: 10 },
+        { slug: 'a', sinceMs: 20, untilMs },
+      ]
+      const held = holdSlug(merged, 'a', 30)
+      expect(latestSlugClaims(held)).toEqual([{ slug: 'a', sinceMs: 30 }])
+      expect(holdSlug(held, 'a', 40)).toEqual(held)
+    },
+  )
+
   test('reusing a slug starts a new period that a stale replica cannot close', () => {
     const first = holdSlug(holdSlug([], 'a', 10), 'b', 20)
     const again = holdSlug(first, 'a', 20)
