@@ -172,8 +172,9 @@ function createArchivedCopies(
   ids: readonly string[],
   clock: number,
 ): readonly DraftVersion[] {
-  return (before?.heads ?? [])
-    .filter(({ id, isSettled, isAside }) => ids.includes(id) && !isSettled && !isAside)
+  if (before === undefined) return []
+  return activeAutosaves(before)
+    .filter(({ id }) => ids.includes(id))
     .map((head) => {
       return { ...head, id: hashId({ aside: head.id }), parents: [head.id], clock, isAside: true }
     })

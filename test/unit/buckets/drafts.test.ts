@@ -2,6 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
+  archivedAutosaves,
+  archiveVersions,
   autosave,
   mergeDrafts,
   retireVersions,
@@ -62,4 +64,6 @@ test('a discard that is repeated on the other side of a partition restores no au
   expect(mergeDrafts(right, left)).toEqual(merged)
   expect(mergeDrafts(merged, left)).toEqual(merged)
   expect(activeAutosaves(type(merged, 20))).toMatchObject([{ id: id(20) }])
+  const staleArchive = { versions: [id(1), id(10)], clock: 30, savedAtMs: 30 }
+  expect(archivedAutosaves(archiveVersions(identity, merged, staleArchive))).toEqual([])
 })
