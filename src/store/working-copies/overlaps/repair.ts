@@ -98,18 +98,18 @@ export function isHalfOfMove(
   skipped: readonly JoinedPassage[],
 ): boolean {
   if (patches.length === 0 || skipped.length === 0) return false
-  const listWords = (text: string): string[] => locateWords(text).map((word) => word.text)
+  const readWordTexts = (text: string): string[] => locateWords(text).map((word) => word.text)
   // The join can run two sides' words together, so each side's part is read as well.
   function listReadings(from: number, to: number): string[][] {
     const visible = sliceSegments(segments, from, to).filter((each) => each.joined !== '')
     const { joined, sides } = readTexts(visible)
-    return [joined, ...sides].map(listWords)
+    return [joined, ...sides].map(readWordTexts)
   }
   const deleted = new Set(patches.flatMap(([from, to]) => listReadings(from, to).flat()))
-  const inserted = new Set(patches.flatMap(([, , text]) => listWords(text)))
+  const inserted = new Set(patches.flatMap(([, , text]) => readWordTexts(text)))
   return skipped.some(({ range, text, sides }) =>
-    sides.map(listWords).some((merged) => {
-      const missing = subtract(merged, listWords(text))
+    sides.map(readWordTexts).some((merged) => {
+      const missing = subtract(merged, readWordTexts(text))
       const surplus = listReadings(...range).flatMap((words) => subtract(words, merged))
       return missing.some((word) => deleted.has(word)) || surplus.some((word) => inserted.has(word))
     }),
