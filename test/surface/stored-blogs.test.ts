@@ -150,7 +150,7 @@ async function expectAccounts(blog: Blog, folder: Folder): Promise<void> {
     drawnTokens[folder].map((token) => blog.tokens.authenticate(token)),
   )
   // Earlier releases did not record who created a token.
-  const creator = folder === '0.3.0.tar.gz' ? { createdBy: 'operator' } : {}
+  const creator = ['0.3.0.tar.gz', '0.4.0.tar.gz'].includes(folder) ? { createdBy: 'operator' } : {}
   expect(known).toEqual(tokens.map((token) => ({ ...token, ...creator })))
 }
 
@@ -186,6 +186,7 @@ describe('an export that an earlier version wrote', () => {
     '0.2.0.zip',
     '9b394100.zip',
     '0.3.0.zip',
+    '0.4.0.zip',
   ])('%s restores the entire blog, and a second restore writes nothing', async (name) => {
     const { blog } = await newBlog()
     onTestFinished(() => blog.stop())
@@ -219,6 +220,7 @@ test.each([
   '0.2.0.tar.gz',
   '9b394100.tar.gz',
   '0.3.0.tar.gz',
+  '0.4.0.tar.gz',
 ])('every key in %s has one kind and a readable value', async (packed) => {
   const store = await openPackedStore(packed)
   const stored = await listKeys(store)
@@ -278,7 +280,9 @@ describe.each(Object.entries(generated))('the other records of %s', (release, va
     expect(await blog.webhooks.dispatch.targets()).toMatchObject([values.webhook])
     const { pending, recent } = await blog.webhooks.deliveries(values.webhook.id)
     expect(pending).toBeGreaterThan(0)
-    expect(recent).toMatchObject([{ status: 503 }, { status: 503 }])
+    // The server that wrote 0.4.0's folder attempted a second event before it stopped.
+    const attempts = release === '0.4.0' ? 3 : 2
+    expect(recent.map(({ status }) => status)).toEqual(Array.from({ length: attempts }, () => 503))
     expect(recent.filter(({ type }) => type === 'webhook.test')).toHaveLength(1)
   })
 

@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '0.4.0.tar.gz': [
+    'ringpost_3EdlUkad0yhIWTYDGDbP7_IqOR4zH8psbAXGnLR1AIA',
+    'ringpost_F4rhNle8QM6P5RkpCNCBGv4skNWEkmr1-5HI0whxXg8',
+    'ringpost_9Bh5_gvwzSfyGCrSbHANcapCWIJXHC633CIOxgbLEHI',
+  ],
   '0.3.0.tar.gz': [
     'ringpost_97IdN79lziGiD-SWqDCgpxGLrO45M-GVFEdfXYrCw8o',
     'ringpost_MXbZQ99knvI5gCYmBgBFzxPOsz2YcZYSzyvfuf8BTZM',
@@ -154,17 +159,30 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '0.4.0': {
+    atMs: 1798922656848,
+    session: 'Two3vHQ6QoDyZaGO_fWFO-i1bM5CVucoEpvAVkGZ2m0',
+    cursor: 'WyJiMjUzNDliMyIsMTc5ODkyMjYxMTM3NCwxNzk4OTIyNjU2NDMzLG51bGwsbnVsbF0g',
+    autosavedId: '01MBC2AF7VTBDG7FZ9AXAF5Y1B',
+    erasedId: '01MBC2AH4F65H4MA4ER5QKQ8N7',
+    webhook: {
+      id: '3BCZMZGGHCMDSJTFG4G7152T16',
+      url: 'http://127.0.0.1:20240/hook',
+      secret: 'whsec_2/V95LzTNAxjVDyDQ3kRL76MaMvlG9rQGVhioueut2M=',
+    },
+  },
   '0.3.0': {
-  atMs: 1798822913474,
-  session: 'h6tAQOfgWHMFQbHgk3Mhgb-o8fV4rMagX6lBkt4LXN8',
-  cursor: 'WyJiMjUzNDliMyIsMTc5ODgyMjg2NDIwMCwxNzk4ODIyOTEzMzk1LG51bGwsbnVsbF0g',
-  autosavedId: '01MB935NGVZAXCRRTT9X3N9WCC',
-  erasedId: '01MB935PFK8RFFJHXT7RJN0009',
-  webhook: {
-    id: '5GYCQHHN88HE09DZ7QKFZM8W5P',
-    url: 'http://127.0.0.1:20312/hook',
-    secret: 'whsec_ZnnnD8+Va8aJE2hpzPsEjGhYzzW6wZ7IVeaKegR1Weo='
-  }},
+    atMs: 1798822913474,
+    session: 'h6tAQOfgWHMFQbHgk3Mhgb-o8fV4rMagX6lBkt4LXN8',
+    cursor: 'WyJiMjUzNDliMyIsMTc5ODgyMjg2NDIwMCwxNzk4ODIyOTEzMzk1LG51bGwsbnVsbF0g',
+    autosavedId: '01MB935NGVZAXCRRTT9X3N9WCC',
+    erasedId: '01MB935PFK8RFFJHXT7RJN0009',
+    webhook: {
+      id: '5GYCQHHN88HE09DZ7QKFZM8W5P',
+      url: 'http://127.0.0.1:20312/hook',
+      secret: 'whsec_ZnnnD8+Va8aJE2hpzPsEjGhYzzW6wZ7IVeaKegR1Weo=',
+    },
+  },
   '9b394100': {
     atMs: 1798764529320,
     session: 'So78UT5yYAXmAlRPHFFX4UNwcOumSY6T4oa1jM1sJGg',
@@ -198,7 +216,7 @@ export const generated = {
     webhook: {
       id: '50M1NHMQGME6Q5ETY9VS7F4ZKG',
       url: 'http://127.0.0.1:27114/hook',
-      secret: 'whsec_v8uSMM1QrLPkS5Ypzhe49dyIdhw7hjc0zojodDrVYC8='
-    }
+      secret: 'whsec_v8uSMM1QrLPkS5Ypzhe49dyIdhw7hjc0zojodDrVYC8=',
+    },
   },
 } as const
