@@ -38,6 +38,8 @@ async function runBlog({ pausesMs, skipsPauses }: Outage, downNode?: string): Pr
     if (!skipsPauses) return cluster.advance(ms)
     skewMs += ms
     for (const host of [...cluster.nodes, ...cluster.servers]) cluster.skewClock(host, skewMs)
+    // A server ignores a jump of its clock until the nodes have confirmed it.
+    await cluster.advance(5_000)
   }
   try {
     const activity = new BlogActivity(cluster)
