@@ -21,6 +21,7 @@ export interface HttpRequest {
 const createdSchema = z.object({ id: z.string() })
 const items = z.array(z.unknown()).optional()
 const pageSchema = z.object({
+  isWhole: z.boolean().optional(),
   posts: items,
   comments: items,
   unread: items,
@@ -113,6 +114,7 @@ export class Client {
     const joined = rest.parse(pageSchema)
     for (const list of ['posts', 'comments', 'unread'] as const)
       joined[list] = page[list]?.concat(joined[list] ?? []) ?? joined[list]
+    if (page.isWhole === false) joined.isWhole = false
     return new HttpResponse(`GET ${path}`, rest, JSON.stringify(joined), rest.clock)
   }
 
