@@ -26,11 +26,14 @@ import { getTimeZone, renderCurrentDraft } from '../queries/current-draft.ts'
 /** Newest comments in a post's feed. */
 export const feedComments = 100
 
-/** A permanent redirect; cached like a page, because it costs as many reads. */
+/**
+ * A permanent redirect. The server caches it like a page, because it costs as many reads. A browser must not reuse it:
+ * after a slug or tag is changed back, the old and new redirects would form a loop.
+ */
 export function redirectPage(location: string, dependsOn: readonly string[]): Page {
   return {
     status: 301,
-    headers: { location, 'content-type': 'text/plain', 'cache-control': 'public, max-age=300' },
+    headers: { location, 'content-type': 'text/plain', 'cache-control': 'public, max-age=0' },
     body: '',
     dependsOn,
   }

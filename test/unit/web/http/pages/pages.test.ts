@@ -289,6 +289,15 @@ describe('a post page', () => {
     expect(html).toMatch(/<a href="\/posts\/everything" rel="next">/)
   })
 
+  test('does not let browsers reuse a redirect, because the slug can be changed back', async () => {
+    const moved = openTestApp()
+    const { posts } = moved.blog
+    const { post } = await posts.create({ title: 'One', status: 'published' }, { by: 'x' })
+    await posts.save(post.id, { slug: 'two' }, { ifMatch: '*', mode: 'change', by: 'x' })
+    const { status, headers } = await moved.get('/posts/one')
+    expect([status, headers.get('cache-control')]).toEqual([301, 'public, max-age=0'])
+  })
+
   test('redirects permanently from an old slug or alias, even if a draft requests it', async () => {
     const moved = openTestApp()
     const fresh = await fillSampleBlog(moved.blog)
