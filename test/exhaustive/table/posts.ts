@@ -1,7 +1,9 @@
 /** The rows for saved revisions of a post. */
 
+import assert from 'node:assert/strict'
+
 import type { PostInput } from '../../../src/store/blog/blog.ts'
-import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
+import { defineSubject, type Allowed, type Facts, type Operation } from '../harness/subject.ts'
 import { send, type HttpRequest, type User } from '../harness/user.ts'
 import * as post from './post-fixture.ts'
 
@@ -26,6 +28,15 @@ function keepEditOfDeletedPost(one: Operation, other: Operation): Allowed | unde
     : { status: ['deleted', 'draft'], hasConflict: [false, true] }
 }
 
+/** docs/writing.md#edit-conflicts: a form whose title overlaps another one is stored only in the working copy. */
+async function readBlockedEdit({ server }: User): Promise<Facts> {
+  const copy = await server.blog.workingCopies.read(post.postId, 'UTC')
+  if (copy === undefined || copy.overlaps.length === 0) return {}
+  const titles = copy.overlaps.flatMap(({ versions }) => versions.map(({ text }) => text))
+  assert.deepEqual(titles.sort(), ['Hike', 'Stroll'])
+  return { ...post.readBodyFacts(copy.values.body), hasConflict: true }
+}
+
 export const addSentence: Operation = {
   name: 'add a sentence with PATCH',
   prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtTop(body) })),
@@ -45,7 +56,10 @@ const publishedPost = defineSubject({
   pages: post.pages,
   isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
-  read: post.readPostFacts,
+  async read(user, fixture, store) {
+    const saved = await post.readPostFacts(user, fixture, store)
+    return 'isErased' in saved ? saved : { ...saved, ...(await readBlockedEdit(user)) }
+  },
   whenConcurrent: keepEditOfDeletedPost,
   // The list names no base, so it tags the deleted post.
   whenOrdered: (first, second) =>
@@ -62,13 +76,14 @@ const publishedPost = defineSubject({
     },
     {
       name: 'remove a sentence and retitle with PUT',
+      regressions: /^("delete".*)?"add a sentence and retitle in the editor" from a stale form/,
       prepare: viaApi('PUT', ({ body }) => ({ body: post.removePhone(body), title: 'Hike' })),
       effect: { phone: 0, title: 'Hike' },
     },
     {
       name: 'add a sentence and retitle in the editor',
       prepare: viaEditor('keep', (body) => ({ body: post.addAtEnd(body), title: 'Stroll' })),
-      isAcknowledged: reportsSave,
+      isAcknowledged: ({ headers }) => /\?(done=|blocked)/.test(headers.get('location') ?? ''),
       effect: { end: 1, title: 'Stroll' },
     },
     {
