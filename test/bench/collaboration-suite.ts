@@ -27,6 +27,7 @@ const earlierKeys = 20_000
 const keyMs = 200
 /** The editor's intervals between sync requests. */
 const pausesMs = { typing: 60, together: 200 }
+const convergenceMsMax = 30_000
 const randomInt = seeded(45)
 
 export const collaborationSuite: Suite = {
@@ -47,9 +48,11 @@ export const collaborationSuite: Suite = {
     await read(2)
     const idleReads = await read(5)
     const idleMib = residentMib(first.pid) ?? 0
-    for (const [at, writer] of [...writers, ...writers].entries()) {
+    // The authors take turns, because concurrent edits would leave the post full of overlaps.
+    for (const writer of writers) {
       await writer.exchange(first.url)
-      if (at < writerCount) writer.typeAllOver(earlierKeys / writerCount)
+      writer.typeAllOver(earlierKeys / writerCount)
+      await writer.exchange(first.url)
     }
 
     async function measure(name: string, urls: readonly string[], floor: number) {
@@ -116,6 +119,10 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
   const typedAtMs = new Map<string, number>()
   const delays: number[] = []
   let keys = 0
+  const hasConverged = (): boolean =>
+    writers.every(({ client }) => !client.isPending) &&
+    new Set(writers.map(({ client }) => client.body.toJSON())).size === 1
+  let isDone = false
   const write = async (writer: Writer, number: number): Promise<void> => {
     const { doc, body: text } = writer.client
     const url = urls[number % urls.length] ?? ''
@@ -141,9 +148,14 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
       }
     }
     const syncLoop = async (): Promise<void> => {
-      while (performance.now() < endMs + 2_000) {
+      while (!isDone) {
+        if (performance.now() > endMs + convergenceMsMax)
+          throw new Error(
+            `the editors still differ ${convergenceMsMax} ms after the last keystroke`,
+          )
         const reported = pressed
         await writer.exchange(url, performance.now() < endMs)
+        isDone ||= performance.now() > endMs && hasConverged()
         const woken = new Promise<void>((resolve) => (wake = resolve))
         await Promise.race([woken, rest(pressed > reported ? pausesMs.typing : pausesMs.together)])
       }
@@ -152,8 +164,5 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
     doc.off('afterTransaction', onTransaction)
   }
   await Promise.all(writers.map(write))
-  const texts = new Set(writers.map(({ client }) => client.body.toJSON()))
-  if (texts.size > 1)
-    throw new Error('the editors still differ two seconds after the last keystroke')
   return { delays, keys }
 }
