@@ -78,7 +78,7 @@ const fields = {
       bucket.type === 'tokens' && token.seenAtMs > revokedAtMs ? token : $&)($&)`,
   },
   unpublishing: {
-    workloads: ['posts'],
+    workloads: ['fields'],
     file: 'buckets/posts/merge-visibility.ts',
     find: 'chooseDeletion(base, sides) ?? chooseDraft(base, sides)',
     replace: 'undefined',

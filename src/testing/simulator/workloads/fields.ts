@@ -9,6 +9,7 @@ import type { Actor } from '../clients/actor.ts'
 import {
   conflictsSchema,
   createPost,
+  createPostRequest,
   postSchema,
   savePostRequest,
   type Post,
@@ -24,6 +25,7 @@ const weights = {
   renameTag: 1,
   postpone: 2,
   advanceDate: 2,
+  setStatus: 2,
 }
 const postCount = 6
 const scheduledYear = 2100
@@ -53,10 +55,27 @@ interface Expectation {
   readonly isRetraction?: boolean
 }
 
+interface PostModel {
+  readonly post: Post
+  readonly expectations: Map<Write, Expectation>
+}
+
+type Save = readonly [change: object, expectation?: Expectation]
+
+const publish: Save = [{ status: 'published' }]
+const saveAsDraft: Save = [
+  { status: 'draft' },
+  {
+    rule: 'saving as a draft wins over a concurrent publication',
+    holds: (state) => state.fields['status'] === 'draft',
+    isRetraction: true,
+  },
+]
+
 const startOfYear = (year: number): string => `${year}-01-01T00:00:00.000Z`
 
 export const fields: Workload = defineWorkload(weights, async ({ client, token }) => {
-  const models: { readonly post: Post; readonly expectations: Map<Write, Expectation> }[] = []
+  const models: PostModel[] = []
   for (let index = 0; index < postCount; index++) {
     const name = `fields-${index}`
     const post = await createPost(client, token, name, {
@@ -67,18 +86,35 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
     models.push({ post, expectations: new Map() })
   }
 
+  const drafts: PostModel[] = []
+  const unsentSaves: (readonly [PostModel, Save])[] = []
+
+  const save = async (
+    actor: Actor,
+    { post, expectations }: PostModel,
+    [change, expectation]: Save,
+  ) => {
+    const write = new Write(actor.label)
+    if (expectation) expectations.set(write, expectation)
+    actor.trace(`${post.title}: ${JSON.stringify(change)}`)
+    await actor.send(write, savePostRequest('PATCH', token, post, change), {
+      what: 'a save by PATCH',
+    })
+  }
   const saving =
-    (decide: (actor: Actor, post: Post) => readonly [change: object, expectation?: Expectation]) =>
-    async (actor: Actor): Promise<void> => {
-      const { post, expectations } = actor.choose.one(models)
-      const [change, expectation] = decide(actor, post)
-      const write = new Write(actor.label)
-      if (expectation) expectations.set(write, expectation)
-      actor.trace(`${post.title}: ${JSON.stringify(change)}`)
-      await actor.send(write, savePostRequest('PATCH', token, post, change), {
-        what: 'a save by PATCH',
-      })
+    (decide: (actor: Actor, post: Post) => Save) =>
+    (actor: Actor): Promise<void> => {
+      const model = actor.choose.one(models)
+      return save(actor, model, decide(actor, model.post))
     }
+  const createDraft = async (actor: Actor): Promise<void> => {
+    const request = createPostRequest(token, actor.word, { status: 'draft', tags: ['kept'] })
+    const post = (await actor.send(new Write(actor.label), request))?.parse(postSchema)
+    if (post === undefined) return
+    const model: PostModel = { post, expectations: new Map() }
+    drafts.push(model)
+    unsentSaves.push([model, publish], [model, saveAsDraft])
+  }
 
   return {
     operations: {
@@ -137,10 +173,16 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
         ]
       }),
       advanceDate: saving(({ choose }) => [{ publishedAt: startOfYear(2000 + choose.below(20)) }]),
+      // Two steps go to each draft, in either order.
+      async setStatus(actor) {
+        if (unsentSaves.length === 0) await createDraft(actor)
+        const next = actor.choose.oneIn(2) ? unsentSaves.shift() : unsentSaves.pop()
+        if (next) await save(actor, ...next)
+      },
     },
     async check(observer) {
       const { report } = observer
-      for (const { post, expectations } of models) {
+      for (const { post, expectations } of [...models, ...drafts]) {
         const path = `/api/posts/${post.id}`
         const response = await observer.get(path, token)
         observer.requireSameEverywhere('post', post.title, response.text)
