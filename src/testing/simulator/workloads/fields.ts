@@ -173,7 +173,7 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
         ]
       }),
       advanceDate: saving(({ choose }) => [{ publishedAt: startOfYear(2000 + choose.below(20)) }]),
-      // Two steps go to each draft, in either order.
+      // For each new draft, one step publishes it and another saves it as a draft, in random order.
       async setStatus(actor) {
         if (unsentSaves.length === 0) await createDraft(actor)
         const next = actor.choose.oneIn(2) ? unsentSaves.shift() : unsentSaves.pop()
