@@ -117,30 +117,6 @@ describe('cluster runbook', () => {
     for (const step of [1, 2, 3, 4, 20]) expect(restart(step)).toEqual([1, steps.slice(0, step)])
   })
 
-  test('the nightly backup keeps the last complete export until there is a newer one', () => {
-    const folder = freshFolder('nightly-backup')
-    onTestFinished(() => folder.remove())
-    const backups = `${folder.path}/backups`
-    mkdirSync(backups)
-    const commands = createMockCommands(folder.path)
-    commands.add('npx', '[ ! -e "$3" ] && echo "$MANIFEST" >"$3" && exit "$CODE"\n')
-    commands.add('unzip', 'cat "$2"\n')
-    const script = blocks.find((block) => /ringpost export .*--allow-node-down/.test(block)) ?? ''
-    /** Returns the script's exit code, and the day on which each file was exported. */
-    const backUp = (day: number, complete: boolean, exportCode = 0) => {
-      const env = { MANIFEST: JSON.stringify({ day, complete }, null, 2), CODE: String(exportCode) }
-      const result = commands.shell(script.replace('/mnt/backup', `'${backups}'`), env)
-      const files = readdirSync(backups).map(
-        (name) => `${name} ${/\d/.exec(readFileSync(`${backups}/${name}`, 'utf8'))?.[0]}`,
-      )
-      return [result.code, ...files.sort()]
-    }
-    expect(backUp(1, true)).toEqual([0, 'complete.zip 1'])
-    expect(backUp(2, false)).toEqual([0, 'complete.zip 1', 'node-down.zip 2'])
-    expect(backUp(3, false, 1)).toEqual([1, 'complete.zip 1', 'new.zip 3', 'node-down.zip 2'])
-    expect(backUp(4, true)).toEqual([0, 'complete.zip 4'])
-  })
-
   test('uses only riak admin commands that Riak has', () => {
     const [adminUsage, clusterUsage] = [helpTexts.admin.join('\n'), helpTexts.cluster.join('\n')]
     const known = new Set(`${adminUsage} ${clusterUsage}`.split(/[\s|<>]+/))
@@ -178,6 +154,15 @@ describe('runbook commands on an embedded node', () => {
   test('every riak admin command succeeds unless it needs several nodes', () => {
     const failed = adminCommands.filter((command) => sh(`riak admin ${command}`).code !== 0)
     expect(failed.sort()).toEqual(multiNodeCommands)
+  })
+
+  test('the nightly backup replaces its export, and keeps it if the environment is missing', () => {
+    const script = blocks.find((block) => /ringpost export .*--allow-node-down/.test(block)) ?? ''
+    const backups = `${folder.path}/backups`
+    const command = script.replace('/mnt/backup', `'${backups}'`)
+    expect([sh(command).code, sh(command).code]).toEqual([0, 0])
+    expect(commands.shell(command, { RINGPOST_DATA: `${folder.path}/none` }).code).toBe(2)
+    expect(readdirSync(backups)).toEqual(['blog.zip'])
   })
 
   test.each(findInCode(/^((?:npx ringpost .* \| )?cluster\/[a-z-]+\.sh(?: --check)?)$/gm))(

@@ -1,6 +1,6 @@
-/** Commands while a Riak node has lost data. */
+/** Commands after a data folder or a Riak node has lost data. */
 
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
@@ -22,6 +22,32 @@ async function startNode(): Promise<string> {
   onTestFinished(() => node.stop())
   return `${node.host}:${node.pbPort}`
 }
+
+test('export and migrate fail on an empty data folder, and a blog without posts is exported', async () => {
+  const folder = freshFolder('lost-disk')
+  onTestFinished(folder.remove)
+  const mountPoint = join(folder.path, 'data/riak')
+  mkdirSync(mountPoint, { recursive: true })
+  const print = (): void => undefined
+  const request = {
+    environment: readEnvironment({ RINGPOST_DATA: join(folder.path, 'data') }),
+    machine: systemMachine('error'),
+    terminal: { print, printStderr: print, prompt: print, isInteractive: false },
+    program: 'ringpost export',
+  }
+  const backUp = () =>
+    runExport(request, join(folder.path, 'blog.zip'), { format: 'json', version: '0' })
+  await expect(backUp()).rejects.toThrow('there is no blog in')
+  await expect(exportGraph(request, undefined, { format: 'cypher' })).rejects.toThrow(
+    'there is no blog in',
+  )
+  await expect(runMigrate(request, { to: '127.0.0.1:1' })).rejects.toThrow('there is no blog in')
+  expect(readdirSync(mountPoint)).toEqual([])
+
+  await (await openCommandStore(request)).close()
+  await backUp()
+  expect(readdirSync(folder.path)).toEqual(['blog.zip', 'data'])
+})
 
 test('commands name the node that has lost data and its remedy, and keep the last complete export', async () => {
   const folder = freshFolder('data-loss')

@@ -50,6 +50,7 @@ export async function runTestExport(
       found: () => undefined,
       done: () => undefined,
       missing: (item) => missing.push(item),
+      kept: () => undefined,
     },
     ...options,
   })

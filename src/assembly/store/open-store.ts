@@ -1,8 +1,11 @@
 /** Opens the store of a command or of the library: on RIAK_NODES, or else on the node of the data folder. */
 
+import { existsSync } from 'node:fs'
+
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { InvalidInputError, StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
+import { levelFolder } from '../../embedded/index.ts'
 import type { ClusterRequirements } from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
@@ -53,6 +56,18 @@ export interface OpenRiak {
 
 export interface CommandStore extends OpenRiak {
   readonly blog: Blog
+}
+
+/**
+ * For commands that copy a blog. Opening a mistyped or unmounted folder would create an empty one.
+ * @throws CommandError (2)
+ */
+export function assertBlogExists({ riakNodes, dataFolder }: Environment, action: string): void {
+  if (riakNodes !== undefined || existsSync(levelFolder(dataFolder))) return
+  throw new CommandError(
+    `cannot ${action}: there is no blog in ${dataFolder}. Check that its disk is mounted, and set RINGPOST_DATA or RIAK_NODES as for the server`,
+    2,
+  )
 }
 
 /** @throws CommandError, or StoreError if the store is unreachable. */

@@ -8,7 +8,7 @@ import {
   outageGap,
 } from '../../import-export/export/export-to.ts'
 import type { Layout, Manifest } from '../../import-export/export/format.ts'
-import { DestinationInUseError } from '../../import-export/export/workspace.ts'
+import { DestinationInUseError, type KeptExport } from '../../import-export/export/workspace.ts'
 import { diskFull, StoreError, systemCode } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
@@ -16,6 +16,7 @@ import { publicUrl } from '../../assembly/startup/environment.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { exportOmissions } from './export-omissions.ts'
 import {
+  assertBlogExists,
   openCommandStore,
   type CommandStore,
   type StoreRequest,
@@ -35,13 +36,14 @@ export interface ExportFlags {
 
 /**
  * @param destination - a folder, or a file that ends in `.zip`.
- * @throws CommandError (2) if the destination is unusable, (1) if the store fails or the export is incomplete.
+ * @throws CommandError (2) if there is no blog or the destination is unusable, (1) if the store fails or the export is incomplete.
  */
 export async function runExport(
   request: StoreRequest,
   destination: string,
   flags: ExportFlags,
 ): Promise<void> {
+  assertBlogExists(request.environment, 'export')
   const store = await openCommandStore(request)
   const result = await writeExport(request, store, destination, flags).finally(() => store.close())
   printSummary(destination, result, flags, request.terminal)
@@ -76,6 +78,12 @@ async function writeExport(
     missingCount += 1
     if (missingCount <= limits.exportMissingListedMax) progress.printLine(`missing: ${label}`)
   }
+  const kept = ({ path, reason }: KeptExport): void => {
+    progress.end()
+    terminal.printStderr(
+      `the previous export was kept as ${path}, because the new one ${reason}: check the blog before you delete it`,
+    )
+  }
   const manifest = await exportTo(destination, {
     layout: format,
     replace,
@@ -87,7 +95,7 @@ async function writeExport(
     isAlive,
     isPaced: isShared,
     url: publicUrl(environment),
-    listener: { found: progress.begin, done, missing },
+    listener: { found: progress.begin, done, missing, kept },
   })
     .catch((error: unknown) => {
       throw toCommandError(destination, error)

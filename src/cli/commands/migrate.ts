@@ -1,8 +1,5 @@
 /** `ringpost migrate --to HOST:PORT,…`: opens both stores and runs one pass. */
 
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-
 import { connect } from '../../assembly/store/connect.ts'
 import { readTargetLogin } from '../startup/target-login.ts'
 import { sleep } from '../../common/async.ts'
@@ -27,6 +24,7 @@ import { assessBucketTypes, findBucketTypeFaults } from './checks/bucket-types.t
 import { formatFinding } from './checks/finding.ts'
 import { printMigrationReport } from './migrate-report.ts'
 import {
+  assertBlogExists,
   getClusterRequirements,
   openBlogOn,
   openRiak,
@@ -51,13 +49,7 @@ export async function runMigrate(
   const { environment, terminal } = request
   const nodes = parseTarget(flags.to)
   const isEmbedded = environment.riakNodes === undefined
-  // Opening a mistyped folder would create a blog in it.
-  if (isEmbedded && !existsSync(join(environment.dataFolder, 'riak'))) {
-    throw new CommandError(
-      `cannot migrate: there is no blog in ${environment.dataFolder}. Set RINGPOST_DATA to the old server's data folder`,
-      2,
-    )
-  }
+  assertBlogExists(environment, 'migrate')
   const target = await connectTarget(request, nodes)
   try {
     const source = await openRiak(request)

@@ -193,7 +193,8 @@ is not a point-in-time snapshot: writes made while it runs may be missing.
 
 Exit code 1 means that the export was written but lacks the listed objects.
 While a node is down, manifest.json has "complete": false, even with
---allow-node-down: do not --replace your last complete export then.
+--allow-node-down. If the new export is incomplete or lacks posts, --replace
+keeps a better previous one beside it, under a dated name.
 To verify an export, run \`sha256sum -c SHA256SUMS\` in its folder.`
 
 function addMigrate(program: Command, terminal: Terminal): void {

@@ -49,7 +49,7 @@ import { sleep, peekable, type Peekable } from '../../common/async.ts'
 import { encodeLines, hashChunks } from './lines.ts'
 import { OutageWatch, type Outage } from './outage-watch.ts'
 import { formatPostFile, type ExportedPost } from './post-file.ts'
-import { openWorkspace } from './workspace.ts'
+import { openWorkspace, type KeptExport } from './workspace.ts'
 import { describeDataLoss } from '../../store/blog/data-loss.ts'
 
 /** A file is exported under every URL that posts use for it, up to this limit. */
@@ -87,6 +87,7 @@ export interface ExportListener {
   /** Includes drafts that were written without a revision. The manifest counts only post records. */
   done(posts: number): void
   missing(description: string): void
+  kept(previous: KeptExport): void
 }
 
 /** A node has lost data, so the export was discarded instead of replacing a complete one. */
@@ -113,7 +114,8 @@ export async function exportTo(destination: string, request: ExportRequest): Pro
     if (manifest.incompleteNodes !== undefined && workspace.replacesCompleteExport)
       throw new DataLossError(describeDataLoss(manifest.incompleteNodes))
     await writer.finish()
-    await workspace.publish()
+    const kept = await workspace.publish(manifest)
+    if (kept !== undefined) request.listener.kept(kept)
     return manifest
   } finally {
     await writer.abandon()

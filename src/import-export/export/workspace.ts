@@ -7,15 +7,19 @@
  *       old                  the previous export, while it is being replaced
  *
  * Invariant: the destination has either a complete export or what was there before. After a crash between the two
- * renames the next export first restores the old one.
+ * renames the next export first restores the old one. A previous export that is better than the new one is never
+ * deleted, but renamed to a dated name.
  */
 
+import { existsSync } from 'node:fs'
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
 
 import { ArchiveError } from './archive.ts'
 import { readManifestAt } from './archive-reader.ts'
+import { hasAllPosts } from './compare-posts.ts'
+import type { Manifest } from './format.ts'
 import { ignoreMissing } from '../../common/errors.ts'
 import { tryParseJson } from '../../common/json.ts'
 
@@ -26,10 +30,16 @@ export interface Workspace {
   readonly folder: string
   /** Whether the destination holds an export whose manifest says `complete`. */
   readonly replacesCompleteExport: boolean
-  /** Moves the complete export to the destination. */
-  publish(): Promise<void>
+  /** Moves the finished export to the destination. */
+  publish(manifest: Manifest): Promise<KeptExport | undefined>
   /** Removes everything. Idempotent. */
   discard(): Promise<void>
+}
+
+/** A previous export that was not deleted. */
+export interface KeptExport {
+  readonly path: string
+  readonly reason: string
 }
 
 /** The destination is in use; the message says what to do. */
@@ -52,7 +62,7 @@ export async function openWorkspace(
   const outputPath = join(folder, 'whole')
   const old = join(folder, 'old')
   await removeStaleWorkspace(folder, target, options.isAlive)
-  const existing = await checkDestination(target, destination, options.replace)
+  const previous = await checkDestination(target, destination, options.replace)
   await mkdir(dirname(target), { recursive: true })
   await mkdir(folder, { mode: 0o700 })
   const discard = (): Promise<void> => rm(folder, { recursive: true, force: true })
@@ -66,12 +76,30 @@ export async function openWorkspace(
     outputPath,
     folder,
     discard,
-    replacesCompleteExport: existing === 'complete',
-    publish: async () => {
-      if (existing !== 'nothing') await rename(target, old)
+    replacesCompleteExport: previous?.complete === true,
+    publish: async (manifest) => {
+      const kept = previous && (await checkPrevious(target, previous, outputPath, manifest))
+      await rename(target, kept?.path ?? old).catch(ignoreMissing)
       await rename(outputPath, target)
+      return kept
     },
   }
+}
+
+/** @returns undefined if the new export can replace the previous one. */
+async function checkPrevious(
+  target: string,
+  previous: Manifest,
+  outputPath: string,
+  next: Manifest,
+): Promise<KeptExport | undefined> {
+  const isDowngrade = previous.complete && !next.complete
+  if (!isDowngrade && (await hasAllPosts(outputPath, target))) return undefined
+  const date = previous.begunAt.slice(0, 19).replace(/[^\dT]/g, '-')
+  const withSuffix = (suffix: string): string => target.replace(/(\.zip)?$/i, `-${suffix}$1`)
+  let path = withSuffix(date)
+  for (let number = 2; existsSync(path); number++) path = withSuffix(`${date}-${number}`)
+  return { path, reason: isDowngrade ? 'is incomplete' : 'lacks some of its posts' }
 }
 
 /** Cleans up after an interrupted export. */
@@ -100,17 +128,17 @@ async function removeStaleWorkspace(
 }
 
 /**
- * @returns what the destination holds.
+ * @returns the manifest of the export at the destination, if there is one.
  * @throws DestinationInUseError if it must not be replaced.
  */
 async function checkDestination(
   target: string,
   destination: string,
   replace: boolean,
-): Promise<'nothing' | 'empty' | 'incomplete' | 'complete'> {
+): Promise<Manifest | undefined> {
   const stats = await stat(target).catch(ignoreMissing)
-  if (stats === undefined) return 'nothing'
-  if (stats.isDirectory() && (await readdir(target)).length === 0) return 'empty'
+  if (stats === undefined) return undefined
+  if (stats.isDirectory() && (await readdir(target)).length === 0) return undefined
   const existing = await readManifestAt(target).catch((error: unknown) => {
     if (!(error instanceof ArchiveError)) throw error
   })
@@ -124,5 +152,5 @@ async function checkDestination(
       `${destination} contains an export from ${existing.manifest.begunAt}: choose another destination, or use --replace`,
     )
   }
-  return existing.manifest.complete ? 'complete' : 'incomplete'
+  return existing.manifest
 }

@@ -4,6 +4,7 @@ import {
   appendFileSync,
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
@@ -11,10 +12,11 @@ import {
   truncateSync,
   writeFileSync,
 } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { ArchiveError } from '../../../../src/import-export/export/archive.ts'
+import { readManifestAt } from '../../../../src/import-export/export/archive-reader.ts'
 import { DestinationInUseError } from '../../../../src/import-export/export/workspace.ts'
 import { openExportArchive } from '../../../../src/import-export/import/restore/export-archive.ts'
 import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
@@ -135,6 +137,52 @@ describe('an export', () => {
     await runTestExport(blog, destination)
     expect(existsSync(join(destination, 'manifest.json'))).toBe(true)
     expect(existsSync(`${destination}.partial`)).toBe(false)
+  })
+})
+
+describe.each([
+  ['.zip', 'json'],
+  ['', 'markdown'],
+] as const)('replacing the export "blog%s" in the %s layout', (extension, layout) => {
+  /** @returns the number of posts in each export that was kept beside the new one. */
+  async function replaceWith(source: Blog): Promise<readonly number[]> {
+    const path = join(destination, `blog${extension}`)
+    await runTestExport(source, path, { replace: true, layout })
+    const names = readdirSync(dirname(path)).filter((name) => name !== basename(path))
+    for (const name of names) expect(name).toMatch(new RegExp(`^blog-\\d{4}-[\\dT-]+${extension}$`))
+    const kept = await Promise.all(names.map((name) => readManifestAt(join(destination, name))))
+    return kept.map((read) => (read.kind === 'manifest' ? read.manifest.counts.posts : -1)).sort()
+  }
+
+  test('leaves one file after a new, a deleted and an erased post', async () => {
+    await replaceWith(blog)
+    await blog.posts.create({ title: 'Three' }, { by: 'ann' })
+    expect(await replaceWith(blog)).toEqual([])
+    await blog.posts.save(
+      postId,
+      { status: 'deleted' },
+      { ifMatch: '*', mode: 'change', by: 'ann' },
+    )
+    expect(await replaceWith(blog)).toEqual([])
+    await blog.erasures.erase({ kind: 'post', id: postId }, 'ann')
+    expect(await replaceWith(blog)).toEqual([])
+  })
+
+  test('keeps the previous export once if the new one has other posts, however many', async () => {
+    await replaceWith(blog)
+    const { blog: other } = await newBlog()
+    for (const title of ['A', 'B', 'C']) await other.posts.create({ title }, { by: 'ann' })
+    expect(await replaceWith(other)).toEqual([2])
+    expect(await replaceWith(other)).toEqual([2])
+    expect(await replaceWith((await newBlog()).blog)).toEqual([2, 3])
+  })
+
+  test('keeps the last complete export once while the new ones are incomplete', async () => {
+    await replaceWith(blog)
+    riak.faults.inject({ call: 'get', type: 'revisions', times: Infinity }, { kind: 'not-found' })
+    const { blog: damaged } = await reopenBlog()
+    expect(await replaceWith(damaged)).toEqual([2])
+    expect(await replaceWith(damaged)).toEqual([2])
   })
 })
 
