@@ -25,6 +25,7 @@ import { wordpress } from './wordpress.ts'
 import { detectDecoder } from '../source/decode-text.ts'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { joinInside } from '../source/source-folder.ts'
 import { isZipName, openFolder } from '../source/zip-folder.ts'
 
 const adapters: readonly CmsAdapter[] = [
@@ -226,7 +227,8 @@ export async function listDumpNames(folder: string): Promise<readonly string[]> 
 async function findDumps(path: string): Promise<readonly XmlFile[]> {
   if (!(await stat(path)).isDirectory()) return openXmlFiles(path, dumpExtension)
   const names = await listDumpNames(path)
-  return (await Promise.all(names.map((name) => openXmlFiles(join(path, name))))).flat()
+  const dumps = names.map(async (name) => openXmlFiles(await joinInside(path, name)))
+  return (await Promise.all(dumps)).flat()
 }
 
 /** Opens the site's uploads, if the backup includes them. */

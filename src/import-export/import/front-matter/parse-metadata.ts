@@ -86,12 +86,19 @@ function parseYaml(source: string): ParsedMetadata {
     .replace(nonBreaking, (blanks) => blanks.replaceAll('\u00A0', ' '))
     .replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length))
   const strict = parseStrictYaml(plain)
-  const value = strict === undefined ? parseStrictYaml(indentWrappedValues(plain)) : strict
+  const { value, repeated = [] } = strict ?? parseStrictYaml(indentWrappedValues(plain)) ?? {}
   if (Array.isArray(value)) return broken('the YAML front matter is a list, not a mapping', false)
-  if (value === '' || typeof value === 'object')
-    return { kind: 'metadata', metadata: toMetadataTable(value || {}) }
-  return parseLenientYaml(plain)
+  const isMapping = value === '' || typeof value === 'object'
+  if (!isMapping || repeated.some((name) => publicationName.test(name)))
+    return parseLenientYaml(plain)
+  const invalidLines = repeated.map((name) => repeatedKey + name)
+  const metadata = toMetadataTable(value || {})
+  return { kind: 'metadata', metadata, ...(invalidLines.length > 0 && { invalidLines }) }
 }
+
+const repeatedKey = 'duplicate key '
+
+export const isRepeatedKey = (invalidLine: string): boolean => invalidLine.startsWith(repeatedKey)
 
 /** A key or list marker, and a quoted string or flow collection that ends a line. */
 const delimitedValue =
@@ -143,14 +150,19 @@ function isDeep(source: string): boolean {
 }
 
 /**
- * @returns undefined for invalid YAML.
+ * The last value of a repeated key wins, as in Jekyll.
+ *
+ * @returns undefined for other invalid YAML.
  * @throws where aliases expand without bound.
  */
-function parseStrictYaml(source: string): unknown {
+function parseStrictYaml(source: string): { value: unknown; repeated: string[] } | undefined {
   const document = parseDocument(source, { schema: 'failsafe', logLevel: 'error' })
-  if (document.errors.length > 0) return undefined
-  const value: unknown = document.toJS({ maxAliasCount: 100 })
-  return value ?? null
+  if (document.errors.some(({ code }) => code !== 'DUPLICATE_KEY')) return undefined
+  const repeated = document.errors.map(
+    ({ pos: [at] }) =>
+      /[\p{L}\p{N}_.-]+/u.exec(source.slice(at, at + 100))?.[0].toLowerCase() ?? '',
+  )
+  return { value: document.toJS({ maxAliasCount: 100 }) ?? null, repeated }
 }
 
 function looksLikeMetadata(source: string): boolean {
@@ -162,7 +174,7 @@ function looksLikeMetadata(source: string): boolean {
 /** With more invalid lines than this, the input is not treated as YAML. */
 const invalidLinesMax = 1_000
 
-/** If one of these keys is repeated, both values are kept, so that nothing is published by mistake. */
+/** If one of these keys is repeated at the top level, both values are kept, so that nothing is published by mistake. */
 const publicationName = /^(?:draft|published|private|status)$/
 
 /**
@@ -174,10 +186,10 @@ function parseLenientYaml(source: string): ParsedMetadata {
   const table = new Map<string, MetadataValue>()
   const invalidLines: string[] = []
   for (const { name, first, lines } of lenientEntries(source)) {
-    const value = parseStrictYaml([`x: ${first}`, ...lines].join('\n'))
+    const value = parseStrictYaml([`x: ${first}`, ...lines].join('\n'))?.value
     const read = value === undefined ? undefined : toMetadataTable(value as object).get('x')
     if (value === undefined) invalidLines.push(`${name}: ${first}`)
-    else if (table.has(name)) invalidLines.push(`duplicate key ${name}`)
+    else if (table.has(name)) invalidLines.push(repeatedKey + name)
     if (invalidLines.length > invalidLinesMax)
       return broken('invalid YAML front matter: too many malformed lines', true)
     const found = value === undefined ? toMetadataValue(lenientValue(first, lines)) : read

@@ -10,7 +10,7 @@
  */
 
 import type { Flags, PostStatus } from '../../../../buckets/posts/fields/post-fields.ts'
-import type { Note } from '../text/notes.ts'
+import { doubtfulPosts, type Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { oneLine } from '../../../common/text.ts'
 import { truncate } from '../text/plain-text.ts'
@@ -23,7 +23,17 @@ const no = /^(?:false|no|n|off|0|never|none)$/i
 
 const notPublicName = 'not public'
 
-/** @param reason - why the site did not publish the post, or undefined if it did. */
+/** Part of every reason that is only a possibility. */
+export const mayExclude = ', and may exclude it: '
+
+export const isDoubt = (reason: string | undefined): boolean =>
+  reason?.includes(mayExclude) === true
+
+/** Returns the first reason that is certain, or else the first doubt. */
+export const preferCertain = (...reasons: readonly (string | undefined)[]): string | undefined =>
+  reasons.find((reason) => reason !== undefined && !isDoubt(reason)) ?? reasons.find(isDoubt)
+
+/** @param reason - why the site did not or may not have published the post, or undefined if it did. */
 export function markUnpublished(
   metadata: MetadataTable,
   reason: string | undefined,
@@ -108,16 +118,22 @@ export function resolveStatus(
       notes.push({ kind: 'drafts', text: marker })
     return 'draft'
   }
-  const reason = findDraftReason(normalized, nowMs)
-  if (reason === undefined) {
+  const [siteReason] = getStrings(metadata, notPublicName)
+  const reason: Reason | undefined =
+    siteReason === undefined || isDoubt(siteReason)
+      ? findDraftReason(normalized, nowMs)
+      : ['posts not published on the old site', siteReason]
+  if (reason !== undefined)
+    notes.push({ kind: `${reason[0]}, imported as drafts`, text: reason[1] })
+  else if (siteReason !== undefined)
+    notes.push({ kind: doubtfulPosts, text: siteReason, doubt: 'setting' })
+  else {
     for (const [name, text] of listEntries(normalized, expiryKeys)) {
       const kind = 'posts with a future expiry date, which must be unpublished manually'
       notes.push({ kind, text: `its ${name} is ${truncate(oneLine(text), 60)}` })
     }
     return 'published'
   }
-  const [kind, text] = reason
-  notes.push({ kind: `${kind}, imported as drafts`, text })
   return 'draft'
 }
 
@@ -184,8 +200,6 @@ function findDraftField(normalized: MetadataTable): string | undefined {
 type Reason = readonly [kind: string, text: string]
 
 function findDraftReason(normalized: MetadataTable, nowMs: number): Reason | undefined {
-  const [hidden] = listEntries(normalized, [notPublicName.replace(' ', '')])
-  if (hidden !== undefined) return ['posts not published on the old site', hidden[1]]
   if (normalized.has(listingName.replace(' ', '')))
     return ['introductions of listing pages', 'Ringpost generates its own listings']
   if (normalized.has('ignorepublish') && !normalized.has('id')) {

@@ -361,9 +361,11 @@ function resolveStatus(
   if (status === 'draft') return 'draft'
   if (status === 'scheduled') return toDraft('scheduled posts (their date is kept)')
   if (status === 'sent') return toDraft('email-only posts')
-  if (status !== 'published') return toDraft('posts with an unknown status')
   if (isPasswordProtected) return toDraft('posts of a password-protected site')
-  return visibility === 'public' ? 'published' : toDraft('members-only posts')
+  if (visibility !== 'public') return toDraft('members-only posts')
+  return status === 'published'
+    ? status
+    : noteDraft('posts with an unknown status', notes, 'its status is unknown')
 }
 
 function readTags({ tags }: GhostPost, notes: Note[]): Tagged {

@@ -12,7 +12,7 @@ import {
   type SourcePost,
   type EncodingHint,
 } from '../source/import-source.ts'
-import type { Note } from '../text/notes.ts'
+import { findDoubt, noteDraft, type Note } from '../text/notes.ts'
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { applyFallbacks } from '../html/fallbacks.ts'
@@ -173,12 +173,13 @@ function buildPost(
     site?.isLiquid === true || site?.hasShortcodes === true,
   )
   const status = resolveStatus(marked, source.path, source.nowMs, notes)
+  const mayBePublic = status === 'published' || findDoubt({ notes })?.doubt === 'setting'
   const urls = derivePostPaths(metadata, path)
   const id = idFromPath(source.path)
   const { publishedAt, dateSource, localTime } = resolvePostDate(
     metadata,
     path,
-    status,
+    mayBePublic ? 'published' : 'draft',
     source,
     notes,
   )
@@ -190,7 +191,7 @@ function buildPost(
   const url = usesPermalink ? readPermalink(metadata) : (classified.buildUrl?.(explicit) ?? '')
   const day = (localTime ?? publishedAt ?? '').slice(0, 10)
   // Blog-to-Markdown converters record the post's feed id as `guid`.
-  const guid = metadata.get('guid') ?? (status === 'published' ? deriveFeedId(site, url, day) : '')
+  const guid = metadata.get('guid') ?? (mayBePublic ? deriveFeedId(site, url, day) : '')
   const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
   const fields = flattenFields(metadata)
   const inlineTags = site?.isVault === true ? findInlineTags(text) : []
@@ -262,7 +263,7 @@ function splitMetadata(
       notes.push({ kind, text: truncate(oneLine(line), 100) })
     return read
   }
-  notes.push({ kind: 'posts with unreadable front matter, imported as drafts', text: read.reason })
+  noteDraft('posts with unreadable front matter', notes, read.reason)
   const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
   const title = line.replace(/(?<![,;\s])[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
   return {

@@ -36,6 +36,7 @@ import { skipStoredMedia } from '../source/fetched-media.ts'
 import { replaceDestinations } from '../text/links.ts'
 import { expandFileAutolinks, findLinkedFile, type LinkContext } from './linked-files.ts'
 import { findRoutedSlug, OldUrls, parseOldSiteUrl, toAlias } from './old-urls.ts'
+import { findDoubt } from '../text/notes.ts'
 import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
 import { planFeedRedirects, type FeedEntry } from './old-feeds.ts'
 
@@ -88,7 +89,7 @@ export function markdownSource(
     isFetching: fetched !== undefined,
     progressUnit: 'files',
     close: async () => files.close?.(),
-    plan: async (listener, { nowMs, timeZone, importedSlug }) => {
+    plan: async (listener, { nowMs, timeZone, ...blog }) => {
       const detected = await openSite(files)
       const siteUrls = await readSiteUrls(files, detected)
       // `--old-site` may be a former domain, so feed IDs prefer the configured one.
@@ -105,7 +106,7 @@ export function markdownSource(
       const zone = parseTimeZone(site?.zone) ?? inferred.zone
       const conventions = { ...inferred, zone: zone ?? timeZone }
       const oldSite = parseOldSiteUrl([givenUrl ?? '', ...siteUrls])
-      const folder = { files, site, oldSite, fetched, listener, nowMs, conventions, importedSlug }
+      const folder = { files, site, oldSite, fetched, listener, nowMs, conventions, ...blog }
       const { planned, skipped, skippedFiles } = await planPosts(folder, cachedCharsMax)
       reportUnsupportedFiles(folder)
       const rules = await readRedirectRules(files, listPublishedFolders(site))
@@ -245,6 +246,9 @@ async function planPosts(
     const titleSlug = read.isSlugFromTitle
       ? await slugFromTitle(post.title, post.id, folder.importedSlug)
       : ''
+    // A post that stays public keeps its slug and old URLs, and links to it.
+    const staysPublic = findDoubt(post) !== undefined && (await folder.isPublished?.(post.id))
+    const status = staysPublic === true ? 'published' : post.status
     const chars = post.body.length + read.original.text.length
     const isCached = cachedChars + chars <= cachedCharsMax
     if (isCached) cachedChars += chars
@@ -257,7 +261,7 @@ async function planPosts(
       aliases: post.aliases,
       tags: structuredClone(post.tags),
       hasFeedId: post.feedId !== undefined,
-      status: post.status,
+      status,
       kind: post.kind,
       title: post.title,
       slug: titleSlug || post.slug,
@@ -265,7 +269,7 @@ async function planPosts(
       language,
       languageTag: post.language,
       translationKeys: read.translationKeys,
-      rank: (post.status === 'draft' ? 2 : 0) + (language === undefined ? 0 : 1),
+      rank: (status === 'draft' ? 2 : 0) + (language === undefined ? 0 : 1),
     })
   }
   const claimSlug = uniqueSlugs()

@@ -145,7 +145,6 @@ function joinCoAuthors(authors: readonly OldTerm[], plan: PostPlan): string {
 /** Report labels for the non-public statuses that become drafts. */
 const draftReasons: Readonly<Partial<Record<OldStatus, string>>> = {
   scheduled: 'scheduled posts (their date is kept)',
-  truncated: 'posts truncated in the feed',
   private: 'private posts',
   expired: 'expired posts',
   pending: 'posts pending review',
@@ -155,14 +154,14 @@ function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
   const { status = 'published' } = post
   const toDraft = (description: string): 'draft' => noteDraft(description, notes)
   if (post.hasPassword === true) return toDraft('password-protected posts')
-  if (status === 'published') {
-    return post.isForMembers === true || hasMembersOnlySection(post.text)
-      ? toDraft('posts with members-only content')
-      : 'published'
-  }
-  return status === 'draft'
-    ? 'draft'
-    : toDraft(draftReasons[status] ?? 'posts with an unknown status')
+  if (status === 'draft') return 'draft'
+  if (draftReasons[status] !== undefined) return toDraft(draftReasons[status])
+  if (post.isForMembers === true || hasMembersOnlySection(post.text))
+    return toDraft('posts with members-only content')
+  if (status === 'published') return 'published'
+  return status === 'truncated'
+    ? noteDraft('posts truncated in the feed', notes, 'the feed has only an excerpt')
+    : noteDraft('posts with an unknown status', notes, 'its status is unknown')
 }
 
 /** Plugin taxonomies such as `product_cat` and `recipe-tags` also count as tags. */

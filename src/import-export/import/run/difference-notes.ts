@@ -1,7 +1,7 @@
 /** Notes on items that an import leaves different from their source, with the way to restore each. */
 
 import type { Difference } from '../../../store/blog/differences.ts'
-import type { Note } from '../text/notes.ts'
+import { doubtfulPosts, type Note } from '../text/notes.ts'
 
 const notes: Readonly<Record<Difference['kind'], readonly [kind: string, advice: string]>> = {
   'deleted post': [
@@ -46,6 +46,8 @@ export const visibilityKinds = {
   stillPublic: 'skipped files that an earlier import published',
   unchecked: 'skipped files that an earlier import may have published',
   unpublished: 'published posts that become drafts',
+  doubtfulPublic: 'posts that are still public, but may be hidden in the source',
+  doubtfulDraft: doubtfulPosts as string,
 } as const
 
 export const differenceKinds: readonly string[] = Object.values(notes).map(([kind]) => kind)

@@ -43,7 +43,14 @@ import {
   type SourceListener,
   type EncodingHint,
 } from '../source/import-source.ts'
-import { type Note, CountedNotes, findings, isFinding, type CountedKind } from '../text/notes.ts'
+import {
+  type Note,
+  CountedNotes,
+  findDoubt,
+  findings,
+  isFinding,
+  type CountedKind,
+} from '../text/notes.ts'
 import { pickLanguage } from '../text/translations.ts'
 import { describeDifference, visibilityKinds } from './difference-notes.ts'
 import { lastImported, isItemError, ImportTarget } from './import-target.ts'
@@ -53,7 +60,7 @@ import { systemActors } from '../../../common/reserved-names.ts'
 import { postPath } from '../text/slugs.ts'
 import { encodeFeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
 
-export { createLogEntry } from './import-target.ts'
+export { createLogEntry } from './log-entry.ts'
 export { undoImport, type UndoOutcome } from './undo-import.ts'
 
 export interface ImportCounts {
@@ -258,6 +265,8 @@ class Run {
       timeZone: settings?.timeZone ?? 'UTC',
       importedSlug: async (id) =>
         (await lastImported(this.#blog.posts, id).catch(ignoreStoreError))?.fields.slug,
+      isPublished: async (id) =>
+        (await this.#target.storedPost(id).catch(ignoreStoreError))?.status === 'published',
     })
     this.#isFetching = source.isFetching === true
     this.#target.sample = plan.sample ?? []
@@ -371,21 +380,27 @@ class Run {
       outcome,
       isConflict,
       differences = [],
-      unpublishedPath,
+      unpublishes,
+      publicPath,
     } = await this.#target.savePost(item, fields)
-    if (unpublishedPath !== undefined) {
-      const text = `its source is or may be hidden: if ${unpublishedPath} should be public, publish it from “Drafts” at /admin/posts`
+    const doubt = publicPath === undefined ? undefined : findDoubt(post)
+    if (publicPath !== undefined && unpublishes === true) {
+      const text = `its source is hidden: if ${publicPath} should be public, publish it from “Drafts” at /admin/posts`
       this.#tally.noted(post.origin, { kind: visibilityKinds.unpublished, text })
+    } else if (doubt !== undefined) {
+      const text = `${publicPath} is still public${doubt.doubt === 'item' ? ' and was not updated' : ''}: ${doubt.text}`
+      this.#tally.noted(post.origin, { kind: visibilityKinds.doubtfulPublic, text })
     }
     for (const difference of differences) this.#tally.differs(post.origin, difference)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Count the post after saving its comments, so that it is not counted twice if they fail.
     this.#tally.counts[outcome] += 1
-    const notes = [...post.notes, ...resolved.notes]
+    const notes = [...post.notes.filter((note) => note !== doubt), ...resolved.notes]
     // Files that an earlier run downloaded are not missing.
     const body = reuseStoredMedia(existing?.body ?? '', resolved.body)
-    await this.#checkPost(item, { ...post, body, math: fields.math === true, notes })
+    const status = doubt === undefined ? post.status : 'published'
+    await this.#checkPost(item, { ...post, status, body, math: fields.math === true, notes })
     const isReported = outcome !== 'unchanged' || this.#isVerbose
     // The link check leaves these to the conversion.
     const isLoss = ({ kind }: Note): boolean => this.#check !== undefined && lossKinds.has(kind)

@@ -24,7 +24,6 @@ import type {
   CommentImportResult,
   CommentToImport,
   LoggedImport,
-  RecordImportSteps,
   Posts,
   RevisionSummary,
   PostView,
@@ -37,16 +36,17 @@ import {
   type SourceItem,
   type SourcePost,
 } from '../source/import-source.ts'
+import { findDoubt } from '../text/notes.ts'
 import { postPath } from '../text/slugs.ts'
-import { isUserEdit, omitOverridingChanges, staysDraft, type Versions } from './blog-edits.ts'
+import { keepChoices, keepPublished, isUserEdit, staysDraft, type Versions } from './blog-edits.ts'
+import { createLogEntry, type LogEntry } from './log-entry.ts'
 import {
   chooseCandidate,
   matchScore,
-  runId,
   type Candidate,
   type SourceIdentity,
 } from './post-identity.ts'
-import { keepGuesses } from './stored-guesses.ts'
+import { keepGuesses, reuseStoredMedia } from './stored-guesses.ts'
 
 const by = systemActors.importer
 /** The maximum number of unrelated posts that may share one key. */
@@ -57,8 +57,7 @@ export interface SaveOutcome {
   /** The save left a conflict with an edit made in the blog. */
   readonly isConflict: boolean
   readonly differences?: readonly Difference[]
-  /** The post's path, if the save unpublished it. */
-  readonly unpublishedPath?: string
+  readonly unpublishes?: boolean
 }
 
 export interface SavedPost extends SaveOutcome {
@@ -67,6 +66,8 @@ export interface SavedPost extends SaveOutcome {
   readonly slug?: string
   /** The title of the unrelated post that already had this new post's key. */
   readonly collidingTitle?: string | undefined
+  /** The post's path, if it was published before the save. */
+  readonly publicPath?: string | undefined
 }
 
 type DifferenceListener = (difference: Difference) => void
@@ -166,7 +167,12 @@ export class ImportTarget {
       if (result.outcome === 'unchanged' && !this.#isDryRun && (await this.#hasInterruptedRun())) {
         await this.write(({ posts }) => posts.complete(id))
       }
-      return { ...result, id }
+      const isPublic = existing?.status === 'published'
+      return {
+        ...result,
+        id,
+        publicPath: isPublic ? postPath(existing.kind, existing.slug) : undefined,
+      }
     }
     const message = `${collisionsMax} other posts were imported under this name: rename the file`
     throw new InvalidInputError([{ field: 'id', message }])
@@ -226,14 +232,15 @@ export class ImportTarget {
   ): Promise<{ readonly input: PostFields; readonly yieldsInConflicts: boolean }> {
     const history = await this.#readHistory(id)
     const versions = { ...compared, history }
-    const isSameRelease = (await this.#findRuns(id, history)).every(
-      (runs) => runs.length > 0 && runs.every((run) => run.release === packageVersion),
+    // Another release may have converted the same source differently. The latest imported revision comes first.
+    const areFromOtherRelease = (await this.#findRuns(id, history)).map(
+      (runs) => runs.length === 0 || runs.some((run) => run.release !== packageVersion),
     )
-    // Another release may have converted the same source differently.
-    const yieldsInConflicts = !isSameRelease && history.some(isUserEdit)
-    const input = yieldsInConflicts
-      ? omitOverridingChanges(versions, this.#entry.sinceMs)
-      : versions.source
+    const protectsEdits = areFromOtherRelease.includes(true) && history.some(isUserEdit)
+    const yieldsInConflicts = protectsEdits && areFromOtherRelease[0] === true
+    const input =
+      (yieldsInConflicts ? keepPublished(versions) : undefined) ??
+      (protectsEdits ? keepChoices(versions, this.#entry.sinceMs) : versions.source)
     return {
       input: staysDraft(versions) ? { ...input, status: 'draft' } : input,
       yieldsInConflicts,
@@ -338,17 +345,26 @@ export class ImportTarget {
     const last = await this.#lastImported(id)
     const message = 'a post with this id exists but was not created by an import'
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
-    const source = keepGuesses(post, wanted, last.fields)
+    const source = resolveSource(post, wanted, last.fields, existing)
     const isEdited = existing !== undefined && existing.revision !== last.revisionId
     const versions = { base: last.fields, source, originalText: original.text }
     const { input, yieldsInConflicts } =
       isEdited && !isSame(source, last.fields)
         ? await this.#preserveEdits(id, { ...versions, current: existing })
         : { input: source, yieldsInConflicts: false }
+    /** A doubtful status is no difference. */
+    const compare = (fields: PostFields, stored: PostView): readonly Difference[] =>
+      comparePosts(
+        findDoubt(post) && stored.status !== 'deleted'
+          ? { ...fields, status: stored.status }
+          : fields,
+        stored,
+      )
     const differences = isEdited
-      ? comparePosts(isSame(input, source) ? last.fields : source, existing)
+      ? compare(isSame(input, source) ? last.fields : source, existing)
       : []
-    const next = await this.#chooseNumber({ ...post, body: source.body }, wanted, last, number)
+    const body = reuseStoredMedia(last.fields.body, wanted.body)
+    const next = await this.#chooseNumber({ ...post, body }, wanted, last, number)
     if (next !== number) return { next }
     if (isSame(input, last.fields)) return { ...unchanged, differences }
     // Merging a new version with the deletion would bring the post back as a draft.
@@ -356,12 +372,9 @@ export class ImportTarget {
       return { ...unchanged, differences }
     // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
-    const unpublished = existing?.status === 'published' && {
-      unpublishedPath: postPath(existing.kind, existing.slug),
-    }
     if (this.#isDryRun) {
       const unpublishes = input.status === 'draft' && last.fields.status === 'published'
-      return { outcome, isConflict: false, differences, ...(unpublishes && unpublished) }
+      return { outcome, isConflict: false, differences, unpublishes }
     }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
@@ -381,8 +394,8 @@ export class ImportTarget {
     return {
       outcome: saved?.changed === true ? outcome : 'unchanged',
       isConflict: saved?.merge === 'conflict',
-      differences: isEdited && saved ? comparePosts(source, saved.post) : [],
-      ...(saved?.post.status === 'draft' && unpublished),
+      differences: isEdited && saved ? compare(source, saved.post) : [],
+      unpublishes: saved?.post.status === 'draft',
     }
   }
 
@@ -418,35 +431,19 @@ export class ImportTarget {
 const numberedId = (id: string, number: number): string =>
   number === 0 ? id : derivedId('import', 'namesake', id, String(number))
 
-/** A run's entry in the import log. It is created just before the first write, so a run without writes has none. */
-export interface LogEntry {
-  readonly sinceMs: number
-  readonly begin: () => Promise<unknown>
-  readonly note: RecordImportSteps
-  /** If the store fails, the next import closes the entry. */
-  end(): Promise<void>
-}
-
-export function createLogEntry(
-  { importLog }: Blog,
-  clock: Clock,
-  name = '',
-  path?: string,
-): LogEntry {
-  const sinceMs = clock.nowMs()
-  let begun: Promise<() => Promise<void>> | undefined
-  const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs))))
-  return {
-    sinceMs,
-    begin,
-    async note(steps) {
-      if (steps.length === 0) return
-      await begin()
-      await importLog.note(steps)
-    },
-    end: async () => begun?.then((end) => retryWhileBusy(clock, end)).catch(ignoreStoreError),
-  }
+/** Doubt changes no status, and a doubtful item replaces nothing that was public. */
+function resolveSource(
+  post: SourcePost,
+  wanted: PostFields,
+  last: PostFields,
+  existing: PostView | undefined,
+): PostFields {
+  const source = keepGuesses(post, wanted, last)
+  const doubt = findDoubt(post)?.doubt
+  const isPublic = existing?.status === 'published'
+  if (doubt === 'item' && (isPublic || last.status === 'published')) return last
+  if (doubt === undefined || !isPublic || isSame(source, last)) return source
+  return { ...source, status: 'published', publishedAt: source.publishedAt ?? existing.publishedAt }
 }
 
 function isSame(a: PostFields, b: PostFields): boolean {

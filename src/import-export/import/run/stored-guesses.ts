@@ -3,11 +3,12 @@
 import { toShortHash, parseMediaId, fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { SourcePost } from '../source/import-source.ts'
+import { findDoubt } from '../text/notes.ts'
 import { extractPdfFragment, findDestinations, replaceDestinations } from '../text/links.ts'
 
 /**
  * Prefers the stored values for anything the import can only guess: a date from the file's modification time (which
- * copying changes), the site-wide default author, a slug's numeric suffix, and links to files that were stored earlier
+ * copying changes), the site-wide default author, a slug's numeric suffix, a doubtful status, and links to files that were stored earlier
  * but are missing now.
  */
 export function keepGuesses(
@@ -22,6 +23,7 @@ export function keepGuesses(
     body: reuseStoredMedia(existing.body, wanted.body),
     ...(post.isDefaultAuthor === true && existing.author === '' ? { author: '' } : {}),
     ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
+    ...(findDoubt(post) && existing.status === 'published' ? { status: 'published' } : {}),
     ...(keepsSlug ? { slug: existing.slug } : {}),
   }
 }

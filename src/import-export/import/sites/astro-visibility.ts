@@ -1,6 +1,7 @@
 /** Decides whether an Astro site's loaders or routes may have left out an entry of a collection. */
 
 import { posix } from 'node:path'
+import { isDoubt, preferCertain } from '../front-matter/publication.ts'
 import { readScript, type Script } from './script-modules.ts'
 import { Resolver } from './script-resolver.ts'
 import {
@@ -82,15 +83,17 @@ export async function createEntryCheck(
       return describeUnknown("the loader's base")
     return (
       checkSyntax(config) ??
-      pickReason(reasons) ??
-      pickReason(routes.flatMap((route) => checkRoute(route, entry, defaults)))
+      preferCertain(
+        pickReason(reasons),
+        pickReason(routes.flatMap((route) => checkRoute(route, entry, defaults))),
+      )
     )
   }
 }
 
-/** One loader or route that includes the entry is enough. */
+/** One loader or route that includes the entry, or may, is enough. */
 const pickReason = (reasons: readonly (string | undefined)[]): string | undefined =>
-  reasons.includes(undefined) ? undefined : reasons[0]
+  reasons.includes(undefined) ? undefined : (reasons.find(isDoubt) ?? reasons[0])
 
 /** `ready: z.boolean().default(true)` */
 function readSchemaDefaults(config: Script): Values {

@@ -11,7 +11,7 @@ import { slug as githubSlug } from 'github-slugger'
 import { getString } from '../front-matter/accessors.ts'
 import { stripExtension } from '../source/file-names.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
-import { markUnpublished } from '../front-matter/publication.ts'
+import { markUnpublished, preferCertain } from '../front-matter/publication.ts'
 import { createEntryCheck, type AstroEntry } from './astro-visibility.ts'
 import { readListedStrings } from './patterns.ts'
 import { parseScript, readScript } from './script-modules.ts'
@@ -244,7 +244,7 @@ function classifyFile(astro: Astro, text: SiteFile): ClassifiedFile | string {
       declared,
       isHidden
         ? 'Astro ignores names that start with _'
-        : (hiddenReason ?? (isInPages ? undefined : checkEntry({ ...text, ...entry }))),
+        : preferCertain(hiddenReason, isInPages ? undefined : checkEntry({ ...text, ...entry })),
     ),
     kind: isInPages ? inferContentType(folders, inner, declared) : 'post',
     path: parts.map((part) => part.replace(/^_+/, '')).join('/'),

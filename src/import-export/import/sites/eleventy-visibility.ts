@@ -4,6 +4,7 @@
  */
 
 import { posix } from 'node:path'
+import { preferCertain } from '../front-matter/publication.ts'
 import { resolveTemplate } from './eleventy-conditions.ts'
 import type { EleventyConfig } from './eleventy-config.ts'
 import { restoreTypes, type EleventyData } from './eleventy-data.ts'
@@ -57,7 +58,11 @@ export function checkEleventyPage(
   sources: EleventyData,
   file: SiteFile,
 ): string | undefined {
-  return config.hiddenReason ?? checkPath(config, file.path) ?? checkData(config, sources, file)
+  return preferCertain(
+    config.hiddenReason,
+    checkPath(config, file.path),
+    ...checkData(config, sources, file),
+  )
 }
 
 function checkPath({ ignores, formats }: EleventyConfig, path: string): string | undefined {
@@ -89,11 +94,12 @@ function hasExtension(extensions: Values, path: string): Truth {
   return listUnknown(extensions).length > 0 ? undefined : false
 }
 
-function checkData(
+/** Yields the reasons. */
+function* checkData(
   config: EleventyConfig,
   sources: EleventyData,
   file: SiteFile,
-): string | undefined {
+): Generator<string> {
   const { dateMs, nowMs } = findBuildTimes(file)
   const resolver = new Resolver({ nowMs })
   const supplied = fromRecord({
@@ -115,7 +121,7 @@ function checkData(
     const args = [data, [{ kind: 'primitive', value: file.body } as const]]
     const isSkipped = isExactly(resolver.call(callee, args), false)
     if (isSkipped !== false)
-      return isSkipped
+      yield isSkipped
         ? 'a preprocessor excludes it'
         : describeUnknown('the result of a preprocessor')
     data = resolver.readArgumentAfter(callee, args, 0)
@@ -129,18 +135,17 @@ function checkData(
     (item) => toPattern(item) === 'false',
     false,
   )
-  if (isUnbuilt !== false) return isUnbuilt ? 'permalink is false' : describeUnknown('permalink')
+  if (isUnbuilt !== false) yield isUnbuilt ? 'permalink is false' : describeUnknown('permalink')
   for (const [key, value] of hidingValues) {
     const isHidden = isExactly(getProperty(data, key), value)
-    if (isHidden !== false) return isHidden ? `${key} is ${String(value)}` : describeUnknown(key)
+    if (isHidden !== false) yield isHidden ? `${key} is ${String(value)}` : describeUnknown(key)
   }
   for (const name of cascade.layoutNames) {
     const layout = sources.layouts.get(name)
     const isShown = layout === undefined || layout.showsContent(data, resolver)
-    if (isShown === undefined) return describeUnknown(`a condition in the layout ${name}`)
-    if (!isShown) return `the layout ${name} does not show its content`
+    if (isShown === undefined) yield describeUnknown(`a condition in the layout ${name}`)
+    if (isShown === false) yield `the layout ${name} does not show its content`
   }
-  return undefined
 }
 
 function createPageVariable(

@@ -11,6 +11,7 @@ import {
   withDefaults,
 } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
+import { preferCertain } from '../front-matter/publication.ts'
 import { createGatsbyCheck } from './gatsby-visibility.ts'
 import { defaultsFor } from './jekyll.ts'
 import { checkPublishFlag } from './obsidian.ts'
@@ -113,10 +114,12 @@ export const readGatsbyExclusions: ReadExclusions = async (config, folder) => {
     .flatMap((plugin) => getProperty(getProperty([plugin], 'options'), 'ignore'))
   const checkPage = await createGatsbyCheck(folder)
   return (path, metadata, file) =>
-    checkSyntax(script) ??
-    findExclusion(known, path) ??
-    checkExclusions('ignore', globs, path) ??
-    checkPage({ ...file, metadata })
+    preferCertain(
+      checkSyntax(script),
+      findExclusion(known, path),
+      checkExclusions('ignore', globs, path),
+      checkPage({ ...file, metadata }),
+    )
 }
 
 export const readQuartzExclusions: ReadExclusions = async (config, folder) => {
@@ -144,8 +147,8 @@ export const readQuartzExclusions: ReadExclusions = async (config, folder) => {
   const isOptIn = findCalls(own, /\bExplicitPublish$/).length > 0
   return (path, metadata) =>
     checkSyntax(script) ??
-    checkExclusions('ignorePatterns', globs, path) ??
-    (isOptIn ? checkPublishFlag(metadata) : undefined)
+    (isOptIn ? checkPublishFlag(metadata) : undefined) ??
+    checkExclusions('ignorePatterns', globs, path)
 }
 
 export const readMkDocsExclusions: ReadExclusions = async ({ text, table }, folder, root) => {
@@ -167,7 +170,7 @@ export const readMkDocsExclusions: ReadExclusions = async ({ text, table }, fold
   return (path, metadata) =>
     pluginGlobs.some(([, glob]) => matchesWildcard(glob, path))
       ? 'it matches a glob of the exclude plugin'
-      : (findExclusion(globs, path) ?? reason ?? checkFolders(path, metadata))
+      : (findExclusion(globs, path) ?? checkFolders(path, metadata) ?? reason)
 }
 
 export const readQuartoExclusions: ReadExclusions = async ({ table }, folder, root) => {
@@ -187,7 +190,7 @@ export const readQuartoExclusions: ReadExclusions = async ({ table }, folder, ro
   return (path, metadata) =>
     /(?:^|\/)_/.test(path)
       ? 'Quarto ignores names that start with _'
-      : (findExclusion(drafts, path) ?? reason ?? checkFolders(path, metadata))
+      : (findExclusion(drafts, path) ?? checkFolders(path, metadata) ?? reason)
 }
 
 export const readBridgetownExclusions: ReadExclusions = async (
@@ -261,9 +264,7 @@ async function readFolderDrafts(
   return (path, metadata) =>
     metadata.has(key)
       ? undefined
-      : listAncestors(path)
-          .map((above) => reasons.get(above))
-          .find(Boolean)
+      : preferCertain(...listAncestors(path).map((above) => reasons.get(above)))
 }
 
 export const readMdBookExclusions: ReadExclusions = async (_config, folder, root) => {
@@ -305,7 +306,10 @@ export function readDocusaurusExclusions(
       const check = (path: string): string | undefined =>
         isDisabled
           ? `the ${plugin} plugin is disabled`
-          : (checkExclusions('exclude', exclude, path) ?? checkInclusions('include', include, path))
+          : preferCertain(
+              checkExclusions('exclude', exclude, path),
+              checkInclusions('include', include, path),
+            )
       return [plugin, check]
     }),
   )

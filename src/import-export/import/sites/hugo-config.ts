@@ -5,6 +5,7 @@
  */
 
 import { posix } from 'node:path'
+import { getString, getStrings } from '../front-matter/accessors.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { mergeConfig, readConfig, type SiteConfig, type SiteFolder } from './site.ts'
 
@@ -21,13 +22,14 @@ export async function readHugoConfig(folder: SiteFolder): Promise<SiteConfig | u
     if (file !== undefined) files.push(file)
   }
   const main = files.find(({ path }) => rootFiles.includes(posix.basename(path)))
+  const table = files.map(nestByFileName).reduce(mergeConfig, new Map())
   return (
     main && {
       path: main.path,
       hiddenReason: files.find(
         ({ path, hiddenReason }) => hiddenReason && !/\/(?:menus?|params)\./.test(path),
       )?.hiddenReason,
-      table: files.map(nestByFileName).reduce(mergeConfig),
+      table: mergeConfig(await readThemeFormats(folder, table), table),
       problem: files
         .filter((file) => file === main || file.isProse !== true)
         .map(({ path, problem }) =>
@@ -36,6 +38,20 @@ export async function readHugoConfig(folder: SiteFolder): Promise<SiteConfig | u
         .join(''),
     }
   )
+}
+
+/** A site inherits the output formats of its themes, of which the first takes precedence. */
+async function readThemeFormats(folder: SiteFolder, site: MetadataTable): Promise<MetadataTable> {
+  let merged: MetadataTable = new Map()
+  for (const theme of getStrings(site, 'theme')) {
+    const root = posix.join(getString(site, 'themesdir') ?? 'themes', theme)
+    const config = await readConfig(
+      folder,
+      rootFiles.map((name) => `${root}/${name}`),
+    )
+    merged = mergeConfig(config?.table ?? new Map(), merged)
+  }
+  return new Map([...merged].filter(([key]) => key === 'outputformats' || key === 'mediatypes'))
 }
 
 /** `permalinks.toml` holds that table, `languages.de.toml` a language, and `params.de.toml` its parameters. */

@@ -34,6 +34,8 @@ export function listHugoFeeds(
     const names = `${name} ${mediaType} ${baseName}`
     if (disabled.includes(name) || !/rss|atom|feed/.test(names)) return []
     const format = guessFeedFormat(names)
+    // A module that is not in the folder defines this format.
+    if (settings === undefined && name !== 'rss') return [{ path: undefined, format, tag }]
     const [suffix = format === 'json' ? 'json' : 'xml'] = getStrings(
       getTable(getTable(config, 'mediatypes'), mediaType),
       'suffixes',

@@ -32,6 +32,7 @@ import {
   type ContentRoot,
 } from './sections.ts'
 import {
+  describeUnreadable,
   isInFolders,
   mergeConfig,
   relativeTo,
@@ -361,7 +362,7 @@ function matchesHugoGlob(pattern: string, path: string): boolean {
 /**
  * Which files a Hugo site ignores: by `ignoreFiles`, and by the filters of its mounts.
  *
- * Invariant: if the patterns take too long, all files count as ignored, so that nothing becomes public by mistake.
+ * Invariant: if the patterns take too long, any file may be ignored, so that nothing becomes public by mistake.
  *
  * Source: gohugoio/hugo source/sourceSpec.go, modules/config.go, hugofs/glob/filename_filter.go.
  *
@@ -374,6 +375,7 @@ function ignoredFiles(
 ): (path: string) => string | undefined {
   const byName = ignoredByName(paths, getStrings(config, 'ignorefiles'))
   return (path) => {
+    if (byName === undefined) return describeUnreadable('ignoreFiles')
     if (byName(path)) return 'it matches ignoreFiles'
     const enclosing = mounts.filter(({ folder }) => path.startsWith(`${folder}/`))
     const isMounted = enclosing.some(({ folder, isIn }) => isIn(path.slice(folder.length + 1)))
@@ -385,7 +387,7 @@ function ignoredFiles(
 function ignoredByName(
   paths: readonly string[],
   patterns: readonly string[],
-): (path: string) => boolean {
+): ((path: string) => boolean) | undefined {
   if (patterns.length === 0) return () => false
   const tests = patterns.map(compilePattern)
   const isIgnored = (path: string): boolean =>
@@ -397,7 +399,7 @@ function ignoredByName(
     const found = runInNewContext('work()', { work }, { timeout }) as ReadonlySet<string>
     return (path) => found.has(path)
   } catch {
-    return () => true
+    return undefined
   }
 }
 

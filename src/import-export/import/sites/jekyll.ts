@@ -7,6 +7,7 @@
 
 import { posix } from 'node:path'
 import {
+  isRepeatedKey,
   isTable,
   parseMetadata,
   type MetadataTable,
@@ -138,7 +139,7 @@ async function readSiteData(folder: SiteFolder, source: string): Promise<Metadat
     // The parser accepts only a table, and a data file is often a list.
     const text = ((await folder.readData(path)) ?? '').replace(/^(?:---|\.\.\.)\s*$/gm, '')
     const read = parseMetadata(`value:\n${text.replace(/^/gm, '  ')}`, 'YAML')
-    const isValid = read.kind === 'metadata' && (read.invalidLines ?? []).length === 0
+    const isValid = read.kind === 'metadata' && (read.invalidLines ?? []).every(isRepeatedKey)
     const value = isValid ? read.metadata.get('value') : undefined
     if (value !== undefined) data.set(name.toLowerCase(), value)
   }

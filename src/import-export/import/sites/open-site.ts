@@ -140,7 +140,6 @@ function subfolder(folder: SiteFolder, start: string): SiteFolder {
     readData: (path) => folder.readData(start + path),
     find: (path) => folder.find(start + path),
     isLink: (path) => folder.isLink?.(start + path) === true,
-    readText: (path) => folder.readText(start + path),
   }
 }
 

@@ -242,7 +242,7 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
       const tagged =
         hasStatusTags && readTags(parsed).includes('private') ? 'it has the tag private' : undefined
       return {
-        metadata: markUnpublished(parsed, hiddenReason ?? reason ?? unmatched ?? tagged),
+        metadata: markUnpublished(parsed, tagged ?? hiddenReason ?? reason ?? unmatched),
         kind: isPost ? 'post' : 'page',
         path,
         buildUrl: ({ slug }) => [...folders, slug || slugFromFile(path)].join('/') + extension,

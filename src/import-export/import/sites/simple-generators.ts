@@ -39,7 +39,7 @@ import {
   type SiteFolder,
 } from './site.ts'
 import { hasOwnText, isLayout, toListingDraft } from './theme-pages.ts'
-import { markUnpublished } from '../front-matter/publication.ts'
+import { markUnpublished, preferCertain } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import {
   readBridgetownExclusions,
@@ -199,7 +199,7 @@ async function openGenerator(
             ...classified,
             metadata: markUnpublished(
               withDefaults(classified.metadata, defaults),
-              yaml?.hiddenReason ?? checkFile?.(path, classified.metadata, text),
+              preferCertain(yaml?.hiddenReason, checkFile?.(path, classified.metadata, text)),
             ),
           }
     },
@@ -331,7 +331,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
       return {
         metadata: markUnpublished(
           withAuthorNames(metadata ?? new Map(), authors),
-          checkFile(plugin, contentPath) ?? checkLocale(language),
+          preferCertain(checkFile(plugin, contentPath), checkLocale(language)),
         ),
         kind: postPath === undefined ? 'page' : 'post',
         path: contentPath,

@@ -5,7 +5,7 @@
  *     hugo.toml, _config.yml, posts/posts.json … ──open──▶ Site ──classify(file)──▶ ClassifiedFile
  *
  * Invariants: a site's code is never executed. A setting has a value, is unset or is unknown, and a page that an
- * unknown setting may hide becomes a draft.
+ * unknown setting may hide is a draft when it is first imported.
  */
 
 import type { PostKind } from '../../../../buckets/posts/fields/post-fields.ts'
@@ -18,6 +18,7 @@ import {
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { dateFromLocation, findDateField, resolvePostDate } from '../front-matter/post-date.ts'
+import { mayExclude } from '../front-matter/publication.ts'
 import type { OldFeed } from './feeds.ts'
 
 /** A parsed content file. */
@@ -123,7 +124,7 @@ export interface Site {
 /** The subset of `SourceFolder` that site detection needs. */
 export type SiteFolder = Pick<
   SourceFolder,
-  'paths' | 'files' | 'dataFiles' | 'readData' | 'readText' | 'find' | 'isLink'
+  'paths' | 'files' | 'dataFiles' | 'readData' | 'find' | 'isLink'
 >
 
 /** Returns undefined if the folder does not belong to this generator. */
@@ -201,10 +202,10 @@ export function checkLanguage(
 }
 
 export const describeUnknown = (setting: string): string =>
-  `${setting} is computed, and may exclude it`
+  `${setting} is computed${mayExclude}replace the setting with a literal value, and import again`
 
 export const describeUnreadable = (path: string): string =>
-  `${path} is unreadable, and may exclude it`
+  `${path} is unreadable${mayExclude}correct the error, and import again`
 
 /** A future post is imported as scheduled, so what counts is whether a build just after its date includes it. */
 export function findBuildTimes({ metadata = new Map(), path, nowMs }: SiteFile): {

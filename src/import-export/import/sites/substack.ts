@@ -9,6 +9,7 @@
 import { tryParseJson } from '../../../common/json.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
 import { isElement, parseHtml } from '../html/html-tree.ts'
+import { linkError } from '../source/source-folder.ts'
 import { parseCsv } from '../text/csv.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
 import type { Site, SiteFolder } from './site.ts'
@@ -18,9 +19,10 @@ const postFile = /^posts\/(\d+)(?:\.([^/]+))?\.html$/
 
 export async function openSubstack(folder: SiteFolder): Promise<Site | undefined> {
   if (!folder.files.some(({ path }) => postFile.test(path))) return undefined
-  const table = await folder.readText('posts.csv')
-  if (table.kind === 'unreadable') return undefined
-  const [names = [], ...rows] = parseCsv(table.text)
+  const table = await folder.readData('posts.csv')
+  if (table === undefined && folder.isLink?.('posts.csv') === true) throw linkError('posts.csv')
+  if (table === undefined) return undefined
+  const [names = [], ...rows] = parseCsv(table)
   const posts = new Map(
     rows.map((row) => {
       const post = new Map(names.map((name, at) => [name, row[at] ?? '']))

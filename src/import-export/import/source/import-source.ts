@@ -194,6 +194,7 @@ export interface TargetBlog {
   readonly timeZone?: string
   /** The slug that the last import gave a post; undefined if there was none. */
   readonly importedSlug: (id: string) => Promise<string | undefined>
+  readonly isPublished?: (id: string) => Promise<boolean>
 }
 
 export interface ImportSource {

@@ -266,6 +266,19 @@ async function locate(
   }
 }
 
+export const linkError = (path: string): SourceError =>
+  new SourceError(`${path} is not a file inside the folder: replace a symbolic link with a copy`)
+
+/**
+ * Returns the path of a file for a reader that opens it itself.
+ * @throws SourceError unless it is a regular file inside the folder.
+ */
+export async function joinInside(folder: string, name: string): Promise<string> {
+  const path = join(folder, name)
+  if ((await locate(await realpath(folder), name)) === undefined) throw linkError(path)
+  return path
+}
+
 async function findInside(root: string, path: string): Promise<FoundFile | undefined> {
   const found = await locate(root, path)
   if (found === undefined) return undefined

@@ -7,7 +7,6 @@
 import { pipeline } from 'node:stream'
 import { createReadStream, type ReadStream } from 'node:fs'
 import { open, readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
 import { createGunzip, type Gunzip } from 'node:zlib'
 import { toArchiveError } from '../../export/archive.ts'
 import { openZip, type ZipReader } from '../../export/zip-reader.ts'
@@ -15,6 +14,7 @@ import { limits } from '../../../common/limits.ts'
 import { compareText } from '../../../common/text.ts'
 import { detectDecoder } from './decode-text.ts'
 import { SourceError, type SourceListener } from './import-source.ts'
+import { joinInside } from './source-folder.ts'
 import { XmlReader } from './xml-records.ts'
 import type { XmlPart, XmlElement, XmlFormat, XmlTree } from './xml-records.ts'
 
@@ -84,7 +84,9 @@ export async function openXmlFiles(
     const names = (await readdir(path)).filter(
       (name) => extension.test(name) && !name.startsWith('.'),
     )
-    const parts = names.sort().map((name) => openXmlFiles(join(path, name), extension))
+    const parts = names
+      .sort()
+      .map(async (name) => openXmlFiles(await joinInside(path, name), extension))
     return (await Promise.all(parts)).flat()
   }
   const { size } = stats

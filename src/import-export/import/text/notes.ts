@@ -8,7 +8,17 @@ export interface Note {
   readonly text: string
   /** Set if the item was skipped. The report lists more examples of these. */
   readonly isSkipped?: true
+  /**
+   * Set if the post is a draft only because the import cannot tell whether it was public. The cause is a `setting` of
+   * the site, or the `item` itself, which is truncated or was not understood.
+   */
+  readonly doubt?: 'setting' | 'item'
 }
+
+export const findDoubt = (post: { readonly notes: readonly Note[] }): Note | undefined =>
+  post.notes.find(({ doubt }) => doubt !== undefined)
+
+export const doubtfulPosts = 'posts that the old site may not have published, imported as drafts'
 
 /** The kinds of notes about lost or altered content, most serious first. */
 export const findings = {
@@ -82,8 +92,10 @@ export class CountedNotes {
 /**
  * Reports that a post is imported as a draft.
  * @param description - the category of post, in the plural.
+ * @param doubt - why the import cannot tell whether it was public.
  */
-export function noteDraft(description: string, notes: Note[]): 'draft' {
-  notes.push({ kind: `${description}, imported as drafts`, text: 'imported as a draft' })
+export function noteDraft(description: string, notes: Note[], doubt?: string): 'draft' {
+  const kind = `${description}, imported as drafts`
+  notes.push({ kind, text: doubt ?? 'imported as a draft', ...(doubt && { doubt: 'item' }) })
   return 'draft'
 }

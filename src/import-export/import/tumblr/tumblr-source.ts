@@ -13,7 +13,7 @@ import { basename, join } from 'node:path'
 import { DomUtils } from 'htmlparser2'
 import { SourceError, type ImportSource } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
-import { openSourceFolder, type FoundFile } from '../source/source-folder.ts'
+import { joinInside, openSourceFolder, type FoundFile } from '../source/source-folder.ts'
 import { streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
 import { childElements, childText, type XmlElement } from '../source/xml-records.ts'
 import { openFolder, isZipName } from '../source/zip-folder.ts'
@@ -59,7 +59,7 @@ async function openExport(
   }
   const table = await findPostsXml(folder)
   if (table !== undefined || !existsSync(join(path, 'posts.zip'))) return { folder, table }
-  const zip = await openFolder(join(path, 'posts.zip'))
+  const zip = await openFolder(await joinInside(path, 'posts.zip'))
   return { folder: { ...zip, find: (name) => folder.find(name) }, table: await findPostsXml(zip) }
 }
 

@@ -59,7 +59,11 @@ test.each<readonly [string, string, string, string]>([
   const kinds = await importFiles({ [config]: settings, [hidden]: post('a'), [shown]: post('b') })
   expect((await anyPostAt(blog, 'a')).status).toBe('draft')
   expect((await anyPostAt(blog, 'b')).status).toBe('published')
-  expect(kinds).toContain('posts not published on the old site, imported as drafts')
+  expect(kinds).toContain(
+    settings.includes('list_folders()')
+      ? 'posts that the old site may not have published, imported as drafts'
+      : 'posts not published on the old site, imported as drafts',
+  )
 })
 
 test.each([

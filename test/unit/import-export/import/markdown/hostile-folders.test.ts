@@ -7,6 +7,7 @@ import {
   appendFileSync,
   chmodSync,
   closeSync,
+  mkdirSync,
   mkdtempSync,
   openSync,
   rmSync,
@@ -18,6 +19,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
+import { openImport } from '../../../../../src/import-export/import/open-import.ts'
 import type { ImportReport } from '../../../../../src/import-export/import/run/import-run.ts'
 import { markdownSource } from '../../../../../src/import-export/import/markdown/markdown-source.ts'
 import {
@@ -32,6 +34,7 @@ import {
   postAt,
   recordingListener,
 } from '../../../../support/import-into.ts'
+import { realClock } from '../../../../support/real-clock.ts'
 
 let root: string
 let blog: Blog
@@ -202,6 +205,28 @@ describe('special files', () => {
       'secret.md: a symbolic link that leaves the folder',
     ])
   })
+})
+
+test.each([
+  ['posts.csv', { 'posts/1.wax.html': '<p>Wax</p>' }],
+  ['blog.xml', {}],
+  ['blog.sql', {}],
+  ['posts.zip', { 'media/a.txt': '' }],
+])('rejects an export whose %s is a symbolic link out of the folder', async (name, files) => {
+  const folder = join(root, 'export')
+  mkdirSync(folder)
+  writeInto(folder, files)
+  writeInto(root, { outside: 'post_id,title,is_published,audience\n1.wax,Secret,true,everyone' })
+  symlinkSync('../outside', join(folder, name))
+  const run = async () => {
+    const opened = await openImport(folder, {
+      format: undefined,
+      html: 'markdown',
+      media: undefined,
+    })
+    return opened.run({ blog, clock: realClock(), listener: recordingListener() })
+  }
+  await expect(run()).rejects.toThrow(`${name} is not a file inside the folder`)
 })
 
 describe('a folder that changes while it is read', () => {

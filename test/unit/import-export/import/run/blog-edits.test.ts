@@ -1,6 +1,7 @@
 /** What a repeated import does with a post that was edited in the blog. */
 
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { listNotes } from '../../../../../src/import-export/import/import-report.ts'
@@ -8,7 +9,12 @@ import { idFromPath } from '../../../../../src/import-export/import/markdown/mar
 import { openImport } from '../../../../../src/import-export/import/open-import.ts'
 import type { ImportOptions } from '../../../../../src/import-export/import/run/import-run.ts'
 import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
-import { emptyForEach, recordingListener, writeInto } from '../../../../support/import-into.ts'
+import {
+  anyPostAt,
+  emptyForEach,
+  recordingListener,
+  writeInto,
+} from '../../../../support/import-into.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { realClock } from '../../../../support/real-clock.ts'
 import { savePost, useHiddenVersions } from '../../../../support/save-post.ts'
@@ -24,8 +30,8 @@ const read = async () => (await blog.posts.read(id))!
 const edit = async (input: PostInput) => savePost(blog, await read(), input)
 
 /** @returns the notes, one on each line. */
-async function runImport(options: Partial<ImportOptions> = {}): Promise<string> {
-  const opened = await openImport(root, { format: undefined, html: 'markdown', media: undefined })
+async function runImport(options: Partial<ImportOptions> = {}, path = root): Promise<string> {
+  const opened = await openImport(path, { format: undefined, html: 'markdown', media: undefined })
   const listener = recordingListener()
   const report = await opened.run({ blog, clock: realClock(), listener, ...options })
   await opened.close()
@@ -143,10 +149,141 @@ describe('after an import by an earlier release', () => {
       )
     expect(await read()).toMatchObject({ status: 'draft', summary: 'Mine' })
     await edit({ status: 'published' })
-    for (const text of [body, `${body}\nPrivate.\n`]) {
-      expect(await importFile({ draft: true }, text)).toContain('posts that stay published')
-      expect(await read()).toMatchObject({ status: 'published', body })
+    expect(await importFile({ draft: true })).toContain('posts that stay published')
+    expect(await read()).toMatchObject({ status: 'published', body })
+    await importFile({ draft: true }, `${body}\nPrivate.\n`)
+    expect((await read()).status).toBe('draft')
+  })
+
+  describe('and another by this release', () => {
+    test('draft: true unpublishes a post that an author once republished', async () => {
+      await importWithEarlierRelease()
+      await edit({ status: 'draft' })
+      await edit({ status: 'published' })
+      await importFile({ tags: ['bees'] })
+      await importFile({ tags: ['bees'], draft: true })
+      expect((await read()).status).toBe('draft')
+    })
+
+    test('a conflict shows the correction in the source', async () => {
+      await importWithEarlierRelease()
+      await importFile({ tags: ['bees'] })
+      await edit({ title: 'Mine' })
+      await importFile({ title: 'Theirs' })
+      expect(await read()).toMatchObject({ title: 'Theirs', conflicts: [{ field: 'title' }] })
+    })
+  })
+})
+
+describe('a source that may be hidden', () => {
+  const stillPublic = /^posts that are still public.*\/swarms is still public/m
+  const configure = (code: string): void => {
+    writeInto(root, { '.eleventy.js': `module.exports = (config) => { ${code} }` })
+  }
+  const addDoubt = (): void => {
+    configure('config.ignores.add(require("unlisted-files").glob)')
+  }
+  const corrected = body.replace('tree', 'chimney')
+  beforeEach(() => {
+    configure('')
+  })
+
+  test('makes a new post a draft, and the report gives the remedy', async () => {
+    addDoubt()
+    const notes = await importFile()
+    expect(notes).toMatch(/^posts that the old site may not have published.*literal value/m)
+    expect(notes).not.toContain('not published on the old site')
+    expect((await read()).status).toBe('draft')
+    configure('')
+    await importFile()
+    expect((await read()).status).toBe('published')
+  })
+
+  test.each([{}, { date: undefined }])(
+    'leaves a post with %j public, and corrects it',
+    async (fields) => {
+      await importFile(fields)
+      const { revision, publishedAt } = await read()
+      addDoubt()
+      for (const isDryRun of [true, false]) {
+        const notes = await importFile(fields, body, isDryRun)
+        expect(notes).toMatch(stillPublic)
+        expect(notes).not.toContain('drafts')
+      }
+      expect((await read()).revision).toBe(revision)
+      expect(await importFile(fields, corrected)).toMatch(stillPublic)
+      expect(await read()).toMatchObject({ status: 'published', publishedAt, body: corrected })
+    },
+  )
+
+  test('keeps the links between public posts', async () => {
+    const files = {
+      CNAME: 'bees.example',
+      'hives.md': '---\ntitle: Hives\n---\nSee [swarms](https://bees.example/swarms/).',
     }
+    writeInto(root, files)
+    await importFile()
+    const before = await blog.posts.read(idFromPath('hives.md'))
+    expect(before?.body).toMatch(/\]\(\/\w+\/swarms\)/)
+    addDoubt()
+    await importFile()
+    expect(await blog.posts.read(idFromPath('hives.md'))).toEqual(before)
+  })
+
+  test.each([
+    ['published', {}, 'draft'],
+    ['unpublished', { draft: true }, 'published'],
+  ] as const)(
+    'keeps the status that an author gave a post that an import %s',
+    async (_, fields, status) => {
+      await importFile()
+      await importFile(fields)
+      await edit({ status })
+      addDoubt()
+      for (const text of [body, corrected, corrected]) {
+        expect(await importFile({}, text)).not.toContain('posts that stay')
+        expect(await read()).toMatchObject({ status, body: text, conflicts: [] })
+      }
+    },
+  )
+
+  test.each([
+    [{ draft: true }, ''],
+    [{ private: true }, ''],
+    [{ password: 'wax' }, ''],
+    [{ visibility: 'members' }, ''],
+    [{ expires: '2021-01-01' }, ''],
+    [{}, 'module.exports = { eleventyComputed: { permalink: () => false } }'],
+  ])('still unpublishes a post that is known to be hidden by %j %s', async (fields, data) => {
+    await importFile()
+    addDoubt()
+    writeInto(root, { 'swarms.11tydata.js': data })
+    expect(await importFile(fields)).toContain('published posts that become drafts')
+    expect((await read()).status).toBe('draft')
+  })
+
+  test('leaves a public post unchanged if its front matter is unreadable', async () => {
+    await importFile()
+    const before = await read()
+    writeInto(root, { 'swarms.md': `+++\ntitle = "Swarms\npassword = "wax"\n+++\n${body}` })
+    expect(await runImport()).toMatch(stillPublic)
+    expect(await read()).toEqual(before)
+  })
+
+  test('leaves a public post unchanged if its feed entry is truncated', async () => {
+    const importFeed = (content: string) => {
+      const item = `<title>Swarms</title><link>https://bees.example/swarms</link><guid>urn:bees:1</guid>${content}`
+      writeInto(root, {
+        'feed.xml': `<rss version="2.0"><channel><item>${item}</item></channel></rss>`,
+      })
+      return runImport({}, join(root, 'feed.xml'))
+    }
+    await importFeed('<description>They leave the old hive in May.</description>')
+    expect(await importFeed('<description>They leave […]</description>')).toMatch(stillPublic)
+    expect(await anyPostAt(blog, 'swarms')).toMatchObject({
+      status: 'published',
+      body: expect.stringContaining('hive in May') as string,
+    })
   })
 })
 

@@ -100,6 +100,38 @@ test('imports an autolinked file, and keeps the page number of a PDF link', asyn
   expect(notes).not.toMatch(/missing|broken/)
 })
 
+describe('a Hugo feed whose format the site does not define', () => {
+  const site = {
+    ...hugo,
+    'hugo.toml':
+      'baseURL = "https://hive.example/"\ntheme = "comb"\n[outputs]\nhome = ["html", "AtomFeed"]',
+  }
+
+  test('redirects if the theme defines it', async () => {
+    const config = 'outputFormats:\n  AtomFeed: { mediaType: application/atom+xml, baseName: news }'
+    await importSite({ ...site, 'themes/comb/config.yaml': config })
+    expect(await follow('/news.xml')).toBe('200 /feed.atom')
+  })
+
+  test('is reported if the theme is missing', async () => {
+    expect(await importSite(site)).toContain('the path of this feed is unknown')
+  })
+})
+
+test.each([
+  ['in a default', 'defaults:\n  - values:\n      toc: true\n      toc: false', 'published'],
+  ['beside published: false', 'defaults:\n  - values: { a: 1, a: 2, published: false }', 'draft'],
+  [
+    'for published',
+    'defaults:\n  - values:\n      published: true\n      published: false',
+    'draft',
+  ],
+  ['beside an alias', 'a: 1\na: &shown { toc: true }\ndefaults:\n  - values: *shown', 'published'],
+])('a key that a Jekyll configuration repeats %s has its last value', async (_, config, status) => {
+  expect(await importSite({ ...jekyll, '_config.yml': config })).not.toContain('unreadable')
+  expect((await anyPostAt(app.blog, 'log')).status).toBe(status)
+})
+
 test('a repeated import keeps the link to a page of a downloaded PDF', () => {
   const stored = '[Plan](/media/plan-0123456789ab.pdf#page=3)'
   expect(reuseStoredMedia(stored, '[Plan](https://mill.example/plan.pdf#page=3)')).toBe(stored)
