@@ -244,7 +244,8 @@ export class HeadMerger {
       const merged = collectAncestors(this.#graph, waiting.length === 0 ? [] : ready)
       const next = waiting.filter((id) => merged.has(this.deferredSave(id) ?? id))
       if (next.length === 0) return { ready, waiting }
-      ready.push(...next)
+      // Merging one head can release another that precedes the rest.
+      ready.push(...(this.#isLegacy ? next : next.slice(0, 1)))
     }
   }
 

@@ -3,7 +3,8 @@
 import { describe, expect, test, vi } from 'vitest'
 
 import { addRevision, newPost } from '../../../../buckets/posts/bucket.ts'
-import type { Revision } from '../../../../buckets/posts/schema.ts'
+import { deferSave, replaySave } from '../../../../buckets/posts/deferred.ts'
+import { makeRevision, type Edit, type Revision } from '../../../../buckets/posts/schema.ts'
 import { mergeRevision, view } from '../../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../../buckets/text/legacy-merge.ts'
 import { mergeText, sliceLines } from '../../../../buckets/text/merge-text.ts'
@@ -70,6 +71,58 @@ describe('two heads whose conflict an earlier release showed with the deleted te
     const resolved = save(without, heads)
     const later = [resolved, stale].map((each) => save(each.fields.body, [each], each.conflicts))
     expect(view(toPost([...all, resolved, stale, ...later]), byId(all))?.isPending).toBe(true)
+  })
+})
+
+describe('a word that was added and removed in saves on provisional content', () => {
+  /** Returns the deferred save, which shows `guess`, and its replay on `base`. */
+  function defer(input: Edit['input'], base: Revision, guess: Revision) {
+    nowMs += 1_000
+    const edit: Edit = {
+      base: [base.id],
+      input,
+      mode: 'change',
+      resolves: [],
+      retracts: [],
+      nonce: `${nowMs}`,
+    }
+    const details = { author: 'ana', clock: nowMs, savedAtMs: nowMs }
+    const deferred = deferSave(edit, { ...guess, descendsFromBase: false }, details)
+    const provisional = base.fields.deferred && base.id
+    return [
+      deferred,
+      ...replaySave(deferred, edit, { ...base, heads: [base.id], provisional }),
+    ] as const
+  }
+  const saveOn = ({ id, fields: { title, summary } }: Revision, body: string) =>
+    makeRevision({
+      ...revisionOf({ title, summary, body }, [], { nowMs: (nowMs += 1_000) }),
+      parents: [id],
+      provisional: id,
+    })
+
+  const root = save('We sail.')
+  const first = defer({ title: 'Trip' }, root, root)
+  // Its replay is provisional too, so the insertion waits for two replays, and the removal for one.
+  const second = defer({ summary: 'By boat' }, first[0], first[0])
+  const insertion = saveOn(second[0], 'We sail. Secret.')
+  const third = defer({ title: 'Trip' }, root, insertion)
+  const removal = saveOn(third[0], 'We sail.')
+  const all = [root, ...first, ...second, insertion, ...third, removal]
+  const old = merge(all, mergeTextLegacy)
+
+  test('stays removed', () => {
+    expect(merge(all)).toMatchObject({ fields: { body: 'We sail.' }, conflicts: [] })
+  })
+
+  test('is still part of the text that a list of the heads stands for', () => {
+    expect(old.fields.body).toBe('We sail. Secret.')
+  })
+
+  test('stays removed when a page from an earlier release is saved', () => {
+    const heads = all.filter(({ id }) => old.heads.includes(id))
+    const stale = save(`Ahoy.\n\n${old.fields.body}`, heads)
+    expect(merge([...all, mergeRevision(merge(all)), stale]).fields.body).toBe('Ahoy.\n\nWe sail.')
   })
 })
 
