@@ -69,11 +69,10 @@ export function openOtherSites(
     hasRemovedSites: () => last.sites.length > activeSites.length,
 
     async list() {
-      // Until a value is known, a false miss would route every host to the primary site.
-      const found =
-        lastRead === undefined
-          ? requireKnown(await objects.lookUp(otherSites, key, 'latest'), 'the list of sites')
-          : await objects.read(otherSites, key, 'expectAbsent')
+      let found = lastRead && (await objects.read(otherSites, key, 'expectAbsent'))
+      // Until a value is known, or after a reset, a false miss would route every host to the primary site.
+      if (lastRead === undefined)
+        found = requireKnown(await objects.lookUp(otherSites, key, 'latest'), 'the list of sites')
       return mergeIntoCache(found?.value)
     },
 

@@ -143,8 +143,11 @@ export function openSite(
   }
 
   const read = async (tuning?: ReadTuning): Promise<SiteSettings> => {
-    if (isKnown())
-      return cacheReadResult(await objects.read(sites, settingsKey, 'expectAbsent', tuning))
+    if (isKnown()) {
+      const stored = await objects.read(sites, settingsKey, 'expectAbsent', tuning)
+      // The cache may have been reset meanwhile.
+      if (isKnown()) return mergeIntoCache(stored?.value)
+    }
     const lookup = await objects.lookUp(sites, settingsKey, 'latest', tuning)
     const found = foundObject(lookup)
     const isPartial = !isComplete(found) && !isConfirmed(lookup)

@@ -5,7 +5,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest'
 import { checkRestore } from '../../../src/cli/commands/checks/restore.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { memoryRiak } from '../../support/open-blog.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
 import { ServerGroup } from '../../support/server-group.ts'
 
@@ -155,4 +155,24 @@ test('edits and deletions cause no reset', async () => {
     await group.runWorkers(15_000)
   }
   expect(await diagnose()).toEqual([])
+})
+
+test.each([
+  ['settings', (blog: Blog) => blog.settings()],
+  ['others', (blog: Blog) => blog.otherSites.list()],
+])('a cache reset during a read of the %s does not yield defaults', async (key, read) => {
+  const riak = memoryRiak()
+  const blog = await blogOn(riak, { isSingleNode: false })
+  await rename(blog, 'Monday')
+  await blog.otherSites.add({ name: 'garden', url: 'https://garden.example' }, 'ann')
+  await blog.localState.sync()
+  await blog.localState.reset()
+  riak.hooks.health = () => ({ up: 1, of: 2, changedAtMs: 0 })
+  riak.faults.inject({ call: 'get', type: 'sites', key, times: Infinity }, { kind: 'not-found' })
+  riak.hooks.beforeGet = async (at) => {
+    if (at.key !== key) return
+    riak.hooks.beforeGet = undefined
+    await blog.localState.sync()
+  }
+  await expect(read(blog)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
 })
