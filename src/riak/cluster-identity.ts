@@ -8,7 +8,7 @@
  * A node with a wiped disk restarts under its old name as a single-node cluster. It even receives the bucket types from
  * the others, and acknowledges every write.
  *
- * Rings that differ in only a few partitions count as one cluster, because gossip takes time to spread.
+ * Rings are compared by their members, because Riak can delay the gossip of ownership transfers for 10 seconds.
  *
  * Invariant: at least one node is a member.
  *
@@ -31,20 +31,23 @@ export interface RingReport {
 /** Undefined for a member. Otherwise the reason for its exclusion, as a clause starting with "it". */
 export type Verdict = string | undefined
 
-/** Two nodes of one cluster name the same owner for at least this share of the partitions. */
-const agreementMin = 0.75
-
 export function ringMembers({ owners }: RingReport): readonly string[] {
   return [...new Set(owners.values())].sort()
 }
 
+/** A report omits the partitions of nodes that it cannot reach. */
+function listComparableOwners({ owners }: RingReport, other: RingReport): ReadonlySet<string> {
+  return new Set([...owners].flatMap(([at, owner]) => (other.owners.has(at) ? owner : [])))
+}
+
 function isSameRing(a: RingReport, b: RingReport): boolean {
-  const both = [...a.owners].filter(([partition]) => b.owners.has(partition))
   if (a.owners.size === 0 || b.owners.size === 0) return true
   // Without this check, a single-node ring would resemble a cluster in which that node owns most partitions.
   if ((ringMembers(a).length === 1) !== (ringMembers(b).length === 1)) return false
-  const same = both.filter(([partition, owner]) => b.owners.get(partition) === owner)
-  return both.length > 0 && same.length >= agreementMin * both.length
+  const ours = listComparableOwners(a, b)
+  const theirs = listComparableOwners(b, a)
+  const shared = [...ours].filter((owner) => theirs.has(owner))
+  return shared.length > Math.min(ours.size, theirs.size) / 2
 }
 
 /** The nodes, grouped by their ring. */

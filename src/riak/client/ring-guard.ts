@@ -32,7 +32,7 @@ import * as requests from './requests.ts'
 const ringGuardKeys = 4
 /** Bucket types sampled per check. A node that has lost one has lost them all. */
 const ringGuardTypes = 2
-/** Time for a change of the ring to reach all nodes. */
+/** The usual time for a ring change to reach all nodes. */
 const ringGossipMs = 250
 /** A node that left its cluster stops within this time. One that still responds is the last remaining member. */
 const ringLeftMs = 60_000

@@ -47,6 +47,21 @@ describe('classifyNodes', () => {
       [report('a', 'a'), report('b', 'b'), report('c', 'a b c')],
       ['a', 'b'],
     ],
+    [
+      'accepts a node whose ring lacks the transfers to new members',
+      [report('a', 'a b c d e'), report('b', 'a b c d e'), report('c', 'a b c')],
+      [],
+    ],
+    [
+      'accepts a node whose ring lacks the replacement of a member',
+      [report('a', 'a b d'), report('b', 'a b c')],
+      [],
+    ],
+    [
+      'excludes a node that has joined another cluster under its old name',
+      [report('a', 'a b c'), report('b', 'a b c'), report('c', 'x c')],
+      ['c'],
+    ],
     ['accepts the only node', [report('a', 'a')], []],
     [
       'accepts a member without partitions',
@@ -66,6 +81,14 @@ describe('classifyNodes', () => {
     const before = report('a', 'a b c')
     const after = report('b', 'a b c', { owners: new Map([...before.owners, [2, 'd'], [7, 'd']]) })
     expect(excludedNodes(before, after)).toEqual([])
+  })
+
+  test('accepts two members that cannot reach each other', () => {
+    const without = (node: string, unreachable: string) => {
+      const owners = [...report(node, 'a b c').owners].filter(([, owner]) => owner !== unreachable)
+      return report(node, 'a b c', { owners: new Map(owners) })
+    }
+    expect(excludedNodes(without('a', 'c'), without('c', 'a'))).toEqual([])
   })
 
   test('prefers the cluster with the bucket types and data when there is no majority', () => {
