@@ -4,6 +4,7 @@ import type { MarkedExtension, Tokens } from 'marked'
 
 import { upperFirst, escapeHtml, unescapeHtml } from '../../common/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
+import { matchesOutsideCode } from '../syntax/fences.ts'
 import { isListNumbering } from '../syntax/list-numbers.ts'
 import { blockAttributes } from './attribute-lists.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
@@ -79,7 +80,9 @@ export const postRenderers: MarkedExtension = {
 /** Creates the rules for one comment: no tables, images, headings or HTML, and a highlighting budget. */
 export function commentRules(comment: string): readonly MarkedExtension[] {
   // Bullets would hide the signs of "+ 1", and of "+ cheap" above "- loud".
-  const hasSigns = /^\+ \d/m.test(comment) || (/^\+ /m.test(comment) && /^- /m.test(comment))
+  const hasLine = (start: RegExp): boolean =>
+    matchesOutsideCode(comment, start, 'comment').length > 0
+  const hasSigns = hasLine(/^\+ \d/gm) || (hasLine(/^\+ /gm) && hasLine(/^- /gm))
   let charsLeft: number = commentHighlightCharsMax
   return [
     { ...postRenderers, breaks: true },

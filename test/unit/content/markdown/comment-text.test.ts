@@ -52,3 +52,11 @@ test('a comment keeps the signs of its pros and cons', () => {
   expect(render('+ light\n- small').match(/[+-] \w+/g)).toEqual(['+ light', '- small'])
   expect(render('+ light\n+ small')).toContain('<li>small</li>')
 })
+
+test.each(['```diff\n- old\n+ new\n```', '~~~\n+ 1\n~~~', '```\n+ unclosed'])(
+  'the signs in the code block %j do not affect a list in the same comment',
+  (code) => {
+    expect(render(`- tea\n- jam\n\n${code}`)).toContain('<li>jam</li>')
+    expect(render(`+ light\n- small\n\n${code}`)).not.toContain('<li>')
+  },
+)
