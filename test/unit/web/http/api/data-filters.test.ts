@@ -5,6 +5,7 @@ import { day, openQueryBlog } from '../../../../support/query-blog.ts'
 
 const type = 'recipe'
 const properties = {
+  note: { type: 'string', title: 'Note' },
   price: { type: 'number', title: 'Price' },
   added: { type: 'string', format: 'date', title: 'Added' },
   vegan: { type: 'boolean', title: 'Vegan' },
@@ -33,7 +34,8 @@ test('custom field filters select the visible posts with an equal value', async 
     'data.cuisine=Créole': ['soup'],
     'data[cuisine]=Cre%CC%81ole': ['soup'],
     'data.cuisine=créole': [],
-    'data.cuisine=false': [],
+    'data.cuisine=false': ['ham', 'pie'],
+    'data.note=false': [],
     'data.minutes=20.0': ['soup'],
     'data.minutes=0': ['pie'],
     'data.minutes=%20': [],
@@ -55,6 +57,15 @@ test('custom field filters select the visible posts with an equal value', async 
     expect(await walk(`type=recipe&limit=1&${query}`), query).toEqual(slugs)
   const tagged = await request('/api/tags/hot?type=recipe&data.minutes=0')
   expect(await tagged.json()).toMatchObject({ posts: [] })
+})
+
+test('a missing value counts as false even if the content type is not declared', async () => {
+  const { publish, walk } = await openQueryBlog()
+  await publish('read', { type: 'book', data: { signed: true } })
+  await publish('bought', { type: 'book', data: { signed: false } })
+  await publish('borrowed', { type: 'book' })
+  expect(await walk('type=book&data.signed=false')).toEqual(['borrowed', 'bought'])
+  expect(await walk('type=book&data.signed=true')).toEqual(['read'])
 })
 
 test('unusable filters and totals are reported as ignored, or rejected under strict handling', async () => {
