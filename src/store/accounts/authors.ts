@@ -335,7 +335,10 @@ export function toAuthorView(value: AuthorValue): AuthorView {
     account: accountId(value),
     role: readRole(value),
     roleVersion: toRoleVersion(value),
+    roleSetAtMs: value.role.clock,
     hasPassword: value.password.value !== '',
+    ...(value.password.value === '' &&
+      value.sessions?.clock === value.password.clock && { invitedBy: value.password.by }),
     displayName: value.displayName.value === '' ? value.name : value.displayName.value,
     ...(value.displayName.former && { formerDisplayNames: value.displayName.former }),
     email: validEmail(value),

@@ -77,8 +77,12 @@ export interface AuthorView {
   readonly role: Role | 'none'
   /** The value for `seen` in `setRole` and `add`. */
   readonly roleVersion?: string
-  /** False while an invitation is pending. */
+  /** @internal */
+  readonly roleSetAtMs?: number
+  /** False until an invitation is accepted. */
   readonly hasPassword: boolean
+  /** @internal Absent once the generation has changed. */
+  readonly invitedBy?: string
   readonly displayName: string
   /** @internal Only those that could be mistaken for a username. */
   readonly formerDisplayNames?: readonly string[]

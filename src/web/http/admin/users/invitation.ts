@@ -53,6 +53,16 @@ async function isIssuerCurrent({ blog }: AppContext, { issuer }: Invitation): Pr
   return account?.role === 'admin' && hashRole(account) === issuer.version
 }
 
+/** Links are not stored, so this covers only the first invitation. */
+export function isInvitationPending(
+  { invitedBy, roleSetAtMs = 0 }: AuthorView,
+  accounts: readonly AuthorView[],
+  nowMs: number,
+): boolean {
+  const issuer = accounts.find(({ name, role }) => name === invitedBy && role === 'admin')
+  return (issuer?.roleSetAtMs ?? Infinity) <= roleSetAtMs && nowMs <= roleSetAtMs + invitationMs
+}
+
 function linkTo(web: AppContext, path: LinkPath, invitation: Invitation): string {
   return web.links.absolute(`${path}?key=${seal(purposes[path], invitation, web.config.secret)}`)
 }

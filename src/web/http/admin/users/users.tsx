@@ -57,7 +57,7 @@ import {
   TokenChoices,
 } from '../common/remaining-access.tsx'
 import { readDisplayedVersion } from '../common/displayed-version.ts'
-import { createInvitationUrl, emailInvitation } from './invitation.ts'
+import { createInvitationUrl, emailInvitation, isInvitationPending } from './invitation.ts'
 import { describeOwnedPosts } from './owned-posts.tsx'
 
 export const path = '/admin/people'
@@ -131,16 +131,12 @@ function InvitationLink({ to, address, here, isEmailed }: NonNullable<FormState[
   )
 }
 
-function Person({
-  account,
-  isCurrentUser,
-}: {
-  account: AuthorView
-  isCurrentUser: boolean
-}): Child {
+function Person(props: { account: AuthorView; isYou: boolean; isInvited: boolean }): Child {
+  const { account, isYou, isInvited } = props
   const { name, displayName, role, createdAt, hasPassword, setAside } = account
   const { accounts: messages, roles: roleNames } = useAdminMessages()
-  const state = role === 'none' ? 'closed' : hasPassword ? 'active' : 'invited'
+  const state =
+    role === 'none' ? 'closed' : hasPassword ? 'active' : isInvited ? 'invited' : 'noPassword'
   return (
     <li>
       <h2>{displayName}</h2>
@@ -154,7 +150,7 @@ function Person({
       {setAside.length === 0 ? null : (
         <p class="error">{fill(messages.usernameConflict, { name })}</p>
       )}
-      {isCurrentUser ? (
+      {isYou ? (
         <p>{fillWith(messages.isYou, { account: linkTo('/admin/account') })}</p>
       ) : role === 'none' ? (
         <>
@@ -278,7 +274,11 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         )}
         <ul class="people">
           {accounts.map((account) => (
-            <Person account={account} isCurrentUser={account.name === signedIn.name} />
+            <Person
+              account={account}
+              isYou={account.name === signedIn.name}
+              isInvited={isInvitationPending(account, accounts, web.clock.nowMs())}
+            />
           ))}
         </ul>
         <Invite

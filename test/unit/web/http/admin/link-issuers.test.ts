@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import type { Blog } from '../../../../../src/store/blog/blog.ts'
+import { cheapPasswords } from '../../../../../src/testing/simulator/world/cheap-passwords.ts'
 import { seal } from '../../../../../src/web/http/admin/common/sealed.ts'
+import { invitationMs } from '../../../../../src/web/http/admin/users/invitation.ts'
+import { createApp } from '../../../../../src/web/http/app.tsx'
+import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../support/partitioned-blogs.ts'
 import { createBlogServer, writerAt } from '../../../../support/writers.ts'
 
@@ -54,6 +59,38 @@ describe.each([
     await heal()
     expect(await redeem()).toBe(303)
   })
+})
+
+test.each<[string, (blog: Blog, clock: FakeClock) => unknown]>([
+  [
+    'it expires',
+    (_, clock) => {
+      clock.advance(invitationMs + 1_000)
+    },
+  ],
+  ['its user is signed out everywhere', ({ sessions }) => sessions.revokeAll('cho', 'ana')],
+  ['its role changes', ({ authors }) => authors.setRole('cho', 'editor', 'ana')],
+  ['its issuer is deactivated', ({ authors }) => authors.close('bob', 'ana')],
+  [
+    'its issuer is demoted and promoted again',
+    async ({ authors }) => {
+      await authors.setRole('bob', 'editor', 'ana')
+      await authors.setRole('bob', 'admin', 'ana')
+    },
+  ],
+])('an invitation is no longer listed as pending after %s', async (_, revoke) => {
+  const clock = fakeClock()
+  const blog = await blogOn(memoryRiak(clock), { clock, passwords: cheapPasswords() })
+  const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
+  const server = createApp({ blog, clock, log: recordingLog(), config })
+  const ana = await writerAt(server, blog, 'ana', 'admin')
+  const bob = await writerAt(server, blog, 'bob', 'admin')
+  await bob.post('/admin/people', { do: 'invite', name: 'cho', role: 'author' })
+  const readEntry = async () =>
+    /<strong>cho<.*?<\/p>/.exec(await (await ana.get('/admin/people')).text())?.[0]
+  expect(await readEntry()).toContain('Invitation pending')
+  await revoke(blog, clock)
+  expect(await readEntry()).toContain('No password set')
 })
 
 test.each([60_000, -60_000])(
