@@ -26,6 +26,8 @@ const legacyQueryPattern = new RegExp(
     String.raw`^/\?(?:.*&)?(?:(?:s|feed|tag|category_name)=|m=\d{4}(?:\d\d){0,2}(?:&|$))`,
     String.raw`^/index\.php\?.`,
     String.raw`^/[\w-]*\?(?:.*&)?format=rss(?:&|$)`,
+    String.raw`^/(?:tag|category|author)/[^?]+\?(?:.*&)?feed=`,
+    String.raw`^/(?:feed(?:/(?:rss2?|atom))?/?|wp-(?:rss2|atom|feed)\.php)\?(?:.*&)?(?:tag|cat|category_name|author|author_name)=`,
   ].join('|'),
 )
 /** Listings are the only paths that are paginated. */

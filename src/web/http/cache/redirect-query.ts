@@ -3,7 +3,18 @@
 import { isLegacyQuery, parseLegacyIdQuery } from './page-key.ts'
 
 /** On other platforms these select the page, so the redirect's target replaces them. */
-const legacyParameters = ['p', 'page_id', 's', 'feed', 'format', 'tag', 'category_name', 'm']
+const legacyParameters = [
+  'p',
+  'page_id',
+  's',
+  'feed',
+  'format',
+  'tag',
+  'category',
+  'category_name',
+  'author_name',
+  'm',
+]
 
 const splitQuery = (query: string): string[] => query.split('&').filter((part) => part !== '')
 const parameterName = (parameter: string): string => parameter.replace(/=.*/s, '')

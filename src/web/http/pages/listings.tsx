@@ -125,20 +125,20 @@ export async function loadTagName(web: AppContext, tag: string): Promise<string>
 export async function findTagRedirect(
   web: AppContext,
   requested: string,
-): Promise<string | undefined> {
-  const plain = slugify(requested)
+): Promise<{ readonly tag: string; readonly status: 301 | 302 } | undefined> {
   const { tags } = await web.layoutCache.load()
   const redirects = await web.blog.tagRedirects()
   const inUse = new Set(tags.map(({ tag }) => tag))
   // Iterating a set visits each added tag once, so a cycle ends.
   const chain = new Set([requested])
   for (const tag of chain) {
-    if (tag !== requested && inUse.has(tag)) return tag
+    if (tag !== requested && inUse.has(tag)) return { tag, status: 301 }
     chain.add(redirects.get(tag) ?? tag)
   }
-  const matches =
-    plain === '' ? [] : tags.filter(({ tag }) => tag !== requested && slugify(tag) === plain)
-  return matches.length === 1 ? matches[0]?.tag : undefined
+  // `c#` is no spelling of `c++`.
+  const plain = requested.replace(/[_+.]/g, '-')
+  const [tag = requested, other] = [...inUse].filter((each) => slugify(each) === plain)
+  return tag === requested || other ? undefined : { tag, status: 302 }
 }
 
 export async function tagPage(web: AppContext, tag: string, page: number): Promise<Page> {

@@ -8,9 +8,7 @@ import { redirectPage } from './post-routes.tsx'
 
 /** Replaces a 404 page with a redirect if the path is that of an old feed. */
 export async function withFeedRedirect(web: AppContext, path: string, page: Page): Promise<Page> {
-  // That route corrects the spelling of any name, including `index.xml`, before it looks the author up.
-  const isRespelled = page.status === 301 && path.startsWith('/authors/')
-  if (page.status !== 404 && !isRespelled) return page
+  if (page.status !== 404) return page
   // Refreshes the cached settings, which contain the redirects.
   await web.layoutCache.load()
   const old = decodeUri(path).normalize('NFC')

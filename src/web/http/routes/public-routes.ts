@@ -33,7 +33,7 @@ import type { CommentRateLimits } from '../request/sender.ts'
 import { showCommentEdit, receiveCommentEdit } from './comment-edit.tsx'
 import { receiveComment, handleStampRequest } from './comment-post.tsx'
 import { showEmailPreferences, updateEmailPreferences } from './email-preferences.ts'
-import { resolveLegacyQuery } from '../urls/legacy-urls.ts'
+import { resolveLegacyPath, resolveLegacyQuery } from '../urls/legacy-urls.ts'
 import {
   handlePost,
   handlePreview,
@@ -53,8 +53,12 @@ type PageHandler<P extends string> = (c: Context<Env, P>, isPrivate: boolean) =>
 
 export function routePublic(app: Hono<Env>, web: AppContext, rateLimits: CommentRateLimits): void {
   const page = <P extends string>(path: P, handler: PageHandler<P>): void => {
-    const render: PageHandler<P> = async (c, isPrivate) =>
-      withFeedRedirect(web, c.req.path, await handler(c, isPrivate))
+    const render: PageHandler<P> = async (c, isPrivate) => {
+      const found = await withFeedRedirect(web, c.req.path, await handler(c, isPrivate))
+      const isIndexFile = found.status === 404 && /^\/\w+\/index\.\w+$/.test(c.req.path)
+      const target = isIndexFile && resolveLegacyPath(c.req.path.slice(1))
+      return target ? redirectPage(target, [...found.dependsOn, 'settings']) : found
+    }
     app.get(path as string, web.pages.cached(render))
   }
 
@@ -135,14 +139,21 @@ export async function loadTagAliases(
   return /tag|categor|topic|label|feeds\//i.test(url) ? web.blog.tagRedirects() : new Map()
 }
 
+export async function redirectLegacyQuery(web: AppContext, c: Context<Env>): Promise<Response> {
+  const url = new URL(c.req.url)
+  const target = resolveLegacyQuery(url, await loadTagAliases(web, url.pathname + url.search))
+  // The main feed ignores these filters.
+  const filter =
+    /[?&](?:(?:cat|tag|author)\w*|post_type|taxonomy|year|m|withcomments)=[^&]|=comments-/
+  const isGuess = target.startsWith('/feed.') && filter.test(url.search)
+  return c.redirect(withRequestQuery(target, c.req.url), isGuess ? 302 : 301)
+}
+
 async function handleHome(web: AppContext, c: Context<Env>): Promise<Response> {
-  const { pathname, search, searchParams } = new URL(c.req.url)
+  const { pathname, search } = new URL(c.req.url)
   const old = parseLegacyIdQuery(pathname + search)
   if (old !== undefined) return web.pages.cached(() => aliasPage(web, [old], []))(c)
-  if (isLegacyQuery(pathname + search)) {
-    const target = resolveLegacyQuery(searchParams, await loadTagAliases(web, search))
-    return c.redirect(withRequestQuery(target, c.req.url), 301)
-  }
+  if (isLegacyQuery(pathname + search)) return redirectLegacyQuery(web, c)
   const number = pageNumber(c.req.url)
   try {
     return await web.pages.cached(() => homePage(web, number))(c)
@@ -185,7 +196,11 @@ async function withCanonicalTag(
   const page = await render(tag)
   const replacement = page.status === 404 ? await findTagRedirect(web, tag) : undefined
   if (replacement === undefined) return page
-  return redirectPage(tagPath(replacement) + suffix, [...page.dependsOn, 'tags', 'settings'])
+  const dependsOn = [...page.dependsOn, 'tags', 'settings']
+  return {
+    ...redirectPage(tagPath(replacement.tag) + suffix, dependsOn),
+    status: replacement.status,
+  }
 }
 
 async function tagFeed(web: AppContext, tag: string, [file, render]: FeedFormat): Promise<Page> {
@@ -227,8 +242,9 @@ async function withCanonicalAuthor(
   render: (author: string) => Promise<Page>,
 ): Promise<Page> {
   const author = authorKey(requested.normalize('NFC'))
-  const isKey = author === requested || author === ''
-  return isKey ? render(author) : redirectPage(authorPath(author) + suffix, [])
+  const page = await render(author)
+  if (author === requested || page.status === 404) return page
+  return redirectPage(authorPath(author) + suffix, page.dependsOn)
 }
 
 async function authorFeed(

@@ -17,15 +17,15 @@ import type { MediaFile } from '../../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import {
   getParentPath,
-  resolveLegacyQuery,
   classifySubresource,
   guessSlug,
   contradictsPost,
   listEquivalentPaths,
   resolveLanguagePath,
   resolveLegacyPath,
+  stripIndexFile,
 } from '../urls/legacy-urls.ts'
-import { slashedTagPage, loadTagAliases } from './public-routes.ts'
+import { slashedTagPage, loadTagAliases, redirectLegacyQuery } from './public-routes.ts'
 import { aliasPage, redirectPage } from './post-routes.tsx'
 import { isLegacyQuery, pageNumber } from '../cache/page-key.ts'
 import { missingPage } from '../pages/error-pages.tsx'
@@ -34,7 +34,6 @@ import { WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { tryDecodeUri } from '../../../common/text.ts'
-import { withRequestQuery } from '../cache/redirect-query.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { withFeedRedirect } from './old-feeds.ts'
 
@@ -56,13 +55,7 @@ export async function serveUnknown(
   // defence: redirect-encoding
   if (normalised !== pathname && hasRoute(normalised)) return c.redirect(normalised + search, 301)
   if (isLegacyQuery(pathname + search)) {
-    const isFront = pathname === '/index.php'
-    if (isFront) return c.redirect(`/${search}`, 301)
-    const target = resolveLegacyQuery(
-      new URLSearchParams(search),
-      await loadTagAliases(web, search),
-    )
-    return c.redirect(withRequestQuery(target, c.req.url), 301)
+    return pathname === '/index.php' ? c.redirect(`/${search}`, 301) : redirectLegacyQuery(web, c)
   }
   const file = await findImportedFile(web, path)
   if (file !== undefined) return c.redirect(mediaPath(file) + search, 301)
@@ -92,13 +85,13 @@ async function resolveUnmatchedPath(web: AppContext, path: string, number: numbe
   const imported = await withFeedRedirect(
     web,
     path,
-    await aliasPage(web, [...new Set([old, bare])], []),
+    await aliasPage(web, [...new Set([old, bare, stripIndexFile(bare)])], []),
   )
   if (imported.status !== 404 || bare === '') return imported
-  const tagListing = await slashedTagPage(web, bare, number)
+  const tagListing = await slashedTagPage(web, stripIndexFile(bare), number)
   if (tagListing !== undefined) return tagListing
   const legacyTarget = resolveLegacyPath(bare.normalize('NFC'), await loadTagAliases(web, bare))
-  if (legacyTarget !== undefined && legacyTarget !== path) {
+  if (legacyTarget !== undefined && tryDecodeUri(legacyTarget) !== `/${old}`) {
     return redirectPage(legacyTarget, [...imported.dependsOn, 'settings'])
   }
   const equivalent = await aliasPage(web, listEquivalentPaths(bare), imported.dependsOn)
@@ -110,7 +103,8 @@ async function resolveUnmatchedPath(web: AppContext, path: string, number: numbe
   if (post.status !== 404 || resolveLanguagePath(bare, () => true) === undefined) return post
   const { tags } = await web.layoutCache.loadOrThrow()
   const target = resolveLanguagePath(bare, (name) => tags.some(({ tag }) => tag === name))
-  return target === undefined ? post : redirectPage(target, [...post.dependsOn, 'tags'])
+  const status = target?.startsWith('/feed.') ? 302 : 301
+  return target ? { ...redirectPage(target, [...post.dependsOn, 'tags']), status } : post
 }
 
 /**

@@ -8,7 +8,8 @@
 
 import { isSlug } from '../../../../buckets/names.ts'
 import { isLanguage } from '../../../common/languages.ts'
-import { parseTagSegment, tagPath } from './links.ts'
+import { decodeUri } from '../../../common/text.ts'
+import { authorPath, parseTagSegment, tagPath } from './links.ts'
 import { dayMs } from '../../../common/time-zone.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 
@@ -28,25 +29,32 @@ const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
   '/feed.json': ['feed/json', 'index.json'],
   '/sitemap.xml': ['sitemap', 'sitemap_index.xml', 'sitemap-index.xml', 'wp-sitemap.xml'],
   '/': ['index.html', 'index.htm', 'index.php', 'home', 'blog', 'posts'],
-  '/archive': ['archives', 'archive.html', 'archives.html', 'blog/archive'],
-  '/tags': ['tag', 'categories', 'category', 'topics', 'tags.html'],
-  '/about': ['about.html', 'about-me', 'about/me'],
+  '/archive': ['archive', 'archives', 'archive.html', 'archives.html', 'blog/archive'],
+  '/tags': ['tags', 'tag', 'categories', 'category', 'topics', 'tags.html'],
+  '/about': ['about', 'about.html', 'about-me', 'about/me'],
 }
 
 const redirects: ReadonlyMap<string, string> = new Map(
   Object.entries(legacyPathsByTarget).flatMap(([path, names]) => names.map((name) => [name, path])),
 )
 
+const feedSuffix = String.raw`(/feed/json|(?:/feed)?/(?:feed|rss2?|rdf|atom|(?:index|feed|rss2?|atom)\.(?:xml|rss|atom|json)))?$`
 /** WordPress nests categories: the last one is used. Blogger has `search/label`, Tumblr `tagged`, Pelican `.html`. */
-const tagPattern =
-  /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?|search\/label|tagged)\/(?:[^/]+\/)*?([^/]+?)(?:\.html)?(\/(?:feed(?:\/(?:rss2?|atom))?|rss|index\.xml|feed\.xml|atom\.xml|rss\.xml))?$/
+const tagPattern = new RegExp(
+  String.raw`^(?:blog/)?(?:tags?|category|categories|topics?|labels?|search/label|tagged)/((?:[^/]+/)*?)(?!index\.xml)([^/]+?)(?:\.html)?${feedSuffix}`,
+)
 /** Tag feeds of Blogger and Pelican. */
 const tagFeedPattern = /^feeds\/(?:posts\/default\/-\/([^/]+)|([^/]+)\.atom\.xml)$/
 /** WordPress and Ghost. */
-const authorPattern = /^author\/([\p{L}\p{N}_-]+)(\/(?:feed|rss))?$/u
-const datePattern = /^(?:blog\/|archives\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?)?$/
+const authorPattern = new RegExp(String.raw`^authors?/([\p{L}\p{N}_-]+)${feedSuffix}`, 'u')
+const datePattern = /^(?:blog\/|archives?\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?)?$/
 /** `/page/2`, `/category/news/page/2`. */
 const paginationPattern = /^(?:(.+)\/)?page\/(\d{1,6})$/
+
+export const stripIndexFile = (path: string): string => path.replace(/\/index\.html?$/, '')
+
+const toFeedFile = (name?: string): string =>
+  name === undefined ? '' : `/feed.${/atom|json/.exec(name)?.[0] ?? 'rss'}`
 
 /**
  * @param path - decoded, without leading or trailing slashes.
@@ -57,6 +65,7 @@ export function resolveLegacyPath(
   path: string,
   tags: ReadonlyMap<string, string> = new Map(),
 ): string | undefined {
+  path = stripIndexFile(path)
   const [isNumbered, listing = '', number = ''] = paginationPattern.exec(path) ?? []
   if (isNumbered !== undefined) {
     const target = listing === '' ? '/' : resolveLegacyPath(listing, tags)
@@ -68,16 +77,14 @@ export function resolveLegacyPath(
   if (/^feed\/podcast(?:\/[^/]+)?$/.test(lower)) return '/feed.rss'
   const [, label, file = label] = tagFeedPattern.exec(lower) ?? []
   if (file !== undefined) return resolveLegacyPath(`tag/${file}/feed/atom`, tags)
-  const [isTag, name = '', feed] = tagPattern.exec(lower) ?? []
-  if (isTag !== undefined) {
+  const [, parents = '', last, feed] = tagPattern.exec(lower) ?? []
+  if (last !== undefined) {
+    const name = lower.startsWith('tags/') ? parents + last : last
     const tag = tags.get(name) ?? parseTagSegment(name)
-    const target = tag === undefined ? undefined : tagPath(tag)
-    if (target === undefined || feed === undefined) return target
-    return target + (feed.includes('atom') ? '/feed.atom' : '/feed.rss')
+    return tag && tagPath(tag) + toFeedFile(feed)
   }
-  const [, author, feedSuffix] = authorPattern.exec(path) ?? []
-  if (author !== undefined)
-    return `/authors/${encodeURIComponent(author)}${feedSuffix ? '/feed.rss' : ''}`
+  const [, author, authorFeed] = authorPattern.exec(path) ?? []
+  if (author !== undefined) return authorPath(author) + toFeedFile(authorFeed)
   const [isDate, year = '', month] = datePattern.exec(path) ?? []
   if (isDate === undefined) return undefined
   if (month === undefined) return `/archive/${year}`
@@ -104,15 +111,27 @@ export function resolveLanguagePath(
 
 /** Returns the redirect target for a query that `isLegacyQuery` accepts. */
 export function resolveLegacyQuery(
-  query: URLSearchParams,
+  { pathname, searchParams: query }: URL,
   tags?: ReadonlyMap<string, string>,
 ): string {
   const terms = query.get('s')
   if (terms !== null) return `/search?q=${encodeURIComponent(terms)}`
-  const feed = query.get('feed') ?? query.get('format')
-  if (feed !== null) return feed === 'atom' ? '/feed.atom' : '/feed.rss'
-  const tag = query.get('tag') ?? query.get('category_name')
-  if (tag !== null) return resolveLegacyPath(`tag/${tag}`, tags) ?? '/tags'
+  const path = decodeUri(pathname).replace(/^\/|\/$/g, '')
+  const feed = query.get('feed') ?? query.get('format') ?? (path || undefined)
+  const tag = query.get('tag')
+  const category = query.get('category_name') ?? query.get('category')
+  const author = query.get('author_name')
+  const selected = tag
+    ? `tags/${tag}`
+    : category
+      ? `category/${category}`
+      : author
+        ? `author/${author}`
+        : path
+  const [listing = ''] =
+    /^\/(?:tags|authors)\/[^/?]+/.exec(resolveLegacyPath(selected, tags) ?? '') ?? []
+  if (listing || feed !== undefined) return listing + toFeedFile(feed)
+  if ((tag ?? category) !== null) return '/tags'
   const [, year = '', month] = /^(\d{4})(\d{2})?(?:\d{2})?$/.exec(query.get('m') ?? '') ?? []
   return resolveLegacyPath(month === undefined ? year : `${year}/${month}`) ?? '/archive'
 }
@@ -139,7 +158,8 @@ export function classifySubresource(path: string): 'feed' | 'other' | undefined 
 }
 
 /** Prefixes that are never post URLs. Scanners request many of them, so they skip the slug lookup. */
-const reservedPrefixes = /^(?:admin|api|assets|media|search|metrics|\.well-known|wp-[a-z]+)(?:\/|$)/
+const reservedPrefixes =
+  /^(?:admin|api|assets|media|search|tags|metrics|\.well-known|wp-[a-z]+)(?:\/|$)/
 const pageEnding = /\.(?:html?|php|aspx?|md)$/
 const fileEnding = /\.[a-z]{2,5}$/
 

@@ -25,6 +25,9 @@ describe('legacy URLs', () => {
     const response = await app.get(path)
     return `${response.status} ${response.headers.get('location') ?? ''}`.trim()
   }
+  const expectRedirects = async (expected: readonly (readonly [path: string, to: string])[]) => {
+    for (const [path, to] of expected) expect.soft(await getRedirect(path), path).toBe(to)
+  }
 
   test.each([
     ['/archive/', '301 /archive'],
@@ -106,6 +109,64 @@ describe('legacy URLs', () => {
     ['/index.php?p=42', '301 /?p=42'],
   ])('redirects another platform’s conventional URL: %s', async (path, to) => {
     expect(await getRedirect(path)).toBe(to)
+  })
+
+  test('keeps the tag or author and the format of an old feed URL', async () => {
+    await expectRedirects([
+      ['/?feed=rss2&tag=riak', '301 /tags/riak/feed.rss'],
+      ['/?tag=Riak&feed=atom', '301 /tags/riak/feed.atom'],
+      ['/?feed=json&category_name=news/riak', '301 /tags/riak/feed.json'],
+      ['/?feed=rss2&tag=', '301 /feed.rss'],
+      ['/?feed=atom&author_name=vilem', '301 /authors/vilem/feed.atom'],
+      ['/blog?category=Riak&format=rss', '301 /tags/riak/feed.rss'],
+      ['/feed/atom/?tag=riak', '301 /tags/riak/feed.atom'],
+      ['/wp-rss2.php?category_name=riak', '301 /tags/riak/feed.rss'],
+      ['/category/riak/?feed=atom', '301 /tags/riak/feed.atom'],
+      ['/tag/riak/feed/rdf/', '301 /tags/riak/feed.rss'],
+      ['/tag/riak/feed/json', '301 /tags/riak/feed.json'],
+      ['/tag/riak/atom/', '301 /tags/riak/feed.atom'],
+      ['/tags/riak/index.json', '301 /tags/riak/feed.json'],
+      ['/tags/ci/cd/index.xml', '301 /tags/ci%2Fcd/feed.rss'],
+      ['/authors/vilem/index.xml', '301 /authors/vilem/feed.rss'],
+      ['/author/vilem/feed/atom/', '301 /authors/vilem/feed.atom'],
+      ['/?feed=rss2&cat=7', '302 /feed.rss?cat=7'],
+      ['/feed/?cat=7', '302 /feed.rss?cat=7'],
+      ['/?feed=comments-atom', '302 /feed.atom'],
+      ['/categories/index.xml', '404'],
+      ['/authors/index.xml', '404'],
+    ])
+  })
+
+  test('redirects the index.html of a listing to that listing', async () => {
+    await expectRedirects([
+      ['/tags/riak/index.html', '301 /tags/riak'],
+      ['/categories/riak/index.htm', '301 /tags/riak'],
+      ['/tags/riak/page/2/index.html', '301 /tags/riak?page=2'],
+      ['/tags/index.html', '301 /tags'],
+      ['/categories/index.html', '301 /tags'],
+      ['/authors/vilem/index.html', '301 /authors/vilem'],
+      ['/archive/index.html', '301 /archive'],
+      ['/archive/2016/03/index.html', '301 /archive/2016/03'],
+      ['/2016/index.html', '301 /archive/2016'],
+      ['/page/2/index.html', '301 /?page=2'],
+      ['/posts/index.html', '301 /'],
+      ['/blog/feed/index.html', '301 /posts/moved-here'],
+    ])
+  })
+
+  test('guesses a tag only from a simplified spelling, and only temporarily', async () => {
+    const tags = ['F#', 'net', 'sea fish', 'go', 'go!']
+    await app.blog.posts.create({ title: 'Tags', tags, status: 'published' }, { by: 'vilem' })
+    await app.blog.addTagRedirects(new Map([['fsharp', 'f#']]))
+    await expectRedirects([
+      ['/tags/f', '302 /tags/f%23'],
+      ['/tags/f/feed.atom', '302 /tags/f%23/feed.atom'],
+      ['/tags/sea_fish', '302 /tags/sea-fish'],
+      ['/tags/f*/feed.rss', '404'],
+      ['/tags/.net', '404'],
+      ['/tags/go?page=9', '404'],
+      ['/tags/fsharp/feed.rss', '301 /tags/f%23/feed.rss'],
+    ])
   })
 
   test('redirects legacy queries while the home page is cached', async () => {

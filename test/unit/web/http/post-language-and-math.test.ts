@@ -70,6 +70,12 @@ test.each([
   expect((await app.get(path)).headers.get('location')).toBe(target)
 })
 
+test('the feed of a language redirects temporarily while that language has no tag', async () => {
+  expect((await app.get('/de/index.xml')).status).toBe(302)
+  await create({ ...german, tags: ['de'] })
+  expect((await app.get('/de/index.xml')).status).toBe(301)
+})
+
 test.each([
   ['enables math when TeX is first typed', 'Plain', true],
   ['leaves math off in a post that already had TeX', '$a^2$', false],
