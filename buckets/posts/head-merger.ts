@@ -239,13 +239,16 @@ export class HeadMerger {
    */
   #order(ids: readonly string[]): Record<'ready' | 'waiting', readonly string[]> {
     const ready = ids.filter((id) => this.deferredSave(id) === undefined)
+    const getSave = (id: string): string => this.deferredSave(id) ?? id
     for (;;) {
       const waiting = ids.filter((id) => !ready.includes(id))
       const merged = collectAncestors(this.#graph, waiting.length === 0 ? [] : ready)
-      const next = waiting.filter((id) => merged.has(this.deferredSave(id) ?? id))
+      const next = waiting.filter((id) => merged.has(getSave(id)))
       if (next.length === 0) return { ready, waiting }
-      // Merging one head can release another that precedes the rest.
-      ready.push(...(this.#isLegacy ? next : next.slice(0, 1)))
+      // A deferred save can contain the edits made on earlier ones, so those are merged first.
+      const order = revisionOrder(this.#graph)
+      const earliest = next.toSorted((a, b) => order(getSave(a), getSave(b))).slice(0, 1)
+      ready.push(...(this.#isLegacy ? next : earliest))
     }
   }
 

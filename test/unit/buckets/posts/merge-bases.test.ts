@@ -115,6 +115,11 @@ describe('a word that was added and removed in saves on provisional content', ()
     expect(merge(all)).toMatchObject({ fields: { body: 'We sail.' }, conflicts: [] })
   })
 
+  test('stays removed if the insertion was saved again after the removal', () => {
+    const again = makeRevision({ ...insertion, parents: [insertion.id], clock: removal.clock + 1 })
+    expect(merge([...all, again])).toMatchObject({ fields: { body: 'We sail.' }, conflicts: [] })
+  })
+
   test('is still part of the text that a list of the heads stands for', () => {
     expect(old.fields.body).toBe('We sail. Secret.')
   })
