@@ -132,6 +132,7 @@ describe('legacy URLs', () => {
       ['/?feed=rss2&cat=7', '302 /feed.rss?cat=7'],
       ['/feed/?cat=7', '302 /feed.rss?cat=7'],
       ['/?feed=comments-atom', '302 /feed.atom'],
+      ['/?feed=atom&tag=riak,erlang', '302 /feed.atom'],
       ['/categories/index.xml', '404'],
       ['/authors/index.xml', '404'],
     ])
