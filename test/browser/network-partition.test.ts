@@ -104,7 +104,7 @@ describe.runIf(hasBrowser && isFullRun)(
       )
       const page = await openEditor(ana, id, '/conflicts')
       await page.locator('h2', { hasText: 'changed the same passage' }).waitFor()
-      expect(await page.locator('.side mark').allTextContents()).toEqual(
+      expect(await page.locator('.version ins').allTextContents()).toEqual(
         expect.arrayContaining(['hers', 'his']),
       )
       await auditPage(page, 'broken-network-healed')

@@ -115,7 +115,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
       benPage.locator('#edit-conflicts a').click(),
     ])
     await auditPage(benPage, 'two-authors-conflict')
-    expect(await benPage.locator('.side mark').allTextContents()).toEqual(
+    expect(await benPage.locator('.version ins').allTextContents()).toEqual(
       expect.arrayContaining([expect.stringContaining('mostly yellow')]),
     )
     await benPage.getByRole('button', { name: 'Keep both' }).focus()

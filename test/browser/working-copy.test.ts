@@ -126,26 +126,45 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     const saved = await fixture.readPost(post.id)
     expect(saved.body).toBe(`${start}It costs 6\n\nEnd.`)
 
-    await fixture.change(post, { body: `${start}It costs 8\n\nEnd` }, 'ben')
-    await waitForSaveStatus(page, 'Saved with conflicts')
-    await page.evaluate('scrollTo(0, 0)')
-    await auditPage(page, 'edit-conflict')
-
-    await page.locator('#edit-conflicts > summary').focus()
+    const filler = 'We bake rye and spelt in the old oven daily. '.repeat(15)
+    const write = (price: number) => ({ body: `${filler}It costs ${price} now. ${filler.trim()}` })
+    const long = await fixture.post({ title: 'Spelt', status: 'published', ...write(5) })
+    await fixture.change(long, write(6), 'ann')
+    await fixture.change(long, write(8), 'ben')
     await page.setViewportSize({ width: 390, height: 760 })
-    await page.evaluate('document.querySelector("#edit-conflicts").open = true')
+    for (const path of ['/conflicts', '']) {
+      await page.goto(`${fixture.url}/admin/posts/${long.id}${path}`)
+      if (path === '') await waitForSaveStatus(page, 'Saved with conflicts')
+      for (const [width, height] of [
+        [1280, 800],
+        [320, 680],
+        [390, 760],
+      ] as const) {
+        await page.setViewportSize({ width, height })
+        // An element that is scrolled out of the panel or covered is not at its own position.
+        const inView = await page.evaluate(`
+          [...document.querySelectorAll('.version :is(ins, button)')].filter((each) => {
+            const { x, width, bottom } = each.getBoundingClientRect()
+            return document.elementFromPoint(x + width / 2, bottom - 2) === each
+          }).map((each) => each.textContent)`)
+        expect(inView, `${path} at ${width} px`).toEqual([
+          '6',
+          expect.stringContaining('Ann’s version'),
+          '8',
+          expect.stringContaining('Ben’s version'),
+        ])
+      }
+    }
     const panel = (await page.locator('#unsaved').boundingBox())!
     expect(panel.height).toBeLessThan(760 / 2)
-    for (const name of [/Ann’s version/, /Ben’s version/, /Keep both/]) {
-      const { y, height } = (await page.getByRole('button', { name }).boundingBox())!
-      expect(y + height).toBeLessThanOrEqual(panel.y + panel.height)
-    }
-    await page.setViewportSize({ width: 320, height: 680 })
-    const buttonsTop = (await page.locator('.version button').first().boundingBox())!.y
-    for (const selector of ['.version .passage', '.original']) {
-      const { y, height } = (await page.locator(selector).last().boundingBox())!
-      expect(y + height).toBeLessThanOrEqual(buttonsTop)
-    }
+    const both = (await page.getByRole('button', { name: 'Keep both' }).boundingBox())!
+    expect(both.y + both.height).toBeLessThanOrEqual(panel.y + panel.height)
+    await page.getByText('Show full text').click()
+    await page
+      .locator('.results .passage', { hasText: write(8).body })
+      .first()
+      .waitFor()
+    await auditPage(page, 'edit-conflict')
     await page.locator('#title').focus()
     expect(await page.locator('#edit-conflicts[open]').count()).toBe(0)
   })

@@ -23,12 +23,7 @@ import { Button, Hidden, textAreaContent } from '../common/field.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { requireEditablePost } from '../common/post-access.ts'
 import { SyncNotice, conflictName } from '../diff/diff-view.tsx'
-import {
-  ConflictChoices,
-  layOutConflicts,
-  UnlistedConflicts,
-  type ConflictLayout,
-} from './conflict-choices.tsx'
+import { ConflictChoices, UnlistedConflicts } from './conflict-choices.tsx'
 import { describeResolution, isUnapplied } from './conflict-notices.tsx'
 import { readEditConflicts, type EditConflict, type EditConflicts } from './edit-conflicts.ts'
 import { resolutionFieldName, customTextFieldName } from './resolution-form.ts'
@@ -80,15 +75,12 @@ function CustomTextForm(props: {
 function Conflict(props: {
   readonly post: PostView
   readonly conflict: EditConflict
-  readonly layout: ConflictLayout
   readonly submitted: string | undefined
 }): Child {
   const { post, conflict } = props
   const { saved, heading } = conflict
   const messages = useAdminMessages().conflicts
-  const choices = (
-    <ConflictChoices postId={post.id} post={post} conflict={conflict} layout={props.layout} />
-  )
+  const choices = <ConflictChoices postId={post.id} post={post} conflict={conflict} />
   return (
     <article class="conflict">
       {mayResolve(conflict) ? <Form action={conflictsPath(post.id)}>{choices}</Form> : choices}
@@ -165,8 +157,8 @@ export async function show(context: AdminContext, failure?: ResolveOutcome): Pro
         )}
         {conflicts.count === 0 && progress === undefined && <p class="empty">{messages.none}</p>}
         <UnlistedConflicts {...conflicts} />
-        {layOutConflicts(conflicts.listed).map((row) => (
-          <Conflict post={post} {...row} submitted={customTexts.get(row.conflict.id)} />
+        {conflicts.listed.map((conflict) => (
+          <Conflict post={post} conflict={conflict} submitted={customTexts.get(conflict.id)} />
         ))}
       </>
     ),

@@ -5,7 +5,7 @@ import { lineMap } from '../../../../../buckets/text/merge-text.ts'
 import { subtract, type Words } from '../../../../../buckets/text/similarity.ts'
 import { findWords } from '../../../../../buckets/text/tokens.ts'
 import { groupBy } from '../../../../common/group-by.ts'
-import { isBlank } from '../../../../common/text.ts'
+import { isBlank, trimmedParts } from '../../../../common/text.ts'
 import type {
   ConflictView,
   Overlap,
@@ -14,13 +14,15 @@ import type {
 } from '../../../../store/blog/blog.ts'
 import { findMoves } from '../../../../store/blog/find-moves.ts'
 import { isInPlace, trimBlankLines, type Choice } from '../../../../store/blog/resolution.ts'
-import { splitAtSentencePunctuation } from './classify-edit.ts'
 
 /** One conflict, or the ends of a move. They are stored separately if a merged edit lies between them. */
 export type ConflictGroup = readonly [ConflictView, ...ConflictView[]]
 
 /** Fewer words can leave one sentence and enter another by chance. */
 const phraseWordsMin = 4
+
+const splitAtSentencePunctuation = (text: string): readonly string[] =>
+  trimmedParts(text, /\n|(?<=[.!?])\s|(?<=[。！？])/)
 
 function listExclusiveSentences(text: string, other: string): readonly Words[] {
   const sentences = subtract(splitAtSentencePunctuation(text), splitAtSentencePunctuation(other))

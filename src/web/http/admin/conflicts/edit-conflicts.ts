@@ -27,6 +27,7 @@ import {
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
+import { renderedCharsMax } from '../diff/compare-bodies.ts'
 import { conflictName } from '../diff/diff-view.tsx'
 import { groupConflicts, joinEnds, omitOverlapped, type ConflictGroup } from './duplicates.ts'
 import { parsePassage, repeatsImage, type Passage } from './passages.ts'
@@ -92,10 +93,12 @@ async function renderPassage(
   text: string,
 ): Promise<Passage> {
   const statuses: Readonly<Record<string, string>> = locale.admin.diff.status
-  if (field === 'status') return parsePassage(statuses[text] ?? text)
-  if (field === 'publishedAt') return parsePassage(text && locale.dates.exactDate(text))
-  if (field !== 'body') return parsePassage(text)
+  if (field === 'status') return { source: statuses[text] ?? text, isValue: true }
+  if (field === 'publishedAt')
+    return { source: text && locale.dates.exactDate(text), isValue: true }
+  if (field !== 'body') return { source: text }
   const body = trimBlankLines(text)
+  if (body.length > renderedCharsMax) return { source: body }
   // Cached by content, because typing in one passage sends all of them again.
   const input = { id, revision: '', body, summary: '' }
   const { html } = await web.rendered.render(
@@ -122,7 +125,7 @@ function omitRepeatingOption(conflict: EditConflict): EditConflict {
     : conflict
 }
 
-async function describeOverlap(
+export async function describeOverlap(
   context: AdminContext,
   copy: WorkingCopyView,
   overlap: Overlap,

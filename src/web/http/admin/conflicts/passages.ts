@@ -1,70 +1,69 @@
-/** Renders the versions of a passage, and marks the words in which they differ. */
+/** Compares the versions of a passage with the original, and finds the words that each would restore. */
 
-import { DomUtils, parseDocument } from 'htmlparser2'
-
-import { diffTexts } from '../../../../../buckets/text/diff.ts'
-import type { Range } from '../../../../../buckets/text/hunks.ts'
+import type { Hunk } from '../../../../../buckets/text/hunks.ts'
 import { subtract } from '../../../../../buckets/text/similarity.ts'
-import { escapeHtml, oneLine, trimmedParts } from '../../../../common/text.ts'
-import { parseFormattedText, type FormattedNode } from '../diff/formatted-text.ts'
-
-type Token = { readonly markup: string } | { readonly text: string }
+import { escapeHtml, oneLine, unescapeHtml } from '../../../../common/text.ts'
+import { movedSimilarityMin } from '../../../../store/blog/find-moves.ts'
+import { findHunks } from '../diff/align.ts'
+import { addHeadingLevel, compareBlocks } from '../diff/compare-bodies.ts'
+import {
+  listWords,
+  parseDiff,
+  renderExcerpt,
+  renderResult,
+  type DiffPart,
+  type Word,
+} from '../diff/diff-words.ts'
+import { diffFormattedText } from '../diff/formatted-diff.ts'
+import { listLeaves, parseFormattedText, type FormattedNode } from '../diff/formatted-text.ts'
+import type { DiffOptions } from '../diff/inline-diff.ts'
+import { diffPlainText, markChange, type DiffHtml } from '../diff/text-diff.ts'
 
 export interface Passage {
   readonly source: string
-  readonly tokens: readonly Token[]
-  /** The text that a reader sees. */
-  readonly visible: string
-  /** Identifies the rest of the source, such as URLs, comments and formatting. */
-  readonly invisible: string
+  /** Absent for plain text, and for Markdown that is too long to compare as formatted text. */
+  readonly nodes?: readonly FormattedNode[]
+  /** A status or date is compared as a whole. */
+  readonly isValue?: boolean
   /** For a figure: the tags that have attributes, which are the same whether its source is Markdown or HTML. */
   readonly figureTags?: string | undefined
 }
 
-/** A passage with more blocks is abridged. */
-const blocksMax = 6
+export interface PassageHtml {
+  readonly text: string
+  /** The Markdown, if the formatted text may hide a change. */
+  readonly source?: string | undefined
+}
 
-/** List markers and table borders. The rendering shows what they mean. */
-const visibleSyntax = /^[ \t]*(?:[-*+]|\d+[.)]) |\|/gm
+export interface ComparedPassage {
+  /** The changes and the restored words, with a few words around each. */
+  readonly excerpt: PassageHtml
+  readonly result: PassageHtml
+  /** The words of the original that it has, and that an author has removed. */
+  readonly restored: string
+}
+
+/** One pass finds the words that are in order, and each further one finds those that have moved together. */
+const passesMax = 3
 
 const figureSource = /^(?:\[?!\[.*\)|<figure[^]*<\/figure>)$/
 
-function tokenize(node: FormattedNode): readonly Token[] {
-  if (node.type === 'text') return [node]
-  if (node.type === 'object') return [{ markup: node.html }]
-  if (node.type === 'attribute') return []
-  const { name, attributes } = node
-  const children = node.children.flatMap(tokenize)
-  // Otherwise, the cells of a row would be compared as one word.
-  if (name === 'td' || name === 'th') children.push({ text: ' ' })
-  return [{ markup: `<${name}${attributes}>` }, ...children, { markup: `</${name}>` }]
-}
-
-/** The characters of `source` that `visible` lacks, sorted and without whitespace. */
-function subtractCharacters(source: string, visible: string): string {
-  const counts = new Map<string, number>()
-  for (const each of source.replace(/\s/g, '')) counts.set(each, (counts.get(each) ?? 0) + 1)
-  for (const each of visible) counts.set(each, (counts.get(each) ?? 0) - 1)
-  const repeated = Array.from(counts, ([each, count]) => each.repeat(Math.max(0, count)))
-  return repeated.sort().join('')
-}
-
-/** @param html - the sanitised rendering of `source`. Omit it for plain text. */
-export function parsePassage(source: string, html?: string): Passage {
-  if (html === undefined)
-    return { source, tokens: [{ text: source }], visible: source, invisible: '' }
-  const tokens = parseFormattedText(html).flatMap(tokenize)
-  const visible = tokens.map((token) => ('text' in token ? token.text : '')).join('')
-  const urls = html.match(/ (?:href|src)="[^#"][^"]*/g) ?? []
-  const invisible = subtractCharacters(source.replace(visibleSyntax, ''), visible) + urls.join()
+/** @param html - the sanitised rendering of `source`. */
+export function parsePassage(source: string, html: string): Passage {
   const isFigure = figureSource.test(source.trim()) && !/<!--|\n\n/.test(source)
   const figureTags = isFigure ? html.match(/<\w+ [^>]*>/g)?.join('') : undefined
-  return { source, tokens, visible, invisible, figureTags }
+  return { source, nodes: addHeadingLevel(source, parseFormattedText(html)), figureTags }
 }
 
+/** Formatting a caption turns a figure's Markdown into HTML, which is no hidden change. */
+const differsInCaption = (a: Passage, b: Passage): boolean =>
+  a.figureTags !== undefined &&
+  a.figureTags === b.figureTags &&
+  JSON.stringify(a.nodes) !== JSON.stringify(b.nodes)
+
 const listImageUrls = (passage: Passage | undefined): readonly string[] =>
-  (passage?.tokens ?? []).flatMap((token) =>
-    'markup' in token ? (/^<img src="([^"]*)/.exec(token.markup)?.[1] ?? []) : [],
+  listLeaves(passage?.nodes ?? []).flatMap((leaf) =>
+    leaf.type === 'attribute' && leaf.name === 'src' ? leaf.text : [],
   )
 
 /** Whether `combined` shows an image more often than any of the versions does. */
@@ -77,79 +76,103 @@ export function repeatsImage(
   return urls.some((url) => surpluses.every((surplus) => surplus.has(url)))
 }
 
-/** The parts of `text` that `other` lacks. */
-function findDifferences(text: string, other: string): Range[] {
-  const ranges: Range[] = []
-  let at = 0
-  for (const piece of diffTexts(other, text).flatMap(({ pieces }) => pieces)) {
-    if (piece.kind === 'new') ranges.push([at, at + piece.text.length])
-    if (piece.kind !== 'gone') at += piece.text.length
-  }
-  return ranges
+export function renderUnmarked({ source, nodes }: Passage): PassageHtml {
+  const text = nodes && diffFormattedText(nodes, nodes, { labels: {}, isComplete: true }).after
+  return { text: text || escapeHtml(source) }
 }
 
-function markWords({ tokens, visible }: Passage, others: readonly string[]): string {
-  const isMarked = new Uint8Array(visible.length)
-  for (const range of others.flatMap((other) => findDifferences(visible, other)))
-    isMarked.fill(1, ...range)
-  let html = ''
-  let at = 0
-  for (const token of tokens) {
-    if ('markup' in token) {
-      html += token.markup
-      continue
+const diffField = (before: Passage, after: Passage): DiffHtml =>
+  after.isValue && before.source !== after.source
+    ? markChange(escapeHtml(before.source), escapeHtml(after.source))
+    : diffPlainText(before.source, after.source, true)
+
+/** @returns the index in `before` of each word, or -1. */
+function matchWords(before: readonly Word[], after: readonly Word[]): Int32Array {
+  const origins = new Int32Array(after.length).fill(-1)
+  let old = [...before.keys()]
+  let now = [...after.keys()]
+  const listKeys = (words: readonly Word[], all: number[]) => all.map((at) => words[at]?.key ?? '')
+  for (let pass = 0; pass < passesMax; pass++) {
+    const hunks = findHunks(listKeys(before, old), listKeys(after, now))
+    const end: Hunk = { base: [old.length, old.length], side: [now.length, now.length] }
+    let at = 0
+    for (const { base, side } of [...hunks, end]) {
+      for (; at < side[0]; at++) origins[now[at] ?? 0] = old[at + base[0] - side[0]] ?? -1
+      at = side[1]
     }
-    const end = at + token.text.length
-    while (at < end) {
-      const from = at
-      while (at < end && isMarked[at] === isMarked[from]) at++
-      const run = escapeHtml(visible.slice(from, at))
-      html += isMarked[from] === 1 && run.trim() !== '' ? `<mark>${run}</mark>` : run
+    old = hunks.flatMap(({ base }) => old.slice(...base))
+    now = hunks.flatMap(({ side }) => now.slice(...side))
+  }
+  return origins
+}
+
+/** Rewritten text shares a few words with the original by chance, so most words of a change must match. */
+function markMoves(parts: readonly DiffPart[]): void {
+  const old = listWords(parts, 'old').filter(({ change }) => change)
+  const now = listWords(parts, 'new').filter(({ change }) => change)
+  const matched = new Set<Word | undefined>()
+  for (const [at, origin] of matchWords(old, now).entries())
+    if (origin >= 0) matched.add(old[origin]).add(now[at])
+  for (const change of new Set([...matched].map((word) => word?.change))) {
+    const words = change?.words ?? []
+    const moved = words.filter((word) => matched.has(word))
+    if (moved.length >= movedSimilarityMin * words.length)
+      for (const word of moved) word.role = 'moved'
+  }
+}
+
+/**
+ * Without an original, each passage marks only the words that another version lacks.
+ *
+ * @returns a function that compares one of `versions`, or a text that was made from them.
+ */
+export function compareVersions(
+  original: Passage | undefined,
+  versions: readonly Passage[],
+  labels: DiffOptions['labels'],
+): (passage: Passage) => ComparedPassage {
+  const hasOriginal = Boolean(original?.source)
+  const diff = (passage: Passage) => {
+    const base = (hasOriginal ? original : versions.find((each) => each !== passage)) ?? passage
+    const toBlock = ({ source, nodes = [] }: Passage) => ({ source, input: source, nodes })
+    const { formatted, source } =
+      base.nodes && passage.nodes
+        ? compareBlocks(toBlock(base), toBlock(passage), { labels, isComplete: true })
+        : { formatted: diffField(base, passage), source: undefined }
+    const view = hasOriginal ? 'inline' : 'after'
+    const isUnchanged = base.source === passage.source && Boolean(formatted?.after)
+    const markdown = isUnchanged || differsInCaption(base, passage) ? undefined : source
+    return {
+      parts: parseDiff(formatted?.[view] ?? ''),
+      sourceParts: parseDiff(markdown?.[view] ?? ''),
+      sourceResult: markdown?.after,
     }
   }
-  return html
-}
-
-/** A move's passage includes all the text that it crossed. Only the blocks next to a difference or an end are needed. */
-function omitCommonBlocks(html: string, others: readonly string[]): string {
-  const { children } = parseDocument(html, { withStartIndices: true })
-  const blocks = children.filter(DomUtils.isTag)
-  if (blocks.length <= blocksMax || others.length === 0) return html
-  const parts = blocks.map(({ startIndex }, at) =>
-    html.slice(at === 0 ? 0 : (startIndex ?? 0), blocks[at + 1]?.startIndex ?? undefined),
-  )
-  const isCommon = (at: number): boolean => parts[at]?.includes('<mark>') === false
-  const isOmitted = (at: number): boolean => [at - 1, at, at + 1].every(isCommon)
-  return parts
-    .map((part, at) => (!isOmitted(at) ? part : isOmitted(at - 1) ? '' : '<p>[…]</p>'))
-    .join('')
-}
-
-/** The visible text, with a line for each paragraph or list item and other whitespace collapsed. */
-function readBlocks({ tokens }: Passage): string {
-  const parts = tokens.map((token) => {
-    if ('text' in token) return token.text.replaceAll('\n', ' ')
-    return token.markup === '</p>' || token.markup === '</li>' ? '\n' : ''
-  })
-  return trimmedParts(parts.join(''), /\n/).map(oneLine).join('\n')
-}
-
-function hasInvisibleDifference(a: Passage, b: Passage): boolean {
-  if (a.source === b.source || b.source.trim() === '') return false
-  if (a.figureTags !== undefined && a.figureTags === b.figureTags)
-    return JSON.stringify(a.tokens) === JSON.stringify(b.tokens)
-  return a.invisible !== b.invisible || readBlocks(a) === readBlocks(b)
-}
-
-/** @returns HTML. `source` is the Markdown, and is present only if the rendering hides a difference. */
-export function markDifferences(
-  passage: Passage,
-  others: readonly Passage[],
-): { readonly html: string; readonly source?: string } {
-  const texts = others.map((each) => each.visible)
-  const sources = others.map((each) => each.source)
-  const html = omitCommonBlocks(markWords(passage, texts), texts)
-  const needsSource =
-    passage.visible.trim() === '' || others.some((other) => hasInvisibleDifference(passage, other))
-  return needsSource ? { html, source: markWords(parsePassage(passage.source), sources) } : { html }
+  const diffs = new Map(versions.map((version) => [version, diff(version)]))
+  const [first] = diffs.values()
+  const originalWords =
+    first && hasOriginal && !original?.isValue ? listWords(first.parts, 'old') : []
+  // For each word of the original, the number of versions that have it.
+  const counts = new Uint32Array(originalWords.length)
+  for (const { parts } of diffs.values())
+    for (const origin of matchWords(originalWords, listWords(parts, 'new')))
+      if (origin >= 0) counts[origin] = (counts[origin] ?? 0) + 1
+  return (passage) => {
+    const { parts, sourceParts, sourceResult } = diffs.get(passage) ?? diff(passage)
+    markMoves(parts)
+    const words = listWords(parts, 'new')
+    const origins = matchWords(originalWords, words)
+    let restored = ''
+    for (const [at, word] of words.entries()) {
+      const isRemoved = (counts[origins[at] ?? -1] ?? diffs.size) < diffs.size
+      if (!isRemoved || (word.change && !word.role)) continue
+      word.role = 'restored'
+      restored += (restored && words[at - 1]?.role !== 'restored' ? ' … ' : '') + word.html
+    }
+    return {
+      excerpt: { text: renderExcerpt(parts), source: renderExcerpt(sourceParts) },
+      result: { text: renderResult(parts), source: sourceResult },
+      restored: oneLine(unescapeHtml(restored.replace(/<[^>]*>/g, ''))),
+    }
+  }
 }

@@ -11,14 +11,20 @@ import { alignBlocks, type Match } from './align.ts'
 import { diffFormattedText } from './formatted-diff.ts'
 import { parseFormattedText, type FormattedNode } from './formatted-text.ts'
 import { hasHiddenChange, type RenderedBlock } from './hidden-changes.ts'
-import type { AttributeLabels } from './inline-diff.ts'
+import type { DiffOptions } from './inline-diff.ts'
 import { indexDefinitions, splitSourceBlocks } from './source-blocks.ts'
 import { diffPlainText, type DiffHtml } from './text-diff.ts'
+
+interface ChangedRow {
+  readonly type: 'changed'
+  readonly formatted?: DiffHtml
+  readonly source?: DiffHtml
+}
 
 export type ComparisonRow =
   | { readonly type: 'omitted'; readonly lines: number }
   | { readonly type: 'context'; readonly html: string }
-  | { readonly type: 'changed'; readonly formatted?: DiffHtml; readonly source?: DiffHtml }
+  | ChangedRow
 
 type Body = Pick<PostFields, 'body' | 'math'>
 
@@ -27,7 +33,7 @@ interface Renderer {
 }
 
 /** The characters that are rendered for each version. Later changes are shown as Markdown. */
-const renderedCharsMax = 120_000
+export const renderedCharsMax = 120_000
 /** The least that a block counts for, on the main thread and in the worker. */
 const blockCostMin = { light: 400, heavy: 20_000 }
 /** A longer unchanged block is not shown as context. */
@@ -37,7 +43,7 @@ const contextCharsMax = 1_000
 const trimSeparator = (block: string): string => block.replace(/(?:\r?\n){1,2}$/, '')
 
 /** A heading that is rendered alone always gets the top level, so this takes the level from the Markdown. */
-function addHeadingLevel(
+export function addHeadingLevel(
   source: string,
   nodes: readonly FormattedNode[],
 ): readonly FormattedNode[] {
@@ -72,17 +78,17 @@ function compareSources(matches: readonly Match<string>[]): ComparisonRow {
   return { type: 'changed', source: diffPlainText(join('before'), join('after')) }
 }
 
-function compareBlocks(
+export function compareBlocks(
   before: RenderedBlock,
   after: RenderedBlock,
-  labels: AttributeLabels,
-): ComparisonRow {
-  const formatted = diffFormattedText(before.nodes, after.nodes, labels)
+  options: DiffOptions,
+): ChangedRow {
+  const formatted = diffFormattedText(before.nodes, after.nodes, options)
   const showsAll = /<(?:del|ins)>/.test(formatted.inline) && !hasHiddenChange(before, after)
   return {
     type: 'changed',
     formatted,
-    ...(!showsAll && { source: diffPlainText(before.source, after.source) }),
+    ...(!showsAll && { source: diffPlainText(before.source, after.source, options.isComplete) }),
   }
 }
 
@@ -98,7 +104,7 @@ export async function compareBodies(
     trimSeparator(match?.before ?? '') !== trimSeparator(match?.after ?? '')
   // Only the line endings after a block differ.
   if (!matches.some(isChanged)) return [compareSources(matches)]
-  const labels = { alt: locale.admin.editorScript.altTextLabel }
+  const options = { labels: { alt: locale.admin.editorScript.altTextLabel } }
   const renderBefore = createBlockRenderer(web.rendered, before)
   const renderAfter = createBlockRenderer(web.rendered, after)
   const rows: ComparisonRow[] = []
@@ -107,7 +113,7 @@ export async function compareBodies(
       const from = await renderBefore(match.before)
       const to = await renderAfter(match.after)
       if (!from || !to) return [...rows, compareSources(matches.slice(at))]
-      rows.push(compareBlocks(from, to, labels))
+      rows.push(compareBlocks(from, to, options))
       continue
     }
     const block = match.after ?? ''
@@ -117,7 +123,7 @@ export async function compareBodies(
       [matches[at - 2], matches[at + 2]].every(isChanged)
     const isContext = isNear && block.length <= contextCharsMax
     const nodes = isContext ? (await renderAfter(block))?.nodes : undefined
-    const html = nodes && diffFormattedText(nodes, nodes, labels).inline
+    const html = nodes && diffFormattedText(nodes, nodes, options).inline
     const lines = block.match(/\S.*/g)?.length ?? 0
     const last = rows.at(-1)
     if (html) rows.push({ type: 'context', html })

@@ -7,7 +7,7 @@ import {
   type FormattedElement,
   type FormattedNode,
 } from './formatted-text.ts'
-import { diffInline, type AttributeLabels } from './inline-diff.ts'
+import { diffInline, type DiffOptions } from './inline-diff.ts'
 import { diffPlainText, ellipsis, joinHtml, unchanged, type DiffHtml } from './text-diff.ts'
 
 /** A block element or, if `name` is empty, the inline content between two of them. */
@@ -76,25 +76,26 @@ function renderOmission(first: Block | undefined): string {
 function diffChildren(
   before: Block | undefined,
   after: Block | undefined,
-  labels: AttributeLabels,
+  options: DiffOptions,
 ): DiffHtml {
   const old = listBlocks(before)
   const now = listBlocks(after)
   const isRow = after?.name === 'tr'
   // Equal values in different columns are unrelated.
   if (isRow && old.length === now.length)
-    return joinHtml(now.map((cell, at) => diffBlock(old[at], cell, labels)))
+    return joinHtml(now.map((cell, at) => diffBlock(old[at], cell, options)))
   const matches = [...alignBlocks(old, now, getKey, joinLeafTexts)]
   const isSame = (match: Match<Block>): boolean => match.isSame
   const isOmitted = (at: number): boolean =>
     !isRow &&
+    !options.isComplete &&
     at >= contextBlocks &&
     at < matches.length - contextBlocks &&
     matches.length > 5 * contextBlocks &&
     matches.slice(at - contextBlocks, at + contextBlocks + 1).every(isSame)
   return joinHtml(
     matches.map((match, at) => {
-      if (!isOmitted(at)) return diffBlock(match.before, match.after, labels)
+      if (!isOmitted(at)) return diffBlock(match.before, match.after, options)
       return unchanged(isOmitted(at - 1) ? '' : renderOmission(match.after))
     }),
   )
@@ -103,28 +104,28 @@ function diffChildren(
 function diffContent(
   before: Block | undefined,
   after: Block | undefined,
-  labels: AttributeLabels,
+  options: DiffOptions,
 ): DiffHtml {
   const old = before?.children ?? []
   const now = after?.children ?? []
   if ((after ?? before)?.name !== 'pre') {
     const hasBlocks = old.some(isBlock) || now.some(isBlock)
-    return hasBlocks ? diffChildren(before, after, labels) : diffInline(old, now, labels)
+    return hasBlocks ? diffChildren(before, after, options) : diffInline(old, now, options)
   }
   const omitText = (nodes: typeof old) => listLeaves(nodes).filter(({ type }) => type !== 'text')
-  const language = diffInline(omitText(old), omitText(now), labels)
-  const code = diffPlainText(readText(old), readText(now))
+  const language = diffInline(omitText(old), omitText(now), options)
+  const code = diffPlainText(readText(old), readText(now), options.isComplete)
   return language.inline === '' ? code : joinHtml([language, unchanged('\n'), code])
 }
 
 function diffBlock(
   before: Block | undefined,
   after: Block | undefined,
-  labels: AttributeLabels,
+  options: DiffOptions,
 ): DiffHtml {
   if (before && after && before.name + before.attributes !== after.name + after.attributes)
-    return joinHtml([diffBlock(before, undefined, labels), diffBlock(undefined, after, labels)])
-  const content = diffContent(before, after, labels)
+    return joinHtml([diffBlock(before, undefined, options), diffBlock(undefined, after, options)])
+  const content = diffContent(before, after, options)
   return {
     inline: wrap(after ?? before, content.inline),
     before: wrap(before, content.before),
@@ -135,7 +136,7 @@ function diffBlock(
 export function diffFormattedText(
   before: readonly FormattedNode[],
   after: readonly FormattedNode[],
-  labels: AttributeLabels,
+  options: DiffOptions,
 ): DiffHtml {
-  return diffBlock(toBlock(before), toBlock(after), labels)
+  return diffBlock(toBlock(before), toBlock(after), options)
 }

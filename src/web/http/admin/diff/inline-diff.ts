@@ -7,8 +7,12 @@ import type { FormattedLeaf, FormattedNode } from './formatted-text.ts'
 import { numberPattern } from './numbers.ts'
 import { ellipsis, joinHtml, markChange, unchanged, type DiffHtml } from './text-diff.ts'
 
-/** The localised labels of attributes, by name. */
-export type AttributeLabels = Readonly<Record<string, string>>
+export interface DiffOptions {
+  /** The localised labels of attributes, by name. */
+  readonly labels: Readonly<Record<string, string>>
+  /** Whether to include all unchanged text. */
+  readonly isComplete?: boolean
+}
 
 interface Token {
   readonly type: FormattedLeaf['type']
@@ -30,7 +34,7 @@ const splitText = (text: string): readonly string[] =>
 
 function tokenize(
   nodes: readonly FormattedNode[],
-  labels: AttributeLabels,
+  labels: DiffOptions['labels'],
   formats: readonly string[] = [],
 ): readonly Token[] {
   return nodes.flatMap((node): readonly Token[] => {
@@ -71,10 +75,14 @@ function renderTokens(tokens: readonly Token[]): string {
 const renderChanged = (tokens: readonly Token[]): string =>
   renderTokens(tokens).replaceAll('<br>', '<span class="mark">↵</span><br>')
 
-function renderUnchanged(tokens: readonly Token[], followsChange: boolean): DiffHtml {
+function renderUnchanged(
+  tokens: readonly Token[],
+  followsChange: boolean,
+  isComplete: boolean,
+): DiffHtml {
   // A URL directly after a change may now belong to other words.
   const shown = tokens.filter(({ type }, at) => type !== 'attribute' || (at === 0 && followsChange))
-  if (shown.length < 3 * contextTokens) return unchanged(renderTokens(shown))
+  if (isComplete || shown.length < 3 * contextTokens) return unchanged(renderTokens(shown))
   const ends = [shown.slice(0, contextTokens), shown.slice(-contextTokens)]
   return unchanged(ends.map(renderTokens).join(` ${ellipsis} `))
 }
@@ -99,18 +107,18 @@ function joinNearby(hunks: readonly Hunk[], before: readonly Token[]): readonly 
 export function diffInline(
   before: readonly FormattedNode[],
   after: readonly FormattedNode[],
-  labels: AttributeLabels,
+  { labels, isComplete = false }: DiffOptions,
 ): DiffHtml {
   const old = trimSpaces(tokenize(before, labels))
-  const now = trimSpaces(tokenize(after, labels))
+  const now = before === after ? old : trimSpaces(tokenize(after, labels))
   const parts: DiffHtml[] = []
   let at = 0
   for (const { base, side } of joinNearby(findHunks(old.map(getKey), now.map(getKey)), old)) {
     parts.push(
-      renderUnchanged(now.slice(at, side[0]), parts.length > 0),
+      renderUnchanged(now.slice(at, side[0]), parts.length > 0, isComplete),
       markChange(renderChanged(old.slice(...base)), renderChanged(now.slice(...side))),
     )
     at = side[1]
   }
-  return joinHtml([...parts, renderUnchanged(now.slice(at), parts.length > 0)])
+  return joinHtml([...parts, renderUnchanged(now.slice(at), parts.length > 0, isComplete)])
 }

@@ -60,7 +60,7 @@ function abridge(text: string): string {
   return `${head}\n${ellipsis}\n${tail}`.replace(/\p{Cs}/gu, '')
 }
 
-export function diffPlainText(before: string, after: string): DiffHtml {
+export function diffPlainText(before: string, after: string, isComplete = false): DiffHtml {
   const blocks = diffTexts(before, after, allowSteps(before.length + after.length))
   const oldNumbers = maskNumbers(before)
   const newNumbers = maskNumbers(after)
@@ -82,7 +82,8 @@ export function diffPlainText(before: string, after: string): DiffHtml {
     while (from < to && splitsNumber(from)) from++
     while (from < to && splitsNumber(to)) to--
     if (from < to) {
-      parts.push(markUpTo(from), unchanged(escapeHtml(abridge(text.slice(from, to)))))
+      const same = text.slice(from, to)
+      parts.push(markUpTo(from), unchanged(escapeHtml(isComplete ? same : abridge(same))))
       ;[oldFrom, newFrom] = [oldAt + to, newAt + to]
     }
     if (kind !== 'new') oldAt += text.length

@@ -20,6 +20,8 @@ import { loadDisplayNames } from '../common/display-names.ts'
 import { Button, Hidden } from '../common/field.tsx'
 import { changesPath, editorPath, historyPath } from '../common/paths.ts'
 import { getPostId, readEditablePost } from '../common/post-access.ts'
+import { ConflictVersions } from '../conflicts/conflict-choices.tsx'
+import { describeOverlap, type EditConflict } from '../conflicts/edit-conflicts.ts'
 import { compareBodies, type ComparisonRow } from '../diff/compare-bodies.ts'
 import { FieldDifferences, InlineComparison } from '../diff/diff-view.tsx'
 import { toFormValues } from '../editor/post-form.ts'
@@ -39,10 +41,11 @@ function Comparison(props: {
   readonly before: PostFields
   readonly after: PostFields
   readonly rows: readonly ComparisonRow[]
+  readonly conflicts: readonly EditConflict[]
   readonly button: Record<'name' | 'value' | 'label', string> | undefined
   readonly hint: string
 }): Child {
-  const { copy, before, after } = props
+  const { copy, before, after, conflicts } = props
   const { sameContent } = useAdminMessages().compare
   return (
     <>
@@ -56,11 +59,16 @@ function Comparison(props: {
         </Form>
       )}
       <FieldDifferences before={before} after={after} />
-      {before.body === after.body ? (
+      {before.body === after.body && !copy.overlaps.some(({ field }) => field === 'body') ? (
         <p class="empty">{sameContent}</p>
       ) : (
         <InlineComparison rows={props.rows} />
       )}
+      {conflicts.map((conflict) => (
+        <article class="conflict">
+          <ConflictVersions conflict={conflict} />
+        </article>
+      ))}
     </>
   )
 }
@@ -92,6 +100,10 @@ export async function showChanges(context: AdminContext): Promise<Response> {
   const saved = post ?? { ...defaultFields, author: copy.values.author }
   // The page offers to discard the changes, so it shows joined text rather than no changes.
   const current = previewFields(web, getShownValues(copy, copy.values), saved)
+  // `current` has only one version of each.
+  const conflicts = await mapConcurrent(copy.overlaps, limits.storeConcurrency, (overlap) =>
+    describeOverlap(context, copy, overlap),
+  )
   if (snapshotId === undefined) {
     const displayNameOf = await loadDisplayNames(context, [{ by: '', with: copy.writers }])
     const button = { name: 'discard', value: 'yes', label: autosaves.discardChanges }
@@ -99,6 +111,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
       describeUnpublished(locale, copy.writers.map(displayNameOf)),
       <Comparison
         copy={copy}
+        conflicts={conflicts}
         before={saved}
         after={current}
         rows={await compareBodies(context, saved, current)}
@@ -115,6 +128,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
     messages.reasons[reason],
     <Comparison
       copy={copy}
+      conflicts={conflicts}
       before={current}
       after={restored}
       rows={await compareBodies(context, current, restored)}

@@ -2,8 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { classifyEdit } from '../../../../../../src/web/http/admin/conflicts/classify-edit.ts'
-import { assignColumns } from '../../../../../../src/web/http/admin/conflicts/columns.ts'
 import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
 import { createPost, savePost } from '../../../../../support/save-post.ts'
 import {
@@ -63,25 +61,25 @@ async function setUp(body: string) {
 }
 
 describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) => {
-  test('show the original text, and the authors in one order', async () => {
+  test('show each author’s changes in one order, and then the full texts', async () => {
     const write = (price: number, hour: number) =>
       `It costs ${price} today.\n\nCome by.\n\nOpen at ${hour} daily.`
     const { [way]: edit, expectConflicts } = await setUp(write(5, 9))
     await edit('ben', write(7, 10))
     await edit('ada', write(6, 8))
     await expectConflicts(
-      /ada and ben .*Original text It costs 5 today. ada .*costs 6 .* ben .*costs 7/,
-      /ada and ben .*Original text Open at 9 daily. ada .*at 8 .* ben .*at 10/,
+      /ada and ben .*ada .*costs 5 6 .* ben .*costs 5 7 .*Show full text ada It costs 6 today. ben It costs 7 today. .*Original text It costs 5 today./,
+      /ada and ben .*ada .*at 9 8 .* ben .*at 9 10 .*Original text Open at 9 daily./,
     )
   })
 
   test('label the Markdown source if the formatted text hides a difference', async () => {
-    const { [way]: edit, expectConflicts } = await setUp('See the [mill](/old).')
-    for (const by of ['ada', 'ben'] as const) await edit(by, `See the [mill](/${by}).`)
-    await expectConflicts(/Markdown See the \[mill/)
+    const { [way]: edit, expectConflicts } = await setUp('See the mill. <!-- old -->')
+    for (const by of ['ada', 'ben'] as const) await edit(by, `See the mill. <!-- ${by} -->`)
+    await expectConflicts(/Markdown See the mill. <!-- old ada -->/)
   })
 
-  test('label a move and a deletion', async () => {
+  test('name the deleted text that a move would restore', async () => {
     const [start, call, rest] = [
       'Welcome all.',
       'Call me on 555 1234 tonight.',
@@ -90,7 +88,7 @@ describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) =
     const { [way]: edit, expectConflicts } = await setUp([start, call, rest].join('\n\n'))
     await edit('ada', [start, rest].join('\n\n'))
     await edit('ben', [start, rest, call].join('\n\n'))
-    await expectConflicts(new RegExp(`ada .*Deleted “${call}”.* ben .*Moved “${call}”`))
+    await expectConflicts(new RegExp(`ada .*${call}.* ben .*Restores “${call}” .*ben’s version`))
   })
 })
 
@@ -129,7 +127,7 @@ describe('a saved move with a merged edit between its ends', () => {
     const blog = await setUp(write(0, 'daily'))
     await blog.saved('ada', write(2, 'weekly'))
     await blog.saved('ben', write(6, 'daily'))
-    await blog.expectConflicts(/ada .*Moved .*Come by. Call me.* ben .*Moved .*outside. Call me/)
+    await blog.expectConflicts(/ada .*Come by. Call me.* ben .*outside. Call me.*Show full text/)
     return blog
   }
 
@@ -168,48 +166,5 @@ test.each([
     await saved('ada', start + call)
     await saved('ben', start + bake)
     expect(await useAllHidden()).toMatchObject({ body, conflicts: [] })
-  },
-)
-
-test.each([
-  ['ba ab', 'ab ab'],
-  ['ab cb', 'ab cb'],
-  ['ab bc ca', 'ab- -bc a-c'],
-  ['aa ba', 'aa ab'],
-])('conflicts between the authors "%s" get the columns "%s"', (authors, expected) => {
-  const rows = authors.split(' ')
-  const columns = assignColumns(
-    rows.map((row) => ({ versions: Array.from(row, (title) => ({ title })) })),
-  )
-  expect(
-    columns.map((row, at) => row.map((index) => rows[at]![index] ?? '-').join('')).join(' '),
-  ).toBe(expected)
-})
-
-test.each([
-  ['Bye.\nCall me now.', 'Bye.', { type: 'moved', parts: ['Call me now.'] }],
-  ['Bye.\nCall me now.', 'Call me now.', { type: 'moved', parts: ['Bye.'] }],
-  ['Call me.\nBye.', 'Bye.', { type: 'deleted', parts: ['now'] }],
-  ['Call us.\nBye.', 'Bye.', undefined],
-])('the version %j, in conflict with %j, is classified as %j', (version, other, expected) => {
-  expect(classifyEdit('Call me now.\nBye.', version, [other])).toEqual(expected)
-})
-
-test.each([
-  ['AC/D/EB', 'AXC/D/E', 'B'],
-  ['BC/D/EA', 'AXC/D/E', 'A'],
-  ['D/E/ABC', 'AXC/D/E', 'ABC'],
-  ['D/E/AYC', 'AXC/D/E', 'AC'],
-  ['D/E/ABC', 'D/ABC/E', 'ABC'],
-  ['D/ABC/E', 'D/E/ABC', 'ABC'],
-  ['D/ABC/E', 'ABC/D/X', undefined],
-  ['E/D/ABC', 'AXC/D/E', undefined],
-])(
-  'reordering the sentences ABC/D/E to %s, against %s, labels %s as moved',
-  (own, other, moved) => {
-    const write = (letters: string) => letters.replace(/\w/g, '$&. ').replaceAll('/', '\n')
-    expect(classifyEdit(write('ABC/D/E'), write(own), [write(other)])).toEqual(
-      moved && { type: 'moved', parts: Array.from(moved, (letter) => `${letter}.`) },
-    )
   },
 )

@@ -2,57 +2,133 @@ import { expect, test } from 'vitest'
 
 import { renderPostMarkdown } from '../../../../../../src/content/markdown/markdown.ts'
 import {
-  markDifferences,
+  compareVersions,
   parsePassage,
 } from '../../../../../../src/web/http/admin/conflicts/passages.ts'
 
 const render = (source: string) => parsePassage(source, renderPostMarkdown(source, { math: true }))
-const compare = (text: string, other: string) => markDifferences(render(text), [render(other)])
 
-test('marks differing words inside formatting, without showing Markdown', () => {
+function compareAll(original: string | undefined, ...texts: string[]) {
+  const versions = texts.map(render)
+  return versions.map(
+    compareVersions(original === undefined ? undefined : render(original), versions, {}),
+  )
+}
+
+const compare = (text: string, original: string) => compareAll(original, text)[0]!.excerpt
+const count = (prefix: string, length: number) =>
+  Array.from({ length }, (_, at) => `${prefix}${at}`).join(' ')
+
+test('marks changed words inside formatting, without showing Markdown', () => {
   expect(compare('[Rye](/rye) costs **6** & up', '[Rye](/rye) costs **7** & up')).toEqual({
-    html: '<p><u>Rye</u> costs <strong><mark>6</mark></strong> &amp; up</p>\n',
+    text: '<p><u>Rye</u> costs <del><strong>7</strong></del> <ins><strong>6</strong></ins> &amp; up</p>',
+    source: '',
   })
 })
 
 test.each([
-  ['a URL', 'Old [mill](/12)', 'New [mill](/21)'],
-  ['alt text', 'Old ![rye](/a.png)', 'New ![spelt](/a.png)'],
-  ['a comment', 'Old <!-- rye -->', 'New <!-- spelt -->'],
-  ['formatting', '*Rye* bread', 'Rye *bread*'],
-  ['a link definition', '[mill]: /rye', ''],
-])('also shows the Markdown of passages that differ in %s', (_, text, other) => {
-  expect(compare(text, other).source).toContain('<mark>')
-})
-
-test('renders a formula, and marks its differences in the Markdown', () => {
-  const { html, source } = compare('So $a + b$.', 'So $a - b$.')
-  expect(html).toMatch(/^<p>So <math.*<\/math>\.<\/p>/s)
-  expect(source).toContain('<mark>+</mark>')
+  ['a URL', 'Old [mill](/12)', 'Old [mill](/21)', '/12'],
+  ['alt text', 'Old ![rye](/a.png)', 'New ![spelt](/a.png)', 'rye'],
+  ['an image', '![](/a.png)', '![](/b.png)', '<img src="/a.png"'],
+  ['a comment', 'Old <!-- rye -->', 'New <!-- spelt -->', 'rye'],
+  ['formatting', '*Rye* bread', 'Rye *bread*', '<em>.*Rye'],
+  ['a link definition', '[mill]: /rye', '[mill]: /oat', 'rye'],
+  ['whitespace', 'Rye  bread', 'Rye bread', '␣'],
+  ['a formula', 'So $a + b$.', 'So $a - b$.', '<math'],
+  ['a heading level', 'Rye\n\n## Oat', 'Rye\n\n### Oat', ''],
+])('shows a change of %s', (_, text, original, inserted) => {
+  const { text: html, source } = compare(text, original)
+  expect([html, source].join()).toMatch(
+    inserted ? new RegExp(`<ins>(?:(?!</ins>).)*${inserted}`, 's') : '<del>',
+  )
 })
 
 test('a passage adds no scripts, ids, links, headings or controls to the page', () => {
-  const text = '# Title\n\n- [x] [a](/a) `<input>`\n\n<script>1</script><button>b</button>'
-  const { html, source } = compare(text, 'Other')
-  expect([html, source].join()).not.toMatch(/<(?:script|a|h\d|input|button)\b| id=/)
+  const text =
+    '# Title\n\n- [x] [a](/a) `<input>` &lt;a&gt;\n\n<script>1</script><button>b</button>'
+  const compared = [...compareAll('Other', text), ...compareAll(text, text, '')]
+  const html = compared.flatMap(({ excerpt, result }) => [
+    excerpt.text,
+    excerpt.source,
+    result.text,
+    result.source,
+  ])
+  expect(html.join()).not.toMatch(/<(?:script|a|h\d|input|button)\b| id=/)
 })
 
 test('shows no Markdown for a list that only has another item', () => {
-  expect(compare('1. a\n2. x\n2. b', '1. a\n2. b').source).toBeUndefined()
+  expect(compare('1. a\n2. x\n2. b', '1. a\n2. b').source).toBe('')
+})
+
+test('shows six words around a change, and the whole passage in the result', () => {
+  const write = (word: string) => `${count('a', 200)} ${word} ${count('b', 200)}`
+  const { excerpt, result } = compareAll(write('tank'), write('pump'))[0]!
+  expect(excerpt.text).toBe(
+    '<p>[…] a194 a195 a196 a197 a198 a199 <del>tank</del> <ins>pump</ins> b0 b1 b2 b3 b4 b5 […] </p>',
+  )
+  expect(result.text).toBe(`<p>${write('<ins>pump</ins>')}</p>`)
+})
+
+test('abridges Chinese text by characters', () => {
+  const write = (word: string) => `${'今天天气很好'.repeat(9)}${word}${'我们去了公园'.repeat(9)}`
+  expect(compare(write('茶'), write('水')).text).toBe(
+    '<p>[…] 今天天气很好今天天气很好<del>水</del> <ins>茶</ins>我们去了公园我们去了公园[…] </p>',
+  )
+})
+
+test('omits distant list items and table rows, but keeps the numbers and columns of the others', () => {
+  const list = (word: string) => `1. ${count('a', 9)}\n2. ${count('b', 9)} ${word}`
+  expect(compare(list('x'), list('y')).text).toMatch(/^<ol><li value="2">\[…\] b3/)
+  const table = (word: string) => `| A | B |\n|-|-|\n| c | ${count('a', 9)} ${word} |`
+  expect(compare(table('x'), table('y')).text).toMatch(/<table><tbody><tr><td><\/td><td>\[…\] a3/)
 })
 
 test.each([
-  ['paragraph', 'Rye is \n\ndark.', 'Rye is dark.'],
-  ['list item', '- Rye is\n- dark.', '- Rye is dark.'],
-])('shows no Markdown for a split %s', (_, split, joined) => {
-  expect(compare(split, joined).source).toBeUndefined()
-  expect(compare(joined, split).source).toBeUndefined()
+  ['a paragraph', (text: string) => text],
+  ['a long list', (text: string) => `- ${text.replace(/ (?=[ab]\d)/g, '\n- ')}`],
+  ['code', (text: string) => `~~~\n${text}\n~~~`],
+])('marks deleted words that a version restores far from its own change, in %s', (_, format) => {
+  const write = (phone: string, day: string) =>
+    format(`${count('a', 400)} call${phone} now ${count('b', 400)} ${day}`)
+  const [ada, ben] = compareAll(
+    write(' 555 0134', 'Friday'),
+    write('', 'Friday'),
+    write(' 555 0134', 'Monday'),
+  )
+  expect(ben!.excerpt.text).toContain('call <mark>555 0134</mark> now')
+  expect(ben!.result.text).toContain('call <mark>555 0134</mark> now')
+  expect([ada!.restored, ben!.restored]).toEqual(['Friday', '555 0134'])
 })
 
-test('abridges the unchanged paragraphs of a long passage', () => {
-  const { html } = compare(
-    'a b c d e f g h X'.replaceAll(' ', '\n\n'),
-    'a b c d e f g h'.replaceAll(' ', '\n\n'),
-  )
-  expect(html.replace(/<.*?>|\n/g, '')).toBe('a[…]hX')
+test.each([1, 3])(
+  'marks deleted words in a paragraph that has moved across %i others',
+  (crossed) => {
+    const call = (phone: string, day: string) =>
+      `${count('c', 60)} call${phone} before ${day}. Bye.`
+    const rest = ['x', 'y', 'z']
+      .slice(0, crossed)
+      .map((each) => `${count(each, 40)}.`)
+      .join('\n\n')
+    const [ada, ben] = compareAll(
+      `${call(' on 555 0134', 'Friday')}\n\n${rest}`,
+      `${call('', 'Friday')}\n\n${rest}`,
+      `${rest}\n\n${call(' on 555 0134', 'Monday')}`,
+    )
+    expect([ada!.restored, ben!.restored]).toEqual(['Friday.', 'on 555 0134'])
+    expect(ben!.excerpt.text).toMatch(/<mark>on 555 0134<\/mark>.*Monday/)
+    expect(ben!.excerpt.text).not.toMatch(/[cxyz]20/)
+    expect(ben!.excerpt.source).toBe('')
+  },
+)
+
+test('never omits new or restored words', () => {
+  const [old, added] = [count('a', 99), count('b', 99)]
+  const { text } = compareAll(old, '', `${old} ${added}`)[1]!.excerpt
+  expect(text).toBe(`<p><mark>${old}</mark><ins> ${added}</ins></p>`)
+})
+
+test('without an original, marks the words that the other version lacks', () => {
+  expect(
+    compareAll(undefined, 'A red hat', 'A blue hat').map(({ excerpt }) => excerpt.text),
+  ).toEqual(['<p>A <ins>red</ins> hat</p>', '<p>A <ins>blue</ins> hat</p>'])
 })

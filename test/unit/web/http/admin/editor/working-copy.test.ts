@@ -109,8 +109,8 @@ describe('an edit conflict', () => {
     const { html } = await typeOverlap()
     const pages = [await show(path, ben), await show(`${path}/conflicts`)]
     for (const each of [html, ...pages]) {
-      expect(each).toMatch(/<bdi>Ann<(?:(?!<bdi>).)*<mark>flaw</)
-      expect(each).toMatch(/<bdi>Ben<(?:(?!<bdi>).)*<mark>slip</)
+      expect(each).toMatch(/<bdi>Ann<(?:(?!<bdi>).)*<ins>flaw</)
+      expect(each).toMatch(/<bdi>Ben<(?:(?!<bdi>).)*<ins>slip</)
       expect(each).not.toContain('name="dismiss"')
     }
     for (const page of pages) expect(await findHtmlErrors(page)).toEqual([])
@@ -156,7 +156,6 @@ describe('an edit conflict', () => {
       '/admin',
       '/admin/posts',
       duplicate,
-      `${path}/changes`,
     ]
     for (const url of pages) expect.soft(listPrices(await show(url)), url).toEqual(['200'])
     app.blog.addToken('A', 'write')
@@ -164,6 +163,26 @@ describe('an edit conflict', () => {
       token: 'A',
     })
     expect(listPrices(await response.text())).toEqual(['200', '150'])
+  })
+
+  test('appears with every version, but not as joined text, on the page that offers to discard it', async () => {
+    await typePrices()
+    const html = await show(`${path}/changes`)
+    for (const text of ['Only', 'now costs'])
+      for (const price of [150, 200])
+        expect(html).toContain(`${text} <del>100</del> <ins>${price}</ins> euros`)
+    expect(html).not.toMatch(/250 euros|>250<|name="resolve"/)
+    expect(await findHtmlErrors(html)).toEqual([])
+  })
+
+  test('between typing and a later save shows the typing on the page that offers to discard it', async () => {
+    const tab = await openTab(ann)
+    tab.set('body', edited('flaw'))
+    await tab.sync()
+    await editByApi({ body: edited('slip') })
+    const html = await show(`${path}/changes`)
+    expect(html).toContain('<ins>flaw</ins>')
+    expect(html).not.toContain('identical')
   })
 
   test('appears as one version in the editor’s preview, with unsent typing, only for those who may edit', async () => {
@@ -238,10 +257,10 @@ describe('an edit conflict', () => {
         for (const tab of [anns, bens]) await tab.sync()
       }
       const page = await show(`${path}/conflicts`)
-      expect(page).toContain('<em><mark>noon</mark></em>')
+      expect(page).toContain('<ins><em>noon</em></ins>')
       expect(page).not.toContain('Keep both')
       expect(
-        page.split(/Current text|Write a new version/)[0]?.replace(/<[^>]*>/g, ''),
+        page.split(/Show full text|Write a new version/)[0]?.replace(/<[^>]*>/g, ''),
       ).not.toContain('figcaption')
     },
   )
@@ -279,7 +298,7 @@ describe('an edit conflict', () => {
     // A text of neither side may be an unchecked join, so the saved versions stay available.
     anns.set('body', edited('flawslip'))
     await anns.sync()
-    expect(await show(`${path}/conflicts`)).toContain('<mark>slip</mark>')
+    expect(await show(`${path}/conflicts`)).toContain('<ins>slip</ins>')
     anns.set('body', edited('flaw'))
     await anns.sync()
     await submit({ ...anns.capture(), do: 'keep' })

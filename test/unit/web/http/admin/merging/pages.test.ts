@@ -64,8 +64,8 @@ describe('open conflicts', () => {
   test('mark the words in which the versions differ and can be resolved', async () => {
     const post = await saveConcurrently(await createPost(), ...skies)
     const html = await page(ben, path(post, 'conflicts'))
-    expect(html).toContain('The sky is <mark>red</mark>.')
-    expect(html).toContain('The sky is <mark>grey</mark>.')
+    expect(html).toContain('The sky is <del>blue</del> <ins>red</ins>.')
+    expect(html).toContain('The sky is <del>blue</del> <ins>grey</ins>.')
     expect(plainText(html)).toContain('Ana Lind and ben changed the same passage')
     const [conflict] = post.conflicts
     const response = await ben.post(path(post, 'conflicts'), {
@@ -180,7 +180,7 @@ describe('open conflicts', () => {
     const options = { ifMatch: [post.revision], mode: 'change', by: 'ana' } as const
     await blog.posts.save(post.id, { summary: 'Chowder' }, options)
     const html = await page(ben, path(post, 'conflicts'))
-    expect(html).toContain('<mark>Chowder</mark>')
+    expect(html).toContain('<ins>Chowder</ins>')
     await ben.post(path(post, 'conflicts'), buttonField(html, 'Keep both'))
     expect((await blog.posts.read(post.id))?.summary).toBe('Stew\n\nChowder')
   })
