@@ -11,11 +11,11 @@ const bar = requireElement('.writing-bar', HTMLElement)
 
 const findConflicts = () => document.querySelector<HTMLDetailsElement>('#edit-conflicts')
 
-/** On a phone, the keyboard and the expanded conflicts would leave no room for the text. */
+/** On a phone, the keyboard and the expanded conflicts would leave no room for the text. `#said` is focused on load. */
 const smallScreen = matchMedia('(width <= 34rem), (height <= 30rem)')
 
 const needsRoom = (): boolean =>
-  smallScreen.matches && document.activeElement?.matches('#panes *, :read-write') === true
+  smallScreen.matches && document.activeElement?.matches('#panes :not(#said), :read-write') === true
 
 export const hasConflicts = (): boolean => findConflicts() !== null
 
