@@ -92,7 +92,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     },
   )
 
-  test('conflicting edits are resolved side by side, and readers never see conflict markers', async () => {
+  test('conflicting edits are resolved on the Conflicts page, and readers never see conflict markers', async () => {
     const id = await publishPost('Clash')
     const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
     await replaceInBody(anaPage, 'Grass is green.', 'Grass is mostly yellow here.')

@@ -4,6 +4,7 @@ import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
 import { compareText } from '../../../../common/text.ts'
+import { excerpt } from '../../../../content/markdown/html-fragments.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
@@ -11,12 +12,7 @@ import { linkTo, SavedAt } from '../common/components.tsx'
 import { editorPath, historyPath } from '../common/paths.ts'
 import { MarkdownSource } from '../diff/diff-view.tsx'
 import type { ConflictOption, EditConflict, EditConflicts } from './edit-conflicts.ts'
-import {
-  compareVersions,
-  renderUnmarked,
-  type ComparedPassage,
-  type PassageHtml,
-} from './passages.ts'
+import { compareVersions, type ComparedPassage, type PassageHtml } from './passages.ts'
 import { isInPlace } from '../../../../store/blog/resolution.ts'
 
 /** The length of the quotation in a label. */
@@ -39,10 +35,8 @@ function PassageText({ html }: { html: PassageHtml | undefined }): Child {
 }
 
 function RestoredLabel({ id, compared }: Choice): Child {
-  const characters = Array.from(compared?.restored ?? '')
-  if (characters.length === 0) return null
-  const start = characters.slice(0, quotationCharsMax).join('').trimEnd()
-  const text = characters.length > quotationCharsMax ? `${start}…` : start
+  if (!compared?.restored) return null
+  const text = excerpt(compared.restored, quotationCharsMax).replace(/\p{Cs}/gu, '')
   return (
     <small class="restores" id={`${id}-restores`}>
       {fill(useAdminMessages().conflicts.restores, { text })}
@@ -73,10 +67,9 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
   const authors = versions.flatMap(toChoices).sort((a, b) => compareText(a.title, b.title))
   // The current text needs a row if it has words that no other row shows.
   const needsRow = hasLaterTyping === true || versions.length < 2
-  const rows = [...(needsRow ? toChoices(current, 'current') : []), ...authors]
-  const others = renderButton
-    ? [...toChoices(both, 'both'), ...(needsRow ? [] : toChoices(current, 'current'))]
-    : []
+  const currents = toChoices(current, 'current')
+  const rows = needsRow ? [...currents, ...authors] : authors
+  const others = renderButton ? toChoices(both, 'both').concat(needsRow ? [] : currents) : []
   return (
     <>
       <div class="conflict-heading">
@@ -112,7 +105,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
           {original && (
             <>
               <h3>{messages.original}</h3>
-              <PassageText html={renderUnmarked(original)} />
+              <PassageText html={compare(original).result} />
             </>
           )}
         </details>

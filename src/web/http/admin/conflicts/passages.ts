@@ -14,14 +14,13 @@ import {
   type DiffPart,
   type Word,
 } from '../diff/diff-words.ts'
-import { diffFormattedText } from '../diff/formatted-diff.ts'
 import { listLeaves, parseFormattedText, type FormattedNode } from '../diff/formatted-text.ts'
 import type { DiffOptions } from '../diff/inline-diff.ts'
 import { diffPlainText, markChange, type DiffHtml } from '../diff/text-diff.ts'
 
 export interface Passage {
   readonly source: string
-  /** Absent for plain text, and for Markdown that is too long to compare as formatted text. */
+  /** Absent for plain text and very long Markdown. */
   readonly nodes?: readonly FormattedNode[]
   /** A status or date is compared as a whole. */
   readonly isValue?: boolean
@@ -36,14 +35,13 @@ export interface PassageHtml {
 }
 
 export interface ComparedPassage {
-  /** The changes and the restored words, with a few words around each. */
   readonly excerpt: PassageHtml
   readonly result: PassageHtml
   /** The words of the original that it has, and that an author has removed. */
   readonly restored: string
 }
 
-/** One pass finds the words that are in order, and each further one finds those that have moved together. */
+/** Passes after the first match moved text. */
 const passesMax = 3
 
 const figureSource = /^(?:\[?!\[.*\)|<figure[^]*<\/figure>)$/
@@ -74,11 +72,6 @@ export function repeatsImage(
   const urls = listImageUrls(combined)
   const surpluses = versions.map((version) => new Set(subtract(urls, listImageUrls(version))))
   return urls.some((url) => surpluses.every((surplus) => surplus.has(url)))
-}
-
-export function renderUnmarked({ source, nodes }: Passage): PassageHtml {
-  const text = nodes && diffFormattedText(nodes, nodes, { labels: {}, isComplete: true }).after
-  return { text: text || escapeHtml(source) }
 }
 
 const diffField = (before: Passage, after: Passage): DiffHtml =>

@@ -1,4 +1,4 @@
-/** Reads the HTML of a diff as words, so that they can be marked and abridged without breaking its elements. */
+/** Reads a diff's HTML as words, to mark and abridge them without breaking its elements. */
 
 import { splitWords } from '../../../../../buckets/text/hunks.ts'
 import { escapeHtml, unescapeHtml } from '../../../../common/text.ts'
@@ -58,7 +58,6 @@ export function parseDiff(diff: string): readonly DiffPart[] {
   return parts
 }
 
-/** The words of the old or new text. */
 export const listWords = (parts: readonly DiffPart[], side: 'old' | 'new'): readonly Word[] =>
   parts.filter(
     (part): part is Word =>

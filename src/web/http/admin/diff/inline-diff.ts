@@ -110,7 +110,7 @@ export function diffInline(
   { labels, isComplete = false }: DiffOptions,
 ): DiffHtml {
   const old = trimSpaces(tokenize(before, labels))
-  const now = before === after ? old : trimSpaces(tokenize(after, labels))
+  const now = trimSpaces(tokenize(after, labels))
   const parts: DiffHtml[] = []
   let at = 0
   for (const { base, side } of joinNearby(findHunks(old.map(getKey), now.map(getKey)), old)) {
