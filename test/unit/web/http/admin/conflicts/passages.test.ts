@@ -132,3 +132,12 @@ test('without an original, marks the words that the other version lacks', () => 
     compareAll(undefined, 'A red hat', 'A blue hat').map(({ excerpt }) => excerpt.text),
   ).toEqual(['<p>A <ins>red</ins> hat</p>', '<p>A <ins>blue</ins> hat</p>'])
 })
+
+test('a version that is too long to render is compared as Markdown, and stays text', () => {
+  const original = render(`${count('a', 30)} rye <b> ${count('b', 30)}`)
+  const long = { source: original.source.replace('rye', 'oat') }
+  const { excerpt, result } = compareVersions(original, [long], {})(long)
+  expect(excerpt.text).toMatch(/a29 <del>rye<\/del> ?<ins>oat<\/ins> &lt;b&gt; b0/)
+  expect(excerpt.text).not.toContain('a0 ')
+  expect(result.text).toMatch(/a0 .*oat.* b29/)
+})
