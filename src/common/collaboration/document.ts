@@ -39,6 +39,8 @@ export const getFieldArray = (doc: Y.Doc): Y.Array<unknown> => doc.getArray('fie
 /** Only servers write these two (`src/store/working-copies/overlaps/records.ts`). */
 export const getOverlapRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('overlaps')
 export const getResolvedOverlaps = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('resolved')
+/** The value of a resolved id that is not an author's choice. */
+export const checkedPaste = 'paste'
 
 export function isFieldEntry(entry: unknown): entry is FieldEntry {
   return Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[1] === 'string'

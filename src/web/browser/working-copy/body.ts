@@ -2,7 +2,6 @@
 
 import type * as Y from 'yjs'
 
-import { getResolvedOverlaps } from '../../../common/collaboration/document.ts'
 import type { BodyView, TextRange, TextSelection, ViewContext } from '../editor/body-view.ts'
 import { createElement } from '../shared/dom.ts'
 import { writeChanges, type TextChange } from '../shared/text-change.ts'
@@ -75,8 +74,6 @@ export class Body {
   setText(text: Y.Text): void {
     const undoManager = new DeduplicatingUndoManager(text)
     undoManager.addTrackedOrigin(this)
-    // Undoing a replacement that a resolution has retyped would put the old word next to the chosen one.
-    getResolvedOverlaps(undoManager.doc).observe(() => undoManager.clear())
     this.#text = text
     this.#undoManager = undoManager
     const notify: ChangeListener = (event) => this.#listeners.forEach((each) => each(event))

@@ -1,7 +1,7 @@
 /**
  * Finds the undo or redo steps that somebody else's deletion has superseded. To Yjs, a step only restores what this tab
  * deleted. That text must stay deleted if they have since deleted from its pasted copy or its replacement, or have
- * deleted the text around it.
+ * deleted the text around it. A step is also superseded if they have deleted all that it would remove.
  */
 
 import * as Y from 'yjs'
@@ -185,6 +185,10 @@ function findOrphanTime(
 const isStructural = ({ inserted, deleted }: Step): boolean =>
   [inserted, deleted].every((all) => findWords(join(all)).length === 0)
 
+/** Yjs would skip such a step. */
+const hasNoEffect = ({ inserted, deleted }: Step): boolean =>
+  deleted.length === 0 && inserted.length > 0 && inserted.every(({ remoteTime }) => remoteTime)
+
 /** Groups those of the steps that have only whitespace between their changes. */
 function groupAdjacent(steps: ReadonlySet<Step>, characters: readonly Character[]) {
   const groups = [new Set<Step>()]
@@ -212,7 +216,7 @@ export function findSupersededSteps(
     new Set([...structural, ...moves.flatMap(({ cut, paste }) => [cut, paste])]),
     characters,
   )
-  const superseded = new Set<StackItem>()
+  const superseded = new Set(steps.filter(hasNoEffect).map(({ item }) => item))
   const supersede = (step: Step, time: number | undefined): void => {
     if (!time) return
     step.supersededAt ??= time

@@ -93,7 +93,7 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
     ['a deletion in two steps', [replace('0142 '), replace('555-')], ' Dial at the gate.'],
     ['a deletion at the start of a sentence', [replace('Dial 555-0142 ')], 'at the gate. '],
     ['a deletion at the end of a sentence', [replace(' 555-0142 at the gate.')], ' Dial'],
-  ])('skips %s after a co-author deletes its text', (_name, edits, ...deletions) => {
+  ])('does not undo %s after a co-author deletes its text', (_name, edits, ...deletions) => {
     const editor = collaborate(edits, ...deletions)
     const expected = editor.markdown
     editor.binding.undo()
@@ -142,7 +142,18 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
     expect(editor.markdown).toBe(original.replace(sentence, ''))
   })
 
-  it('undoes the edits before and after a skipped move', () => {
+  it.each<[string, Edit, string]>([
+    ['one character of a rewrite', replace('Lunch is free.', 'Meals costt extra.'), 'x'],
+    ['all of an insertion', append('Lunch is', ' always'), ' always'],
+  ])('ends the history when a co-author deletes %s', (_name, edit, deletion) => {
+    const editor = collaborate([append('Goodbye.', ' See you.'), edit], deletion)
+    const expected = editor.markdown
+    expect(editor.undoManager.canUndo()).toBe(false)
+    undo(editor)
+    expect(editor.markdown).toBe(expected)
+  })
+
+  it('undoes only the edits after a move that cannot be undone', () => {
     const editor = collaborate(
       [replace('Welcome', 'Hi'), move(), replace('Lunch', 'Tea')],
       sentence,
@@ -150,6 +161,6 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
     move('free.')(editor)
     replace('The tour starts early. Wear boots.')(editor)
     undoAll(editor)
-    expect(editor.markdown).toBe(collaborate([move()], sentence).markdown)
+    expect(editor.markdown).toBe(collaborate([replace('Welcome', 'Hi'), move()], sentence).markdown)
   })
 })
