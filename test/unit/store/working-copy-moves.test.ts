@@ -6,6 +6,7 @@ import { wordPatches } from '../../../buckets/text/patches.ts'
 import type { SyncClient } from '../../../src/common/collaboration/client.ts'
 import type { PostView } from '../../../src/store/blog/blog.ts'
 import { applyPatches } from '../../../src/store/working-copies/yjs-items.ts'
+import { DeduplicatingUndoManager } from '../../../src/web/browser/working-copy/undo.ts'
 import { EditorServers } from '../../support/editor-servers.ts'
 import { isFullRun, rounds } from '../../support/rounds.ts'
 
@@ -155,17 +156,62 @@ describe.each([
     expect(await readOutcomes()).toEqual([moved(line), write(opening, parking, dogs, line, coat)])
   })
 
-  test('is an overlap if the deleted words are retyped in later requests', async () => {
+  test.each(['Call Jo on Monday for directions.', '555 0100 is the number.', '&nbsp;'])(
+    'counts %j as new text once both deletions have reached the server',
+    async (text) => {
+      const [ann, ben] = await openTabs({ isLive, body: write(opening, '&nbsp;', line, coat) })
+      for (const tab of [ann, ben]) cut(tab, write('&nbsp;', line))
+      await sync(ann, ben)
+      let typed = coat
+      for (const word of `\n\n${text}`.split(/(?= )/)) {
+        type(ben, '', word, typed)
+        typed += word
+        await ben.sync()
+      }
+      expect(await readOutcomes()).toEqual([write(opening, coat, text)])
+    },
+  )
+
+  test('counts deleted words that are retyped in later requests as new text', async () => {
     const [ann, ben] = await openTabs({ isLive })
     type(ann, ' on 555 0100', '')
     type(ben, line, 'Phone')
     await sync(ann, ben)
     type(ben, '', ' 555 0100.', 'Phone')
     await ben.sync()
-    expect(await readOutcomes()).toEqual(
-      ['Call Jo for tickets.', 'Phone 555 0100.'].map((text) => original.replace(line, text)),
-    )
+    const { values, overlaps } = await readCopy()
+    expect(values.body).toBe(original.replace(line, 'Phone 555 0100.'))
+    // Offline, the replacement itself has overlapped the deletion.
+    expect(overlaps).toHaveLength(isLive ? 0 : 1)
   })
+
+  test('applies the deletion of a paragraph to a sentence of it that is pasted later', async () => {
+    const [ann, ben] = await openTabs({ isLive, body: write(opening, `${line} ${dogs}`, coat) })
+    cut(ann, `${line} ${dogs}`)
+    type(ben, `${line} `, '')
+    await sync(ann, ben)
+    paste(ben)
+    await ben.sync()
+    expect((await readCopy()).overlaps).not.toEqual([])
+  })
+
+  test.each(['the same', 'a later'])(
+    'keeps the undo history if the paste is in %s request and merges cleanly',
+    async (request) => {
+      const [ann, ben] = await openTabs({ isLive })
+      const undoManager = new DeduplicatingUndoManager(ann.body)
+      undoManager.addTrackedOrigin(null)
+      type(ann, ' on 555 0100', '')
+      cut(ben)
+      if (request === 'a later') await sync(ann, ben)
+      paste(ben)
+      undoManager.stopCapturing()
+      type(ann, '', ' early', 'opens')
+      await sync(ann, ben, ann)
+      undoManager.undo()
+      expect(ann.body.toJSON()).toBe(moved('Call Jo for tickets.'))
+    },
+  )
 
   test('lets its author add the deleted words again', async () => {
     const [ann, ben] = await openTabs({ isLive })
@@ -341,7 +387,102 @@ test.each([
   ])
 })
 
+test('a resolution clears the undo history', async () => {
+  const [ann, ben] = await openTabs()
+  const undoManager = new DeduplicatingUndoManager(ann.body)
+  undoManager.addTrackedOrigin(null)
+  type(ann, '1', '2')
+  type(ben, '0', '3', '01')
+  await sync(ann, ben, ann)
+  expect(undoManager.canUndo()).toBe(true)
+  const { id } = (await readCopy()).overlaps[0]!
+  await servers.blog().workingCopies.resolveOverlap(post.id, 'ben', id, undefined)
+  await ann.sync()
+  expect(undoManager.canUndo()).toBe(false)
+})
+
+test.each([false, true])(
+  'two authors can add the same line at different places (with a shared paragraph between: %s)',
+  async (sharesParagraph) => {
+    const [ann, ben] = await openTabs()
+    paste(ann, 'Entry is free.', opening)
+    paste(ben, 'Entry is free.', coat)
+    if (sharesParagraph) {
+      type(ann, 'Parking', 'Camping')
+      type(ben, 'hall', 'church')
+    }
+    await sync(ann, ben)
+    const middle = sharesParagraph ? 'Camping is behind the church.' : parking
+    expect(await readOutcomes()).toEqual([
+      write(opening, 'Entry is free.', line, middle, dogs, coat, 'Entry is free.'),
+    ])
+  },
+)
+
+test('an author does not conflict with herself after a restore that only deletes', async () => {
+  const [ann] = await openTabs()
+  type(ann, '', 'big ', 'The ')
+  await ann.sync()
+  await servers.blog().workingCopies.restore(post.id, 'ann', { title: 'Fair', body: original })
+  await ann.sync()
+  servers.wait(60_000)
+  type(ann, 'coat', 'hat')
+  // The response to this request is lost.
+  const editor = { account: 'ann', zone: 'UTC', authorize: () => undefined }
+  await servers.blog().workingCopies.sync(post.id, ann.closingRequest(), editor)
+  type(ann, 'fair', 'show')
+  await ann.sync()
+  expect(await readOutcomes()).toEqual([original.replace('coat', 'hat').replace('fair', 'show')])
+})
+
+describe('renumbered headings', () => {
+  const heading = (day: number): string => `## Day ${day} and what happens at the fair`
+  const body = write(opening, heading(1), parking, heading(2), dogs, heading(3), coat)
+  const changes = [
+    [' fair', ' fair (half price)'],
+    [' at the', ' at our'],
+    [' the fair', ' fair'],
+  ] as const
+
+  test.each(changes)('keep the change of %j to %j on its own line', async (from, to) => {
+    const [ann, ben] = await openTabs({ body })
+    type(ann, '3', '4')
+    type(ann, '2', '3')
+    paste(ann, write(heading(2), line), parking)
+    const edited = heading(2).replace(from, to)
+    applyPatches(ben.body, wordPatches(body, body.replace(heading(2), edited)))
+    const expected = ann.body.toJSON().replace(heading(3), heading(3).replace(from, to))
+    await sync(ann, ben)
+    expect(await readOutcomes()).toEqual([expected])
+  })
+
+  test.each(changes)(
+    'overlap with the change of %j to %j in a deleted heading',
+    async (from, to) => {
+      const [ann, ben] = await openTabs({ body })
+      cut(ann, write(heading(2), dogs))
+      type(ann, '3', '2')
+      applyPatches(
+        ben.body,
+        wordPatches(body, body.replace(heading(2), heading(2).replace(from, to))),
+      )
+      await sync(ann, ben)
+      expect((await readCopy()).overlaps).toHaveLength(1)
+    },
+  )
+})
+
 describe('a repair', () => {
+  test.each([0, 1])('keeps words on their line if tab %i starts a new one there', async (at) => {
+    const tabs = await openTabs()
+    paste(tabs[at]!, 'Entry is free.', dogs)
+    type(tabs[1 - at]!, '', ' Cats are too.', dogs)
+    await sync(...tabs)
+    expect(await readOutcomes()).toEqual([
+      original.replace(dogs, write(`${dogs} Cats are too.`, 'Entry is free.')),
+    ])
+  })
+
   test('credits each word to its author, although the moved text has the same words', async () => {
     const [ann, ben] = await openTabs()
     type(ann, '', ' for help or', 'Jo')

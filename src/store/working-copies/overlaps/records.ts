@@ -2,7 +2,7 @@
  * Stores overlaps in the working copy's Yjs document, so that they always travel together with the joined text.
  *
  *     overlaps   Y.Map: id → the record as JSON, until it is resolved. Earlier releases preserve and ignore both maps.
- *     resolved   Y.Map: id → true, because another server may record the same overlap later. Also marks checked pastes.
+ *     resolved   Y.Map: id → true, because another server may record the same overlap later. Or id → `checkedPaste`.
  */
 
 import { fromBase64, toBase64 } from 'lib0/buffer'
@@ -148,8 +148,8 @@ export function addRecords(
 }
 
 /** Also deletes the records that another server has added again since they were resolved. */
-export function closeRecords(doc: Y.Doc, ids: readonly string[] = []): void {
-  for (const id of ids) getResolvedOverlaps(doc).set(id, true)
+export function closeRecords(doc: Y.Doc, ids: readonly string[] = [], value: unknown = true): void {
+  for (const id of ids) getResolvedOverlaps(doc).set(id, value)
   for (const id of getOverlapRecords(doc).keys())
     if (getResolvedOverlaps(doc).has(id)) getOverlapRecords(doc).delete(id)
 }

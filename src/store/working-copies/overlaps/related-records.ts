@@ -7,14 +7,12 @@
 import { sortedUnique } from '../../../../buckets/lattice.ts'
 import { splitWords } from '../../../../buckets/text/hunks.ts'
 import type { OverlapVersion } from '../../blog/blog.ts'
-import { trimCommon } from './passages.ts'
+import { removeWhitespace, trimCommon } from './passages.ts'
 import type { OverlapRecord } from './records.ts'
 
 export interface SelectedRecord extends OverlapRecord {
   readonly selected: readonly OverlapVersion[]
 }
-
-const removeWhitespace = (text: string): string => text.replace(/\s+/g, '')
 
 /** When a third side arrives, one version of the new overlap is the joined text of the earlier one. */
 const isJoinedText = (version: string, { text, versions }: OverlapRecord): boolean =>

@@ -17,8 +17,14 @@ import { groupBy } from '../../../common/group-by.ts'
 import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
 import { applyPatches, deriveClient, patchText, writeAs } from '../yjs-items.ts'
-import { readTexts, sliceSegments, type Segment } from './align-sides.ts'
-import { mapSides, type JoinedPassage } from './passages.ts'
+import { isUnchanged, readTexts, sliceSegments, type Segment } from './align-sides.ts'
+import {
+  isSameText,
+  mapSides,
+  mergeCleanly,
+  removeWhitespace,
+  type JoinedPassage,
+} from './passages.ts'
 
 /** Each adds a client to the state vector, so a larger repair uses one client per author. */
 const separateInsertionsMax = 20
@@ -114,6 +120,40 @@ export function isHalfOfMove(
       return missing.some((word) => deleted.has(word)) || surplus.some((word) => inserted.has(word))
     }),
   )
+}
+
+/**
+ * The merge can mistake one line for another, as when headings are renumbered. A repair may therefore change the words
+ * of a line only if it has `movable` text, or if the line's own versions require that.
+ *
+ * @returns an empty repair if the join is right, or undefined if that is uncertain.
+ */
+export function keepWordsOnTheirLines(
+  repair: Repair,
+  segments: readonly Segment[],
+  movable: readonly Segment[],
+): Repair | undefined {
+  const { joined } = readTexts(segments)
+  function readLine(from: number, to = from) {
+    const start = `\n${joined}`.lastIndexOf('\n', from)
+    const end = `${joined}\n`.indexOf('\n', to)
+    const line = readTexts(sliceSegments(segments, start, end))
+    const merged = mergeCleanly(line.base, line.sides)
+    const isRight = merged !== undefined && isSameText(merged, line.joined)
+    const needsRepair = merged !== undefined && !isRight && !line.base.includes('\n')
+    return {
+      isRight,
+      mayChange: needsRepair || sliceSegments(movable, start - 1, end + 1).length > 0,
+    }
+  }
+  const isSafe = ([from, to, text]: Patch): boolean =>
+    removeWhitespace(text) === removeWhitespace(joined.slice(from, to)) ||
+    readLine(from, to).mayChange
+  if (repair.patches.every(isSafe)) return repair
+  const isJoinRight =
+    movable.length === 0 &&
+    segments.every((each) => isUnchanged(each) || readLine(each.index).isRight)
+  return isJoinRight ? { patches: [], insertions: [] } : undefined
 }
 
 /** The words of a side that a repair can have copied: all except those that stay where both sides have them. */

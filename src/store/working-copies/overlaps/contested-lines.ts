@@ -1,0 +1,111 @@
+/** Yjs knows on which line each edit was made, whereas the merge guesses that from similar words. */
+
+import { listIndexes } from '../../../../buckets/text/hunks.ts'
+import { findSimilarPairs } from '../../../../buckets/text/similarity.ts'
+import { findWords } from '../../../../buckets/text/tokens.ts'
+import { groupBy } from '../../../common/group-by.ts'
+import { firstServerClient } from '../yjs-items.ts'
+import {
+  assignSide,
+  listChanges,
+  readChanged,
+  readTexts,
+  splitEdits,
+  type Edit,
+  type Segment,
+} from './align-sides.ts'
+import { cutCharsMin } from './crossed-cuts.ts'
+import { findFirst, mapSides } from './passages.ts'
+
+/** The edits that touch a line, or a break between lines, which both sides have touched. */
+function findContested(edits: readonly Edit[]): ReadonlySet<Edit> {
+  const lines = [...readTexts(edits.flat()).base.matchAll(/\n+|[^\n]+/g)]
+  const locate = (offset: number): number => findFirst(lines, ({ index }) => index > offset)
+  const touched = mapSides(() => new Set<number>())
+  let end = 0
+  const changes = edits.flatMap((edit) => {
+    const first = locate(end - 1)
+    end += readTexts(edit).base.length
+    return mapSides((side) => {
+      const near = listChanges(edit, side).length > 0 ? listIndexes([first, locate(end) + 1]) : []
+      for (const line of near) touched[side].add(line)
+      return { edit, near }
+    })
+  })
+  const isContested = (line: number): boolean => touched.every((all) => all.has(line))
+  return new Set(changes.filter(({ near }) => near.some(isContested)).map(({ edit }) => edit))
+}
+
+/** Pairs a side's deletions with its similar insertions. */
+function listPossibleMoves(edits: readonly Edit[], side: 0 | 1) {
+  const listLines = (change: 'deleted' | 'inserted') =>
+    edits.flatMap((edit) => {
+      const lines = readChanged(edit, side)[change].split('\n')
+      const isLong = lines.length > 1 || lines.join('').length >= cutCharsMin
+      return lines.map((line) => ({ edit, isLong, words: findWords(line) }))
+    })
+  const cuts = listLines('deleted')
+  const pastes = listLines('inserted')
+  const pairs = findSimilarPairs(
+    cuts.map(({ words }) => words),
+    pastes.map(({ words }) => words),
+  ).flatMap(({ from, to, similarity }) => {
+    const [cut, paste] = [cuts[from], pastes[to]]
+    return cut && paste ? { cut, paste, similarity } : []
+  })
+  const copies = groupBy(
+    pairs.flatMap(({ cut, paste, similarity }) => (similarity < 0.5 ? [] : [cut, paste])),
+    (line) => line,
+  )
+  const retyped = new Set(
+    pairs.flatMap(({ cut, paste }) => (cut.edit === paste.edit ? [cut.edit] : [])),
+  )
+  return pairs.map(({ cut, paste }) => {
+    // Text that was retyped in place has not moved, and its lines may be renumbered.
+    const isCertain =
+      !retyped.has(cut.edit) ||
+      (cut.edit === paste.edit && [cut, paste].every((line) => (copies.get(line) ?? []).length < 2))
+    return { from: cut.edit, to: paste.edit, isCut: cut.isLong && paste.isLong && isCertain }
+  })
+}
+
+/** Yjs orders insertions at one position arbitrarily, so one side's words can follow the other's new line. */
+function hasCrossedLines(edit: Edit): boolean {
+  const { base, sides, joined } = readTexts(edit)
+  return base === '' && !sides.includes('') && joined.includes('\n')
+}
+
+/** A server derives its edits from a diff, which may disguise a move. */
+const isDerived = (edit: Edit): boolean =>
+  edit.some(({ client, base, sides }) => client >= firstServerClient && !base && sides.join(''))
+
+/**
+ * Hides all edits from the merge, except in contested lines and where their text may have gone.
+ *
+ * @returns `movable`: the edits between which a repair may move words. Undefined if no line is contested.
+ */
+export function narrowToContested(
+  aligned: readonly Segment[],
+): Record<'segments' | 'movable', readonly Segment[]> | undefined {
+  const edits = splitEdits(aligned)
+  const contested = findContested(edits)
+  if (contested.size === 0) return undefined
+  const moves = mapSides((side) => listPossibleMoves(edits, side)).flat()
+  const outgoing = moves.filter(({ from }) => contested.has(from))
+  const targets = new Set([
+    ...contested,
+    ...edits.filter(isDerived),
+    ...outgoing.map(({ to }) => to),
+  ])
+  // A target may be the paste of another, similar line.
+  const sources = new Set(moves.flatMap(({ from, to }) => (targets.has(to) ? [from] : [])))
+  const moved = new Set(outgoing.flatMap(({ from, to, isCut }) => (isCut ? [from, to] : [])))
+  return {
+    segments: edits.flatMap((edit) =>
+      targets.has(edit) || sources.has(edit) ? edit : edit.map((each) => assignSide(each)),
+    ),
+    movable: edits
+      .filter((edit) => moved.has(edit) || isDerived(edit) || hasCrossedLines(edit))
+      .flat(),
+  }
+}
