@@ -69,10 +69,13 @@ function listPossibleMoves(edits: readonly Edit[], side: 0 | 1) {
   })
 }
 
-/** Yjs orders insertions at one position arbitrarily, so one side's words can follow the other's new line. */
-function hasCrossedLines(edit: Edit): boolean {
+/** Yjs keeps both sides' insertions at one position, in any order. That can repeat text, or put words after a new line. */
+function hasCrossedInsertions(edit: Edit): boolean {
   const { base, sides, joined } = readTexts(edit)
-  return base === '' && !sides.includes('') && joined.includes('\n')
+  const hasNewLine = findWords(base).length === 0 && joined.includes('\n')
+  return (
+    sides.every((side) => side !== base && side !== '') && (sides[0] === sides[1] || hasNewLine)
+  )
 }
 
 /** A server derives its edits from a diff, which may disguise a move. */
@@ -105,7 +108,7 @@ export function narrowToContested(
       targets.has(edit) || sources.has(edit) ? edit : edit.map((each) => assignSide(each)),
     ),
     movable: edits
-      .filter((edit) => moved.has(edit) || isDerived(edit) || hasCrossedLines(edit))
+      .filter((edit) => moved.has(edit) || isDerived(edit) || hasCrossedInsertions(edit))
       .flat(),
   }
 }
