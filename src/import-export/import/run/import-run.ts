@@ -53,7 +53,8 @@ import {
 } from '../text/notes.ts'
 import { pickLanguage } from '../text/translations.ts'
 import { describeDifference, visibilityKinds } from './difference-notes.ts'
-import { lastImported, isItemError, ImportTarget } from './import-target.ts'
+import { isItemError, ImportTarget } from './import-target.ts'
+import { lastImported } from './imported-revisions.ts'
 import { reportSkippedButPublic } from './skipped-files.ts'
 import { reuseStoredMedia } from './stored-guesses.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
@@ -388,7 +389,7 @@ class Run {
       const text = `its source is hidden: if ${publicPath} should be public, publish it from “Drafts” at /admin/posts`
       this.#tally.noted(post.origin, { kind: visibilityKinds.unpublished, text })
     } else if (doubt !== undefined) {
-      const text = `${publicPath} is still public${doubt.doubt === 'item' ? ' and was not updated' : ''}: ${doubt.text}`
+      const text = `${publicPath} is still public, with ${doubt.doubt === 'item' ? 'its earlier text' : 'the text of this source'}: ${doubt.text}`
       this.#tally.noted(post.origin, { kind: visibilityKinds.doubtfulPublic, text })
     }
     for (const difference of differences) this.#tally.differs(post.origin, difference)

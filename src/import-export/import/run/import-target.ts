@@ -24,7 +24,6 @@ import type {
   CommentImportResult,
   CommentToImport,
   LoggedImport,
-  Posts,
   RevisionSummary,
   PostView,
   SaveResult,
@@ -39,6 +38,7 @@ import {
 import { findDoubt } from '../text/notes.ts'
 import { postPath } from '../text/slugs.ts'
 import { keepChoices, keepPublished, isUserEdit, staysDraft, type Versions } from './blog-edits.ts'
+import { lastImported, listRevisions, type Imported } from './imported-revisions.ts'
 import { createLogEntry, type LogEntry } from './log-entry.ts'
 import {
   chooseCandidate,
@@ -228,10 +228,12 @@ export class ImportTarget {
   /** Chooses what to save for a post that has later revisions than its last import. */
   async #preserveEdits(
     id: string,
-    compared: Omit<Versions, 'history'>,
+    compared: Omit<Versions, 'history' | 'chosenStatus'>,
   ): Promise<{ readonly input: PostFields; readonly yieldsInConflicts: boolean }> {
     const history = await this.#readHistory(id)
-    const versions = { ...compared, history }
+    const choice = history.find((each) => isUserEdit(each) && each.changed.includes('status'))
+    const chosen = choice && (await this.#withRetry(() => this.#blog.posts.revision(id, choice.id)))
+    const versions = { ...compared, history, chosenStatus: chosen?.status }
     // Another release may have converted the same source differently. The latest imported revision comes first.
     const areFromOtherRelease = (await this.#findRuns(id, history)).map(
       (runs) => runs.length === 0 || runs.some((run) => run.release !== packageVersion),
@@ -449,39 +451,6 @@ function resolveSource(
 function isSame(a: PostFields, b: PostFields): boolean {
   const names = [...postFieldNames, 'tagNames', 'relations'] as const
   return names.every((name) => isSameJson(a[name], b[name]))
-}
-
-export interface Imported {
-  readonly revisionId: string
-  readonly fields: PostFields
-}
-
-const revisionPageSize = 100
-
-/**
- * Finds the newest imported revision, skipping later edits by authors.
- * @returns undefined if there is none.
- */
-export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
-  for await (const { id: revisionId, by: saver } of listRevisions(posts, id)) {
-    if (saver !== by) continue
-    const fields = await posts.revision(id, revisionId)
-    return fields === undefined ? undefined : { revisionId, fields }
-  }
-  return undefined
-}
-
-/** Yields a post's revisions, newest first. */
-export async function* listRevisions(posts: Posts, id: string): AsyncGenerator<RevisionSummary> {
-  let cursor: string | null = ''
-  while (cursor !== null) {
-    const page: Awaited<ReturnType<Posts['revisions']>> = await posts.revisions(id, {
-      limit: revisionPageSize,
-      cursor: cursor || undefined,
-    })
-    yield* page?.revisions ?? []
-    cursor = page?.next ?? null
-  }
 }
 
 const itemErrorCodes: ReadonlySet<string> = new Set([

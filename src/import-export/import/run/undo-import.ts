@@ -30,7 +30,7 @@ import type {
   PostStep,
 } from '../../../store/blog/blog.ts'
 import type { RevisionSummary, ImportUndoCounts } from '../../../store/blog/blog.ts'
-import { listRevisions } from './import-target.ts'
+import { listRevisions } from './imported-revisions.ts'
 import { findIncompleteNodes, hasFullCoverage } from '../../../store/blog/data-loss.ts'
 
 /** The outcome for one post. `changed` and `commented` are reasons for keeping it. */

@@ -350,6 +350,14 @@ describe('a draft whose source is now published', () => {
     expect(await read()).toMatchObject({ status: 'draft', conflicts: [] })
   })
 
+  test('stays a draft if it was unpublished in the blog before its source was hidden', async () => {
+    await importFile()
+    await edit({ status: 'draft' })
+    await importFile({ draft: true })
+    expect(await importFile()).toContain('posts that stay unpublished')
+    expect((await read()).status).toBe('draft')
+  })
+
   test('stays a draft if an edit removed the markup that hides some text', async () => {
     const text = `${body}\n<!--\nSecret.\n-->\n`
     await importFile({ draft: true }, text)
