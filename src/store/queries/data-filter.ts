@@ -22,7 +22,8 @@ export function createDataFilter(
     return (data) => {
       const value = Object.hasOwn(data, name) ? data[name] : undefined
       // The editor stores nothing for an unchecked checkbox.
-      if (value === undefined) return (!field || field.type === 'boolean') && text === 'false'
+      if (value === undefined)
+        return (!contentType || field?.type === 'boolean') && text === 'false'
       return texts.some((each) => matchesValue(value, each))
     }
   })

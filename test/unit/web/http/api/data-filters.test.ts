@@ -5,7 +5,6 @@ import { day, openQueryBlog } from '../../../../support/query-blog.ts'
 
 const type = 'recipe'
 const properties = {
-  note: { type: 'string', title: 'Note' },
   price: { type: 'number', title: 'Price' },
   added: { type: 'string', format: 'date', title: 'Added' },
   vegan: { type: 'boolean', title: 'Vegan' },
@@ -34,8 +33,7 @@ test('custom field filters select the visible posts with an equal value', async 
     'data.cuisine=Créole': ['soup'],
     'data[cuisine]=Cre%CC%81ole': ['soup'],
     'data.cuisine=créole': [],
-    'data.cuisine=false': ['ham', 'pie'],
-    'data.note=false': [],
+    'data.cuisine=false': [],
     'data.minutes=20.0': ['soup'],
     'data.minutes=0': ['pie'],
     'data.minutes=%20': [],
