@@ -136,7 +136,7 @@ export async function findTagRedirect(
     chain.add(redirects.get(tag) ?? tag)
   }
   // `c#` is no spelling of `c++`.
-  const plain = requested.replace(/[_+.]/g, '-')
+  const plain = requested.replace(/[-_+.]+/g, '-')
   const [tag = requested, other] = [...inUse].filter((each) => slugify(each) === plain)
   return tag === requested || other ? undefined : { tag, status: 302 }
 }

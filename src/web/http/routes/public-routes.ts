@@ -9,6 +9,7 @@ import { pageNumber, isLegacyQuery, parseLegacyIdQuery } from '../cache/page-key
 import { mailPath, subscriptionPath } from '../comments/mail-link.ts'
 import { createSenders } from '../comments/own-comments.ts'
 import { webmentionPath, parseTagSegment, tagPath, authorPath } from '../urls/links.ts'
+import { decodeUri } from '../../../common/text.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { atomFeed } from '../feeds/atom.ts'
 import { readFeed, type Feed } from '../feeds/feed-source.ts'
@@ -142,11 +143,20 @@ export async function loadTagAliases(
 export async function redirectLegacyQuery(web: AppContext, c: Context<Env>): Promise<Response> {
   const url = new URL(c.req.url)
   const target = resolveLegacyQuery(url, await loadTagAliases(web, url.pathname + url.search))
+  const [, listing, name = '', file = ''] = /^\/(\w+)\/([^/]+)(\/feed\.\w+)$/.exec(target) ?? []
+  if (listing !== undefined && !(await hasFeed(web, listing, decodeUri(name))))
+    return c.redirect(withRequestQuery(file, c.req.url), 302)
   // The main feed ignores these filters.
   const filter =
     /[?&](?:(?:cat|tag|author)\w*|post_type|taxonomy|year|m|withcomments)=[^&]|=comments-/
   const isGuess = target.startsWith('/feed.') && filter.test(url.search)
   return c.redirect(withRequestQuery(target, c.req.url), isGuess ? 302 : 301)
+}
+
+async function hasFeed(web: AppContext, listing: string, name: string): Promise<boolean> {
+  if (listing === 'authors') return (await authorName(web, authorKey(name))) !== undefined
+  const { tags } = await web.layoutCache.load()
+  return tags.some(({ tag }) => tag === name) || (await findTagRedirect(web, name)) !== undefined
 }
 
 async function handleHome(web: AppContext, c: Context<Env>): Promise<Response> {

@@ -128,8 +128,6 @@ export function resolveLegacyQuery(
       : author
         ? `author/${author}`
         : path
-  // WordPress combines tags with `,` and `+`, for which there is no feed here.
-  if (feed !== undefined && /[, ]/.test(selected)) return toFeedFile(feed)
   const [listing = ''] =
     /^\/(?:tags|authors)\/[^/?]+/.exec(resolveLegacyPath(selected, tags) ?? '') ?? []
   if (listing || feed !== undefined) return listing + toFeedFile(feed)

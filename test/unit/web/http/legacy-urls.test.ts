@@ -133,6 +133,8 @@ describe('legacy URLs', () => {
       ['/feed/?cat=7', '302 /feed.rss?cat=7'],
       ['/?feed=comments-atom', '302 /feed.atom'],
       ['/?feed=atom&tag=riak,erlang', '302 /feed.atom'],
+      ['/?feed=rss2&category_name=uncategorized', '302 /feed.rss'],
+      ['/?feed=rss2&author_name=admin', '302 /feed.rss'],
       ['/categories/index.xml', '404'],
       ['/authors/index.xml', '404'],
     ])
@@ -163,6 +165,7 @@ describe('legacy URLs', () => {
       ['/tags/f', '302 /tags/f%23'],
       ['/tags/f/feed.atom', '302 /tags/f%23/feed.atom'],
       ['/tags/sea_fish', '302 /tags/sea-fish'],
+      ['/tags/sea--fish', '302 /tags/sea-fish'],
       ['/tags/f*/feed.rss', '404'],
       ['/tags/.net', '404'],
       ['/tags/go?page=9', '404'],
