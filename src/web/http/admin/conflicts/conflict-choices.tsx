@@ -81,8 +81,9 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
             <bdi>{row.title}</bdi> {row.savedAt ? <SavedAt at={row.savedAt} /> : null}
           </h3>
           <div class="changes" id={`${row.id}-text`}>
-            <PassageText html={row.compared?.excerpt} />
+            {/* The label comes first, so that it is visible whenever the button is. */}
             <RestoredLabel {...row} />
+            <PassageText html={row.compared?.excerpt} />
           </div>
           {renderButton?.(row, `${row.id}-text`)}
         </div>

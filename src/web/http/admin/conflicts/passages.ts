@@ -50,7 +50,7 @@ const figureSource = /^(?:\[?!\[.*\)|<figure[^]*<\/figure>)$/
 export function parsePassage(source: string, html: string): Passage {
   const isFigure = figureSource.test(source.trim()) && !/<!--|\n\n/.test(source)
   const figureTags = isFigure ? html.match(/<\w+ [^>]*>/g)?.join('') : undefined
-  return { source, nodes: addHeadingLevel(source, parseFormattedText(html)), figureTags }
+  return { source, nodes: parseFormattedText(html), figureTags }
 }
 
 /** Formatting a caption turns a figure's Markdown into HTML, which is no hidden change. */
@@ -127,7 +127,13 @@ export function compareVersions(
   const hasOriginal = Boolean(original?.source)
   const diff = (passage: Passage) => {
     const base = (hasOriginal ? original : versions.find((each) => each !== passage)) ?? passage
-    const toBlock = ({ source, nodes = [] }: Passage) => ({ source, input: source, nodes })
+    // A heading that starts only one of the passages has not changed its level.
+    const hasHeadings = [base, passage].every(({ source }) => source.startsWith('#'))
+    const toBlock = ({ source, nodes = [] }: Passage) => ({
+      source,
+      input: source,
+      nodes: hasHeadings ? addHeadingLevel(source, nodes) : nodes,
+    })
     const { formatted, source } =
       base.nodes && passage.nodes
         ? compareBlocks(toBlock(base), toBlock(passage), { labels, isComplete: true })

@@ -121,6 +121,10 @@ test.each([1, 3])(
   },
 )
 
+test('marks no heading level if the paragraph above a heading is removed', () => {
+  expect(compare('## Oats\n\nSoak.', 'Rye first.\n\n## Oats\n\nSoak.').text).not.toContain('<ins>')
+})
+
 test('never omits new or restored words', () => {
   const [old, added] = [count('a', 99), count('b', 99)]
   const { text } = compareAll(old, '', `${old} ${added}`)[1]!.excerpt
