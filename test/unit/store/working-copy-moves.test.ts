@@ -213,6 +213,17 @@ describe.each([
     },
   )
 
+  test('ends the undo history of a deletion whose line was moved', async () => {
+    const [ann, ben] = await openTabs({ isLive })
+    const undoManager = new DeduplicatingUndoManager(ann.body)
+    undoManager.addTrackedOrigin(null)
+    type(ann, ' on 555 0100', '')
+    cut(ben)
+    paste(ben)
+    await sync(ann, ben, ann)
+    expect(undoManager.canUndo()).toBe(false)
+  })
+
   test('lets its author add the deleted words again', async () => {
     const [ann, ben] = await openTabs({ isLive })
     type(ann, ' on 555 0100', '')
@@ -467,6 +478,17 @@ describe('renumbered headings', () => {
         wordPatches(body, body.replace(heading(2), heading(2).replace(from, to))),
       )
       await sync(ann, ben)
+      expect((await readCopy()).overlaps).toHaveLength(1)
+    },
+  )
+
+  test.each([0, 1])(
+    'overlap with an addition if tab %i retypes the heading below a new one',
+    async (at) => {
+      const tabs = await openTabs({ body })
+      type(tabs[at]!, heading(3), write(heading(3), line, heading(4)))
+      type(tabs[1 - at]!, '', ' (half price)', heading(3))
+      await sync(...tabs)
       expect((await readCopy()).overlaps).toHaveLength(1)
     },
   )

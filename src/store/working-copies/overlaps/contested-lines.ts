@@ -7,15 +7,20 @@ import { groupBy } from '../../../common/group-by.ts'
 import { firstServerClient } from '../yjs-items.ts'
 import {
   assignSide,
+  findLineRange,
   listChanges,
   readChanged,
   readTexts,
+  sliceSegments,
   splitEdits,
   type Edit,
   type Segment,
 } from './align-sides.ts'
 import { cutCharsMin } from './crossed-cuts.ts'
 import { findFirst, mapSides } from './passages.ts'
+
+/** A line that is this similar to another may be a version of it. */
+const versionSimilarityMin = 0.5
 
 /** The edits that touch a line, or a break between lines, which both sides have touched. */
 function findContested(edits: readonly Edit[]): ReadonlySet<Edit> {
@@ -54,7 +59,9 @@ function listPossibleMoves(edits: readonly Edit[], side: 0 | 1) {
     return cut && paste ? { cut, paste, similarity } : []
   })
   const copies = groupBy(
-    pairs.flatMap(({ cut, paste, similarity }) => (similarity < 0.5 ? [] : [cut, paste])),
+    pairs.flatMap(({ cut, paste, similarity }) =>
+      similarity < versionSimilarityMin ? [] : [cut, paste],
+    ),
     (line) => line,
   )
   const retyped = new Set(
@@ -76,6 +83,31 @@ function hasCrossedInsertions(edit: Edit): boolean {
   return (
     sides.every((side) => side !== base && side !== '') && (sides[0] === sides[1] || hasNewLine)
   )
+}
+
+/**
+ * Ana changes “Step 1” to “Step 2”, and writes a new “Step 1”. If Ben's edit touches her own, neither the join nor the merge
+ * can tell which of her lines he means.
+ */
+export function hasAmbiguousLine(segments: readonly Segment[]): boolean {
+  const { sides, joined } = readTexts(segments)
+  const present = mapSides((side) => new Set(sides[side].split('\n')))
+  return splitEdits(segments).some((edit) => {
+    if (mapSides((side) => listChanges(edit, side).length).includes(0)) return false
+    const from = edit[0]?.index ?? 0
+    const to = from + readTexts(edit).joined.length
+    const lines = sliceSegments(segments, ...findLineRange(joined, from, to))
+    const texts = readTexts(lines)
+    return mapSides((side) => {
+      const { deleted, inserted } = readChanged(lines, side)
+      if (deleted === '' || inserted === '') return false
+      const repeated = texts.base.split('\n').filter((line) => present[side].has(line))
+      return findSimilarPairs(
+        repeated.map((line) => findWords(line)),
+        texts.sides[side].split('\n').map((line) => findWords(line)),
+      ).some(({ similarity }) => similarity >= versionSimilarityMin && similarity < 1)
+    }).includes(true)
+  })
 }
 
 /** A server derives its edits from a diff, which may disguise a move. */

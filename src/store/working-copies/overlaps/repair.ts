@@ -17,7 +17,13 @@ import { groupBy } from '../../../common/group-by.ts'
 import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
 import { applyPatches, deriveClient, patchText, writeAs } from '../yjs-items.ts'
-import { isUnchanged, readTexts, sliceSegments, type Segment } from './align-sides.ts'
+import {
+  findLineRange,
+  isUnchanged,
+  readTexts,
+  sliceSegments,
+  type Segment,
+} from './align-sides.ts'
 import {
   isSameText,
   mapSides,
@@ -135,8 +141,7 @@ export function keepWordsOnTheirLines(
 ): Repair | undefined {
   const { joined } = readTexts(segments)
   function readLine(from: number, to = from) {
-    const start = `\n${joined}`.lastIndexOf('\n', from)
-    const end = `${joined}\n`.indexOf('\n', to)
+    const [start, end] = findLineRange(joined, from, to)
     const line = readTexts(sliceSegments(segments, start, end))
     const merged = mergeCleanly(line.base, line.sides)
     const isRight = merged !== undefined && isSameText(merged, line.joined)
