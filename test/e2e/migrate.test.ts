@@ -195,6 +195,7 @@ test('migrate explains a missing source and an unusable target, and authenticate
 })
 
 test('export and import list what an export leaves out', async () => {
+  await expectExit(0, ['author', 'list']) // Creates the blog.
   for (const name of ['export', 'import']) {
     const output = await expectExit(0, [name, join(path(), 'blog.zip')])
     expect(output).toMatch(/does not include.*passkeys.*view counts.*ringpost migrate/s)
