@@ -14,12 +14,13 @@ const [a, b, c, d, e] = ['a@lab', 'b@lab', 'c@lab', 'd@lab', 'e@lab'] as const
 let cluster: LabCluster
 let history: LabHistory
 let isWriting = false
+let allowsTimeouts = false
 beforeEach(async () => {
   cluster = await LabCluster.alone()
   history = new LabHistory(cluster)
 })
 afterEach(async () => {
-  isWriting = false
+  isWriting = allowsTimeouts = false
   await cluster.close()
 })
 
@@ -59,7 +60,11 @@ function startWriters(...nodes: readonly number[]): () => Promise<void> {
   const client = async (n: number): Promise<void> => {
     for (let round = 0; isWriting; round++) {
       const key = `${n}-${keys[round % 20]}`
-      await history.put(n, key, `${round}`, await history.read(n, key))
+      try {
+        await history.put(n, key, `${round}`, await history.read(n, key))
+      } catch (error) {
+        if (!allowsTimeouts || (error as Error).message !== 'timeout') throw error
+      }
     }
   }
   const clients = Promise.all(nodes.map(client))
@@ -191,6 +196,8 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await waitForOwners(a, b, c, d)
     await cluster.start(4)
     await cluster.join(0, 4)
+    // As in Riak, a put times out if its coordinator accepts it and is then disconnected.
+    allowsTimeouts = true
     await change(d, 'force-remove')
     await cluster.lose(3)
     await cluster.join(0, 3)
