@@ -7,7 +7,7 @@ import { movedSimilarityMin } from '../../../../store/blog/find-moves.ts'
 import { findHunks } from '../diff/align.ts'
 import { addHeadingLevel, compareBlocks } from '../diff/compare-bodies.ts'
 import {
-  listWords,
+  selectSide,
   parseDiff,
   renderExcerpt,
   renderResult,
@@ -101,8 +101,8 @@ function matchWords(before: readonly Word[], after: readonly Word[]): Int32Array
 
 /** Rewritten text shares a few words with the original by chance, so most words of a change must match. */
 function markMoves(parts: readonly DiffPart[]): void {
-  const old = listWords(parts, 'old').filter(({ change }) => change)
-  const now = listWords(parts, 'new').filter(({ change }) => change)
+  const old = selectSide(parts, 'old').filter(({ change }) => change)
+  const now = selectSide(parts, 'new').filter(({ change }) => change)
   const matched = new Set<Word | undefined>()
   for (const [at, origin] of matchWords(old, now).entries())
     if (origin >= 0) matched.add(old[origin]).add(now[at])
@@ -150,16 +150,16 @@ export function compareVersions(
   const diffs = new Map(versions.map((version) => [version, diff(version)]))
   const [first] = diffs.values()
   const originalWords =
-    first && hasOriginal && !original?.isValue ? listWords(first.parts, 'old') : []
+    first && hasOriginal && !original?.isValue ? selectSide(first.parts, 'old') : []
   // For each word of the original, the number of versions that have it.
   const counts = new Uint32Array(originalWords.length)
   for (const { parts } of diffs.values())
-    for (const origin of matchWords(originalWords, listWords(parts, 'new')))
+    for (const origin of matchWords(originalWords, selectSide(parts, 'new')))
       if (origin >= 0) counts[origin] = (counts[origin] ?? 0) + 1
   return (passage) => {
     const { parts, sourceParts, sourceResult } = diffs.get(passage) ?? diff(passage)
     markMoves(parts)
-    const words = listWords(parts, 'new')
+    const words = selectSide(parts, 'new')
     const origins = matchWords(originalWords, words)
     let restored = ''
     for (const [at, word] of words.entries()) {

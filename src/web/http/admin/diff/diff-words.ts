@@ -58,7 +58,7 @@ export function parseDiff(diff: string): readonly DiffPart[] {
   return parts
 }
 
-export const listWords = (parts: readonly DiffPart[], side: 'old' | 'new'): readonly Word[] =>
+export const selectSide = (parts: readonly DiffPart[], side: 'old' | 'new'): readonly Word[] =>
   parts.filter(
     (part): part is Word =>
       typeof part === 'object' && part.key !== '' && part.change?.isDeletion !== (side === 'new'),
