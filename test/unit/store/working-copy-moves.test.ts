@@ -492,6 +492,45 @@ describe('renumbered headings', () => {
       expect((await readCopy()).overlaps).toHaveLength(1)
     },
   )
+
+  test.each([0, 1])(
+    'overlap with an addition if tab %i moves the heading, and retypes another in its place',
+    async (at) => {
+      const tabs = await openTabs({
+        body: write('## Day 1', parking, '## Day 2', dogs, '## Day 3', coat, line),
+      })
+      type(tabs[at]!, write('', '## Day 3', coat), '')
+      type(tabs[at]!, '## Day 2', '## Day 3')
+      paste(tabs[at]!, write('## Day 2', coat), parking)
+      type(tabs[1 - at]!, '', ' (half price)', 'Day 3')
+      await sync(...tabs)
+      expect((await readCopy()).overlaps).toHaveLength(1)
+    },
+  )
+})
+
+describe('renumbered lines that are otherwise equal', () => {
+  const ride = (number: number): string => `Ride ${number} leaves from the gate\n`
+  const body = write(opening, ride(1) + ride(2) + ride(3))
+
+  test('keep an addition on its line if the next line is moved', async () => {
+    const [ann, ben] = await openTabs({ body })
+    type(ann, ride(3), '')
+    type(ann, '2', '3')
+    type(ann, '', ride(2), ride(1))
+    type(ben, '', ' at noon', ride(2).trim())
+    await sync(ann, ben)
+    expect(await readOutcomes()).toEqual([`${body.trim()} at noon\n`])
+  })
+
+  test('overlap with a word before a deleted line', async () => {
+    const [ann, ben] = await openTabs({ body })
+    type(ann, ride(2), '')
+    type(ann, '3', '2')
+    type(ben, '', 'Free: ', ride(1))
+    await sync(ann, ben)
+    expect((await readCopy()).overlaps).toHaveLength(1)
+  })
 })
 
 describe('a repair', () => {

@@ -3,11 +3,11 @@
 import { listIndexes } from '../../../../buckets/text/hunks.ts'
 import { findSimilarPairs } from '../../../../buckets/text/similarity.ts'
 import { findWords } from '../../../../buckets/text/tokens.ts'
-import { groupBy } from '../../../common/group-by.ts'
 import { firstServerClient } from '../yjs-items.ts'
 import {
   assignSide,
   findLineRange,
+  isUnchanged,
   listChanges,
   readChanged,
   readTexts,
@@ -51,30 +51,18 @@ function listPossibleMoves(edits: readonly Edit[], side: 0 | 1) {
     })
   const cuts = listLines('deleted')
   const pastes = listLines('inserted')
-  const pairs = findSimilarPairs(
+  return findSimilarPairs(
     cuts.map(({ words }) => words),
     pastes.map(({ words }) => words),
-  ).flatMap(({ from, to, similarity }) => {
+  ).flatMap(({ from, to }) => {
     const [cut, paste] = [cuts[from], pastes[to]]
-    return cut && paste ? { cut, paste, similarity } : []
-  })
-  const copies = groupBy(
-    pairs.flatMap(({ cut, paste, similarity }) =>
-      similarity < versionSimilarityMin ? [] : [cut, paste],
-    ),
-    (line) => line,
-  )
-  const retyped = new Set(
-    pairs.flatMap(({ cut, paste }) => (cut.edit === paste.edit ? [cut.edit] : [])),
-  )
-  return pairs.map(({ cut, paste }) => {
-    // Text that was retyped in place has not moved, and its lines may be renumbered.
-    const isCertain =
-      !retyped.has(cut.edit) ||
-      (cut.edit === paste.edit && [cut, paste].every((line) => (copies.get(line) ?? []).length < 2))
-    return { from: cut.edit, to: paste.edit, isCut: cut.isLong && paste.isLong && isCertain }
+    return cut && paste ? { from: cut.edit, to: paste.edit, isCut: cut.isLong && paste.isLong } : []
   })
 }
+
+/** Whether the two sides' changes overlap or touch. */
+const isCrossed = (edit: Edit): boolean =>
+  mapSides((side) => listChanges(edit, side).length > 0).every(Boolean)
 
 /** Yjs keeps both sides' insertions at one position, in any order. That can repeat text, or put words after a new line. */
 function hasCrossedInsertions(edit: Edit): boolean {
@@ -85,29 +73,53 @@ function hasCrossedInsertions(edit: Edit): boolean {
   )
 }
 
-/**
- * Ana changes “Step 1” to “Step 2”, and writes a new “Step 1”. If Ben's edit touches her own, neither the join nor the merge
- * can tell which of her lines he means.
- */
-export function hasAmbiguousLine(segments: readonly Segment[]): boolean {
-  const { sides, joined } = readTexts(segments)
-  const present = mapSides((side) => new Set(sides[side].split('\n')))
-  return splitEdits(segments).some((edit) => {
-    if (mapSides((side) => listChanges(edit, side).length).includes(0)) return false
+/** Edits on the same line have one result. */
+function extendToLines(segments: readonly Segment[], edits: readonly Edit[]): Segment[][] {
+  const { joined } = readTexts(segments)
+  let end = -1
+  return edits.flatMap((edit) => {
     const from = edit[0]?.index ?? 0
     const to = from + readTexts(edit).joined.length
-    const lines = sliceSegments(segments, ...findLineRange(joined, from, to))
-    const texts = readTexts(lines)
-    return mapSides((side) => {
-      const { deleted, inserted } = readChanged(lines, side)
-      if (deleted === '' || inserted === '') return false
-      const repeated = texts.base.split('\n').filter((line) => present[side].has(line))
-      return findSimilarPairs(
-        repeated.map((line) => findWords(line)),
-        texts.sides[side].split('\n').map((line) => findWords(line)),
-      ).some(({ similarity }) => similarity >= versionSimilarityMin && similarity < 1)
-    }).includes(true)
+    if (to <= end) return []
+    const range = findLineRange(joined, from, to)
+    end = range[1]
+    return [sliceSegments(segments, ...range)]
   })
+}
+
+/** The old and new text of each line that a side has replaced with a similar one. */
+function listRewordedLines(lines: readonly Segment[], side: 0 | 1): readonly string[] {
+  const { deleted, inserted } = readChanged(lines, side)
+  if (deleted === '' || inserted === '') return []
+  const { base, sides } = readTexts(lines)
+  const [before, after] = [base.split('\n'), sides[side].split('\n')]
+  return findSimilarPairs(
+    before.map((line) => findWords(line)),
+    after.map((line) => findWords(line)),
+  ).flatMap(({ from, to, similarity }) => {
+    const [old = '', now = ''] = [before[from], after[to]]
+    return similarity >= versionSimilarityMin && old !== now ? [old, now] : []
+  })
+}
+
+/**
+ * Ana moves “Step 3” up and renumbers the steps, so another heading now reads “Step 3”. If Ben's edit of that line touches
+ * her own, neither the join nor the merge can tell which of her lines he means.
+ */
+export function hasAmbiguousLine(segments: readonly Segment[]): boolean {
+  const edits = splitEdits(segments).filter((edit) => !edit.some(isUnchanged))
+  const crossed = new Set(
+    extendToLines(segments, edits.filter(isCrossed)).flatMap((lines) =>
+      readTexts(lines).base.split('\n'),
+    ),
+  )
+  if (crossed.size === 0) return false
+  return mapSides((side) => {
+    const present = new Set(readTexts(segments).sides[side].split('\n'))
+    return extendToLines(segments, edits)
+      .flatMap((lines) => listRewordedLines(lines, side))
+      .some((line) => crossed.has(line) && present.has(line))
+  }).includes(true)
 }
 
 /** A server derives its edits from a diff, which may disguise a move. */
@@ -134,7 +146,11 @@ export function narrowToContested(
   ])
   // A target may be the paste of another, similar line.
   const sources = new Set(moves.flatMap(({ from, to }) => (targets.has(to) ? [from] : [])))
-  const moved = new Set(outgoing.flatMap(({ from, to, isCut }) => (isCut ? [from, to] : [])))
+  // Only an edit in or next to the cut text has to follow it.
+  const crossed = new Set(edits.filter(isCrossed))
+  const moved = new Set(
+    outgoing.flatMap(({ from, to, isCut }) => (isCut && crossed.has(from) ? [from, to] : [])),
+  )
   return {
     segments: edits.flatMap((edit) =>
       targets.has(edit) || sources.has(edit) ? edit : edit.map((each) => assignSide(each)),
