@@ -266,8 +266,7 @@ class Run {
       timeZone: settings?.timeZone ?? 'UTC',
       importedSlug: async (id) =>
         (await lastImported(this.#blog.posts, id).catch(ignoreStoreError))?.fields.slug,
-      isPublished: async (id) =>
-        (await this.#target.storedPost(id).catch(ignoreStoreError))?.status === 'published',
+      isPublished: (id) => this.#isPublished(id),
     })
     this.#isFetching = source.isFetching === true
     this.#target.sample = plan.sample ?? []
@@ -303,6 +302,15 @@ class Run {
   readonly #stop = (error: unknown): void => {
     if (!(error instanceof StoreError)) throw error
     this.#stoppedBy ??= error
+  }
+
+  /** A failed read ends the run, because a public post must not be planned as a draft. */
+  async #isPublished(id: string): Promise<boolean> {
+    if (this.#stoppedBy !== undefined) return false
+    const post = await this.#target.storedPost(id).catch((error: unknown) => {
+      if (!isItemError(error)) this.#stop(error)
+    })
+    return post?.status === 'published'
   }
 
   async #write(operation: (blog: Blog) => Promise<unknown>): Promise<void> {

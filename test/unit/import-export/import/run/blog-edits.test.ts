@@ -216,19 +216,28 @@ describe('a source that may be hidden', () => {
     },
   )
 
-  test('keeps the links between public posts', async () => {
-    const files = {
-      CNAME: 'bees.example',
-      'hives.md': '---\ntitle: Hives\n---\nSee [swarms](https://bees.example/swarms/).',
-    }
-    writeInto(root, files)
-    await importFile()
-    const before = await blog.posts.read(idFromPath('hives.md'))
-    expect(before?.body).toMatch(/\]\(\/\w+\/swarms\)/)
-    addDoubt()
-    await importFile()
-    expect(await blog.posts.read(idFromPath('hives.md'))).toEqual(before)
-  })
+  test.each([false, true])(
+    'keeps the links between public posts (a read fails: %s)',
+    async (fails) => {
+      const files = {
+        CNAME: 'bees.example',
+        'hives.md': '---\ntitle: Hives\n---\nSee [swarms](https://bees.example/swarms/).',
+      }
+      writeInto(root, files)
+      await importFile()
+      const before = await blog.posts.read(idFromPath('hives.md'))
+      expect(before?.body).toMatch(/\]\(\/\w+\/swarms\)/)
+      addDoubt()
+      if (fails) {
+        const error = new OperationError('BLOG_NO_BUCKET_TYPE', 'the read failed')
+        vi.spyOn(blog.postScan, 'readMany')
+          .mockRejectedValueOnce(error)
+          .mockRejectedValueOnce(error)
+        await expect(importFile()).rejects.toThrow('the read failed')
+      } else await importFile()
+      expect(await blog.posts.read(idFromPath('hives.md'))).toEqual(before)
+    },
+  )
 
   test.each([
     ['published', {}, 'draft'],
