@@ -46,7 +46,8 @@ export const visibilityKinds = {
   stillPublic: 'skipped files that an earlier import published',
   unchecked: 'skipped files that an earlier import may have published',
   unpublished: 'published posts that become drafts',
-  doubtfulPublic: 'posts that are still public, although their source is doubtful',
+  doubtfulUpdated: 'posts that are still public, and show changes from a doubtful source',
+  doubtfulPublic: 'posts that are still public and unchanged, although their source is doubtful',
   doubtfulDraft: doubtfulPosts as string,
 } as const
 

@@ -397,8 +397,8 @@ class Run {
       const text = `its source is hidden: if ${publicPath} should be public, publish it from “Drafts” at /admin/posts`
       this.#tally.noted(post.origin, { kind: visibilityKinds.unpublished, text })
     } else if (doubt !== undefined) {
-      const text = `${publicPath} is still public, with ${doubt.doubt === 'item' ? 'its earlier text' : 'the text of this source'}: ${doubt.text}`
-      this.#tally.noted(post.origin, { kind: visibilityKinds.doubtfulPublic, text })
+      const kind = visibilityKinds[outcome === 'unchanged' ? 'doubtfulPublic' : 'doubtfulUpdated']
+      this.#tally.noted(post.origin, { kind, text: `${publicPath} is still public: ${doubt.text}` })
     }
     for (const difference of differences) this.#tally.differs(post.origin, difference)
     const comments = item.comments?.(id)

@@ -176,7 +176,7 @@ describe('after an import by an earlier release', () => {
 })
 
 describe('a source that may be hidden', () => {
-  const stillPublic = /^posts that are still public.*\/swarms is still public/m
+  const stillPublic = /^posts that are still public and unchanged.*\/swarms is still public/m
   const configure = (code: string): void => {
     writeInto(root, { '.eleventy.js': `module.exports = (config) => { ${code} }` })
   }
@@ -211,7 +211,10 @@ describe('a source that may be hidden', () => {
         expect(notes).not.toContain('drafts')
       }
       expect((await read()).revision).toBe(revision)
-      expect(await importFile(fields, corrected)).toMatch(stillPublic)
+      for (const isDryRun of [true, false])
+        expect(await importFile(fields, corrected, isDryRun)).toMatch(
+          /still public, and show changes.*\/swarms/,
+        )
       expect(await read()).toMatchObject({ status: 'published', publishedAt, body: corrected })
     },
   )
