@@ -11,22 +11,14 @@
  * a post is saved.
  */
 
-import {
-  pickPostFields,
-  flagNames,
-  normaliseFields,
-  type FlagName,
-  type PostFields,
-} from '../../../../buckets/posts/fields/post-fields.ts'
+import { flagNames, type FlagName } from '../../../../buckets/posts/fields/post-fields.ts'
 import { InvalidInputError, StoreError, ignoreStoreError } from '../../../common/errors.ts'
-import { containsTex } from '../../../content/syntax/tex.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Clock } from '../../../common/ports.ts'
 import type { Rendering } from '../../../content/syntax/render-result.ts'
 import { zoneName } from '../../../common/time-zone.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { Difference } from '../../../store/blog/differences.ts'
-import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { checkContent } from '../check/content-check.ts'
 import { LinkCheck, type IsServed } from '../check/link-check.ts'
 import {
@@ -56,6 +48,7 @@ import { describeDifference, visibilityKinds } from './difference-notes.ts'
 import { isItemError, ImportTarget } from './import-target.ts'
 import { lastImported } from './imported-revisions.ts'
 import { reportSkippedButPublic } from './skipped-files.ts'
+import { toStoredFields } from './stored-fields.ts'
 import { reuseStoredMedia } from './stored-guesses.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
 import { postPath } from '../text/slugs.ts'
@@ -476,23 +469,6 @@ class Run {
     }
     if (batch.length > 0) await flush()
   }
-}
-
-/** Normalises the fields as the store does, so that they can be compared with the stored post. */
-function toStoredFields(post: SourcePost, body: string): PostFields {
-  const revisedAt = resolveRevisedAt(post)
-  // Pages have no comments and cannot be pinned.
-  const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
-  const fields = { math: containsTex(body), ...pickPostFields(post), ...pageFlags, body }
-  return normaliseFields(
-    checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
-  )
-}
-
-/** The modification date defaults to the publication date. */
-function resolveRevisedAt({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
-  if (status !== 'published' || publishedAt === null) return revisedAt
-  return revisedAt === undefined || revisedAt < publishedAt ? publishedAt : revisedAt
 }
 
 function describeError(error: Error): string {

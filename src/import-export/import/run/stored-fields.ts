@@ -1,0 +1,26 @@
+/** Normalises a source's fields as the store does, so that they can be compared with the stored post. */
+
+import {
+  normaliseFields,
+  pickPostFields,
+  type PostFields,
+} from '../../../../buckets/posts/fields/post-fields.ts'
+import { containsTex } from '../../../content/syntax/tex.ts'
+import { checkPostInput } from '../../../store/blog/post-input.ts'
+import type { SourcePost } from '../source/import-source.ts'
+
+export function toStoredFields(post: SourcePost, body: string): PostFields {
+  const revisedAt = resolveRevisedAt(post)
+  // Pages have no comments and cannot be pinned.
+  const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
+  const fields = { math: containsTex(body), ...pickPostFields(post), ...pageFlags, body }
+  return normaliseFields(
+    checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
+  )
+}
+
+/** The modification date defaults to the publication date. */
+function resolveRevisedAt({ revisedAt, status, publishedAt }: SourcePost): string | undefined {
+  if (status !== 'published' || publishedAt === null) return revisedAt
+  return revisedAt === undefined || revisedAt < publishedAt ? publishedAt : revisedAt
+}
