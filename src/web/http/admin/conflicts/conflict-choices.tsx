@@ -3,6 +3,7 @@
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
+import { listWords } from '../../../../../buckets/text/tokens.ts'
 import { compareText } from '../../../../common/text.ts'
 import { excerpt } from '../../../../content/markdown/html-fragments.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
@@ -15,7 +16,7 @@ import type { ConflictOption, EditConflict, EditConflicts } from './edit-conflic
 import { compareVersions, type ComparedPassage, type PassageHtml } from './passages.ts'
 import { isInPlace } from '../../../../store/blog/resolution.ts'
 
-/** The length of the quotation in a label. */
+/** The length of the quotation in a row's label. The row shows the rest. */
 const quotationCharsMax = 30
 
 interface Choice extends ConflictOption {
@@ -34,9 +35,9 @@ function PassageText({ html }: { html: PassageHtml | undefined }): Child {
   )
 }
 
-function RestoredLabel({ id, compared }: Choice): Child {
+function RestoredLabel({ id, compared, charsMax }: Choice & { charsMax: number }): Child {
   if (!compared?.restored) return null
-  const text = excerpt(compared.restored, quotationCharsMax).replace(/\p{Cs}/gu, '')
+  const text = excerpt(compared.restored, charsMax).replace(/\p{Cs}/gu, '')
   return (
     <small class="restores" id={`${id}-restores`}>
       {fill(useAdminMessages().conflicts.restores, { text })}
@@ -65,10 +66,13 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
     return [{ ...option, id: `resolve-${conflict.id}-${name}`, compared }]
   }
   const authors = versions.flatMap(toChoices).sort((a, b) => compareText(a.title, b.title))
-  // The current text needs a row if it has words that no other row shows.
-  const needsRow = hasLaterTyping === true || versions.length < 2
+  // The current text needs a row if it has words that no other row shows, as when “150” and “200” join into “250”.
+  const written = new Set(versions.flatMap(({ passage }) => listWords(passage?.source ?? '')))
+  const isFirst = hasLaterTyping === true || versions.length < 2
+  const hasFusedWord = listWords(current?.passage?.source ?? '').some((word) => !written.has(word))
+  const needsRow = isFirst || (hasFusedWord && renderButton !== undefined)
   const currents = toChoices(current, 'current')
-  const rows = needsRow ? [...currents, ...authors] : authors
+  const rows = isFirst ? [...currents, ...authors] : authors.concat(needsRow ? currents : [])
   const others = renderButton ? toChoices(both, 'both').concat(needsRow ? [] : currents) : []
   return (
     <>
@@ -82,7 +86,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
           </h3>
           <div class="changes" id={`${row.id}-text`}>
             {/* The label comes first, so that it is visible whenever the button is. */}
-            <RestoredLabel {...row} />
+            <RestoredLabel {...row} charsMax={quotationCharsMax} />
             <PassageText html={row.compared?.excerpt} />
           </div>
           {renderButton?.(row, `${row.id}-text`)}
@@ -92,7 +96,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
         {others.map((each) => (
           <div>
             {renderButton?.(each, each.compared?.restored ? `${each.id}-restores` : undefined)}
-            <RestoredLabel {...each} />
+            <RestoredLabel {...each} charsMax={Infinity} />
           </div>
         ))}
         <details class="results compared">

@@ -164,7 +164,8 @@ export function compareVersions(
     let restored = ''
     for (const [at, word] of words.entries()) {
       const isRemoved = (counts[origins[at] ?? -1] ?? diffs.size) < diffs.size
-      if (!isRemoved || (word.change && !word.role)) continue
+      // An author's row shows all new words, which may match by chance. Other choices have only their label.
+      if (!isRemoved || (diffs.has(passage) && word.change && !word.role)) continue
       word.role = 'restored'
       restored += (restored && words[at - 1]?.role !== 'restored' ? ' … ' : '') + word.html
     }

@@ -90,6 +90,15 @@ describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) =
     await edit('ben', [start, rest, call].join('\n\n'))
     await expectConflicts(new RegExp(`ada .*${call}.* ben .*Restores “${call}” .*ben’s version`))
   })
+
+  test('name all the deleted words that “Keep both” would restore', async () => {
+    const { [way]: edit, expectConflicts } = await setUp(
+      'To reserve a table, call Jo on 555 1234 before noon.',
+    )
+    await edit('ada', 'To reserve a table, call Jo before noon.')
+    await edit('ben', 'Jo takes all our bookings on 555 1234 every single morning.')
+    await expectConflicts(/Keep both Restores “(?=[^”]*before noon)(?=[^”]*555 1234)/)
+  })
 })
 
 test('a passage with both typed and saved conflicting edits is listed once', async () => {

@@ -11,6 +11,7 @@ import type {
 import { buttonField, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
+import { plainText } from '../../../../../support/writers.ts'
 
 type Session = Record<string, string>
 
@@ -163,6 +164,12 @@ describe('an edit conflict', () => {
       token: 'A',
     })
     expect(listPrices(await response.text())).toEqual(['200', '150'])
+  })
+
+  test('shows a joined word that nobody wrote beside the button that keeps it', async () => {
+    await typePrices()
+    for (const url of [path, `${path}/conflicts`])
+      expect(plainText(await show(url))).toContain('costs 100 250 euros. Keep the current text')
   })
 
   test('appears with every version, but not as joined text, on the page that offers to discard it', async () => {
