@@ -1,7 +1,8 @@
 /**
- * Finds the undo or redo steps that somebody else's deletion has superseded. To Yjs, a step only restores what this tab
+ * Finds the undo or redo steps that somebody else's edit has superseded. To Yjs, a step only restores what this tab
  * deleted. That text must stay deleted if they have since deleted from its pasted copy or its replacement, or have
- * deleted the text around it. A step is also superseded if they have deleted all that it would remove.
+ * deleted the text around it. A step is also superseded if they have deleted all that it would remove, and a move if they
+ * have typed into the pasted text, because their words would stay behind.
  */
 
 import * as Y from 'yjs'
@@ -10,8 +11,12 @@ import { findSimilarPairs } from '../../../../buckets/text/similarity.ts'
 
 export type StackItem = Y.UndoManager['undoStack'][number]
 
-/** By character key. Times come from a counter that orders remote deletions and steps. */
-export type RemoteDeletions = Map<string, { readonly value: string; readonly time: number }>
+/** By character key. Times come from a counter that orders remote edits and steps. */
+export interface RemoteEdits {
+  readonly deletions: Map<string, { readonly value: string; readonly time: number }>
+  /** When somebody else continued the line after the character. */
+  readonly insertions: Map<string, number>
+}
 
 interface Step {
   readonly item: StackItem
@@ -20,7 +25,9 @@ interface Step {
   readonly crossedAt: number | undefined
   readonly inserted: Character[]
   readonly deleted: Character[]
-  /** The time of the remote deletion that has superseded it. */
+  /** When somebody else typed into its inserted text. */
+  extendedAt?: number | undefined
+  /** The time of the remote edit that has superseded it. */
   supersededAt?: number
 }
 
@@ -54,7 +61,7 @@ function indexSteps(steps: readonly Step[], set: 'insertions' | 'deletions'): Ma
 }
 
 /** Lists the visible, restorable and remotely deleted characters, and adds them to their steps. */
-function readCharacters(text: Y.Text, steps: readonly Step[], remote: RemoteDeletions) {
+function readCharacters(text: Y.Text, steps: readonly Step[], remote: RemoteEdits) {
   const insertions = indexSteps(steps, 'insertions')
   const deletions = indexSteps(steps, 'deletions')
   const items = Y.getTypeChildren(text)
@@ -72,10 +79,11 @@ function readCharacters(text: Y.Text, steps: readonly Step[], remote: RemoteDele
       const key = characterKey(id, at)
       const insertedBy = insertions.get(key)
       const deletedBy = deletions.get(key)
-      const { value = stored[at] ?? ' ', time: remoteTime } = remote.get(key) ?? {}
+      const { value = stored[at] ?? ' ', time: remoteTime } = remote.deletions.get(key) ?? {}
       if (deleted && !remoteTime && (!deletedBy || deletedBy === insertedBy)) continue
       const character = { index: characters.length, value, insertedBy, deletedBy, remoteTime }
       characters.push(character)
+      if (insertedBy && value !== '\n') insertedBy.extendedAt ??= remote.insertions.get(key)
       insertedBy?.inserted.push(character)
       deletedBy?.deleted.push(character)
     }
@@ -204,7 +212,7 @@ function groupAdjacent(steps: ReadonlySet<Step>, characters: readonly Character[
 export function findSupersededSteps(
   text: Y.Text,
   stack: readonly Pick<Step, 'item' | 'time' | 'crossedAt'>[],
-  remote: RemoteDeletions,
+  remote: RemoteEdits,
 ): ReadonlySet<StackItem> {
   const steps = stack.map((step): Step => ({ ...step, inserted: [], deleted: [] })).reverse()
   const characters = readCharacters(text, steps, remote)
@@ -229,7 +237,7 @@ export function findSupersededSteps(
     count = superseded.size
     for (const { cut, paste } of moves) {
       supersede(cut, paste.supersededAt ?? cut.crossedAt ?? findDeletionTime(cut, paste.inserted))
-      supersede(paste, cut.supersededAt)
+      supersede(paste, cut.supersededAt ?? paste.extendedAt)
     }
     for (const { step, passages, replacement } of edits) {
       if (!structural.has(step)) supersede(step, findDeletionTime(step, replacement))

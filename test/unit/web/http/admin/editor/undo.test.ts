@@ -128,6 +128,26 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
     expect(editor.markdown).toBe(edited)
   })
 
+  it.each([
+    ['inside it', 'tour', 'ney', false],
+    ['at its end', 'boots.', ' Or sandals.', false],
+    ['in another paragraph', 'Lunch is', ' always', true],
+    ['in a new paragraph below it', 'boots.', '\n\nBring water.', true],
+  ])(
+    'leaves no words of a moved paragraph behind if a co-author types %s',
+    (_name, after, text, canUndo) => {
+      const editor = collaborate([move()])
+      const coauthor = new HeadlessEditor(editor)
+      append(after, text)(coauthor)
+      editor.receive(coauthor)
+      expect(editor.undoManager.canUndo()).toBe(canUndo)
+      undoAll(editor)
+      expect(editor.markdown).toContain(text)
+      if (canUndo) expect(editor.markdown.replace(text, '')).toBe(original)
+      else expect(editor.markdown).toBe(coauthor.markdown)
+    },
+  )
+
   it('restores a paragraph without the sentence that a co-author deleted concurrently', () => {
     const editor = new HeadlessEditor(original)
     const coauthor = new HeadlessEditor(editor)
