@@ -77,7 +77,12 @@ describe('an export with allowNodeDown', () => {
         return clock.after(ms, callback)
       }
       clock.advance(1)
-      const listener = { found: () => undefined, done, missing: () => undefined }
+      const listener = {
+        found: () => undefined,
+        done,
+        missing: () => undefined,
+        kept: () => undefined,
+      }
       return (
         await runTestExport(blog, path, { clock: { ...clock, after }, allowNodeDown, listener })
       ).manifest
