@@ -148,6 +148,20 @@ describe.each(['rich-text', 'Markdown'])('undo history in %s mode', (mode) => {
     },
   )
 
+  it('undoes all of an insertion that was deleted, restored and then typed into', () => {
+    const added = ' See you soon.'
+    const editor = collaborate([
+      append('Goodbye.', added),
+      replace(added),
+      undo,
+      append('See you', ' all'),
+    ])
+    undoAll(editor)
+    expect(editor.markdown).toBe(original)
+    redoAll(editor)
+    expect(editor.markdown).toBe(`${original} See you all soon.`)
+  })
+
   it('restores a paragraph without the sentence that a co-author deleted concurrently', () => {
     const editor = new HeadlessEditor(original)
     const coauthor = new HeadlessEditor(editor)
