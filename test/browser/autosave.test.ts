@@ -8,6 +8,7 @@ import { discardChanges, restoreSnapshot } from './authors.ts'
 import { hasBrowser, saveScreenshot, openBrowser } from './chromium.ts'
 import {
   closeContext,
+  closeOffline,
   startBlogFixture,
   waitForSaveStatus,
   type BlogFixture,
@@ -171,7 +172,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await cho.setOffline(true)
     await page.keyboard.type('Dark here')
     await waitForSaveStatus(page, 'Backed up in this browser')
-    await page.close()
+    await closeOffline(page)
     await cho.setOffline(false)
     expect(await readAutosave(id)).toBe('')
     page = await cho.newPage()

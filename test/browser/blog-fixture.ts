@@ -128,6 +128,12 @@ export async function closeContext(context: BrowserContext): Promise<void> {
   await context.close()
 }
 
+/** Closes a tab of an offline context. Its last request could otherwise be sent, because the emulation ends with the tab. */
+export async function closeOffline(page: Page): Promise<void> {
+  await page.evaluate("void (window.fetch = () => Promise.reject(new TypeError('offline')))")
+  await page.close()
+}
+
 export async function signIn(page: Page, url: string, name: string): Promise<void> {
   await page.goto(`${url}/admin/login`)
   await page.locator('#name').fill(name)

@@ -8,6 +8,7 @@ import { auditPage } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
   closeContext,
+  closeOffline,
   startBlogFixture,
   waitForSaveStatus,
   type BlogFixture,
@@ -132,7 +133,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     const url = annPage.url()
     await context.setOffline(true)
     await typeAfter(annPage, 'blue', ' from the train')
-    await annPage.close()
+    await closeOffline(annPage)
     await typeAfter(benPage, 'blue', ' at home')
     await benPage.keyboard.press('Control+s')
     await waitForSaveStatus(benPage, 'Saved')

@@ -9,6 +9,7 @@ import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
   closeContext,
+  closeOffline,
   startBlogFixture,
   signIn,
   waitForSaveStatus,
@@ -179,7 +180,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
       await page.keyboard.type(' good')
       await waitForSaveStatus(page, 'Backed up in this browser')
       if (outcome === 'crashed') await page.goto('chrome://crash').catch(() => undefined)
-      await page.close()
+      await (outcome === 'crashed' ? page.close() : closeOffline(page))
       await ann.setOffline(false)
       const next = await ann.newPage()
       await next.goto(`${fixture.url}/admin/posts/${post.id}`)
