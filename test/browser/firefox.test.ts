@@ -62,7 +62,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     expect(await body()).toBe(written)
     await page.click('#preview')
     await page.waitForFunction(
-      "document.querySelector('iframe').contentDocument.querySelector('li + li')?.textContent === 'two'",
+      "document.querySelector('iframe')?.contentDocument?.querySelector('li + li')?.textContent === 'two'",
     )
     await waitForSaveStatus('Saved')
     await page.reload()
