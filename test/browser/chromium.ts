@@ -109,8 +109,9 @@ const axeSource = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 /** Returns the axe-core violations, each with its first affected element. */
 export async function axeViolations(page: Page): Promise<readonly (string | undefined)[][]> {
   if (!(await page.evaluate<boolean>('"axe" in window'))) await page.evaluate(axeSource)
+  // axe-core throws while it builds the selector of an element that the page has moved during the run.
   const { violations } = await page.evaluate<AxeReport>(
-    "axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => ({ violations }))",
+    "axe.run({ resultTypes: ['violations'], preload: false, selectors: false }).then(({ violations }) => ({ violations }))",
   )
   return violations.map(({ id, nodes }) => [id, nodes[0]?.html, nodes[0]?.failureSummary])
 }
