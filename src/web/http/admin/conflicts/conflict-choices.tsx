@@ -35,9 +35,14 @@ function PassageText({ html }: { html: PassageHtml | undefined }): Child {
   )
 }
 
-function RestoredLabel({ id, compared, charsMax }: Choice & { charsMax: number }): Child {
-  if (!compared?.restored) return null
-  const text = excerpt(compared.restored, charsMax).replace(/\p{Cs}/gu, '')
+/** Attributes are never shortened, because the row does not show them. */
+function quoteRestored({ compared }: Choice, charsMax = Infinity): string {
+  const words = excerpt(compared?.restored ?? '', charsMax).replace(/\p{Cs}| …(?=…$)/gu, '')
+  return [words, ...(compared?.restoredAttributes ?? [])].filter(Boolean).join(', ')
+}
+
+function RestoredLabel({ id, text }: Record<'id' | 'text', string>): Child {
+  if (text === '') return null
   return (
     <small class="restores" id={`${id}-restores`}>
       {fill(useAdminMessages().conflicts.restores, { text })}
@@ -86,7 +91,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
           </h3>
           <div class="changes" id={`${row.id}-text`}>
             {/* The label comes first, so that it is visible whenever the button is. */}
-            <RestoredLabel {...row} charsMax={quotationCharsMax} />
+            <RestoredLabel id={row.id} text={quoteRestored(row, quotationCharsMax)} />
             <PassageText html={row.compared?.excerpt} />
           </div>
           {renderButton?.(row, `${row.id}-text`)}
@@ -95,8 +100,8 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
       <div class="other-choices">
         {others.map((each) => (
           <div>
-            {renderButton?.(each, each.compared?.restored ? `${each.id}-restores` : undefined)}
-            <RestoredLabel {...each} charsMax={Infinity} />
+            {renderButton?.(each, quoteRestored(each) ? `${each.id}-restores` : undefined)}
+            <RestoredLabel id={each.id} text={quoteRestored(each)} />
           </div>
         ))}
         <details class="results compared">

@@ -39,6 +39,8 @@ export interface ComparedPassage {
   readonly result: PassageHtml
   /** The words of the original that it has, and that an author has removed. */
   readonly restored: string
+  /** The same for values that the text does not show, such as a link's URL. */
+  readonly restoredAttributes: readonly string[]
 }
 
 /** Passes after the first match moved text. */
@@ -59,10 +61,13 @@ const differsInCaption = (a: Passage, b: Passage): boolean =>
   a.figureTags === b.figureTags &&
   JSON.stringify(a.nodes) !== JSON.stringify(b.nodes)
 
-const listImageUrls = (passage: Passage | undefined): readonly string[] =>
+const listAttributes = (passage: Passage | undefined, ...names: string[]): readonly string[] =>
   listLeaves(passage?.nodes ?? []).flatMap((leaf) =>
-    leaf.type === 'attribute' && leaf.name === 'src' ? leaf.text : [],
+    leaf.type === 'attribute' && names.includes(leaf.name) ? leaf.text : [],
   )
+
+const listImageUrls = (passage: Passage | undefined) => listAttributes(passage, 'src')
+const listHidden = (passage: Passage | undefined) => listAttributes(passage, 'href', 'alt', 'title')
 
 /** Whether `combined` shows an image more often than any of the versions does. */
 export function repeatsImage(
@@ -156,6 +161,11 @@ export function compareVersions(
   for (const { parts } of diffs.values())
     for (const origin of matchWords(originalWords, selectSide(parts, 'new')))
       if (origin >= 0) counts[origin] = (counts[origin] ?? 0) + 1
+  const removed = new Set(
+    versions.flatMap((each) =>
+      each.nodes ? subtract(listHidden(original), listHidden(each)) : [],
+    ),
+  )
   return (passage) => {
     const { parts, sourceParts, sourceResult } = diffs.get(passage) ?? diff(passage)
     markMoves(parts)
@@ -173,6 +183,7 @@ export function compareVersions(
       excerpt: { text: renderExcerpt(parts), source: renderExcerpt(sourceParts) },
       result: { text: renderResult(parts), source: sourceResult },
       restored: oneLine(unescapeHtml(restored.replace(/<[^>]*>/g, ''))),
+      restoredAttributes: [...new Set(listHidden(passage))].filter((each) => removed.has(each)),
     }
   }
 }

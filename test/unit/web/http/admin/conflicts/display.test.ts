@@ -99,6 +99,26 @@ describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) =
     await edit('ben', 'Jo takes all our bookings on 555 1234 every single morning.')
     await expectConflicts(/Keep both Restores “(?=[^”]*before noon)(?=[^”]*555 1234)/)
   })
+
+  test.each([
+    ['removed', 'Ring Jo'],
+    ['replaced', '[Ring Jo](/contact)'],
+  ])('name the URL of a %s link that a choice would restore', async (_, changed) => {
+    const url = 'https://example.org/staff/jo/private-number'
+    const write = (link: string, day: string) => `${link} or [write](/mail) before ${day}.`
+    const { [way]: edit, expectConflicts } = await setUp(write(`[Ring Jo](${url})`, 'Friday'))
+    await edit('ada', write(changed, 'Sunday'))
+    await edit('ben', write(`[Ring Jo](${url})`, 'Monday'))
+    await expectConflicts(new RegExp(`^[^“]*ada’s version[^“]* ben [^“]*Restores “${url}” `))
+  })
+
+  test('end a shortened quotation with one ellipsis', async () => {
+    const write = (colour: string) => `We reached the island on a ${colour} afternoon in spring.`
+    const { [way]: edit, expectConflicts } = await setUp(`Hello.\n\n${write('grey')}\n\nBye.`)
+    await edit('ada', 'Hello.\n\nBye.')
+    await edit('ben', `Hello.\n\n${write('wet')}\n\nBye.`)
+    await expectConflicts(/Restores “We reached the island on a…”/)
+  })
 })
 
 test('a passage with both typed and saved conflicting edits is listed once', async () => {
