@@ -6,6 +6,7 @@
 
 import * as Y from 'yjs'
 
+import { oneLine } from '../../../common/text.ts'
 import type { Overlap } from '../../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
@@ -315,7 +316,7 @@ export const replacements: Workload = defineWorkload(weights, async (fixture) =>
             'Update publishes the chosen version',
             model.id,
             await update(),
-            chosen,
+            model.field === 'title' ? oneLine(chosen) : chosen,
           )
       }
     },
