@@ -42,11 +42,22 @@ export async function verifyIndexes(command: BlogCommand): Promise<void> {
   )
 }
 
-function runJob<T>(
-  { terminal, machine }: BlogCommand,
+const languageNames = { erlang: 'Erlang', javascript: 'JavaScript' }
+
+/** Reports the progress, and then the MapReduce jobs, on standard error. */
+async function runJob<T>(
+  { blog, terminal, machine }: BlogCommand,
   run: (onProgress: Progress['reached']) => Promise<T>,
 ): Promise<T> {
   const progress = showProgress(terminal, machine.clock, 'checked')
   progress.begin(0)
-  return run(progress.reached).finally(progress.end)
+  const result = await run(progress.reached).finally(progress.end)
+  for (const { map, language, jobs, objects, rows } of blog.jobs.totals) {
+    terminal.printStderr(
+      `MapReduce ${map} (${languageNames[language]}): ` +
+        `${pluralise(jobs, 'job')}, ${pluralise(objects, 'object')}, ${pluralise(rows, 'row')}`,
+    )
+  }
+  if (blog.jobs.totals.length === 0) terminal.printStderr('MapReduce: no job ran')
+  return result
 }

@@ -1,5 +1,7 @@
 /** `Blog` operations that check and repair derived objects. */
 
+import type { JobTotals } from '../maintenance/row-jobs.ts'
+
 /** A derived object that does not match its source. */
 export interface IndexDifference {
   readonly kind: 'missing' | 'stale' | 'extra' | 'unreadable'
@@ -15,6 +17,8 @@ export interface IndexJobs {
     progress?: (done: number) => void,
   ): Promise<{ readonly posts: number; readonly written: number }>
   verify(progress?: (done: number) => void): Promise<readonly IndexDifference[]>
+  /** @internal The MapReduce jobs since the blog was opened. */
+  readonly totals: readonly JobTotals[]
 }
 
 export interface Sweeper {

@@ -75,6 +75,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     rangeKeys: limits.indexRangeKeys,
   }
   const jobs: IndexJobs = {
+    totals: indexes.rowJobs.totals,
     rebuild: (progress) => rebuildIndexes(indexes, createIndexRun(unpaced, progress)),
     verify: (progress) => verifyIndexes(indexes, createIndexRun(unpaced, progress)),
   }
@@ -112,6 +113,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
   })
   return {
     jobs: {
+      ...jobs,
       rebuild: (progress) => requireComplete(jobs.rebuild(progress)),
       verify: (progress) => requireComplete(jobs.verify(progress)),
     },

@@ -50,6 +50,15 @@ export interface PageOfRows<R> {
   readonly unread: readonly string[]
 }
 
+/** What the successful jobs with one function and language have processed. */
+export interface JobTotals {
+  readonly map: MapName
+  readonly language: JobLanguage
+  jobs: number
+  objects: number
+  rows: number
+}
+
 /** In the order in which they are tried. */
 const languages: readonly JobLanguage[] = ['erlang', 'javascript']
 
@@ -57,6 +66,7 @@ const languages: readonly JobLanguage[] = ['erlang', 'javascript']
 const failuresMax = 3
 
 export class RowJobs {
+  readonly totals: JobTotals[] = []
   readonly #riak: RiakKv
   readonly #site: string
   readonly #clock: Clock
@@ -90,7 +100,7 @@ export class RowJobs {
         if (unknownRow !== undefined) throw unknownRowError(unknownRow)
         for (const row of result.rows) rows.push(row)
         for (const [, , , key] of result.unresolved) unread.push(key)
-        this.#recordSuccess()
+        this.#recordSuccess(job.map, language, part.length, result.rows.length)
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
         if (error instanceof JobRefusedError && error.reason !== 'failed') {
@@ -125,7 +135,15 @@ export class RowJobs {
     return languages.find((language) => (this.#disabledUntilMs.get(language) ?? -1) < now)
   }
 
-  #recordSuccess(): void {
+  #recordSuccess(map: MapName, language: JobLanguage, objects: number, rows: number): void {
+    let total = this.totals.find((each) => each.map === map && each.language === language)
+    if (total === undefined) {
+      total = { map, language, jobs: 0, objects: 0, rows: 0 }
+      this.totals.push(total)
+    }
+    total.jobs++
+    total.objects += objects
+    total.rows += rows
     this.#failures = 0
     this.#keysMax = Math.min(limits.sweepPageKeys, this.#keysMax * 2)
   }

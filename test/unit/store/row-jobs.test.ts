@@ -63,6 +63,15 @@ describe('RowJobs.page', () => {
     expect(submitted[0]!.language).toBe('erlang')
   })
 
+  test('counts only the jobs that succeeded, by function and language', async () => {
+    const { jobs } = setUp((job) => (job.language === 'erlang' ? moduleMissing() : buildRows(job)))
+    await jobs.page(postJob, buildKeys(3))
+    await jobs.page(postJob, buildKeys(2))
+    expect(jobs.totals).toEqual([
+      { map: 'map_posts', language: 'javascript', jobs: 2, objects: 5, rows: 5 },
+    ])
+  })
+
   test('switches to JavaScript and logs once if the Erlang module is not loaded', async () => {
     const { jobs, submitted, log } = setUp((job) =>
       job.language === 'erlang' ? moduleMissing() : buildRows(job),
