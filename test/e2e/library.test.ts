@@ -208,6 +208,25 @@ test('the example writes to a running server, through its folder or its node', a
   )
 })
 
+test('the commands of the README’s "How it works" print the output shown there', async () => {
+  const server = remember(await serve(env()))
+  const { RINGPOST_DATA: data, RINGPOST_RIAK_HTTP_PORT: port = '' } = server.env
+  run(example.replace("'./data'", JSON.stringify(data)))
+  const [section = ''] = /^## How it works$[^]*?^## /m.exec(readFileSync('README.md', 'utf8')) ?? []
+  const readBlocks = (language: string): string[] =>
+    section.match(new RegExp(`(?<=\`\`\`${language}\n)[^]*?(?=\`\`\`)`, 'g')) ?? []
+  // `echo` ends the line of a response.
+  const script = readBlocks('sh').join('echo\n').replace('8098', port)
+  const { stdout } = await promisify(execFile)('sh', ['-ec', `exec 2>&1\n${script}`], {
+    cwd: installed,
+    env: { ...process.env, RINGPOST_DATA: data, npm_config_cache: join(project, 'npm-cache') },
+  })
+  const lines = readBlocks('text').join('').trimEnd().split('\n')
+  const patterns = lines.map((line) => line.replaceAll(/[[\]{}().]/g, '\\$&').replaceAll('…', '.*'))
+  expect(lines).toHaveLength(8)
+  expect(stdout).toMatch(new RegExp(patterns.map((line) => `^${line}$`).join('[^]*'), 'm'))
+})
+
 test('the documented resolution of a conflict replaces only its lines', () => {
   const printed = run(`
     import { openStore } from 'ringpost'
