@@ -13,15 +13,19 @@
 
 x-riak: &riak
   image: &riak-image ${RIAK_IMAGE:-tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26}
-  # Riak recommends 100,000 open files. Allow two minutes to flush data on shutdown.
-  ulimits: { nofile: { soft: 100000, hard: 100000 } }
+  # Riak recommends 100,000 open files. The limit cannot exceed the container engine's own hard limit.
+  ulimits:
+    nofile:
+      soft: &nofile ${RIAK_NOFILE_LIMIT:-100000}
+      hard: *nofile
+  # Allow two minutes to flush data on shutdown.
   stop_grace_period: 120s
   restart: unless-stopped
   healthcheck:
     test: [CMD, riak, ping]
-    interval: 20s
+    interval: 60s
     timeout: 20s
-    retries: 30
+    retries: 10
     start_period: 30s
 
 x-riak-environment: &riak-environment
@@ -29,7 +33,12 @@ x-riak-environment: &riak-environment
   # Anyone with the cookie can run code on the nodes, which are reachable only within this network.
   RIAK_DISTRIBUTED_COOKIE: ${RIAK_COOKIE:-ringpost}
   # Fixed once the cluster has data. 64 is Riak's own default; the image's is 8.
-  RIAK_RING_SIZE: '64'
+  RIAK_RING_SIZE: ${RIAK_RING_SIZE:-64}
+  RIAK_NOFILE_LIMIT: *nofile
+  # Each poll by the image starts an Erlang VM. It handles a stop signal only between two polls.
+  OPENRIAK_CLUSTER_POLL_SECONDS: '10'
+  RIAK_MONITOR_INTERVAL_SECONDS: '20'
+  RIAK_STARTUP_POLL_SECONDS: '5'
   # Secondary indexes need leveled (or leveldb): bitcask has none.
   RIAK_STORAGE_BACKEND: leveled
   RIAK_PB_LISTENER: 0.0.0.0:8087
@@ -48,6 +57,7 @@ x-riak-environment: &riak-environment
 # variables above, but only if it is empty, hence nocopy. /etc/riak must persist: nodes that have data but no
 # configuration wait for each other forever.
 x-control: &control control:/var/lib/openriak-cluster-control
+x-limits: &limits ./cluster/compose-limits.conf:/etc/security/limits.d/zz-ringpost.conf:ro
 
 services:
   # Nodes are named openriak-kv@HOST. Erlang requires a host name with a dot that the other nodes can resolve.
@@ -57,7 +67,7 @@ services:
     networks: { default: { aliases: [riak1.internal] } }
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak1.internal, role: coordinator }
     ports: ['127.0.0.1:10017:8087', '127.0.0.1:10018:8098']
-    volumes: ['riak1:/var/lib/riak', 'riak1-etc:/etc/riak:nocopy', *control]
+    volumes: ['riak1:/var/lib/riak', 'riak1-etc:/etc/riak:nocopy', *control, *limits]
   riak2:
     <<: *riak
     hostname: riak2.internal
@@ -65,7 +75,7 @@ services:
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak2.internal }
     ports: ['127.0.0.1:10027:8087', '127.0.0.1:10028:8098']
-    volumes: ['riak2:/var/lib/riak', 'riak2-etc:/etc/riak:nocopy', *control]
+    volumes: ['riak2:/var/lib/riak', 'riak2-etc:/etc/riak:nocopy', *control, *limits]
   riak3:
     <<: *riak
     hostname: riak3.internal
@@ -73,7 +83,7 @@ services:
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak3.internal }
     ports: ['127.0.0.1:10037:8087', '127.0.0.1:10038:8098']
-    volumes: ['riak3:/var/lib/riak', 'riak3-etc:/etc/riak:nocopy', *control]
+    volumes: ['riak3:/var/lib/riak', 'riak3-etc:/etc/riak:nocopy', *control, *limits]
   riak4:
     <<: *riak
     hostname: riak4.internal
@@ -81,7 +91,7 @@ services:
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak4.internal }
     ports: ['127.0.0.1:10047:8087', '127.0.0.1:10048:8098']
-    volumes: ['riak4:/var/lib/riak', 'riak4-etc:/etc/riak:nocopy', *control]
+    volumes: ['riak4:/var/lib/riak', 'riak4-etc:/etc/riak:nocopy', *control, *limits]
   riak5:
     <<: *riak
     hostname: riak5.internal
@@ -89,9 +99,10 @@ services:
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak5.internal }
     ports: ['127.0.0.1:10057:8087', '127.0.0.1:10058:8098']
-    volumes: ['riak5:/var/lib/riak', 'riak5-etc:/etc/riak:nocopy', *control]
+    volumes: ['riak5:/var/lib/riak', 'riak5-etc:/etc/riak:nocopy', *control, *limits]
 
   # Writes the bucket type definitions for `setup`, and the session secret used if SESSION_SECRET is not set.
+  # /data/setup-pending exists from the first `up` until `setup` succeeds. It is empty unless this attempt has failed.
   prepare:
     build: .
     image: ringpost
@@ -100,20 +111,22 @@ services:
       - |
         umask 077
         [ -s /data/session-secret ] || node -p "require('crypto').randomBytes(32).toString('hex')" > /data/session-secret
-        node bin/ringpost.js riak bucket-types > /data/bucket-types
+        if [ ! -e /data/bucket-types ] || [ -e /data/setup-pending ]; then : > /data/setup-pending; fi
+        node bin/ringpost.js riak bucket-types > /data/bucket-types.new
+        mv /data/bucket-types.new /data/bucket-types
     volumes: ['blog:/data']
 
   # Completes the joins, then installs the bucket types and the MapReduce module. Runs idempotently on each `up`.
   setup:
     image: *riak-image
     depends_on:
-      riak1: { condition: service_healthy }
+      # With service_healthy, a failing riak1 would abort `up` before the blog starts.
+      riak1: { condition: service_started }
       prepare: { condition: service_completed_successfully }
     # `riak admin` finds the node's name and cookie in these volumes. Do not share its network too: riak1 restarts
     # after a rejected plan, which would leave this container disconnected.
     volumes_from: [riak1]
-    volumes:
-      ['./cluster:/ringpost/cluster:ro', './mapreduce:/ringpost/mapreduce:ro', 'blog:/data:ro']
+    volumes: ['./cluster:/ringpost/cluster:ro', './mapreduce:/ringpost/mapreduce:ro', 'blog:/data']
     working_dir: /ringpost/cluster
     environment:
       RIAK_ADMIN: riak admin
@@ -122,10 +135,26 @@ services:
     entrypoint: [sh, -euc]
     command:
       - |
+        trap '[ ! -e /data/setup-pending ] || echo failed > /data/setup-pending' EXIT
         ./compose-join.sh 5
         ./wait-settled.sh
         ./bucket-types.sh < /data/bucket-types
         ./install-module.sh
+        rm -f /data/setup-pending
+
+  # Delays the blog until `setup` has succeeded once. Later runs need every node, so the blog does not wait for them.
+  wait-for-setup:
+    image: ringpost
+    pull_policy: never
+    init: true
+    depends_on:
+      prepare: { condition: service_completed_successfully }
+    entrypoint: [sh, -euc]
+    command:
+      - |
+        while [ -e /data/setup-pending ] && [ ! -s /data/setup-pending ]; do sleep 1; done
+        [ ! -e /data/setup-pending ] || { echo 'setup failed: see docker compose logs setup' >&2; exit 1; }
+    volumes: ['blog:/data:ro']
 
   blog: &blog
     image: ringpost
@@ -134,7 +163,7 @@ services:
     # As PID 1, Node.js misses signals that arrive during startup.
     init: true
     depends_on:
-      setup: { condition: service_completed_successfully }
+      wait-for-setup: { condition: service_completed_successfully }
     environment: &blog-environment
       RIAK_NODES: riak1:8087,riak2:8087,riak3:8087,riak4:8087,riak5:8087
       SESSION_SECRET: ${SESSION_SECRET:-}

@@ -5,7 +5,7 @@
 #                           riak-admin or `riak admin`. Examples:
 #                           'riak admin' · riak-admin · '/opt/riak/bin/riak admin' ·
 #                           'docker exec riak1 riak admin' · 'ssh riak1 riak-admin' · 'sudo riak admin' ·
-#                           'npx ringpost riak admin' (embedded nodes)
+#                           'docker compose exec -T riak1 riak admin' · 'npx ringpost riak admin' (embedded nodes)
 #   RIAK_ADMIN_SECOND_SHELL yes if another shell parses the arguments again, as with ssh; otherwise no.
 #                           Defaults to yes if the command starts with ssh.
 #   RIAK_TIMEOUT_S          timeout for each command (120)
@@ -213,7 +213,7 @@ need_command() {
   set -- $RIAK_ADMIN
   set +f
   command -v "$1" >/dev/null 2>&1 ||
-    fail "there is no command '$1' here: set RIAK_ADMIN to the command that runs riak admin on a node of the cluster, such as 'ssh riak1 sudo riak admin'"
+    fail "there is no command '$1' here: set RIAK_ADMIN to the command that runs riak admin on a node of the cluster, such as 'ssh riak1 sudo riak admin', or 'docker compose exec -T riak1 riak admin' with Compose"
 }
 
 # Exits with an explanation if riak-admin does not work.

@@ -38,6 +38,12 @@ is_image_joining() {
   return 1
 }
 
+# The image creates this file once the first node runs. Before that, `riak admin` could read a partial configuration.
+is_coordinator_starting() {
+  set -- "$control_folder"/*-coordinator
+  [ -d "$control_folder" ] && [ ! -e "$1" ]
+}
+
 # Prints Riak's response. Riak rejects the commit if the plan has changed since it was last printed.
 commit_joins() {
   plan=$(admin cluster plan)
@@ -60,7 +66,7 @@ Review them with 'docker compose exec riak1 riak admin cluster plan', commit or 
 start=$(date +%s)
 last=
 while :; do
-  output=$(admin member-status)
+  if is_coordinator_starting; then output='the first node is starting'; else output=$(admin member-status); fi
   need_text "$output"
   valid=$(printf '%s\n' "$output" | grep -c '^valid ' || true)
   joining=$(printf '%s\n' "$output" | grep -c '^joining ' || true)

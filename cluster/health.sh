@@ -35,6 +35,15 @@ wait_advice='wait (cluster/wait-settled.sh)'
 
 # check_member NODE STATUS AVAILABILITY PENDING
 check_member() {
+  case $RIAK_ADMIN in
+    *compose*' exec '*)
+      # In docker-compose.yml, the service riak2 runs openriak-kv@riak2.internal.
+      host=${1#*@}
+      start="${RIAK_ADMIN%% exec *} start ${host%%.*}"
+      replace='replace it ("Replace a lost disk" in docs/cluster.md)'
+      ;;
+    *) start='systemctl start riak' replace='replace it (cluster/README.md)' ;;
+  esac
   case $2 in
     valid | down) ;;
     joining) found "$1 has a staged join that is not committed: riak admin cluster plan, then commit; or clear, which stops it" ;;
@@ -43,8 +52,8 @@ check_member() {
   # member-status and the ring also report a dead node as "valid". Only this column shows availability.
   case $3 in
     up) ;;
-    'down!') found "$1 is not responding. Start it (systemctl start riak); if it or its disk is lost, replace it (cluster/README.md)" ;;
-    down) found "$1 is marked as down. Start it (systemctl start riak) to clear the mark, or replace it (cluster/README.md)" ;;
+    'down!') found "$1 is not responding. Start it ($start); if it or its disk is lost, $replace" ;;
+    down) found "$1 is marked as down. Start it ($start) to clear the mark, or $replace" ;;
     'up!') found "$1 is responding but is marked as down: the mark clears within a minute" ;;
     *) found "$1 has the unexpected availability '$3'" ;;
   esac

@@ -148,3 +148,4 @@ query "
   io:format(\"refill back~n\")" >/dev/null || exit 1
 trap - EXIT
 echo "$node was repaired in $(($(date +%s) - start)) s, and serves index queries again"
+echo 'If its disk was empty, it also needs the MapReduce module: cluster/install-module.sh'

@@ -275,6 +275,16 @@ describe('health.sh and wait-settled.sh', () => {
     expect(stdout).toContain('leveled_backend, disk 31 % full')
   })
 
+  test.each([
+    ['riak-admin', 'systemctl start riak'],
+    ['docker compose -p blog exec -T riak1 riak admin', 'docker compose -p blog start riak3'],
+  ])('with RIAK_ADMIN="%s", a dead node is started by "%s"', (form, command) => {
+    shell.add('docker', 'shift 6; exec "$@"\n')
+    const status = captured('admin-down/04-cluster-status')
+    const outputs = { 'cluster status': status.replace('dev3@127.0.0.1', 'kv@riak3.internal') }
+    expect(runHealth(outputs, form).stdout).toContain(`Start it (${command});`)
+  })
+
   test('a dead node is reported even though its membership is valid', () => {
     const { code, stdout } = runHealth({
       'cluster status': captured('admin-down/04-cluster-status'),

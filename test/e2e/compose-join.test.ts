@@ -13,12 +13,16 @@ const twoJoining = captured('admin-cluster/04-member-status-staged')
 const allValid = twoJoining.replaceAll(/^joining/gm, 'valid  ')
 const joinPlan = captured('admin-cluster/07-plan')
 const committed = captured('admin-cluster/08-commit')
+const coordinatorFile = 'dev1-0a-coordinator'
 
 /** By default, the script polls once, and two of its three nodes are joining. */
-function runScript(outputs: CommandOutputs, { nodes = '3', seconds = '0', controlFile = '' } = {}) {
+function runScript(
+  outputs: CommandOutputs,
+  { nodes = '3', seconds = '0', controlFiles = [coordinatorFile] } = {},
+) {
   const folder = freshFolder('compose-join')
   onTestFinished(() => folder.remove())
-  if (controlFile !== '') writeFileSync(join(folder.path, controlFile), '')
+  for (const name of controlFiles) writeFileSync(join(folder.path, name), '')
   const shell = createMockCommands(folder.path)
   const admin = addFakeAdmin(shell, {
     'member-status': twoJoining,
@@ -45,6 +49,11 @@ test('commits joins after a node restart, a rejected plan and a rejected commit'
     code: 0,
     calls: ['plan', 'plan', 'commit', 'plan', 'commit'],
   })
+})
+
+test('does not query the first node while its image is still starting it', () => {
+  const { code, stderr } = runScript({ 'member-status': allValid }, { controlFiles: [] })
+  expect([code, stderr]).toEqual([1, expect.stringContaining('the first node is starting')])
 })
 
 test('does not plan once all nodes are valid', () => {
@@ -74,8 +83,8 @@ test.each([
 
 test.each([
   ['a node is missing', { nodes: '4' }],
-  ['the image has approved a join', { controlFile: 'dev2-0a-approved' }],
-  ['the image is about to commit', { controlFile: 'dev2-0a-joined' }],
+  ['the image has approved a join', { controlFiles: [coordinatorFile, 'dev2-0a-approved'] }],
+  ['the image is about to commit', { controlFiles: [coordinatorFile, 'dev2-0a-joined'] }],
 ])('waits without planning while %s, until the timeout', (_, options) => {
   const { code, calls, stderr } = runScript({}, options)
   expect([code, calls]).toEqual([1, []])

@@ -206,7 +206,7 @@ describe('configuration', () => {
     for (const name of nodes) {
       expect(services[name]?.environment).toMatchObject({
         RIAK_STORAGE_BACKEND: 'leveled',
-        RIAK_RING_SIZE: '64',
+        RIAK_RING_SIZE: '${RIAK_RING_SIZE:-64}',
         CODE_LOADING_MODE: 'interactive',
         USE_NODETOOL: 'true',
       })

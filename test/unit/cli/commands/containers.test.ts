@@ -1,10 +1,12 @@
 /** Checks `docker-compose.yml` and `Dockerfile` against the repository and the environment schema. */
 
+import { execFile } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll, expect, test } from 'vitest'
+import { promisify } from 'node:util'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { readEnvironment } from '../../../../src/assembly/startup/environment.ts'
 
@@ -188,6 +190,52 @@ test('the Compose setup service waits for all nodes and runs existing scripts', 
   expect(scripts).toEqual(expect.arrayContaining(['bucket-types.sh', 'install-module.sh']))
   for (const script of scripts)
     expect([script, existsSync(projectPath(`cluster/${script}`))]).toEqual([script, true])
+})
+
+describe('the Compose blog’s wait for setup', () => {
+  /** Runs the services' commands on a new volume. `node` and the scripts of `cluster/` are stubs. */
+  function createProject() {
+    const folder = mkdtempSync(join(tmpdir(), 'ringpost-compose-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    return (service: string, scriptCommand = 'true') => {
+      const script = services[service]!.command!.join('')
+        .replaceAll('/data/', `${folder}/`)
+        .replaceAll(/^\.\/\S+/gm, scriptCommand)
+      const stubs = 'node() { echo output; }; sleep() { echo waiting >&2; exit 1; }'
+      return promisify(execFile)('sh', ['-euc', `${stubs}\n${script}`]).then(
+        () => 'succeeded',
+        (error: unknown) => (error as { stderr: string }).stderr.trim() || 'failed',
+      )
+    }
+  }
+
+  test('lasts from the first `up` until setup has succeeded, and reports a failure', async () => {
+    const run = createProject()
+    await run('prepare')
+    expect(await run('wait-for-setup')).toBe('waiting')
+    expect(await run('setup', 'false')).toBe('failed')
+    expect(await run('wait-for-setup')).toBe('setup failed: see docker compose logs setup')
+    await run('prepare')
+    expect(await run('wait-for-setup')).toBe('waiting')
+    expect(await run('setup')).toBe('succeeded')
+    expect(await run('wait-for-setup')).toBe('succeeded')
+  })
+
+  test('is skipped on an existing cluster, even after setup has failed', async () => {
+    const run = createProject()
+    for (const service of ['prepare', 'setup', 'prepare']) await run(service)
+    expect(await run('wait-for-setup')).toBe('succeeded')
+    expect(await run('setup', 'false')).toBe('failed')
+    await run('prepare')
+    expect(await run('wait-for-setup')).toBe('succeeded')
+  })
+
+  test('does not depend on the health of a Riak node', () => {
+    expect(Object.keys(blog.depends_on!)).toEqual(['wait-for-setup'])
+    expect(Object.keys(services['wait-for-setup']!.depends_on!)).toEqual(['prepare'])
+    // A failed condition of any service aborts `up`.
+    expect(JSON.stringify(services)).not.toContain('service_healthy')
+  })
 })
 
 test('the Dockerfile copies existing paths and has a valid entry point and Node.js version', () => {
