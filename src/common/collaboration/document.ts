@@ -1,10 +1,8 @@
 /**
- * The part of a working copy's Yjs document that editors write.
+ * The stored format of a working copy's Yjs document: the texts `title` and `body`, and twelve maps and arrays.
  *
- *     title, body   Y.Text
- *     fields        Y.Array of [name, value, base]: the other form fields, where they differ from the saved post
- *
- * `fields` is a multi-value register. Concurrent changes to a field leave several entries, which a server resolves.
+ * Their types say what is written. A faulty client can write anything, so readers validate. Earlier releases preserve
+ * and ignore names that they do not know. The files named below are in `src/store/working-copies`.
  */
 
 import { fromBase64, toBase64 } from 'lib0/buffer'
@@ -34,13 +32,39 @@ interface FieldBase {
 
 const replacedHashesMax = 64
 
+/**
+ * A `FieldEntry` for each other form field that differs from the saved post. Concurrent changes to a field leave several
+ * entries, which a server resolves.
+ */
 export const getFieldArray = (doc: Y.Doc): Y.Array<unknown> => doc.getArray('fields')
+/** Written only to advance the state vector, which a deletion alone does not. */
+const getTicks = (doc: Y.Doc): Y.Map<true> => doc.getMap('ticks')
 
-/** Only servers write these two (`src/store/working-copies/overlaps/records.ts`). */
-export const getOverlapRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('overlaps')
-export const getResolvedOverlaps = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('resolved')
+// Only servers write the rest.
+
+/** Yjs client with unsaved changes, or `seed N` for those that an epoch starts with → account. */
+export const getWriters = (doc: Y.Doc): Y.Map<string> => doc.getMap('writers')
+/** Step → the previous step (`base.ts`). A losing step leaves a tombstone. */
+export const getSteps = (doc: Y.Doc): Y.Map<string> => doc.getMap('steps')
+/** Step → `Base` as JSON, until it has a successor. */
+export const getBases = (doc: Y.Doc): Y.Map<string> => doc.getMap('bases')
+/** Step → `DeletedText[]` as JSON, or '' once the record is dropped (`deleted-text.ts`). */
+export const getStepDeletions = (doc: Y.Doc): Y.Map<string> => doc.getMap('deletions')
+/** The deletion log: `Removal` as JSON, oldest first (`removals.ts`). */
+export const getRemovals = (doc: Y.Doc): Y.Array<string> => doc.getArray('removals')
+/** Yjs client → the submission that it wrote (`forms.ts`). */
+export const getSubmissions = (doc: Y.Doc): Y.Map<object> => doc.getMap('forms')
+/** First character's id → `Entry` (`footnote-writers.ts`). */
+export const getFootnoteWriters = (doc: Y.Doc): Y.Map<object> => doc.getMap('footnote-writers')
+/** The Yjs clients that inserted text in a repair (`overlaps/repair.ts`). */
+export const getRepairs = (doc: Y.Doc): Y.Map<true> => doc.getMap('repairs')
+/** Overlap id → its record as JSON, until it is resolved (`overlaps/records.ts`). */
+export const getOverlapRecords = (doc: Y.Doc): Y.Map<string> => doc.getMap('overlaps')
+/** Resolved ids stay, because another server may record the same overlap later. */
+export const getResolvedOverlaps = (doc: Y.Doc): Y.Map<ResolvedValue> => doc.getMap('resolved')
 /** The value of a resolved id that is not an author's choice. */
 export const checkedPaste = 'paste'
+export type ResolvedValue = true | typeof checkedPaste
 
 export function isFieldEntry(entry: unknown): entry is FieldEntry {
   return Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[1] === 'string'
@@ -125,9 +149,8 @@ export function readFields(doc: Y.Doc, saved: FieldValues): FieldValues {
   return { ...saved, ...readChangedFields(doc), title: doc.getText('title').toJSON() }
 }
 
-/** Advances the state vector, which a deletion alone does not. */
 export function tick(doc: Y.Doc): void {
-  doc.getMap('ticks').set('', true)
+  getTicks(doc).set('', true)
 }
 
 export const encodeVector = (doc: Y.Doc): string => toBase64(Y.encodeStateVector(doc))

@@ -5,9 +5,6 @@
  * transaction, named after its Yjs client id. It is stored in the document, so it always travels together with its
  * text.
  *
- *     steps   Y.Map: step → the previous step
- *     bases   Y.Map: step → `Base` as JSON, until it has a successor
- *
  * Two servers can take a step concurrently, and both insert the same outside edit. At each fork, the step with the
  * smallest id wins, and the losing steps are reverted: their insertions here, their deletions in `deleted-text.ts`. A
  * step that has lost never wins later.
@@ -28,7 +25,7 @@ import {
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import type { Heads } from '../../common/heads.ts'
 import { sha256 } from '../../common/ids.ts'
-import { textNames } from '../../common/collaboration/document.ts'
+import { getBases, getSteps, textNames } from '../../common/collaboration/document.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
 import type { Vector } from './versions.ts'
 import { isDeletedEntry, revertInsertions } from './yjs-items.ts'
@@ -81,7 +78,7 @@ export function formatBase({ fields, math }: Base, zone?: string): PostFormValue
 /** The winning steps, oldest first, starting with the root `''`. */
 export function listWinningSteps(doc: Y.Doc): readonly string[] {
   const successors = new Map<unknown, string>()
-  for (const [step, previous] of doc.getMap('steps')) {
+  for (const [step, previous] of getSteps(doc)) {
     if (step !== '' && step <= (successors.get(previous) ?? step)) successors.set(previous, step)
   }
   const steps = []
@@ -94,7 +91,7 @@ const findLastStep = (doc: Y.Doc): string => listWinningSteps(doc).at(-1) ?? ''
 
 export function readBase(doc: Y.Doc, step: string = findLastStep(doc)): Base {
   try {
-    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(step))))
+    return baseSchema.parse(JSON.parse(String(getBases(doc).get(step))))
   } catch {
     // A faulty client has damaged the record. The saved post is then merged in from scratch.
     return toBase(emptyContent)
@@ -105,7 +102,7 @@ export function readBase(doc: Y.Doc, step: string = findLastStep(doc)): Base {
 export function readAddedBase(doc: Y.Doc, vector: Vector): Base {
   return readBase(
     doc,
-    [...doc.getMap('bases').keys()].find((step) => !vector.has(Number(step))),
+    [...getBases(doc).keys()].find((step) => !vector.has(Number(step))),
   )
 }
 
@@ -113,20 +110,20 @@ export function readAddedBase(doc: Y.Doc, vector: Vector): Base {
 export function recordStep(doc: Y.Doc, base: Base): void {
   const previous = findLastStep(doc)
   const step = String(doc.clientID)
-  doc.getMap('steps').set(step, previous)
-  doc.getMap('bases').delete(previous)
-  doc.getMap('bases').set(step, canonicalJson(base))
+  getSteps(doc).set(step, previous)
+  getBases(doc).delete(previous)
+  getBases(doc).set(step, canonicalJson(base))
 }
 
 export function revertLosingSteps(doc: Y.Doc): void {
   const winners = new Set(listWinningSteps(doc))
-  const losers = new Set([...doc.getMap('steps').keys()].filter((step) => !winners.has(step)))
+  const losers = new Set([...getSteps(doc).keys()].filter((step) => !winners.has(step)))
   if (losers.size === 0) return
   for (const name of textNames)
     revertInsertions(doc.getText(name), (client) => losers.has(String(client)))
   for (const step of losers) {
-    doc.getMap('steps').delete(step)
-    doc.getMap('bases').delete(step)
+    getSteps(doc).delete(step)
+    getBases(doc).delete(step)
   }
 }
 
@@ -134,6 +131,6 @@ export function revertLosingSteps(doc: Y.Doc): void {
 export function isOnLosingBranch(doc: Y.Doc, vector: Vector): boolean {
   if (vector.has(Number(findLastStep(doc)))) return false
   return Y.getTypeChildren(doc.getText('body')).some(
-    ({ id }) => vector.has(id.client) && isDeletedEntry(doc.getMap('steps'), String(id.client)),
+    ({ id }) => vector.has(id.client) && isDeletedEntry(getSteps(doc), String(id.client)),
   )
 }

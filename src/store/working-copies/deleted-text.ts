@@ -1,14 +1,13 @@
 /**
  * Reverts the deletions of a step that has lost (`base.ts`). Yjs cannot, so each step records what it deletes from the
  * body, by Yjs id. The body then matches the winning base again, and the loser's revisions are merged like any others.
- *
- *     deletions   Y.Map: step → `DeletedText[]` as JSON, or '' once the record is dropped. Earlier releases ignore it.
  */
 
 import * as Y from 'yjs'
 import { z } from 'zod'
 
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
+import { getStepDeletions, getSteps } from '../../common/collaboration/document.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { listWinningSteps } from './base.ts'
 
@@ -31,11 +30,9 @@ const deletedTextSchema = z.array(z.tuple([z.int(), z.int(), z.string(), z.boole
 /** The limit on all records except the newest. The oldest are dropped first. */
 const recordCharsMax = 32_000
 
-const getRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('deletions')
-
 function readDeletedText(doc: Y.Doc, step: string): readonly DeletedText[] | undefined {
   try {
-    return deletedTextSchema.parse(JSON.parse(String(getRecords(doc).get(step))))
+    return deletedTextSchema.parse(JSON.parse(String(getStepDeletions(doc).get(step))))
   } catch {
     return undefined
   }
@@ -51,7 +48,7 @@ export function listDeletedText(doc: Y.Doc, patches: readonly Patch[]): readonly
   for (const { id, length, deleted } of Y.getTypeChildren(body)) {
     if (deleted) continue
     const end = start + length
-    const isImported = doc.getMap('steps').has(String(id.client))
+    const isImported = getSteps(doc).has(String(id.client))
     for (let patch = patches[next]; patch && patch[0] < end; patch = patches[++next]) {
       const from = Math.max(patch[0], start)
       const to = Math.min(patch[1], end)
@@ -68,11 +65,11 @@ export function listDeletedText(doc: Y.Doc, patches: readonly Patch[]): readonly
 export function recordDeletedText(doc: Y.Doc, deleted: readonly DeletedText[]): void {
   if (deleted.length === 0) return
   dropRecords(doc, recordCharsMax)
-  getRecords(doc).set(listWinningSteps(doc).at(-1) ?? '', JSON.stringify(deleted))
+  getStepDeletions(doc).set(listWinningSteps(doc).at(-1) ?? '', JSON.stringify(deleted))
 }
 
 export function dropRecords(doc: Y.Doc, charsMax: number): void {
-  const records = getRecords(doc)
+  const records = getStepDeletions(doc)
   let chars = 0
   for (const step of [...listWinningSteps(doc), ...listUnrevertedSteps(doc)].reverse()) {
     const record = records.get(step)
@@ -82,10 +79,10 @@ export function dropRecords(doc: Y.Doc, charsMax: number): void {
 }
 
 export const listUnrevertedSteps = (doc: Y.Doc): readonly string[] =>
-  [...getRecords(doc).keys()].filter((step) => !doc.getMap('steps').has(step)).sort()
+  [...getStepDeletions(doc).keys()].filter((step) => !getSteps(doc).has(step)).sort()
 
 export function markReverted(doc: Y.Doc): void {
-  for (const step of listUnrevertedSteps(doc)) getRecords(doc).delete(step)
+  for (const step of listUnrevertedSteps(doc)) getStepDeletions(doc).delete(step)
 }
 
 /** The characters of each client, by clock. */
@@ -101,7 +98,7 @@ export function listStepDeletions(
   doc: Y.Doc,
   matches: (step: number) => boolean = () => true,
 ): readonly Deletion[] {
-  return [...getRecords(doc).keys()]
+  return [...getStepDeletions(doc).keys()]
     .filter((step) => matches(Number(step)))
     .map((step) => ({ by: [[Number(step), 1]], runs: readDeletedText(doc, step) ?? [] }))
 }
@@ -123,7 +120,7 @@ export function planRevert(
 ): { readonly deleted: readonly DeletedText[]; readonly patches: readonly Patch[] } | undefined {
   const records = listUnrevertedSteps(doc).map((step) => readDeletedText(doc, step))
   if (records.includes(undefined)) return undefined
-  const steps = doc.getMap('steps')
+  const steps = getSteps(doc)
   // What a loser inserted stays deleted, and so does what a winner or an author deleted as well.
   const deleted = records
     .flatMap((record) => record ?? [])

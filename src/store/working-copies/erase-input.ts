@@ -2,7 +2,7 @@
 
 import type * as Y from 'yjs'
 
-import { getFieldArray, textNames } from '../../common/collaboration/document.ts'
+import { getFieldArray, getWriters, textNames } from '../../common/collaboration/document.ts'
 import { readBase } from './base.ts'
 import { dropRecords } from './deleted-text.ts'
 import { eraseFootnotes } from './footnote-writers.ts'
@@ -11,7 +11,7 @@ import { parseVersion } from './versions.ts'
 import { deleteByClient } from './yjs-items.ts'
 
 export function eraseInput(doc: Y.Doc, isErased: (account: string) => boolean): void {
-  const writers = doc.getMap('writers')
+  const writers = getWriters(doc)
   const saved = parseVersion(readBase(doc).savedVersion)?.vector
   const clients = [...writers.keys()].filter((client) => isErased(String(writers.get(client))))
   for (const sequence of [getFieldArray(doc), ...textNames.map((name) => doc.getText(name))]) {

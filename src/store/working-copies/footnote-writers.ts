@@ -1,8 +1,6 @@
 /**
  * Records who typed the footnotes that a save has omitted. The save clears `writers`, but no revision has this text, so
  * it is still erased with its author.
- *
- *     footnote-writers   Y.Map: first character's id → `Entry`. Earlier releases preserve and ignore it.
  */
 
 import * as Y from 'yjs'
@@ -10,6 +8,7 @@ import { z } from 'zod'
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
+import { getFootnoteWriters, getWriters } from '../../common/collaboration/document.ts'
 import { findFootnotes } from '../../content/syntax/footnotes.ts'
 import { markUnsavedFootnotes } from './omitted-footnotes.ts'
 import { deleteByClient } from './yjs-items.ts'
@@ -23,11 +22,9 @@ const entrySchema = z.object({
 
 type Entry = z.infer<typeof entrySchema>
 
-const getEntries = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('footnote-writers')
-
 function readEntries(doc: Y.Doc): ReadonlyMap<string, Entry> {
   return new Map(
-    [...getEntries(doc)].flatMap(([key, value]) => {
+    [...getFootnoteWriters(doc)].flatMap(([key, value]) => {
       const { data } = entrySchema.safeParse(value)
       return data === undefined ? [] : [[key, data] as const]
     }),
@@ -56,7 +53,7 @@ export function readFootnoteWriters(doc: Y.Doc): Authorship {
     entries.find(
       (each) =>
         each.client === client && each.ranges.some(([from, to]) => from <= clock && clock < to),
-    )?.account ?? doc.getMap('writers').get(String(client))
+    )?.account ?? getWriters(doc).get(String(client))
   return new Map(
     footnotes.map(({ start, end }) => [
       text.slice(start, end),
@@ -106,9 +103,9 @@ function planEntries(
 export function recordFootnoteWriters(doc: Y.Doc, authors: Authorship, savedBody: string): void {
   const previous = readEntries(doc)
   const next = planEntries(doc, authors, savedBody)
-  for (const key of previous.keys()) if (!next.has(key)) getEntries(doc).delete(key)
+  for (const key of previous.keys()) if (!next.has(key)) getFootnoteWriters(doc).delete(key)
   for (const [key, entry] of next)
-    if (!isSameJson(entry, previous.get(key) ?? null)) getEntries(doc).set(key, entry)
+    if (!isSameJson(entry, previous.get(key) ?? null)) getFootnoteWriters(doc).set(key, entry)
 }
 
 /** @returns whether these accounts had any. */
@@ -117,7 +114,7 @@ export function eraseFootnotes(doc: Y.Doc, isErased: (account: string) => boolea
   for (const [key, { client, ranges }] of erased) {
     for (const range of ranges)
       deleteByClient(doc.getText('body'), (each) => (each === client ? range : undefined))
-    getEntries(doc).delete(key)
+    getFootnoteWriters(doc).delete(key)
   }
   return erased.length > 0
 }

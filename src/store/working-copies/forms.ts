@@ -14,8 +14,6 @@
  * conflict with it. Each submission is therefore recorded in the document, and the next one from the same page
  * continues from it. The records also identify a retry.
  *
- *     forms   Y.Map: Yjs client → the submission that it wrote
- *
  * Invariant: a client id is a hash of everything that determines its items, so all servers write the same ones.
  */
 
@@ -29,6 +27,8 @@ import {
   applyUpdate,
   encodeUpdate,
   formatVersion,
+  getSubmissions,
+  getWriters,
   hashFieldValue,
   isTextName,
   readFields,
@@ -162,7 +162,7 @@ function pickOwnFields(submissions: readonly Submission[], saved: FieldValues): 
 }
 
 function listSubmissions(doc: Y.Doc, page: string): readonly Submission[] {
-  return [...doc.getMap('forms')].flatMap(([client, value]) => {
+  return [...getSubmissions(doc)].flatMap(([client, value]) => {
     const { data } = submissionSchema.safeParse(value)
     return data?.page === page ? { ...data, client: Number(client) } : []
   })
@@ -217,10 +217,10 @@ function writeSubmission(
   writeAs(doc, client, () => {
     for (const [name, each] of patches) applyPatches(doc.getText(name), each)
     writeFieldEntries(doc, saved, Object.fromEntries(fields))
-    doc.getMap('writers').set(String(client), account)
+    getWriters(doc).set(String(client), account)
   })
   writeAs(doc, client, () =>
-    doc.getMap('forms').set(String(client), { ...record, length: countTextChars(doc), deletions }),
+    getSubmissions(doc).set(String(client), { ...record, length: countTextChars(doc), deletions }),
   )
 }
 
@@ -326,7 +326,7 @@ async function mergeAcrossEpochs(
   const { account, doc, shown, edits, current, repeated, record } = form
   const { zone } = form.values
   if (repeated.length > 0) return 'merged'
-  const showedSavedPost = doc.getMap('writers').size === 0
+  const showedSavedPost = getWriters(doc).size === 0
   if (showedSavedPost && !document.content.isChanged) return 'outside'
   const now = readValues(current, zone)
   const pickEdits = (isContested: boolean): FieldValues =>

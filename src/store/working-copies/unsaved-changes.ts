@@ -2,7 +2,7 @@
 
 import type * as Y from 'yjs'
 
-import { getFieldArray } from '../../common/collaboration/document.ts'
+import { getFieldArray, getWriters } from '../../common/collaboration/document.ts'
 import type { Base } from './base.ts'
 import type { Content } from './content.ts'
 import type { AttributedText } from './merge-base.ts'
@@ -17,7 +17,7 @@ import {
 /** Returns the clock at which each client's unsaved insertions begin. */
 export function findSavedEnds(doc: Y.Doc, base: Base): (client: number) => number {
   const saved = parseVersion(base.savedVersion)?.vector
-  const writers = doc.getMap('writers')
+  const writers = getWriters(doc)
   return (client) =>
     writers.has(client === firstServerClient ? 'seed 0' : String(client))
       ? (saved?.get(client) ?? 0)
@@ -32,7 +32,7 @@ export function attributeBody(doc: Y.Doc, { base, changes }: Content): Attribute
 /** Removes the field entries and writers that `version` includes, after that version has been saved. */
 export function forgetChanges(doc: Y.Doc, version: string): void {
   const vector = parseVersion(version)?.vector ?? new Map<number, number>()
-  const writers = doc.getMap('writers')
+  const writers = getWriters(doc)
   deleteByClient(getFieldArray(doc), (client) => [0, vector.get(client) ?? 0])
   for (const client of Array.from(writers.keys()))
     if (includesEntry(vector, writers, client)) writers.delete(client)

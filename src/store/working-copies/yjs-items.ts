@@ -114,12 +114,12 @@ export function listInsertingClients(
 }
 
 /** Whether the state `vector` includes the current value of a key. */
-export function includesEntry(vector: Vector, map: Y.Map<unknown>, key: string): boolean {
+export function includesEntry(vector: Vector, map: Y.Map<string>, key: string): boolean {
   const id = map._map.get(key)?.lastId
   return id !== undefined && id.clock < (vector.get(id.client) ?? 0)
 }
 
-export const isDeletedEntry = (map: Y.Map<unknown>, key: string): boolean =>
+export const isDeletedEntry = (map: Y.Map<string>, key: string): boolean =>
   map._map.get(key)?.deleted === true
 
 /** The array elements and map values of an update that the state `known` lacks. */

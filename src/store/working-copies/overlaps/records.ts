@@ -1,9 +1,4 @@
-/**
- * Stores overlaps in the working copy's Yjs document, so that they always travel together with the joined text.
- *
- *     overlaps   Y.Map: id → the record as JSON, until it is resolved. Earlier releases preserve and ignore both maps.
- *     resolved   Y.Map: id → true, because another server may record the same overlap later. Or id → `checkedPaste`.
- */
+/** Stores overlaps in the working copy's Yjs document, so that they always travel together with the joined text. */
 
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
@@ -13,6 +8,7 @@ import {
   getOverlapRecords,
   getResolvedOverlaps,
   textNames,
+  type ResolvedValue,
   type TextName,
 } from '../../../common/collaboration/document.ts'
 import { sha256 } from '../../../common/ids.ts'
@@ -148,7 +144,11 @@ export function addRecords(
 }
 
 /** Also deletes the records that another server has added again since they were resolved. */
-export function closeRecords(doc: Y.Doc, ids: readonly string[] = [], value: unknown = true): void {
+export function closeRecords(
+  doc: Y.Doc,
+  ids: readonly string[] = [],
+  value: ResolvedValue = true,
+): void {
   for (const id of ids) getResolvedOverlaps(doc).set(id, value)
   for (const id of getOverlapRecords(doc).keys())
     if (getResolvedOverlaps(doc).has(id)) getOverlapRecords(doc).delete(id)

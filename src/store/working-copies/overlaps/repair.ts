@@ -1,8 +1,6 @@
 /**
  * Changes joined text into the result of a clean merge.
  *
- *     repairs   Y.Map: each Yjs client that inserted such text → true. Earlier releases preserve and ignore it.
- *
  * Invariant: an inserted character is credited to the author of the character that it copies, so erasure finds it.
  */
 
@@ -12,7 +10,12 @@ import * as Y from 'yjs'
 import { splitWords } from '../../../../buckets/text/hunks.ts'
 import { wordPatches, type Patch } from '../../../../buckets/text/patches.ts'
 import { subtract } from '../../../../buckets/text/similarity.ts'
-import { encodeUpdate, type TextName } from '../../../common/collaboration/document.ts'
+import {
+  encodeUpdate,
+  getRepairs,
+  getWriters,
+  type TextName,
+} from '../../../common/collaboration/document.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
@@ -73,8 +76,7 @@ interface Word {
   readonly all: readonly string[]
 }
 
-export const isRepair = (doc: Y.Doc, client: number): boolean =>
-  doc.getMap('repairs').has(String(client))
+export const isRepair = (doc: Y.Doc, client: number): boolean => getRepairs(doc).has(String(client))
 
 function locateWords(whole: string): readonly Word[] {
   const all: string[] = []
@@ -172,7 +174,7 @@ function listSourceWords(
   const authors: string[] = []
   const isSource: boolean[] = []
   for (const { client, clock, index, base, sides, joined } of segments) {
-    const writer = doc.getMap('writers').get(String(client))
+    const writer = getWriters(doc).get(String(client))
     const savedEnd = saved?.get(client) ?? 0
     for (let at = 0; at < sides[side].length; at++) {
       authors.push(typeof writer === 'string' && clock + at >= savedEnd ? writer : '')
@@ -286,7 +288,7 @@ export function applyRepair(
     const client = deriveClient(['repair', field, JSON.stringify(items)])
     writeAs(doc, client, () => {
       applyPatches(text, batch)
-      doc.getMap('repairs').set(String(client), true)
+      getRepairs(doc).set(String(client), true)
     })
     if (account !== '') credit(client, account)
     applied.add(key)
