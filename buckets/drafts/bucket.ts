@@ -145,12 +145,7 @@ export function autosave(
   }
   const { clock, savedAtMs } = save
   const version = { ...content, id: save.id ?? hashId(content), clock, savedAtMs }
-  return addVersion(
-    identity,
-    before,
-    version,
-    createArchivedCopies(before, save.keeps ?? [], clock),
-  )
+  return addVersion(identity, before, version, save.keeps)
 }
 
 export function archiveVersions(
@@ -158,26 +153,7 @@ export function archiveVersions(
   before: DraftValue | undefined,
   put: SaveTime & { readonly versions: readonly string[] },
 ): DraftValue {
-  return retireVersions(
-    identity,
-    before,
-    put,
-    createArchivedCopies(before, put.versions, put.clock),
-  )
-}
-
-/** Creates archived copies. Their ids derive from the originals, so archiving is idempotent. */
-function createArchivedCopies(
-  before: DraftValue | undefined,
-  ids: readonly string[],
-  clock: number,
-): readonly DraftVersion[] {
-  if (before === undefined) return []
-  return activeAutosaves(before)
-    .filter(({ id }) => ids.includes(id))
-    .map((head) => {
-      return { ...head, id: hashId({ aside: head.id }), parents: [head.id], clock, isAside: true }
-    })
+  return retireVersions(identity, before, put, put.versions)
 }
 
 /** Replaces saved or discarded versions with a tombstone. */
@@ -185,7 +161,7 @@ export function retireVersions(
   identity: DraftIdentity,
   before: DraftValue | undefined,
   settled: SaveTime & { readonly versions: readonly string[] },
-  archived: readonly DraftVersion[] = [],
+  idsToArchive?: readonly string[],
 ): DraftValue {
   const content = { parents: sortedUnique(settled.versions), fields: defaultFields, basedOn: [] }
   const { clock, savedAtMs } = settled
@@ -194,7 +170,7 @@ export function retireVersions(
     identity,
     before,
     { ...content, id, clock, savedAtMs, isSettled: true },
-    archived,
+    idsToArchive,
   )
 }
 
@@ -226,12 +202,19 @@ function addVersion(
   identity: DraftIdentity,
   before: DraftValue | undefined,
   version: DraftVersion,
-  others: readonly DraftVersion[] = [],
+  idsToArchive: readonly string[] = [],
 ): DraftValue {
   if (before === undefined) return { schema: 1, ...identity, heads: [version], ancestors: [] }
   const known = [...before.heads, ...before.ancestors]
   const isKnown = known.some(({ id }) => id === version.id)
   if (isKnown || before.replaced?.[fingerprint(version.id)] !== undefined) return before
+  const { clock } = version
+  // The ids of the copies derive from the originals, so archiving is idempotent.
+  const archived = activeAutosaves(before)
+    .filter(({ id }) => idsToArchive.includes(id))
+    .map((head): DraftVersion => {
+      return { ...head, id: hashId({ aside: head.id }), parents: [head.id], clock, isAside: true }
+    })
   if (known.some(({ parents }) => parents.includes(version.id))) {
     // The version was replaced or discarded before it arrived, but it still replaces its own parents.
     const isProven = (id: string): boolean => known.some(({ parents }) => parents.includes(id))
@@ -239,7 +222,7 @@ function addVersion(
     return mergeDrafts(before, {
       schema: 1,
       ...identity,
-      heads: [version, ...others],
+      heads: [version, ...archived],
       ancestors: [],
     })
   }
@@ -247,7 +230,7 @@ function addVersion(
   const tombstones = before.heads.filter(({ isSettled }) => isSettled === true).map(({ id }) => id)
   const joined = (evicted: readonly string[]): DraftValue => {
     const parents = sortedUnique([...version.parents, ...tombstones, ...evicted])
-    const heads = [{ ...version, parents }, ...others]
+    const heads = [{ ...version, parents }, ...archived]
     return mergeDrafts(before, { schema: 1, ...identity, heads, ancestors: [] })
   }
   const all = joined([])

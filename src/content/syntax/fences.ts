@@ -6,11 +6,11 @@ import { codeRanges, isInside, type Range } from './markdown-code.ts'
 /** A range and its replacement. An undefined replacement leaves the range unchanged. */
 export type Edit = readonly [start: number, end: number, replacement: string | undefined]
 
-/** @param edits - in order. One that begins within an earlier one is skipped. */
-export function applyEdits(text: string, edits: Iterable<Edit>): string {
+/** Applies edits in text order. One that begins within an earlier one is skipped. */
+export function applyEdits(text: string, edits: readonly Edit[]): string {
   const parts: string[] = []
   let at = 0
-  for (const [start, end, replacement] of edits) {
+  for (const [start, end, replacement] of edits.toSorted(([a], [b]) => a - b)) {
     if (replacement === undefined || start < at) continue
     parts.push(text.slice(at, start), replacement)
     at = end

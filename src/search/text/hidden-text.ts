@@ -68,10 +68,7 @@ function removeLinkTargets(text: string, isDefined: (label: string) => boolean):
     edits.push(opening, [found.index, linkTarget.lastIndex, ''])
     bracket.lastIndex = linkTarget.lastIndex
   }
-  return applyEdits(
-    text,
-    edits.sort(([a], [b]) => a - b),
-  )
+  return applyEdits(text, edits)
 }
 
 /** Removes comments, tags and the content of hidden elements. As in `sanitize.ts`, `Vec<String>` is text. */

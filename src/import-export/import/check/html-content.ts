@@ -4,6 +4,7 @@ import { describeElement } from '../../../content/syntax/render-result.ts'
 import { readCodeBlock } from '../html/highlighted-code.ts'
 import {
   blockNames,
+  containsElement,
   flattenElements,
   isElement,
   isText,
@@ -88,9 +89,7 @@ function readAttributes({ name, attribs, children }: HtmlElement, content: Conte
   const isDecoration = /^[01]$/.test(width) || decoratingScript.test(source ?? '')
   if (isDecoration) return
   // The page may show a frame's fallback link instead of its URL.
-  const hasFallbackLink =
-    /^(?:iframe|object)$/.test(name) &&
-    flattenElements(children).some((child) => child.name === 'a')
+  const hasFallbackLink = /^(?:iframe|object)$/.test(name) && containsElement(children, 'a')
   if (source !== undefined && !hasFallbackLink) content.media.push(source)
   // An external poster is reported as a removed element.
   if (/^\/(?!\/)/.test(poster)) content.media.push(poster)

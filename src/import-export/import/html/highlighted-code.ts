@@ -4,6 +4,7 @@ import {
   asElement,
   attribute,
   blockNames,
+  containsElement,
   createElement,
   createText,
   flattenElements,
@@ -44,8 +45,7 @@ function readRows({ name, children }: HtmlElement): HtmlElement[][] {
 function findCodeCells(table: HtmlElement): HtmlElement[] | undefined {
   if (table.children.some((child) => asElement(child, 'caption'))) return undefined
   const rows = readRows(table)
-  const hasPre = (cell: HtmlElement): boolean =>
-    flattenElements([cell]).some(({ name }) => name === 'pre')
+  const hasPre = (cell: HtmlElement): boolean => containsElement([cell], 'pre')
   function isCodeRow(row: readonly HtmlElement[]): boolean {
     const gutters = row.slice(0, -1)
     const code = row.at(-1)

@@ -33,6 +33,7 @@ import { parseGallery, tableRows, turnIntoFigure } from './gallery.ts'
 import {
   blockNames,
   attribute,
+  containsElement,
   getChildren,
   isElement,
   isText,
@@ -42,7 +43,6 @@ import {
   parseHtml,
   writeHtml,
   hasContent,
-  flattenElements,
   asElement,
   createElement,
   createText,
@@ -414,14 +414,14 @@ function renderFigure({ children }: HtmlElement, context: Context): readonly str
 
 /** Italics set a caption apart from the prose, and keep it out of excerpts. */
 function renderCaption(nodes: readonly HtmlNode[], context: Context): readonly string[] {
-  const hasItalics = flattenElements(nodes).some((node) => asElement(node, 'em', 'i'))
+  const hasItalics = containsElement(nodes, 'em', 'i')
   return renderBlocks(hasItalics ? nodes : [createElement('em', [...nodes])], context)
 }
 
 /** Comments cannot embed anything, so they link to it. */
 function renderEmbedLink(node: HtmlElement, context: Context): readonly string[] {
   const href = attribute(node, 'src') || attribute(node, 'data')
-  if (href === '' || flattenElements(node.children).some(({ name }) => name === 'a'))
+  if (href === '' || containsElement(node.children, 'a'))
     return renderBlocks(node.children, context)
   const link = createElement('a', createText(attribute(node, 'title') || href))
   return [renderParagraph([Object.assign(link, { attribs: { href } })], context)]

@@ -140,6 +140,10 @@ export function flattenElements(nodes: readonly HtmlNode[]): readonly HtmlElemen
   return elements
 }
 
+/** Searches the nodes and their descendants. */
+export const containsElement = (nodes: readonly HtmlNode[], ...names: readonly string[]): boolean =>
+  flattenElements(nodes).some(({ name }) => names.includes(name))
+
 /** Whether the node is anything other than whitespace. */
 export function hasContent(node: HtmlNode): boolean {
   return isElement(node) || rawText([node]).trim() !== ''

@@ -2,7 +2,7 @@
 
 import {
   attribute,
-  flattenElements,
+  containsElement,
   hasContent,
   isElement,
   rawText,
@@ -46,7 +46,7 @@ const clippingStyle =
 export function isScreenReaderCopy(element: HtmlElement): boolean {
   if (!clippingStyle.test(attribute(element, 'style'))) return false
   // Formulas are read from this copy.
-  if (flattenElements([element]).some(({ name }) => name === 'math')) return false
+  if (containsElement([element], 'math')) return false
   return (['prev', 'next'] as const).some((side) => {
     const adjacent = element[side]
     const sibling = adjacent && (hasContent(adjacent) ? adjacent : adjacent[side])

@@ -7,6 +7,7 @@ import {
   asElement,
   attribute,
   blockNames,
+  containsElement,
   createElement,
   createText,
   flattenElements,
@@ -155,6 +156,6 @@ export function simplifyEmbed(element: HtmlElement): HtmlNode[] {
   if (url === undefined) return element.children
   if (element.name === 'video' || element.name === 'audio')
     return [Object.assign(createElement(element.name), { attribs: { src: url } })]
-  const hasLink = flattenElements(element.children).some(({ name }) => name === 'a')
+  const hasLink = containsElement(element.children, 'a')
   return [createElement('p', createText(url)), ...(hasLink ? element.children : [])]
 }

@@ -6,6 +6,7 @@
 import {
   asElement,
   attribute,
+  containsElement,
   createElement,
   flattenElements,
   hasContent,
@@ -45,9 +46,7 @@ function readWordItem(content: HtmlElement): Item[] | undefined {
   )
   if (level === undefined && label === undefined) return undefined
   const marker = rawText(label?.children.splice(0) ?? []).trim()
-  const isEmpty =
-    rawText([content]).trim() === '' &&
-    !flattenElements([content]).some(({ name }) => name === 'img')
+  const isEmpty = rawText([content]).trim() === '' && !containsElement([content], 'img')
   const isBullet = bullet.test(marker)
   return isEmpty && isBullet
     ? []

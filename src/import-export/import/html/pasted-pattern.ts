@@ -9,6 +9,7 @@ import {
   asElement,
   attribute,
   blockNames,
+  containsElement,
   flattenElements,
   invisibleElements,
   isElement,
@@ -58,7 +59,7 @@ function isLineNumbers(element: HtmlElement, isInCode: boolean): boolean {
   const next = element.next && (isElement(element.next) ? element.next : element.next.next)
   const isBesideCode =
     element.name === 'td'
-      ? next !== null && flattenElements([next]).some(({ name }) => name === 'pre')
+      ? next !== null && containsElement([next], 'pre')
       : isInCode &&
         element.prev === null &&
         element.name === 'span' &&

@@ -10,9 +10,9 @@ import {
   asElement,
   attribute,
   blockNames,
+  containsElement,
   createElement,
   createText,
-  flattenElements,
   invisibleElements,
   isElement,
   rawText,
@@ -122,7 +122,7 @@ export function applyStructure(
       return [element]
     if (
       asElement(element, 'meter', 'progress') ||
-      (element.name === 'svg' && flattenElements([element]).some(({ name }) => name === 'text'))
+      (element.name === 'svg' && containsElement([element], 'text'))
     )
       return [...createText(' '), ...applyStructure(element.children), ...createText(' ')]
     applyRole(element)
@@ -137,7 +137,7 @@ export function applyStructure(
     if (blockNames.has(element.name) || (!isBlock && !direction)) return [element]
     // Floats are positioned beside the text, whatever their `display`.
     if (!direction && isFloating(element)) return [element]
-    const hasImage = flattenElements([element]).some(({ name }) => name === 'img' || name === 'svg')
+    const hasImage = containsElement([element], 'img', 'svg')
     return isBlock && !isLine && !hasImage
       ? [createElement('section', [element])]
       : [...createText(' '), element, ...createText(' ')]

@@ -65,8 +65,5 @@ export function escapeDocument(source: string): string {
   const text = escapeAmbiguous(source)
   const html = blockRanges(text, 'html')
   const edits = [...escapeNumbers(text), ...escapeWords(text)].filter(([at]) => !isInside(html, at))
-  return applyEdits(
-    text,
-    edits.sort(([a], [b]) => a - b),
-  )
+  return applyEdits(text, edits)
 }

@@ -76,7 +76,7 @@ function escapeSurplusPipes(text: string): string {
   })
   return applyEdits(
     text,
-    offsets.sort((a, b) => a - b).map((at): Edit => [at, at, '\\']),
+    offsets.map((at): Edit => [at, at, '\\']),
   )
 }
 

@@ -31,10 +31,7 @@ export function hideVerbatim(text: string): string {
       .replace(/^[ \t>]*(?:```|~~~).*|[>`~]|\\(?=\|)/gm, mask)
     return [start, end, hide(content)]
   })
-  return applyEdits(
-    text,
-    edits.sort(([a], [b]) => a - b),
-  )
+  return applyEdits(text, edits)
 }
 
 /** Enough for a list marker and the name of a month. */
@@ -97,10 +94,7 @@ export function maskListMarkers(text: string): string {
       return [offset, offset + marker.length, digits + wildcard]
     })
   })
-  return applyEdits(
-    text,
-    edits.sort(([a], [b]) => a - b),
-  )
+  return applyEdits(text, edits)
 }
 
 /** East Asian scripts have no spaces between words, so emphasis may start anywhere in them. */
