@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { openClusterNode } from '../support/cluster-node.ts'
+import { openClusterNode } from '../support/listening-node.ts'
 import { freePort, runToEnd, serve, stage, until } from '../support/program.ts'
 
 const { env, remember } = stage('doctor')

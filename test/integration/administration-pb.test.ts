@@ -1,6 +1,6 @@
 /** Runs the administration suite over Protocol Buffers against an embedded node. */
 
-import { openPbCluster } from '../support/pb-cluster.ts'
+import { openPbCluster } from '../support/listening-node.ts'
 import { defineAdministrationSuite } from './administration-suite.ts'
 
 defineAdministrationSuite('embedded node over Protocol Buffers', async () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 
 import { by, fillErasable, word } from '../support/erasable-blog.ts'
 import type { MemoryDisk } from '../../src/common/adapters/memory-disk.ts'
-import { openPbCluster } from '../support/pb-cluster.ts'
+import { openPbCluster } from '../support/listening-node.ts'
 
 /** Returns the disk entries of all replicas, including index entries, that contain `text`. */
 async function entriesWith(disk: MemoryDisk, text: string): Promise<readonly string[]> {

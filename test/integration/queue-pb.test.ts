@@ -2,7 +2,7 @@
 
 import { describe } from 'vitest'
 
-import { openPbCluster } from '../support/pb-cluster.ts'
+import { openPbCluster } from '../support/listening-node.ts'
 import { isFullRun } from '../support/rounds.ts'
 import { defineQueueSuite } from './queue-suite.ts'
 

@@ -9,11 +9,11 @@ import { isSiblingLimit } from '../../src/store/objects/sibling-stats.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../support/open-blog.ts'
-import { openPbCluster, type PbCluster } from '../support/pb-cluster.ts'
+import { openPbCluster } from '../support/listening-node.ts'
 import { variants } from '../support/rounds.ts'
 import { interceptRiak } from '../support/intercept-riak.ts'
 
-type Open = (count: number) => Promise<PbCluster>
+type Open = (count: number) => Promise<{ clients: readonly RiakKv[]; close: () => Promise<void> }>
 
 const backends: readonly (readonly [name: string, open: Open])[] = [
   [

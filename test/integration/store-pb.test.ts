@@ -1,6 +1,6 @@
 /** Runs the store suite over Protocol Buffers against an embedded node. */
 
-import { openPbCluster } from '../support/pb-cluster.ts'
+import { openPbCluster } from '../support/listening-node.ts'
 import { defineStoreSuite } from './store-suite.ts'
 
 defineStoreSuite('embedded node over Protocol Buffers', async () => {

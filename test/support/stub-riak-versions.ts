@@ -13,7 +13,6 @@ import { connect, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
 import { blogTenant } from '../../src/assembly/store/tenant.ts'
-import { ensureBucketTypes } from '../../src/embedded/ring/bucket-types.ts'
 import { openJavascriptEngine } from '../../src/embedded/javascript/open-javascript-engine.ts'
 import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import { workerThreads } from '../../src/common/adapters/worker-threads.ts'
@@ -176,12 +175,13 @@ async function openEmbeddedPb(options: {
   const log = { write: () => undefined }
   const engine = openJavascriptEngine({ clock, log, threads: workerThreads() })
   onTestFinished(() => engine.close())
-  const { node, listener, close } = await openListeningNode('riak@127.0.0.1', {
+  const { listener, close } = await openListeningNode({
+    name: 'riak@127.0.0.1',
+    bucketTypes: blogTenant.bucketTypes,
     ...(options.hasModule && { modules: new Map([[ringpostModuleName, ringpostModule]]) }),
     ...(options.runsJavascript && { javascript: engine }),
   })
   onTestFinished(close)
-  await ensureBucketTypes(node.bucketTypes, blogTenant.bucketTypes)
   return listener.port
 }
 

@@ -10,7 +10,7 @@ import { captureNames, readCapture } from '../../support/captures.ts'
 import { GoldenHttp, compareItems } from '../../support/golden-http.ts'
 import { exchange, type HttpTestResponse } from '../../support/http-exchange.ts'
 import { parseResponse, readHttpExchange, type HttpExchange } from '../../support/http-captures.ts'
-import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
+import { openHttpNode, type HttpNode } from '../../support/listening-node.ts'
 import { withType } from '../../support/open-embedded.ts'
 
 /** Captures without a recorded request, which are tested separately below. */

@@ -8,7 +8,7 @@ import { riakHttpHeaderBytesMax } from '../../../src/common/adapters/http-networ
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import type { Random } from '../../../src/common/ports.ts'
 import { exchange } from '../../support/http-exchange.ts'
-import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
+import { openHttpNode, type HttpNode } from '../../support/listening-node.ts'
 import { withType } from '../../support/open-embedded.ts'
 import { until } from '../../support/program.ts'
 

@@ -9,7 +9,7 @@ import { openJavascriptEngine } from '../../../src/embedded/javascript/open-java
 import type { JavascriptEngine } from '../../../src/embedded/javascript/javascript-engine.ts'
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import { workerThreads } from '../../../src/common/adapters/worker-threads.ts'
-import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
+import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { until } from '../../support/program.ts'
 
 interface OfficialClient {
@@ -28,10 +28,10 @@ interface Official {
 }
 
 let engine: JavascriptEngine
-let served: HttpNode
+let served: ListeningNode
 let client: OfficialClient
 
-const url = (path: string): string => `http://127.0.0.1:${served.httpPort}${path}`
+const url = (path: string): string => `http://127.0.0.1:${served.http!.port}${path}`
 
 async function put(path: string, body: string, contentType = 'application/json'): Promise<void> {
   const response = await fetch(url(path), {
@@ -46,7 +46,7 @@ beforeAll(async () => {
   const clock = systemClock()
   const log = { write: () => undefined }
   engine = openJavascriptEngine({ clock, log, threads: workerThreads() })
-  served = await openHttpNode({ clock, javascript: engine })
+  served = await openListeningNode({ hasHttp: true, clock, javascript: engine })
   for (let n = 1; n <= 50; n++) {
     const post = { n, tags: [n % 2 === 0 ? 'even' : 'odd', 'all'], title: `Ünïcødé ${n} 😀` }
     await put(`/buckets/posts/keys/p${n}`, JSON.stringify(post))
@@ -57,7 +57,9 @@ beforeAll(async () => {
   await put('/buckets/code/keys/first', 'function (v) { return [v.key] }', 'text/javascript')
   const official = createRequire(import.meta.url)('basho-riak-client') as Official
   client = await new Promise<OfficialClient>((resolve) => {
-    const instance = new official.Client([`127.0.0.1:${served.pbPort}`], () => resolve(instance))
+    const instance = new official.Client([`127.0.0.1:${served.listener.port}`], () =>
+      resolve(instance),
+    )
   })
 })
 

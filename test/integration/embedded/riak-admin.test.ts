@@ -28,7 +28,7 @@ let folder: ReturnType<typeof freshFolder>
 
 beforeEach(async () => {
   folder = freshFolder('riak-admin')
-  embedded = await openListeningNode('dev1@127.0.0.1', { deleteMode: 'immediate' })
+  embedded = await openListeningNode({ name: 'dev1@127.0.0.1', deleteMode: 'immediate' })
   const log = { write: () => undefined }
   const network = tcpNetwork()
   const clock = systemClock()

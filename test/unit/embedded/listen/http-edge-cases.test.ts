@@ -6,7 +6,7 @@ import {
   type HttpTestResponse,
   type HttpTestRequest,
 } from '../../../support/http-exchange.ts'
-import { openHttpNode, type HttpNode } from '../../../support/http-node.ts'
+import { openHttpNode, type HttpNode } from '../../../support/listening-node.ts'
 import { withType } from '../../../support/open-embedded.ts'
 
 let embedded: HttpNode

@@ -13,7 +13,7 @@ import {
   type HttpTestResponse,
   type HttpTestRequest,
 } from '../../../support/http-exchange.ts'
-import { openHttpNode, type HttpNode } from '../../../support/http-node.ts'
+import { openHttpNode, type HttpNode } from '../../../support/listening-node.ts'
 import { bucketId, withType } from '../../../support/open-embedded.ts'
 import { pbConnect } from '../../../support/pb-socket.ts'
 

@@ -3,7 +3,7 @@
 import { connect } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { exchange, type HttpTestResponse } from '../../../support/http-exchange.ts'
-import { openHttpNode, type HttpNode } from '../../../support/http-node.ts'
+import { openHttpNode, type HttpNode } from '../../../support/listening-node.ts'
 import { withType } from '../../../support/open-embedded.ts'
 import { until } from '../../../support/program.ts'
 

@@ -7,7 +7,7 @@ import {
   decodeMessage,
   encodeFrame,
 } from '../../../../src/riak/protocol/messages.ts'
-import { openHttpNode, type HttpNode } from '../../../support/http-node.ts'
+import { openHttpNode, type HttpNode } from '../../../support/listening-node.ts'
 import { pbConnect } from '../../../support/pb-socket.ts'
 
 let embedded: HttpNode
