@@ -18,7 +18,7 @@ import type { TextMerge } from '../text/merge-text.ts'
 import { applyEdit, listEditedFields, type RevisionContent } from './edit.ts'
 import type { EditableFields } from './fields/post-fields.ts'
 import { collectAncestors, type Graph } from './graph.ts'
-import { mergeSides, type Side } from './merge-fields.ts'
+import { mergePostFields, type Side } from './merge-fields.ts'
 import { listOverwrittenConflicts } from './overwritten-conflicts.ts'
 import { isEdited, retractedFields } from './retractions.ts'
 import type { Edit, Revision, RevisionFields } from './schema.ts'
@@ -186,7 +186,7 @@ export interface OverwrittenBase extends OverwrittenFields {
   readonly base: Side
 }
 
-/** Like `mergeSides`, with other bases for the overwritten fields. */
+/** Like `mergePostFields`, with other bases for the overwritten fields. */
 export function mergeWithOverwrites(
   common: Side,
   overwritten: readonly OverwrittenBase[],
@@ -194,7 +194,7 @@ export function mergeWithOverwrites(
   mergeBody: TextMerge,
 ): Side {
   const base = overwritten.reduce((all, each) => replaceFields(all, each.base, each.fields), common)
-  const merged = mergeSides(base, earlier, later, mergeBody)
+  const merged = mergePostFields(base, earlier, later, mergeBody)
   if (overwritten.length === 0) return merged
   const reported = overwritten.flatMap((each) =>
     [...(each.left.length > 0 ? [earlier] : []), ...(each.right.length > 0 ? [later] : [])].flatMap(

@@ -5,7 +5,7 @@
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { defaultFields, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
-import { mergeSides, type Side } from '../../../buckets/posts/merge-fields.ts'
+import { mergePostFields, type Side } from '../../../buckets/posts/merge-fields.ts'
 import { statedRetractions, tagRetractions } from '../../../buckets/posts/retractions.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { trimmedParts } from '../../common/text.ts'
@@ -128,7 +128,7 @@ function mergeValues(
     const stated = statedRetractions({ publishedAt: fields.publishedAt }, nowMs)
     return { ...base, fields: tagRetractions(base.fields, fields, stated, value) }
   }
-  const { fields, conflicts } = mergeSides(base, toSide(earlier), toSide(later))
+  const { fields, conflicts } = mergePostFields(base, toSide(earlier), toSide(later))
   const form: FieldValues = toFormValues(fields, zone)
   // Parsing drops an incomplete relation, which then survives only in a snapshot.
   const isIncomplete = (value: string): boolean =>

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
-import { mergeSides, type Side } from '../../../buckets/posts/merge-fields.ts'
+import { mergePostFields, type Side } from '../../../buckets/posts/merge-fields.ts'
 import {
   parseRelation,
   formatRelation,
@@ -80,7 +80,7 @@ describe('merging relations', () => {
     base: readonly Relation[],
     earlier: readonly Relation[],
     later: readonly Relation[],
-  ) => mergeSides(toSide(base), toSide(earlier), toSide(later)).fields.relations ?? []
+  ) => mergePostFields(toSide(base), toSide(earlier), toSide(later)).fields.relations ?? []
   const cites = (to: string, note?: string): Relation =>
     note === undefined ? { type: 'cites', to } : { type: 'cites', to, properties: { note } }
 

@@ -121,7 +121,7 @@ test('the index, snippets and excerpts of real posts have only words of their pa
     .filter((name) => /\.mdx?$/.test(name))
     .map((name) => readFileSync(join(folder, name), 'utf8').replace(/^---\n.*?\n---\n/s, ''))
     .concat(Array.from(items, ([, body = '']) => body))
-  const listWords = (text: string) =>
+  const listDistinctWords = (text: string) =>
     new Set(
       text
         .normalize('NFKC')
@@ -135,7 +135,9 @@ test('the index, snippets and excerpts of real posts have only words of their pa
       .normalize('NFKC')
       .toLowerCase()
       .replace(/[^\p{L} ]/gu, '')
-    const quoted = listWords([readableText(body), readPassages(body), leadText(html)].join(' '))
+    const quoted = listDistinctWords(
+      [readableText(body), readPassages(body), leadText(html)].join(' '),
+    )
     const words = [...quoted].filter((word) => !page.includes(word))
     return words.length === 0 ? [] : `${body.trim().slice(0, 40)}: ${words.join(' ')}`
   })

@@ -97,8 +97,8 @@ test('any text can be stemmed, parsed as a query and stripped of formulas', () =
             expect(listStems(part, [query.slice(token.at, token.end)], language)).not.toContain('')
         }
         const plain = query.replace(/[$\\`~<{[&\ufdd0]/g, '')
-        const listWords = (each: string) => fold(each).match(/\p{L}+/gu)
-        expect(listWords(prepareMarkdown(plain, true))).toEqual(listWords(plain))
+        const listFoldedWords = (each: string) => fold(each).match(/\p{L}+/gu)
+        expect(listFoldedWords(prepareMarkdown(plain, true))).toEqual(listFoldedWords(plain))
       },
     ),
   )

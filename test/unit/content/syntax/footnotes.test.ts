@@ -31,7 +31,7 @@ const blocks = [
 test('removes exactly the footnotes that the page does not show', () => {
   const labels = fc.infiniteStream(fc.constantFrom('a', 'b', 'c'))
   const parts = fc.array(fc.constantFrom(...blocks), { maxLength: 7 })
-  const listWords = (text: string) => text.match(/w\d+/g)?.sort()
+  const listMarkers = (text: string) => text.match(/w\d+/g)?.sort()
   const readPage = (text: string) => extractVisibleText(renderPostMarkdown(text))
   fc.assert(
     fc.property(parts, labels, (chosen, label) => {
@@ -42,7 +42,7 @@ test('removes exactly the footnotes that the page does not show', () => {
         )
       const result = removeUnusedFootnotes(text)
       expect(readPage(result), text).toBe(readPage(text))
-      expect(listWords(result), text).toEqual(listWords(readPage(text)))
+      expect(listMarkers(result), text).toEqual(listMarkers(readPage(text)))
     }),
     { numRuns: rounds(200, 2_000) },
   )

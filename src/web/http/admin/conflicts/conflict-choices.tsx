@@ -37,6 +37,7 @@ function PassageText({ html }: { html: PassageHtml | undefined }): Child {
 
 /** Attributes are never shortened, because the row does not show them. */
 function quoteRestored({ compared }: Choice, charsMax = Infinity): string {
+  // The cut can split a surrogate pair, or add its ellipsis to the one between two passages.
   const words = excerpt(compared?.restored ?? '', charsMax).replace(/\p{Cs}| …(?=…$)/gu, '')
   return [words, ...(compared?.restoredAttributes ?? [])].filter(Boolean).join(', ')
 }

@@ -67,7 +67,8 @@ const listAttributes = (passage: Passage | undefined, ...names: string[]): reado
   )
 
 const listImageUrls = (passage: Passage | undefined) => listAttributes(passage, 'src')
-const listHidden = (passage: Passage | undefined) => listAttributes(passage, 'href', 'alt', 'title')
+const listInvisibleAttributes = (passage: Passage | undefined) =>
+  listAttributes(passage, 'href', 'alt', 'title')
 
 /** Whether `combined` shows an image more often than any of the versions does. */
 export function repeatsImage(
@@ -163,7 +164,7 @@ export function compareVersions(
       if (origin >= 0) counts[origin] = (counts[origin] ?? 0) + 1
   const removed = new Set(
     versions.flatMap((each) =>
-      each.nodes ? subtract(listHidden(original), listHidden(each)) : [],
+      each.nodes ? subtract(listInvisibleAttributes(original), listInvisibleAttributes(each)) : [],
     ),
   )
   return (passage) => {
@@ -183,7 +184,9 @@ export function compareVersions(
       excerpt: { text: renderExcerpt(parts), source: renderExcerpt(sourceParts) },
       result: { text: renderResult(parts), source: sourceResult },
       restored: oneLine(unescapeHtml(restored.replace(/<[^>]*>/g, ''))),
-      restoredAttributes: [...new Set(listHidden(passage))].filter((each) => removed.has(each)),
+      restoredAttributes: [...new Set(listInvisibleAttributes(passage))].filter((each) =>
+        removed.has(each),
+      ),
     }
   }
 }

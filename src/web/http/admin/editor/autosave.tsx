@@ -4,7 +4,7 @@
  */
 
 import { pickPostFields, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { mergeSides, type Side } from '../../../../../buckets/posts/merge-fields.ts'
+import { mergePostFields, type Side } from '../../../../../buckets/posts/merge-fields.ts'
 import type { ContentType } from '../../../../../buckets/sites/content-types.ts'
 import type { PostView, RevisionSummary } from '../../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
@@ -49,7 +49,7 @@ function mergeIntoForm(
   kinds: readonly ContentType[],
 ): PostFormValues | undefined {
   const mine = applyFormValues(values, base, kinds)
-  const merged = mergeSides(
+  const merged = mergePostFields(
     toMergeSide('base', base),
     toMergeSide('stored', stored),
     toMergeSide('mine', mine),

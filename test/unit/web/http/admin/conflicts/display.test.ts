@@ -100,16 +100,19 @@ describe.each(['saved', 'typed'] as const)('conflicts between %s edits', (way) =
     await expectConflicts(/Keep both Restores “(?=[^”]*before noon)(?=[^”]*555 1234)/)
   })
 
+  const url = 'https://example.org/staff/jo/private-number'
+  const label = 'Jo at her front door in 12 Harbour Street'
   test.each([
-    ['removed', 'Ring Jo'],
-    ['replaced', '[Ring Jo](/contact)'],
-  ])('name the URL of a %s link that a choice would restore', async (_, changed) => {
-    const url = 'https://example.org/staff/jo/private-number'
-    const write = (link: string, day: string) => `${link} or [write](/mail) before ${day}.`
-    const { [way]: edit, expectConflicts } = await setUp(write(`[Ring Jo](${url})`, 'Friday'))
+    ['URL of a removed link', `[Ring Jo](${url})`, 'Ring Jo', url],
+    ['URL of a replaced link', `[Ring Jo](${url})`, '[Ring Jo](/contact)', url],
+    ['removed title of a link', `[Ring Jo](/jo "${label}")`, '[Ring Jo](/jo)', label],
+    ['replaced alt text', `Ring ![${label}](/jo.png)`, 'Ring ![Portrait](/jo.png)', label],
+  ])('name the %s that a choice would restore', async (_, original, changed, restored) => {
+    const write = (start: string, day: string) => `${start} or [write](/mail) before ${day}.`
+    const { [way]: edit, expectConflicts } = await setUp(write(original, 'Friday'))
     await edit('ada', write(changed, 'Sunday'))
-    await edit('ben', write(`[Ring Jo](${url})`, 'Monday'))
-    await expectConflicts(new RegExp(`^[^“]*ada’s version[^“]* ben [^“]*Restores “${url}” `))
+    await edit('ben', write(original, 'Monday'))
+    await expectConflicts(new RegExp(`^[^“]*ada’s version[^“]* ben [^“]*Restores “${restored}” `))
   })
 
   test('end a shortened quotation with one ellipsis', async () => {
