@@ -43,15 +43,16 @@ export function countRestoredWords(lines: Lines): Both<number> {
     const reworded = subtract(changed[other], untouched).flatMap((sentence) => {
       const words = findWords(sentence)
       const kept = mapBoth((name) => words.filter((word) => written[name].has(word)))
-      const isReplaced = 3 * kept[other].length < words.length
-      return isReplaced && 2 * kept[side].length > words.length ? kept[side] : []
+      const otherKeepsUnderAThird = 3 * kept[other].length < words.length
+      const keepsOverHalf = 2 * kept[side].length > words.length
+      return otherKeepsUnderAThird && keepsOverHalf ? kept[side] : []
     })
     const count = countShared([...untouched.flatMap(findWords), ...reworded], removed[other])
     // Cutting a phrase, and writing nothing in its place, is a deletion too.
     const onlyCuts = subtract(after[other], before[other]).length === 0
     const uncut = subtract(removed[other], removed[side])
-    const isRestored =
-      2 * uncut.length >= removed[other].length || uncut.some((word) => /\d/.test(word))
+    const restoresHalf = 2 * uncut.length >= removed[other].length
+    const isRestored = restoresHalf || uncut.some((word) => /\d/.test(word))
     return onlyCuts && isRestored ? Math.max(count, uncut.length) : count
   })
 }

@@ -1,17 +1,16 @@
 /**
- * Decides what readers see of a conflict: the side that restores less removed text, or else the later one. If that side
- * still has lines that the other removed, the conflict is split around them.
- *
- *     base      a  b  c
- *     earlier      X  c       a is deleted, and "X c" conflicts with "Y"
- *     later     a  Y
- *
- * A replaced word counts as removed if the other side left its sentence alone (`removals.ts`). Here "Blue" conflicts
- * with "Green", and readers see the earlier line, because the later one would restore "six":
+ * Decides which side of a conflict readers see. Text that one author removed should not return because another saved
+ * later. Here "Blue" conflicts with "Green", and readers see Ana's line, because Ben's would restore "six":
  *
  *     base      Red boats sail at dawn. We eat at six.
- *     earlier   Blue boats sail at dawn. We eat at ten.
- *     later     Green boats sail at dawn. We eat at six.
+ *     earlier   Blue boats sail at dawn. We eat at ten.     Ana
+ *     later     Green boats sail at dawn. We eat at six.    Ben
+ *
+ * Whole lines that the other side removed are omitted, by splitting the conflict around them. The shown side is:
+ *
+ * 1. The one that still restores fewer removed words (`removals.ts` counts them).
+ * 2. In a tie, the one that would restore fewer without the split.
+ * 3. Then the one that omits fewer lines, and finally the later one.
  *
  * Invariant: each part shows successive lines of one side, because a stored conflict names lines of revisions.
  */

@@ -1,8 +1,17 @@
 /**
- * Finds the undo or redo steps that somebody else's edit has superseded. To Yjs, a step only restores what this tab
- * deleted. That text must stay deleted if they have since deleted from its pasted copy or its replacement, or have
- * deleted the text around it. A step is also superseded if they have deleted all that it would remove, and a move if they
- * have typed into the pasted text, because their words would stay behind.
+ * Finds the undo or redo steps that a co-author's edit has superseded. Yjs restores whatever a step deleted, so here
+ * Ana's Undo would bring back the number:
+ *
+ *     base                    Call Jo on 555 0100. ¶ Bring a coat.
+ *     Ana moves a paragraph   Bring a coat. ¶ Call Jo on 555 0100.
+ *     Ben deletes             Bring a coat. ¶ Call Jo.
+ *
+ * A step is superseded if a co-author has since:
+ *
+ * - deleted from the pasted copy of its text, or typed into it (`findMoves`)
+ * - deleted from its replacement (`readSurroundings`)
+ * - deleted the text around it (`findOrphanTime`)
+ * - deleted all that it would remove (`hasNoEffect`)
  */
 
 import * as Y from 'yjs'
@@ -105,6 +114,10 @@ function findDeletionTime(step: Step, characters: readonly Character[]): number 
     .find(Boolean)
 }
 
+/** Lines that share fewer words are a move only if all their words match. */
+const sharedWordsMin = 3
+const similarityMin = 0.5
+
 /** Pairs each inserted line with the most similar deleted one, preferably the last that was deleted before it. */
 function findMoves(steps: readonly Step[]) {
   const listLines = (set: 'inserted' | 'deleted') =>
@@ -125,7 +138,8 @@ function findMoves(steps: readonly Step[]) {
   ).flatMap(({ from, to, count, similarity, containment }) => {
     const cut = cuts[from]?.step
     const paste = pastes[to]
-    const isCopy = count < 3 ? similarity === 1 : similarity >= 0.5 || containment === 1
+    const isCopy =
+      count < sharedWordsMin ? similarity === 1 : similarity >= similarityMin || containment === 1
     if (!cut || !paste || !isCopy) return []
     if (paste.characters.some(({ deletedBy }) => deletedBy === cut)) return []
     const rank = cut.time <= paste.step.time ? cut.time : -cut.time
@@ -237,6 +251,7 @@ export function findSupersededSteps(
     count = superseded.size
     for (const { cut, paste } of moves) {
       supersede(cut, paste.supersededAt ?? cut.crossedAt ?? findDeletionTime(cut, paste.inserted))
+      // Words that were typed into the pasted text would stay behind.
       supersede(paste, cut.supersededAt ?? paste.extendedAt)
     }
     for (const { step, passages, replacement } of edits) {

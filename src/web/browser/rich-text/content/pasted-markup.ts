@@ -1,6 +1,13 @@
 /**
- * Decides which characters of pasted text are meant as markup. Markdown itself would also consume the asterisks of
- * `60*45*2`, the backslashes of a path and the numbers of dates.
+ * Decides which characters of pasted text are meant as markup. Markdown itself would also consume the asterisks of a
+ * product, the backslashes of a path and the numbers of dates.
+ *
+ *     pasted       **Total** is 60*45*2, not `a*b`
+ *     classified   ··Total·· is 60*45*2, not ·###·
+ *
+ * - Markup is masked (·): conversion may drop it. Each `mask…` function has the rule for one syntax.
+ * - Code, formulas and URLs are hidden (#) from later rules.
+ * - Everything else must stay visible, so `escapeLiterals` escapes it.
  */
 
 import { applyEdits, type Edit } from '../../../../content/syntax/fences.ts'
@@ -37,6 +44,10 @@ export function hideVerbatim(text: string): string {
 /** Enough for a list marker and the name of a month. */
 export const lineStartChars = 32
 
+/** Right-aligned numbers differ by one space. */
+const indentTolerance = 1
+const zeroPaddedOrYear = /^0\d|\d{4}/
+
 interface List {
   readonly indent: number
   readonly isNumbered: boolean
@@ -52,9 +63,8 @@ export function findLists(text: string): List[] {
     if (continuesItem) continue
     const indent = prefix.replaceAll('\t', '    ').length
     const isNumbered = /\d/.test(marker ?? '')
-    // Right-aligned numbers differ by one space.
-    while ((open.at(-1)?.indent ?? 0) > indent + 1) open.pop()
-    let list = (open.at(-1)?.indent ?? -2) >= indent - 1 ? open.pop() : undefined
+    while ((open.at(-1)?.indent ?? 0) > indent + indentTolerance) open.pop()
+    let list = (open.at(-1)?.indent ?? 0) >= indent - indentTolerance ? open.pop() : undefined
     if (!marker) continue
     if (list?.isNumbered !== isNumbered) lists.push((list = { indent, isNumbered, items: [] }))
     list.items.push({ offset: index + prefix.length, marker })
@@ -76,7 +86,7 @@ export function maskListMarkers(text: string): string {
   const minus = findIndents('-')
   const edits = lists.flatMap(({ indent, isNumbered, items }) => {
     const numbers = items.map(({ marker }) =>
-      /^0\d|\d{4}/.test(marker) ? NaN : Number.parseInt(marker, 10),
+      zeroPaddedOrYear.test(marker) ? NaN : Number.parseInt(marker, 10),
     )
     const hasSigns = items.some(
       ({ offset, marker }) =>
@@ -194,7 +204,7 @@ function maskEscapes(word: string, offset: number, text: string): string {
   )
 }
 
-/** Masks markup, and hides code, formulas and URLs. Offsets stay the same. */
+/** Offsets stay the same. */
 export function classify(text: string): string {
   const blocks = maskListMarkers(hideVerbatim(text).replace(ruleLine, mask))
     .replace(blockMarkers, (markers) => markers.replace(/\D+/g, mask))
