@@ -1,4 +1,4 @@
-/** Computes patches from the submitted text to the merged one, so that the editor can preserve the caret position. */
+/** Computes patches from the submitted text to the merged one. Only early 0.1 editors apply them, to preserve the caret. */
 
 import { diffTokens, stepsMax, splitLines } from '../../../../../buckets/text/hunks.ts'
 
