@@ -15,8 +15,9 @@ const fence = /^ ?(?:```|~~~).*$/gm
 const rule = /^[ :|-]{3,}$/gm
 /** Marks at the beginning of a line, also GitHub's `> [!NOTE]`. */
 const lineMark = /^ ?(?:#{1,6} |(?:> ?)+(?:\[!\w{1,20}\](?!\())?|[-*+] (?:\[[ xX]\] )?)/gm
+/** The leading lookahead skips the slow lookbehinds at most positions. */
 const emphasis =
-  /(?<![\p{L}\p{N}])[*_]{1,3}(?=[\p{L}\p{N}"“'(`])|(?<=[\p{L}\p{N}.,!?)"”'`])[*_]{1,3}(?![\p{L}\p{N}])/gu
+  /(?=[*_])(?:(?<![\p{L}\p{N}])[*_]{1,3}(?=[\p{L}\p{N}"“'(`])|(?<=[\p{L}\p{N}.,!?)"”'`])[*_]{1,3}(?![\p{L}\p{N}]))/gu
 
 /** Marks that do not split a word, such as a soft hyphen. */
 export const softBreaks: RegExp = /[\u00ad\u200b\u2060]/g
