@@ -130,6 +130,8 @@ export const limits = {
   derivedInlineMsMax: 300,
   /** After a node fails or recovers, "not found" is treated as unreliable for this long. */
   unsettledMs: 300_000,
+  /** The wait must span two ring probes, or a cluster would count as settled between them while a node is down. */
+  testSettleSecondsMin: 10,
 
   // Ring polling, which detects unreachable nodes
   /** The interval between polls. Each poll makes a few dozen small requests. */

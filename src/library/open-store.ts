@@ -9,6 +9,7 @@ import { libraryProgram } from '../assembly/store/folder-node.ts'
 import { openCommandStore } from '../assembly/store/open-store.ts'
 import { OperationError, ignoreStoreError } from '../common/errors.ts'
 import { keepAlive } from '../common/keep-alive.ts'
+import { limits } from '../common/limits.ts'
 import type { Log } from '../common/ports.ts'
 import { defaultSiteName, siteNamePattern } from '../common/site-names.ts'
 import { CommandError } from '../common/terminal/command-error.ts'
@@ -34,6 +35,10 @@ const optionsSchema = z
         certificate: z.strictObject({ cert: z.string(), key: z.string() }).exactOptional(),
       }),
       centre: name,
+      testSettleSeconds: z
+        .int()
+        .min(limits.testSettleSecondsMin)
+        .max(limits.unsettledMs / 1_000),
       site: name,
       url: z.url({ protocol: /^https?$/ }),
       log: z.object({ write: z.function() }),
@@ -44,7 +49,11 @@ const optionsSchema = z
   .refine(({ data, nodes }) => (data === undefined) !== (nodes === undefined), usage)
 
 function toEnvironment(options: unknown = {}): Environment {
-  const { data, nodes, login, centre, site, url } = parseArgument('options', optionsSchema, options)
+  const { data, nodes, login, centre, site, url, testSettleSeconds } = parseArgument(
+    'options',
+    optionsSchema,
+    options,
+  )
   return {
     ...readEnvironment({}),
     ...(data !== undefined && { dataFolder: resolve(data) }),
@@ -53,6 +62,7 @@ function toEnvironment(options: unknown = {}): Environment {
     site: site ?? defaultSiteName,
     centre,
     url,
+    testSettleMs: testSettleSeconds && testSettleSeconds * 1_000,
   }
 }
 

@@ -20,6 +20,8 @@ export type StoreOptions = (
       readonly login?: Pick<RiakLogin, 'user' | 'password' | 'ca' | 'certificate'>
       /** Like `RINGPOST_CENTRE`. */
       readonly centre?: string
+      /** Like `RINGPOST_TEST_SETTLE_SECONDS`. Rejected on real Riak. */
+      readonly testSettleSeconds?: number
     }
 ) & {
   /** Like `RINGPOST_SITE`. Defaults to `blog`. */

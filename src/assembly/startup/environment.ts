@@ -5,6 +5,7 @@ import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { z } from 'zod'
 import { StoreError, systemCode } from '../../common/errors.ts'
+import { limits } from '../../common/limits.ts'
 import { memoryMbMin } from '../../common/memory-budget.ts'
 import type { LogLevel } from '../../common/ports.ts'
 import { siteNamePattern, defaultSiteName } from '../../common/site-names.ts'
@@ -181,10 +182,9 @@ const variables = {
   RIAK_TLS_CERT: pemFile.optional(),
   RIAK_TLS_KEY: pemFile.optional(),
   ...nodeVariables,
-  // The wait must span two ring probes, or a cluster would count as settled between them while a node is down.
   RINGPOST_TEST_SETTLE_SECONDS: integerVariable(
-    10,
-    300,
+    limits.testSettleSecondsMin,
+    limits.unsettledMs / 1_000,
     'a number of seconds from 10 to 300',
   ).optional(),
   RINGPOST_SITE: siteName.default(defaultSiteName),

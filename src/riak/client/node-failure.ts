@@ -31,7 +31,7 @@ export class ConnectError extends Error {
 export function createNotEmbeddedError(): ConnectError {
   return new ConnectError(
     'not-embedded',
-    'it is not an embedded node of this release, and RINGPOST_TEST_SETTLE_SECONDS is unsafe on real Riak: unset it',
+    'it is not an embedded node of this release, and RINGPOST_TEST_SETTLE_SECONDS (testSettleSeconds) is unsafe on real Riak: unset it',
   )
 }
 

@@ -2,12 +2,13 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { startRiak } from '../../../src/embedded/testing/index.ts'
+import { openStore } from '../../../src/index.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 import { connect, stub } from '../../support/riak-client.ts'
 
 const options = { testSettleMs: 10_000, mayStartDown: true }
-const reason = 'RINGPOST_TEST_SETTLE_SECONDS is unsafe on real Riak'
+const reason = 'RINGPOST_TEST_SETTLE_SECONDS (testSettleSeconds) is unsafe on real Riak'
 
 async function startEmbedded() {
   const riak = await startRiak({ ringSize: 8 })
@@ -33,6 +34,15 @@ test('connecting with a shortened wait fails if any node is real', async () => {
   await expect(connect([real.address], options)).rejects.toThrow(reason)
   await expect(connect([address, real.address], options)).rejects.toThrow(real.address)
   expect(real.requests).toEqual([])
+})
+
+test('openStore rejects testSettleSeconds on a real node, and outside its range', async () => {
+  const nodes = [(await stub()).address]
+  await expect(openStore({ nodes, testSettleSeconds: 10 })).rejects.toThrow(reason)
+  for (const testSettleSeconds of [9, 301])
+    await expect(openStore({ nodes, testSettleSeconds })).rejects.toMatchObject({
+      code: 'BLOG_INVALID_INPUT',
+    })
 })
 
 test.each(['was down at the start', 'replaces an embedded node'])(
