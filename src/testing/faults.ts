@@ -1,5 +1,8 @@
 /** Validates and applies the faults of a `TestCluster`. */
 
+import { assertDropOptions } from '../embedded/laboratory/fault-table.ts'
+import type { DropOptions } from '../embedded/node/drop-options.ts'
+import { InjectedFaults } from '../embedded/node/injected-faults.ts'
 import { wipeDisk } from '../embedded/node/wipe-disk.ts'
 import type { Host } from './simulator/world/host.ts'
 import type { ClusterNode } from './simulator/world/riak-cluster.ts'
@@ -65,6 +68,14 @@ export function createFaults(world: World, time: TimeDriver): Faults {
   function findResponseRoute(ref: HostRef): [from: string, to: string] {
     const { name } = findHost(ref)
     return isNode(name) ? [name, '*'] : ['*', name]
+  }
+
+  function dropWriteResponses({ name }: Host, options: DropOptions): void {
+    const types = cluster.members[0]?.riak?.bucketTypes.list().map(({ type }) => type)
+    assertDropOptions(options, types)
+    const faults = new InjectedFaults(world.scheduler, undefined)
+    faults.inject(['drop', JSON.stringify(options)])
+    cluster.responseFaults.set(name, faults)
   }
 
   function parseGroups(groups: readonly (readonly HostRef[])[]): string[][] {
@@ -135,10 +146,11 @@ export function createFaults(world: World, time: TimeDriver): Faults {
     delayResponses: fault((ref, ms) => {
       network.delayMessages(...findResponseRoute(ref), parseDuration(ms))
     }),
-    dropResponses: fault((ref: HostRef, percent: number | undefined = 100) => {
-      if (!Number.isInteger(percent) || percent < 0 || percent > 100)
-        throw new RangeError(`expected a whole percentage from 0 to 100, not ${percent}`)
-      network.loseMessages(...findResponseRoute(ref), percent)
+    dropResponses: fault((ref: HostRef, selection: number | DropOptions | undefined = 100) => {
+      if (typeof selection === 'object') return dropWriteResponses(findHost(ref), selection)
+      if (!Number.isInteger(selection) || selection < 0 || selection > 100)
+        throw new RangeError(`expected a whole percentage from 0 to 100, not ${selection}`)
+      network.loseMessages(...findResponseRoute(ref), selection)
     }),
     join: fault(async () => {
       const faults = describeFaults(world)
@@ -150,6 +162,7 @@ export function createFaults(world: World, time: TimeDriver): Faults {
     }),
     heal: fault(() => {
       network.heal()
+      cluster.responseFaults.clear()
     }),
     kill: fault((ref) => {
       findRunningHost(ref).crash()
@@ -190,9 +203,10 @@ export function describeFaults({ hosts, network, cluster }: World): readonly str
   const isPartitioned = hosts.some((one) =>
     hosts.some((other) => !network.isConnected(one.name, other.name)),
   )
+  const isDropping = [...cluster.responseFaults.values()].some((each) => each.report().dropping)
   return [
     ...(isPartitioned ? ['the network is partitioned (call heal)'] : []),
-    ...(network.isDegraded ? ['responses are delayed or dropped (call heal)'] : []),
+    ...(network.isDegraded || isDropping ? ['responses are delayed or dropped (call heal)'] : []),
     ...hosts.filter((host) => !host.isRunning).map(({ name }) => `${name} is down (call restart)`),
     ...hosts.filter((host) => host.isPaused).map(({ name }) => `${name} is paused (call resume)`),
     ...cluster.members

@@ -1,5 +1,6 @@
 /** The public types of `ringpost/testing`. They must not depend on `@types` packages. */
 
+import type { DropOptions } from '../embedded/node/drop-options.ts'
 import type { ContentStore } from '../library/content-store.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../store/blog/blog.ts'
@@ -194,10 +195,10 @@ export interface TestCluster<
   /** Delays Riak's responses to a server, or everything that a node sends, by up to `ms`. */
   delayResponses(host: HostRef, ms: number): Promise<void>
   /**
-   * Loses such messages, which resets their connections. Their requests still take effect.
-   * @param percent - default 100.
+   * With options, stores matching writes, but closes the connection instead of responding. A percentage (default 100)
+   * loses messages of every kind, so a write may never be sent.
    */
-  dropResponses(host: HostRef, percent?: number): Promise<void>
+  dropResponses(host: HostRef, selection?: number | DropOptions): Promise<void>
   /**
    * Adds a node and waits until it has its partitions. Servers do not connect to it directly.
    * @returns its name.

@@ -49,6 +49,22 @@ test('the docs show the first example', () => {
   )
 })
 
+test('the lost-response example of the docs passes in both kits only with its idempotency key', () => {
+  const page = readFileSync('docs/testing-failures.md', 'utf8')
+  const [, safe = ''] = /### Lose a response[^]*?```js\n([^]*?)```/.exec(page) ?? []
+  const unsafe = safe.replace('idempotencyKey: randomUUID()', '').replaceAll('a retry', 'no key')
+  writeFileSync(join(project.path, 'safe.mjs'), safe)
+  writeFileSync(join(project.path, 'unsafe.mjs'), unsafe)
+  writeFileSync(
+    join(project.path, 'both.mjs'),
+    "await import('./safe.mjs')\nawait import('./unsafe.mjs')",
+  )
+  const options = { cwd: project.path, encoding: 'utf8', timeout: 240_000 } as const
+  const { stdout } = spawnSync(process.execPath, ['--test-reporter=tap', 'both.mjs'], options)
+  expect(stdout.match(/^ok \d - a retry/gm), stdout).toHaveLength(2)
+  expect(stdout.match(/^ +2 !== 1$/gm), stdout).toHaveLength(2)
+})
+
 test('the testing package replaces no globals, and leaves no timer or listener after stop', () => {
   const script = `
     import assert from 'node:assert/strict'

@@ -231,6 +231,23 @@ test('responses are delayed or dropped until the heal', async () => {
   expect(await isSlow(a)).toBe(false)
 })
 
+test('dropResponses with options affects only the selected writes of a client or node', async () => {
+  const cluster = await startCluster({ nodes: 1, servers: 0, bucketTypes: { carts: {} } })
+  onTestFinished(() => cluster.stop())
+  const [first, second] = [await cluster.connect(), await cluster.connect()]
+  const at = { type: 'carts', bucket: 'shop', key: 'ann' }
+  const content = { value: Buffer.from('tea'), contentType: 'text/plain' }
+  await cluster.dropResponses('c0', { key: 'ann', count: 1 })
+  await expect(cluster.settle()).rejects.toThrow('delayed or dropped (call heal)')
+  await second.put(at, content)
+  await first.put({ ...at, key: 'ben' }, content)
+  await expect(first.put(at, content)).rejects.toMatchObject({ outcome: 'indefinite' })
+  await first.put(at, content)
+  await cluster.dropResponses('n0', { type: 'carts' })
+  await expect(second.put(at, content)).rejects.toMatchObject({ outcome: 'indefinite' })
+  expect((await second.get(at))?.siblings).toHaveLength(4)
+})
+
 test('a node joins, and a server can then be partitioned from the replicas of a post', async () => {
   const { cluster, a, b, post } = await setUp({ nodes: 4 })
   expect([await cluster.join()]).toEqual(cluster.nodes.slice(4))
@@ -262,6 +279,8 @@ test('misuse is rejected with an explanation', async () => {
     [() => cluster.settle(), 'partitioned (call heal) and n1 is down (call restart)'],
     [() => cluster.join(), 'cannot join while the network is partitioned'],
     [() => cluster.dropResponses(a, 0.5), 'percentage from 0 to 100'],
+    [() => cluster.dropResponses(a, { count: 0 }), 'count must be a positive integer'],
+    [() => cluster.dropResponses(a, { type: 'post' }), 'there is no bucket type "post"'],
     [() => cluster.partitionFromReplicas('n0', post.id), 'takes a server'],
     [() => cluster.partitionFromReplicas(a, 'none'), 'no node has a post'],
     [() => cluster.advance(NaN), 'number of milliseconds'],

@@ -2,7 +2,7 @@
 
 import { shortName } from '../commands/node-file.ts'
 import type { NodeReport, NodeState } from '../commands/node-report.ts'
-import type { DropOptions } from '../node/injected-faults.ts'
+import type { DropOptions } from '../node/drop-options.ts'
 
 export interface ClusterStatus {
   /** Whether all members are connected, agree on the ring and have finished handoff. */

@@ -7,7 +7,8 @@
 
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { parseNodeName, shortName } from '../commands/node-file.ts'
-import type { DropOptions, FaultReport, Injection } from '../node/injected-faults.ts'
+import type { DropOptions } from '../node/drop-options.ts'
+import type { FaultReport, Injection } from '../node/injected-faults.ts'
 import { parseNodes, parseSides } from './partition-sides.ts'
 
 /** A cluster that faults apply to. Methods take full node names, and resolve when the change is in effect. */
@@ -90,9 +91,10 @@ function selectNodes(cluster: FaultTarget, text: string): readonly string[] {
   throw new CommandError('no node was specified: name at least one, or all', 2)
 }
 
-async function assertBucketType(cluster: FaultTarget, name: string, type: string): Promise<void> {
-  const types = await cluster.listBucketTypes(name)
-  if (types === undefined || types.includes(type)) return
+export function assertDropOptions({ type, count }: DropOptions, types?: readonly string[]): void {
+  if (count !== undefined && !(Number.isSafeInteger(count) && count > 0))
+    throw new CommandError(`count must be a positive integer, not ${count}`, 2)
+  if (type === undefined || types === undefined || types.includes(type)) return
   throw new CommandError(
     `there is no bucket type "${type}": use one of ${types.toSorted().join(', ')}`,
   )
@@ -224,11 +226,11 @@ export const faultTable: Readonly<Record<FaultName, Fault>> = {
       '--count <n>': 'only the next N matching writes on each node (default: all, until heal)',
     },
     async apply(cluster, [nodes = ''], { type, bucket, key, count }) {
-      if (count !== undefined && !(Number.isSafeInteger(count) && count > 0))
-        throw new CommandError(`count must be a positive integer, not ${count}`, 2)
-      const names = selectNodes(cluster, nodes)
-      if (type !== undefined) for (const name of names) await assertBucketType(cluster, name, type)
       const rule = { type, bucket, key, count }
+      assertDropOptions(rule)
+      const names = selectNodes(cluster, nodes)
+      if (type !== undefined)
+        for (const name of names) assertDropOptions(rule, await cluster.listBucketTypes(name))
       await cluster.inject(onEach(names, ['drop', JSON.stringify(rule)]))
       for (const name of names) cluster.print(`${shortName(name)} ${describeDropping(rule)}`)
     },

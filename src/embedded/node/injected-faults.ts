@@ -10,17 +10,8 @@ import { tryParseJson } from '../../common/json.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { BucketId } from '../objects/requests.ts'
 import type { Peers } from '../peers/peers.ts'
+import type { DropOptions } from './drop-options.ts'
 import type { RiakNode } from './node.ts'
-
-/** Selects the writes whose responses are dropped. An omitted field matches every write. */
-export interface DropOptions {
-  /** The bucket type. A bucket without one has the type `default`. */
-  readonly type?: string | undefined
-  readonly bucket?: string | undefined
-  readonly key?: string | undefined
-  /** The number of responses that each node drops. Default: all, until `heal`. */
-  readonly count?: number | undefined
-}
 
 export const dropOptions: z.ZodType<DropOptions> = z.object({
   type: z.string().optional(),
@@ -54,7 +45,7 @@ export class DroppedResponseError extends Error {
 }
 
 export class InjectedFaults {
-  readonly #clock: Clock
+  readonly #clock: Pick<Clock, 'after'>
   readonly #peers: Peers | undefined
   #delayMs = 0
   /** Each function releases a delayed response. */
@@ -62,7 +53,7 @@ export class InjectedFaults {
   #dropping: DropOptions | undefined
   #droppedResponses = 0
 
-  constructor(clock: Clock, peers: Peers | undefined) {
+  constructor(clock: Pick<Clock, 'after'>, peers: Peers | undefined) {
     this.#clock = clock
     this.#peers = peers
   }

@@ -3,7 +3,7 @@
 import { throwLater } from '../../common/async.ts'
 import { describeCluster, type ClusterStatus } from '../laboratory/cluster-status.ts'
 import { faultTable, type FaultName } from '../laboratory/fault-table.ts'
-import type { DropOptions } from '../node/injected-faults.ts'
+import type { DropOptions } from '../node/drop-options.ts'
 import { createTestTarget } from './test-cluster.ts'
 import type { InProcessNode } from './test-node.ts'
 
@@ -49,7 +49,7 @@ export function createFaultMethods(nodes: readonly InProcessNode[]): RiakFaults 
     args: readonly NodeSelection[],
     options: DropOptions = {},
   ): Promise<void> => {
-    // The simulator's `dropResponses` takes a percentage here.
+    // The simulator's `dropResponses` also takes a percentage.
     if (typeof options !== 'object')
       throw new TypeError(`expected options such as { count: 1 }, not ${String(options)}`)
     await faultTable[name].apply(cluster, args.map(String), options)

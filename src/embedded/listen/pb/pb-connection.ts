@@ -35,6 +35,7 @@ import type { Security } from '../../security/security.ts'
 /** Callbacks to the listener. */
 export interface ConnectionOwner {
   readonly node: RiakNode
+  readonly selectNode?: ((remote: string) => RiakNode) | undefined
   readonly clock: Clock
   readonly log: Log
   /** The delay before responding to a wrong password. */
@@ -79,7 +80,12 @@ export class PbConnection {
   constructor(socket: Connection, owner: ConnectionOwner) {
     this.#socket = socket
     this.#owner = owner
-    this.#session = { node: owner.node, clientId: firstClientId }
+    this.#session = {
+      get node() {
+        return owner.selectNode?.(socket.remote) ?? owner.node
+      },
+      clientId: firstClientId,
+    }
     const { security } = owner.node
     this.#authenticator =
       security?.isEnabled === true ? this.#createAuthenticator(security) : undefined

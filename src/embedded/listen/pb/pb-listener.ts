@@ -18,6 +18,8 @@ export const pbHeldBytesMax = 268_435_456
 
 export interface PbListenerOptions {
   readonly node: RiakNode
+  /** Replaces `node` for a client's request, to inject faults. */
+  readonly selectNode?: (remote: string) => RiakNode
   readonly network: Network
   readonly clock: Clock
   readonly log: Log
@@ -58,6 +60,7 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
 
   const owner = {
     node: options.node,
+    selectNode: options.selectNode,
     clock: options.clock,
     log: options.log,
     authFailureDelayMs: options.authFailureDelayMs ?? limits.riakAuthFailureDelayMs,

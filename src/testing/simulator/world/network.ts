@@ -95,6 +95,7 @@ export class Network {
         const remote = new Socket(listener.owner, this.#route(host, name))
         local.peer = remote
         remote.peer = local
+        remote.remote = name
         listener.owner.host.dispatch(() => listener.accept(remote))
         return local
       },

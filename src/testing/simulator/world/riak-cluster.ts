@@ -3,7 +3,8 @@
 import { blogTenant } from '../../../assembly/store/tenant.ts'
 import { startPbListener } from '../../../embedded/listen/pb/pb-listener.ts'
 import { copyDisk } from '../../../embedded/node/checkpoint.ts'
-import { openRiakNode, type EmbeddedRiakNode } from '../../../embedded/node/node.ts'
+import type { InjectedFaults } from '../../../embedded/node/injected-faults.ts'
+import { openRiakNode, type EmbeddedRiakNode, type RiakNode } from '../../../embedded/node/node.ts'
 import { setRepairMarker, wipeDisk } from '../../../embedded/node/wipe-disk.ts'
 import { openPeers } from '../../../embedded/peers/peers.ts'
 import type { BucketPropsMap } from '../../../embedded/ring/bucket-props.ts'
@@ -61,6 +62,8 @@ export interface ClusterOptions {
 
 export class RiakCluster {
   readonly replicaLog: ReplicaLog
+  /** By the name of the node or client whose responses they affect. */
+  readonly responseFaults: Map<string, InjectedFaults> = new Map()
   hasWipedDisk = false
   readonly #options: ClusterOptions
   readonly #nodes: ClusterNode[] = []
@@ -99,7 +102,7 @@ export class RiakCluster {
     const codec = this.#codec
     const peers = await openPeers({ ...ports, self: name, cookie, port: peerPort, timers, codec })
     const chooseClaim = this.#options.poorRing === true ? poorClaim : undefined
-    node.riak = await openRiakNode({
+    const riak = await openRiakNode({
       ...ports,
       name,
       disk: mountDisk(node.disk, owner),
@@ -112,7 +115,11 @@ export class RiakCluster {
         onRemoved: () => this.#retire(node),
       },
     })
-    await startPbListener({ ...ports, node: node.riak, port: pbPort })
+    node.riak = riak
+    const wrap = (inner: RiakNode, host: string): RiakNode =>
+      this.responseFaults.get(host)?.wrap(inner) ?? inner
+    const selectNode = (client: string): RiakNode => wrap(wrap(riak, node.host.name), client)
+    await startPbListener({ ...ports, node: riak, selectNode, port: pbPort })
   }
 
   /**

@@ -27,7 +27,7 @@ interface Segment {
 }
 
 export class Socket implements Connection {
-  readonly remote = 'simulated'
+  remote = 'simulated'
   peer: Socket = this
   readonly #owner: SocketOwner
   readonly #route: Route
