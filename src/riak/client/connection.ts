@@ -125,11 +125,11 @@ export const fatalErrorPattern: RegExp =
   /^Error processing (?:incoming|stream) message|^Security is enabled/
 
 /**
- * Errors from a starting or stopping node, which handles only pings for about a second. The second pattern occurs when
+ * Errors from a starting or stopping node, whose services are not registered. The second pattern occurs when
  * a node stops on a full disk and loses its ETS tables before its connections.
  */
 export const notReadyPattern: RegExp =
-  /^Unknown message code: (?:9|11|13|25)$|^Error processing incoming message: error:badarg:\[\{ets,/
+  /^Unknown message code: (?:1|7|9|11|13|15|17|19|23|25|31|80)$|^Error processing incoming message: error:badarg:\[\{ets,/
 
 /** Why a connection ended, for messages. */
 export function describeCloseReason(reason: unknown): string {

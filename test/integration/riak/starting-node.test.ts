@@ -43,6 +43,25 @@ describe('a node that is starting', () => {
     expect(starting.received('RpbGetReq') + starting.received('RpbPutReq')).toBeLessThan(10)
   })
 
+  test('is reported as starting if it rejects even a ping, and another node is used', async () => {
+    const [starting, other] = [await stub(), await stub()]
+    starting.on('RpbPingReq', (request) => request.error('Unknown message code: 1'))
+    await expect(connect([starting.address])).rejects.toThrow('(it is starting or stopping)')
+    const riak = await connect([starting.address, other.address])
+    expect(await riak.get(at)).toBeUndefined()
+    starting.on('RpbPingReq', undefined)
+    await until('the node is marked up', 10_000, () => riak.health().up === 2)
+  })
+
+  test('causes no error in a counter read, which fails over', async () => {
+    const [starting, other] = [await stub(), await stub()]
+    const riak = await connect([starting.address, other.address])
+    starting.on('DtFetchReq', (request) => request.error('Unknown message code: 80'))
+    other.on('DtFetchReq', (request) => request.reply('DtFetchResp', { type: 1 }))
+    for (let n = 0; n < 4; n++) await riak.fetchCounter(at)
+    expect([starting.received('DtFetchReq'), other.received('DtFetchReq')]).toEqual([1, 4])
+  })
+
   test('fails a non-repeatable put as unavailable, so that the store can retry it', async () => {
     const starting = await stub()
     simulateStarting(starting)
