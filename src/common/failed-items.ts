@@ -5,7 +5,7 @@
  * it again.
  */
 
-import { isSingleObjectError } from './errors.ts'
+import { isSingleObjectError, type StoreErrorCode } from './errors.ts'
 import type { JobName } from './job-table.ts'
 import type { Clock, Log } from './ports.ts'
 import { chooseLogLevel } from './unsettled.ts'
@@ -25,7 +25,7 @@ export interface FailedItem {
 interface FailedItemsOptions {
   readonly clock: Clock
   readonly log: Log
-  readonly countUnconfirmedLookup?: () => boolean
+  readonly countFailure?: (code: StoreErrorCode) => boolean
 }
 
 export class FailedItems {

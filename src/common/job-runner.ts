@@ -10,7 +10,7 @@
 import { jittered } from './async.ts'
 import { PaceStopped, proportionalPace, type Pace } from './background-pace.ts'
 import { backoffMs } from './backoff.ts'
-import { logStoreError } from './errors.ts'
+import { logStoreError, type StoreErrorCode } from './errors.ts'
 import { FailedItems, type FailedItem } from './failed-items.ts'
 import { jobTable } from './job-table.ts'
 import type { JobName, JobRow, LeasedJobName, LeaseRule } from './job-table.ts'
@@ -119,7 +119,7 @@ export interface JobRunnerOptions {
   /** Called once for each lease key. */
   readonly openLease: (rule: LeaseRule) => LeasedJob
   /** As in `Ring`. */
-  readonly countUnconfirmedLookup?: () => boolean
+  readonly countFailure?: (code: StoreErrorCode) => boolean
 }
 
 /** Shared by all definitions of a row. */

@@ -1,16 +1,16 @@
 /** How logs and messages describe an unsettled cluster. */
 
-import { StoreError } from './errors.ts'
+import { isUnreachable, StoreError, type StoreErrorCode } from './errors.ts'
 import type { LogLevel } from './ports.ts'
 import { pluralise } from './text.ts'
 
-/** The level for a failure that is normally a warning. Unconfirmed lookups are counted, and warn once per fault. */
+/** The level for a failure that is normally a warning. Each code of an outage warns once per fault. */
 export function chooseLogLevel(
-  ring: { countUnconfirmedLookup?(): boolean },
+  ring: { countFailure?(code: StoreErrorCode): boolean },
   error: unknown,
 ): LogLevel {
-  const isUnconfirmed = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-  return isUnconfirmed && ring.countUnconfirmedLookup?.() === true ? 'debug' : 'warn'
+  const isOutage = error instanceof StoreError && isUnreachable(error)
+  return isOutage && ring.countFailure?.(error.code) === true ? 'debug' : 'warn'
 }
 
 /** How long a fault unsettles the cluster: `limits.unsettledMs`, unless a test has shortened it. */

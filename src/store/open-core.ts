@@ -1,5 +1,6 @@
 /** Creates what every module of the store depends on: object access, jobs, events and cluster monitoring. */
 
+import type { StoreErrorCode } from '../common/errors.ts'
 import { limits } from '../common/limits.ts'
 import { KeyedQueue } from '../common/async.ts'
 import type { Clock, Random, CheckPasswordStrength, Log, Passwords } from '../common/ports.ts'
@@ -69,7 +70,7 @@ export function openCore(options: BlogOptions, shared: ClusterMonitors | undefin
     clockCheck,
     random,
     log,
-    countUnconfirmedLookup: (): boolean => ring.countUnconfirmedLookup(),
+    countFailure: (code: StoreErrorCode): boolean => ring.countFailure(code),
     openLease: ({ key, per, takeoverMs }): Lease =>
       new Lease({
         objects,

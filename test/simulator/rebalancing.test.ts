@@ -59,3 +59,22 @@ test('each outage logs its first unconfirmed lookup, and their number once it ha
     expect(levels.splice(0).join()).toMatch(/^warn(,debug)+$/)
   }
 })
+
+test('a server that starts without a reachable node does not warn on every request', async () => {
+  const warnings: string[] = []
+  const cluster = await startCluster({
+    nodes: 1,
+    servers: 1,
+    log: ({ level, event, fields }) => {
+      const isUnavailable = String(fields?.['error']).includes('no Riak node is reachable')
+      if (level === 'warn' && isUnavailable && /request|be read/.test(event)) warnings.push(event)
+    },
+  })
+  onTestFinished(() => cluster.stop())
+  const [server] = cluster.servers
+  await cluster.kill('n0')
+  await cluster.restart(server)
+  for (const path of ['/', '/tags', '/posts/a', '/feed.atom', '/api/posts'])
+    expect((await server.fetch(path)).status).toBe(503)
+  expect(warnings.length).toBeLessThanOrEqual(1)
+})

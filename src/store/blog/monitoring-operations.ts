@@ -1,5 +1,6 @@
 /** What a server reports about the cluster and itself, for `/metrics` and `/admin/cluster`. */
 
+import type { StoreErrorCode } from '../../common/errors.ts'
 import type { CompletedCall } from '../../riak/riak-kv.ts'
 
 /** From worst to best. The first that applies is reported; `cluster/monitoring.md` describes them. */
@@ -125,10 +126,10 @@ export interface Ring {
    */
   checkDisks(): Promise<boolean>
   /**
-   * Counts a `BLOG_UNSETTLED` error.
+   * Counts an error of an outage.
    *
    * @returns whether the log already explains those of this fault.
    * @internal
    */
-  countUnconfirmedLookup(): boolean
+  countFailure(code: StoreErrorCode): boolean
 }

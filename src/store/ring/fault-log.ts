@@ -1,5 +1,6 @@
 /** Logs the course of a fault in a few lines, however many requests it affects. */
 
+import type { StoreErrorCode } from '../../common/errors.ts'
 import { formatSettleTime } from '../../common/unsettled.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { hasFault } from '../objects/cluster-trust.ts'
@@ -11,6 +12,7 @@ export class FaultLog {
   #isRebalancing = false
   /** Undefined between faults. */
   #fault: { unconfirmedLookups: number } | undefined
+  readonly #loggedCodes = new Set<StoreErrorCode>()
 
   constructor(options: FaultLogOptions) {
     this.#options = options
@@ -24,15 +26,19 @@ export class FaultLog {
     if (this.#fault === undefined || !cluster.isSettled()) return
     log.write('info', 'the cluster has settled', this.#fault)
     this.#fault = undefined
+    this.#loggedCodes.clear()
   }
 
   /** @returns whether the log already explains it. */
-  countUnconfirmedLookup(): boolean {
+  countFailure(code: StoreErrorCode): boolean {
     const { cluster } = this.#options
     if (cluster.isSettled()) return false
     this.#fault ??= { unconfirmedLookups: 0 }
-    this.#fault.unconfirmedLookups += 1
-    return this.#fault.unconfirmedLookups > 1 || cluster.phase() === 'rebalancing'
+    const isUnconfirmed = code === 'BLOG_UNSETTLED'
+    if (isUnconfirmed) this.#fault.unconfirmedLookups += 1
+    const isRepeated = this.#loggedCodes.has(code)
+    this.#loggedCodes.add(code)
+    return isRepeated || (isUnconfirmed && cluster.phase() === 'rebalancing')
   }
 
   #logRebalancing(): void {

@@ -15,6 +15,7 @@ import {
   StoreError,
   ignoreStoreError,
   logStoreError,
+  type StoreErrorCode,
 } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { monitoringBucket, type Location } from '../../common/location.ts'
@@ -67,7 +68,7 @@ export function unwatchedRing(cluster: ClusterState): Ring {
     state: () => ({ isSettled: cluster.isSettled() }),
     isSteady: () => cluster.isSteady(),
     checkDisks: () => Promise.resolve(true),
-    countUnconfirmedLookup: () => false,
+    countFailure: () => false,
   }
 }
 
@@ -79,7 +80,7 @@ export function sharedRing(ring: Ring): Ring {
     state: () => ring.state(),
     isSteady: () => ring.isSteady(),
     checkDisks: () => ring.checkDisks(),
-    countUnconfirmedLookup: () => ring.countUnconfirmedLookup(),
+    countFailure: (code) => ring.countFailure(code),
   }
 }
 
@@ -174,8 +175,8 @@ export class RingMonitor implements Ring {
     return this.#options.cluster.checkDisks(0)
   }
 
-  countUnconfirmedLookup(): boolean {
-    return this.#faultLog.countUnconfirmedLookup()
+  countFailure(code: StoreErrorCode): boolean {
+    return this.#faultLog.countFailure(code)
   }
 
   async #tick(): Promise<void> {

@@ -188,7 +188,9 @@ export function openViews(
     })
 
   const warn = (error: unknown): void => {
-    log.write('warn', 'failed to store view counts', { error: String(error) })
+    log.write(core.jobRunner.chooseLogLevel(error), 'failed to store view counts', {
+      error: String(error),
+    })
   }
 
   const job = core.jobRunner.define('flush-views', {

@@ -4,6 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
+import { chooseLogLevel } from '../../../common/unsettled.ts'
 import type { CommentView, PostView } from '../../../store/blog/blog.ts'
 import { reuseOrCreateStamp, signPostId } from './admission.ts'
 import { commentAnchor, postPath } from '../urls/links.ts'
@@ -58,10 +59,14 @@ export async function readThread(
     // For minutes after a node recovers, the store cannot confirm that a post has no comments, and most posts have
     // none.
     const isExpected = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-    web.log.write(isExpected ? 'debug' : 'warn', 'comments could not be read', {
-      post: post.id,
-      error: String(error),
-    })
+    web.log.write(
+      isExpected ? 'debug' : chooseLogLevel(web.blog.ring, error),
+      'comments could not be read',
+      {
+        post: post.id,
+        error: String(error),
+      },
+    )
     return undefined
   }
 }

@@ -16,7 +16,7 @@ import type { Ring } from '../../../store/blog/blog.ts'
 import type { Env } from './env.ts'
 
 export interface FailureLogDeps {
-  readonly blog: { readonly ring: Pick<Ring, 'countUnconfirmedLookup'> }
+  readonly blog: { readonly ring: Pick<Ring, 'countFailure'> }
   readonly log: Log
 }
 
