@@ -100,7 +100,8 @@ export async function tagsPage(web: AppContext): Promise<Page> {
             <li>
               <a href={tagPath(tag)} dir="auto">
                 {name}
-              </a>{' '}
+              </a>
+              {'\u00a0'}
               <span class="meta">{number(count)}</span>
             </li>
           ))}
