@@ -8,7 +8,7 @@ import type { StoreChange } from '../../store/blog/blog.ts'
 import { readSession } from './admin/common/signed-in.ts'
 import { createAdminBar } from './admin/admin-bar.ts'
 import { anyPost } from './cache/cached-page.ts'
-import { createPageCache, type PageCache } from './cache/page-cache.ts'
+import { createPageCache, pageStaleMs, type PageCache } from './cache/page-cache.ts'
 import { createPageServer } from './cache/serve-page.ts'
 import { openCrossposts, withCrossposts } from './page-data/crossposts.ts'
 import { createLayoutCache, pageSlug } from './page-data/layout-data.ts'
@@ -117,15 +117,17 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     ...deps,
     blog,
     hasSpamCheck,
+    aboutFreshMs: pageStaleMs,
     sendsMail: deps.config.sendsMail === true,
   })
   // Uses the unwrapped store, because it reads many candidates. The page resolves only the crossposts that it shows.
   const related = createRelated(deps)
   const isInMenu = (slugs: readonly string[]): boolean =>
+    slugs.includes('about') ||
     layout.cached().settings.menu.some(({ url }) => slugs.includes(pageSlug(url) ?? ''))
   const invalidate = (change: StoreChange): void => {
     if (change.kind === 'post' && (!change.isIsolated || isInMenu(change.slugs))) {
-      layout.drop(change.id)
+      layout.drop(change.id, change.slugs)
       related.forget(change.id)
       cache.drop([`mention:${change.id}`], { keepAsFallback: true })
       cache.outdate()

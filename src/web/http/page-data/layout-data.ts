@@ -32,6 +32,8 @@ export interface LayoutData {
   readonly locale: Locale
   /** The menu links whose targets are visible to readers. */
   readonly menu: SiteSettings['menu']
+  /** Whether there is an about text or page. */
+  readonly hasAbout: boolean
   /** The logo's dimensions, if known, to prevent layout shift. */
   readonly logoSize: ImageDimensions | undefined
   readonly tags: readonly TagCount[]
@@ -77,7 +79,7 @@ export interface LayoutCache {
    * Invalidates the cached data.
    * @param postId - a changed post, which is removed from `newest` immediately.
    */
-  drop(postId?: string): void
+  drop(postId?: string, slugs?: readonly string[]): void
 }
 
 /** Translates the default tagline and colophon into the site's language. */
@@ -100,6 +102,7 @@ export function createLayoutCache(deps: {
   readonly log: Log
   readonly hasSpamCheck: boolean
   readonly sendsMail: boolean
+  readonly aboutFreshMs: number
 }): LayoutCache {
   const { blog, clock, log, hasSpamCheck } = deps
   /** Used until the settings have been read. */
@@ -107,6 +110,7 @@ export function createLayoutCache(deps: {
     settings: { ...emptySettings, title: blog.site },
     locale: createEnglishLocale('UTC'),
     menu: [],
+    hasAbout: false,
     logoSize: undefined,
     tags: [],
     newest: [],
@@ -128,6 +132,21 @@ export function createLayoutCache(deps: {
   /** Loaded lazily, and invalidated with the rest of the layout data. */
   let months: Promise<readonly string[]> | undefined
   let logo: { readonly address: string; readonly size: ImageDimensions | undefined } | undefined
+  /** Outlives the other data, to spare page views the lookup. */
+  let aboutPage: { readonly exists: Promise<boolean>; readonly untilMs: number } | undefined
+
+  async function readHasAbout(settings: SiteSettings): Promise<boolean> {
+    if (settings === placeholder.settings) return false
+    if (settings.about !== '' || settings.menu.some(({ url }) => url === '/about')) return true
+    if (aboutPage === undefined || clock.monotonicMs() >= aboutPage.untilMs) {
+      const exists = blog.posts.bySlug('about').then(
+        ({ kind }) => kind === 'post',
+        () => last.hasAbout,
+      )
+      aboutPage = { exists, untilMs: clock.monotonicMs() + deps.aboutFreshMs }
+    }
+    return aboutPage.exists
+  }
 
   async function readLogoSize(address: string): Promise<ImageDimensions | undefined> {
     const mediaId = parseMediaId(address)
@@ -192,15 +211,17 @@ export function createLayoutCache(deps: {
     ])
     // The counter only grows, so a smaller value comes from a stale replica.
     if (spam !== undefined) localSpamCount = Math.max(localSpamCount ?? 0, spam.killed)
-    const [locale, menu, logoSize] = await Promise.all([
+    const [locale, menu, hasAbout, logoSize] = await Promise.all([
       resolveLocale(settings),
       resolveMenu(blog, settings.menu),
+      readHasAbout(settings),
       readLogoSize(settings.look.logo ?? ''),
     ])
     const read: LayoutData = {
       settings: localiseDefaults(settings, locale),
       locale,
       menu,
+      hasAbout,
       logoSize,
       tags,
       newest: listing.entries,
@@ -266,8 +287,9 @@ export function createLayoutCache(deps: {
       hasRemoval = false
       return hadRemoval
     },
-    drop(postId) {
+    drop(postId, slugs) {
       drops += 1
+      if (slugs?.includes('about') !== false) aboutPage = undefined
       if (postId !== undefined) {
         last = { ...last, newest: last.newest.filter(({ id }) => id !== postId) }
       }
@@ -279,7 +301,8 @@ export function createLayoutCache(deps: {
 }
 
 function hasLostLink(before: LayoutData, after: LayoutData): boolean {
-  const listLinks = ({ tags, menu }: LayoutData) => [
+  const listLinks = ({ tags, menu, hasAbout }: LayoutData) => [
+    ...(hasAbout ? ['/about'] : []),
     ...tags.map(({ tag }) => tag),
     ...menu.map(({ url }) => url),
   ]

@@ -90,7 +90,8 @@ function Masthead({ layout, navigation, path, isFront }: MastheadProps): Child {
   // The tags page passes no tags, in order to hide the sidebar's tag cloud.
   const hasTags = layout.tags.length > 0 || path === '/tags'
   const entries = navigation.filter(
-    ({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags),
+    ({ url, isHidden }) =>
+      !isHidden && (url !== '/tags' || hasTags) && (url !== '/about' || layout.hasAbout),
   )
   const isLong = entries.map((item) => item.name).join('  ').length > menuLineCharsMax
   return (

@@ -1,5 +1,5 @@
 /** The masthead, the sidebar and the suggestions on error pages. */
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { limits } from '../../../../../src/common/limits.ts'
@@ -65,6 +65,31 @@ describe('the masthead', () => {
       { by: 'ann' },
     )
     expect(await hasTags()).toBe(true)
+  })
+
+  test('links to /about only while there is an about text or a public about page', async () => {
+    const { blog, get } = openTestApp()
+    const hasAbout = async (): Promise<boolean> =>
+      (await (await get('/')).text()).includes('<a href="/about">')
+    await blog.changeSettings({ about: '' }, 'ann')
+    expect(await hasAbout()).toBe(false)
+    const page = { title: 'About', kind: 'page', status: 'published' } as const
+    const { post } = await blog.posts.create(page, { by: 'ann' })
+    expect(await hasAbout()).toBe(true)
+    await blog.posts.save(post.id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
+    expect(await hasAbout()).toBe(false)
+    await blog.changeSettings({ about: 'I bake.' }, 'ann')
+    expect(await hasAbout()).toBe(true)
+  })
+
+  test('does not look up the about page again when another post changes', async () => {
+    const { blog, get } = openTestApp()
+    await blog.changeSettings({ about: '' }, 'ann')
+    await get('/')
+    const bySlug = vi.spyOn(blog.posts, 'bySlug')
+    await blog.posts.create({ title: 'Plain', status: 'published' }, { by: 'ann' })
+    expect(await (await get('/')).text()).toContain('Plain')
+    expect(bySlug).not.toHaveBeenCalled()
   })
 
   test('marks no section on posts or the home page, and always links to search', async () => {
