@@ -14,7 +14,7 @@ export function wordPatches(before: string, after: string): readonly Patch[] {
 }
 
 /** Splits a patch into smaller ones, or returns it unchanged if the budget runs out. */
-function refinePatch(
+export function refinePatch(
   split: (text: string) => readonly string[],
   before: string,
   patch: Patch,

@@ -46,13 +46,14 @@ export function prepareMarkdown(markdown: string, hasMath = false): string {
 
 /** Replaces each formula with an ellipsis, keeping the words in `\text{}`. */
 function replaceFormulas(markdown: string, hasMath: boolean): string {
-  let text = ''
-  let at = 0
-  for (const { start, end, tex } of findFormulas(markdown, hasMath)) {
-    text += markdown.slice(at, start) + describeFormula(tex)
-    at = end
-  }
-  return text + markdown.slice(at)
+  return applyEdits(
+    markdown,
+    findFormulas(markdown, hasMath).map(({ start, end, tex }) => [
+      start,
+      end,
+      describeFormula(tex),
+    ]),
+  )
 }
 
 function replaceMathFences(markdown: string): string {

@@ -4,6 +4,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import type { Patch } from '../../../../../buckets/text/patches.ts'
 import { slugify, slugKey } from '../../../../../buckets/names.ts'
 import type {
   IncomingSave,
@@ -27,7 +28,7 @@ import {
 } from './post-form.ts'
 import { linkTo, Notice } from '../common/components.tsx'
 import { renderToText } from '../../pages/layout.tsx'
-import { computePatches, type Patch } from './text-patches.ts'
+import { computePatches } from './text-patches.ts'
 import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
 
 export interface SaveOutcome {

@@ -1,25 +1,13 @@
 /** Computes patches from the submitted text to the merged one. Only early 0.1 editors apply them, to preserve the caret. */
 
-import { diffTokens, stepsMax, splitLines } from '../../../../../buckets/text/hunks.ts'
-
-/** Characters [from, to) of the text that was sent, in UTF-16 units, become `text`. */
-export type Patch = readonly [from: number, to: number, text: string]
+import { splitLines, stepsMax } from '../../../../../buckets/text/hunks.ts'
+import { refinePatch, type Patch } from '../../../../../buckets/text/patches.ts'
 
 /** The patches are in ascending order; applied from the last to the first they give `after`. */
 export function computePatches(before: string, after: string): readonly Patch[] {
   if (before === after) return []
-  const lines = { before: splitLines(before), after: splitLines(after) }
-  const hunks = diffTokens(lines.before, lines.after, { steps: stepsMax })
-  if (hunks === undefined) return [trimPatch(before, [0, before.length, after])]
-  const starts = [0]
-  for (const line of lines.before) starts.push((starts.at(-1) ?? 0) + line.length)
-  return hunks.map(({ base, side }) =>
-    trimPatch(before, [
-      starts[base[0]] ?? before.length,
-      starts[base[1]] ?? before.length,
-      lines.after.slice(...side).join(''),
-    ]),
-  )
+  const lines = refinePatch(splitLines, before, [0, before.length, after], { steps: stepsMax })
+  return lines.map((patch) => trimPatch(before, patch))
 }
 
 /** Removes the common prefix and suffix, which may contain the caret. Never splits a surrogate pair. */

@@ -13,10 +13,8 @@ import {
 import { nextMarker } from '../../../../../../src/web/browser/markdown/lists.ts'
 import { countWords, WordCounter } from '../../../../../../src/web/browser/markdown/word-count.ts'
 import { findChange } from '../../../../../../src/web/browser/shared/text-change.ts'
-import {
-  computePatches,
-  type Patch,
-} from '../../../../../../src/web/http/admin/editor/text-patches.ts'
+import type { Patch } from '../../../../../../buckets/text/patches.ts'
+import { computePatches } from '../../../../../../src/web/http/admin/editor/text-patches.ts'
 import { maskNewLabels } from '../../../../../support/headless-editor.ts'
 
 const replay = (text: string, patches: readonly Patch[]): string =>
