@@ -51,7 +51,7 @@ export const getBases = (doc: Y.Doc): Y.Map<string> => doc.getMap('bases')
 /** Step → `DeletedText[]` as JSON, or '' once the record is dropped (`deleted-text.ts`). */
 export const getStepDeletions = (doc: Y.Doc): Y.Map<string> => doc.getMap('deletions')
 /** The deletion log: `Removal` as JSON, oldest first (`removals.ts`). */
-export const getRemovals = (doc: Y.Doc): Y.Array<string> => doc.getArray('removals')
+export const getRemovals = (doc: Y.Doc): Y.Array<unknown> => doc.getArray('removals')
 /** Yjs client → the submission that it wrote (`forms.ts`). */
 export const getSubmissions = (doc: Y.Doc): Y.Map<object> => doc.getMap('forms')
 /** First character's id → `Entry` (`footnote-writers.ts`). */
