@@ -66,7 +66,7 @@ test('a server that starts without a reachable node does not warn on every reque
     nodes: 1,
     servers: 1,
     log: ({ level, event, fields }) => {
-      const isUnavailable = String(fields?.['error']).includes('no Riak node is reachable')
+      const isUnavailable = String(fields['error']).includes('no Riak node is reachable')
       if (level === 'warn' && isUnavailable && /request|be read/.test(event)) warnings.push(event)
     },
   })

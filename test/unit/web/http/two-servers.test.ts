@@ -138,6 +138,20 @@ describe('within 1.5 s of a write on another server, a frequently requested page
     expect(await readFor(1_500, '/about')).not.toContain('/pages/plans')
   })
 
+  test('a menu that offers About while the about page is public', async () => {
+    const link = '<a href="/about">'
+    await write('First')
+    expect(await readFor(12_000, '/posts/first')).not.toContain(link)
+    const page = { title: 'About', kind: 'page', status: 'published' } as const
+    const { post } = await withTime(there.posts.create(page, { by: 'ann' }))
+    await withTime(there.settle())
+    expect(await readFor(1_500, '/posts/first')).toContain(link)
+    const options = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+    await withTime(there.posts.save(post.id, { status: 'draft' }, options))
+    await withTime(there.settle())
+    expect(await readFor(1_500, '/posts/first')).not.toContain(link)
+  })
+
   test('changes that the local sweeper saw first', async () => {
     const [retitled, answered] = [await write('First'), await write('Second')]
     await readFor(12_000, '/posts/first')

@@ -67,16 +67,11 @@ describe('the masthead', () => {
     expect(await hasTags()).toBe(true)
   })
 
-  test('links to /about only while there is an about text or a public about page', async () => {
+  test('links to /about only while there is an about text', async () => {
     const { blog, get } = openTestApp()
     const hasAbout = async (): Promise<boolean> =>
       (await (await get('/')).text()).includes('<a href="/about">')
     await blog.changeSettings({ about: '' }, 'ann')
-    expect(await hasAbout()).toBe(false)
-    const page = { title: 'About', kind: 'page', status: 'published' } as const
-    const { post } = await blog.posts.create(page, { by: 'ann' })
-    expect(await hasAbout()).toBe(true)
-    await blog.posts.save(post.id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
     expect(await hasAbout()).toBe(false)
     await blog.changeSettings({ about: 'I bake.' }, 'ann')
     expect(await hasAbout()).toBe(true)
