@@ -19,7 +19,7 @@ function applyEdit(text: string, [from, to]: Edit): string {
   return text.slice(0, at) + to + text.slice(at + from.length)
 }
 
-const listWords = (text: string): readonly string[] => text.match(/\S+/g) ?? []
+const splitAtSpaces = (text: string): readonly string[] => text.match(/\S+/g) ?? []
 
 export class MoveRace {
   readonly tabs: EditorTab[] = []
@@ -37,7 +37,7 @@ export class MoveRace {
     this.#base = base
     this.#token = token
     this.#pages = [...pages]
-    this.#word = listWords(findPassage(base.body))[1] ?? ''
+    this.#word = splitAtSpaces(findPassage(base.body))[1] ?? ''
   }
 
   get needsAuthor(): boolean {
@@ -104,7 +104,7 @@ export class MoveRace {
   }
 
   #checkText({ report }: Observer, subject: string, text: string, isRemoved: boolean): void {
-    const words = listWords(text)
+    const words = splitAtSpaces(text)
     const found = `${subject} of ${this.#base.id} is ${JSON.stringify(text)}, without a conflict.`
     report.require(
       !isRemoved || !words.includes(this.#word),
@@ -118,7 +118,7 @@ export class MoveRace {
       'a move and a concurrent edit duplicate no text',
       found,
     )
-    const expected = listWords(this.#base.body + (isRemoved ? this.#replacement : ''))
+    const expected = splitAtSpaces(this.#base.body + (isRemoved ? this.#replacement : ''))
     report.require(
       expected.every((word) => word === this.#word || words.includes(word)),
       'durability',
