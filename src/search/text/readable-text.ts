@@ -10,14 +10,16 @@ const encoded = /(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{40,}={0,2}/g
 /** Whitespace other than a single space. */
 const spaces = /(?:[^\S\n ]| (?=[^\S\n]))[^\S\n]*/g
 const whitespace = /(?:[^\S ]| (?=\s))\s*/g
-const escape = /\\([!-/:-@[-`{-~])/g
+const escape = /\\([!-/:-@[-`{-~])/
 const fence = /^ ?(?:```|~~~).*$/gm
 const rule = /^[ :|-]{3,}$/gm
 /** Marks at the beginning of a line, also GitHub's `> [!NOTE]`. */
 const lineMark = /^ ?(?:#{1,6} |(?:> ?)+(?:\[!\w{1,20}\](?!\())?|[-*+] (?:\[[ xX]\] )?)/gm
 /** The leading lookahead skips the slow lookbehinds at most positions. */
 const emphasis =
-  /(?=[*_])(?:(?<![\p{L}\p{N}])[*_]{1,3}(?=[\p{L}\p{N}"“'(`])|(?<=[\p{L}\p{N}.,!?)"”'`])[*_]{1,3}(?![\p{L}\p{N}]))/gu
+  /(?=[*_])(?:(?<![\p{L}\p{N}])[*_]{1,3}(?=[\p{L}\p{N}"“'(`])|(?<=[\p{L}\p{N}.,!?)"”'`])[*_]{1,3}(?![\p{L}\p{N}]))/u
+/** One pass, so that an escaped delimiter is not emphasis. */
+const escapeOrEmphasis = new RegExp(`${escape.source}|${emphasis.source}`, 'gu')
 
 /** Marks that do not split a word, such as a soft hyphen. */
 export const softBreaks: RegExp = /[\u00ad\u200b\u2060]/g
@@ -84,8 +86,7 @@ export function removeFormatting(prepared: string): string {
     .replace(fence, '')
     .replace(rule, '')
     .replace(lineMark, '')
-    .replace(emphasis, '')
-    .replace(escape, '$1')
+    .replace(escapeOrEmphasis, '$1')
     .replace(/`+/g, '')
     .replace(/~~|\*\*|\|/g, ' ')
     .replace(whitespace, ' ')

@@ -40,6 +40,7 @@ test.each([
   ['`<script>` a `</script>`\n\n    <style>b</style>', '<script> a </script> <style>b</style>'],
   ['- ~~~math\n  \\pi\n  ~~~\n\n<b>a</b>', '… a'],
   ['````\n```math\nalpha\n```\n````', 'alpha'],
+  ['4\\*5, \\_a\\_ and \\\\*b*', '4*5, _a_ and \\b'],
   ['Press &#91;Alt+F4\\]', 'Press [Alt+F4]'],
 ])('the searchable text of %j is %j', (markdown, text) => {
   expect(readableText(markdown)).toBe(text)
