@@ -6,11 +6,12 @@ import { pluralise } from './text.ts'
 
 /** The level for a failure that is normally a warning. Each code of an outage warns once per fault. */
 export function chooseLogLevel(
-  ring: { countFailure?(code: StoreErrorCode): boolean },
+  ring: { countFailure?(code: StoreErrorCode, source?: 'request'): boolean },
   error: unknown,
+  source?: 'request',
 ): LogLevel {
   const isOutage = error instanceof StoreError && isUnreachable(error)
-  return isOutage && ring.countFailure?.(error.code) === true ? 'debug' : 'warn'
+  return isOutage && ring.countFailure?.(error.code, source) === true ? 'debug' : 'warn'
 }
 
 /** How long a fault unsettles the cluster: `limits.unsettledMs`, unless a test has shortened it. */

@@ -428,7 +428,7 @@ describe('startup checks', () => {
     const report = (text: string) => reported.push(text)
     onTestFinished(startChecks({ ...store, riak }, log, report))
     expect(reported).toEqual([
-      'the store is not reachable yet (its node is down): pages show an error until it is',
+      'the store is not reachable yet (its node is down): uncached pages show an error until it is',
     ])
     up = 1
     await until('the missing bucket type is reported', 60_000, () =>

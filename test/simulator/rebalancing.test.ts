@@ -39,11 +39,13 @@ test('growth is logged once as rebalancing, and token lists say that they may be
 
 test('each outage logs its first unconfirmed lookup, and their number once it has settled', async () => {
   const levels: string[] = []
+  let lookups = 0
   const summaries: unknown[] = []
   const cluster = await startCluster({
     servers: 1,
     log: ({ level, event, fields }) => {
-      if (/request failed|sidebar/.test(event)) levels.push(level)
+      if (event === 'a request failed') levels.push(level)
+      if (/request failed|sidebar/.test(event)) lookups++
       if (event === 'the cluster has settled') summaries.push(fields)
     },
   })
@@ -55,12 +57,13 @@ test('each outage logs its first unconfirmed lookup, and their number once it ha
     for (let n = 0; n < requests; n++)
       expect((await server.fetch(`/posts/unknown-${n}`)).status).toBe(503)
     await cluster.advance(310_000)
-    expect(summaries.splice(0)).toEqual([{ unconfirmedLookups: levels.length }])
+    expect(summaries.splice(0)).toEqual([{ unconfirmedLookups: lookups, failedRequests: requests }])
+    lookups = 0
     expect(levels.splice(0).join()).toMatch(/^warn(,debug)+$/)
   }
 })
 
-test('a server that starts without a reachable node does not warn on every request', async () => {
+test('a server that starts without a reachable node warns about one request, and at most one other read', async () => {
   const warnings: string[] = []
   const cluster = await startCluster({
     nodes: 1,
@@ -76,5 +79,6 @@ test('a server that starts without a reachable node does not warn on every reque
   await cluster.restart(server)
   for (const path of ['/', '/tags', '/posts/a', '/feed.atom', '/api/posts'])
     expect((await server.fetch(path)).status).toBe(503)
-  expect(warnings.length).toBeLessThanOrEqual(1)
+  expect(warnings.filter((event) => event === 'a request failed')).toHaveLength(1)
+  expect(warnings.length).toBeLessThanOrEqual(2)
 })

@@ -126,10 +126,10 @@ export interface Ring {
    */
   checkDisks(): Promise<boolean>
   /**
-   * Counts an error of an outage.
+   * Counts an error of an outage. Requests count separately, so that a job's warning does not hide theirs.
    *
    * @returns whether the log already explains those of this fault.
    * @internal
    */
-  countFailure(code: StoreErrorCode): boolean
+  countFailure(code: StoreErrorCode, source?: 'request'): boolean
 }

@@ -11,8 +11,8 @@ export class FaultLog {
   readonly #options: FaultLogOptions
   #isRebalancing = false
   /** Undefined between faults. */
-  #fault: { unconfirmedLookups: number } | undefined
-  readonly #loggedCodes = new Set<StoreErrorCode>()
+  #fault: { unconfirmedLookups: number; failedRequests: number } | undefined
+  readonly #logged = new Set<string>()
 
   constructor(options: FaultLogOptions) {
     this.#options = options
@@ -22,22 +22,24 @@ export class FaultLog {
   update(): void {
     const { cluster, log } = this.#options
     this.#logRebalancing()
-    if (hasFault(cluster.snapshot())) this.#fault ??= { unconfirmedLookups: 0 }
+    if (hasFault(cluster.snapshot())) this.#fault ??= { unconfirmedLookups: 0, failedRequests: 0 }
     if (this.#fault === undefined || !cluster.isSettled()) return
     log.write('info', 'the cluster has settled', this.#fault)
     this.#fault = undefined
-    this.#loggedCodes.clear()
+    this.#logged.clear()
   }
 
   /** @returns whether the log already explains it. */
-  countFailure(code: StoreErrorCode): boolean {
+  countFailure(code: StoreErrorCode, source?: 'request'): boolean {
     const { cluster } = this.#options
     if (cluster.isSettled()) return false
-    this.#fault ??= { unconfirmedLookups: 0 }
+    this.#fault ??= { unconfirmedLookups: 0, failedRequests: 0 }
     const isUnconfirmed = code === 'BLOG_UNSETTLED'
     if (isUnconfirmed) this.#fault.unconfirmedLookups += 1
-    const isRepeated = this.#loggedCodes.has(code)
-    this.#loggedCodes.add(code)
+    if (source === 'request') this.#fault.failedRequests += 1
+    const key = [code, source].join()
+    const isRepeated = this.#logged.has(key)
+    this.#logged.add(key)
     return isRepeated || (isUnconfirmed && cluster.phase() === 'rebalancing')
   }
 

@@ -80,7 +80,7 @@ export function sharedRing(ring: Ring): Ring {
     state: () => ring.state(),
     isSteady: () => ring.isSteady(),
     checkDisks: () => ring.checkDisks(),
-    countFailure: (code) => ring.countFailure(code),
+    countFailure: (code, source) => ring.countFailure(code, source),
   }
 }
 
@@ -175,8 +175,8 @@ export class RingMonitor implements Ring {
     return this.#options.cluster.checkDisks(0)
   }
 
-  countFailure(code: StoreErrorCode): boolean {
-    return this.#faultLog.countFailure(code)
+  countFailure(code: StoreErrorCode, source?: 'request'): boolean {
+    return this.#faultLog.countFailure(code, source)
   }
 
   async #tick(): Promise<void> {

@@ -65,7 +65,9 @@ export function startChecks(
   const { up, of } = store.riak.health()
   if (up === 0) {
     const nodes = of === 1 ? 'its node is down' : `all ${of} nodes are down`
-    printMessage(`the store is not reachable yet (${nodes}): pages show an error until it is`)
+    printMessage(
+      `the store is not reachable yet (${nodes}): uncached pages show an error until it is`,
+    )
   }
   poll()
   return () => {

@@ -178,7 +178,7 @@ export function logFailure({ blog, log }: FailureLogDeps, c: Context<Env>, error
   if (problem.status < 500) return
   const isKnown = error instanceof StoreError || error instanceof WebError
   const stack = error instanceof Error ? error.stack : undefined
-  const level = problem.status === 503 ? chooseLogLevel(blog.ring, error) : 'error'
+  const level = problem.status === 503 ? chooseLogLevel(blog.ring, error, 'request') : 'error'
   log.write(level, 'a request failed', {
     method: c.req.method,
     // defence: queries-in-failures
