@@ -3,6 +3,7 @@ import { startCluster } from 'ringpost/testing'
 
 const cluster = await startCluster({ nodes: 3, servers: 2 })
 const [a, b] = cluster.servers
+await cluster.partition([a], ['n1', 'n2']) // n0 coordinates the writes of `a`.
 const post = await a.store.posts.create({ title: 'Boats', body: 'Red boats sail at dawn.' })
 
 /** Prints a node's vector clock, and the text of each of its siblings. */

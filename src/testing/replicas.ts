@@ -56,7 +56,7 @@ export async function readPostReplicas(world: World, id: string): Promise<readon
   }
   const actors = [
     ...new Set(found.flatMap(({ vclock }) => vclock.map(({ actor }) => latin1(actor)))),
-  ]
+  ].sort()
   return found
     .map(({ vclock, ...replica }) => ({
       ...replica,
