@@ -95,6 +95,8 @@ describe.skipIf(!hasBrowser)('theme', () => {
             expect(await findHtmlErrors(html), name).toEqual([])
             expect(gzipSync(html).byteLength, name).toBeLessThan(path === '/' ? 30_000 : 14_000)
             expect(await page.evaluate('window.shifted'), name).toBe(0)
+            // A linked comment is marked, like one that has just been posted.
+            await page.evaluate("location.hash = document.querySelector('.comment')?.id ?? ''")
             await auditPage(page, name)
           }
         }
