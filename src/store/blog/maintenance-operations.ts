@@ -1,6 +1,7 @@
 /** `Blog` operations that check and repair derived objects. */
 
-import type { JobTotals } from '../maintenance/row-jobs.ts'
+import type { JobLanguage } from '../../../mapreduce/job.ts'
+import type { MapName } from '../../../mapreduce/ringpost-mapreduce.ts'
 
 /** A derived object that does not match its source. */
 export interface IndexDifference {
@@ -9,6 +10,15 @@ export interface IndexDifference {
   readonly object: string
   readonly id: string
   readonly detail: string
+}
+
+/** @internal What the successful jobs with one function and language have processed. */
+export interface JobTotals {
+  readonly map: MapName
+  readonly language: JobLanguage
+  jobs: number
+  objects: number
+  rows: number
 }
 
 export interface IndexJobs {

@@ -29,6 +29,7 @@ import { limits } from '../../common/limits.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { toBatches } from '../../common/async.ts'
+import type { JobTotals } from '../blog/maintenance-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** The smallest page size. If such a page fails, its objects are read directly. */
@@ -48,15 +49,6 @@ export interface RowJob<R> {
 export interface PageOfRows<R> {
   readonly rows: readonly R[]
   readonly unread: readonly string[]
-}
-
-/** What the successful jobs with one function and language have processed. */
-export interface JobTotals {
-  readonly map: MapName
-  readonly language: JobLanguage
-  jobs: number
-  objects: number
-  rows: number
 }
 
 /** In the order in which they are tried. */
