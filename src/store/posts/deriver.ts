@@ -27,16 +27,18 @@ import { changedAt } from '../../../buckets/posts/view.ts'
 import { postRows } from '../../../mapreduce/rows.ts'
 import { mapConcurrent } from '../../common/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
+import { isHash } from '../../common/ids.ts'
 import { limits } from '../../common/limits.ts'
 import { systemActors } from '../../common/reserved-names.ts'
 import type { Log } from '../../common/ports.ts'
 import type { ListingName, StoreChange } from '../blog/blog.ts'
-import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
+import type { FlushResult, ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import { parseListingKey } from '../listings/listings.ts'
 import { currentMemberships, relationsByListing, slugOfListing } from '../listings/relations.ts'
 import type { EventStream } from '../objects/event-stream.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { EmptyThreads } from './empty-threads.ts'
+import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
 import { toPostUpdate, type MergedPost } from './merged-post.ts'
 import type { PostSource } from './post-source.ts'
@@ -75,6 +77,7 @@ export class PostDeriver {
   readonly #slugs: Slugs
   readonly #writer: PostWriter
   readonly #source: PostSource
+  readonly #history: History
   readonly #listings: ListingWriter<ShownPost>
   readonly #threads: EmptyThreads
   readonly #events: EventStream
@@ -92,6 +95,7 @@ export class PostDeriver {
     slugs: Slugs
     writer: PostWriter
     source: PostSource
+    history: History
     listings: ListingWriter<ShownPost>
     threads: EmptyThreads
     events: EventStream
@@ -102,6 +106,7 @@ export class PostDeriver {
     this.#slugs = options.slugs
     this.#writer = options.writer
     this.#source = options.source
+    this.#history = options.history
     this.#listings = options.listings
     this.#threads = options.threads
     this.#events = options.events
@@ -224,7 +229,9 @@ export class PostDeriver {
     this.#events.emit({ kind: 'seen', update: toPostUpdate(claimResult.merged) })
     const isPublished = view.fields.status === 'published'
     const puts = postEntries(claimResult.merged).map(([listing, entry]) =>
-      this.#listings.put(listing, entry, mode, containedIn(value)),
+      mode === 'fresh'
+        ? this.#repairEntry(listing, entry, value)
+        : this.#listings.put(listing, entry, mode, containedIn(value)),
     )
     if (mode === 'batched') {
       if (isPublished && isNewPost) this.#threads.openLater(id)
@@ -243,6 +250,28 @@ export class PostDeriver {
     const isWritten = claimResult.isWritten || flushed.some((result) => result.isWritten)
     if (isWritten) this.#events.emit(postChange(claimResult.merged))
     return { merged: claimResult.merged, isWritten: isWritten || isOpened }
+  }
+
+  /**
+   * Also replaces an entry that was derived from a merge which the post never received (`stored-merge.ts`). Its clock can
+   * be the later one, but it adds nothing to its parents.
+   */
+  async #repairEntry(
+    listing: string,
+    entry: Entry<ShownPost>,
+    value: PostValue,
+  ): Promise<FlushResult> {
+    const isContained = containedIn(value)
+    let blocking: string | undefined
+    const result = await this.#listings.put(listing, entry, 'fresh', (version) => {
+      blocking = isContained(version) ? undefined : version
+      return blocking === undefined
+    })
+    if (blocking === undefined || !isHash(blocking)) return result
+    const merge = await this.#history.revision(value.id, blocking)
+    if (merge?.author !== systemActors.merge) return result
+    if (merge.parents.length < 2 || !merge.parents.every(isContained)) return result
+    return this.#listings.put(listing, entry, 'fresh', (version) => version === merge.id)
   }
 
   /** A pending view or partial value lacks some changes, so only its retractions are applied to derived data. */
