@@ -16,7 +16,6 @@
  * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
-import type { WatermarkValues } from '../../../buckets/indexes/coordination.ts'
 import type { ClusterEvent, Observation } from '../objects/cluster-history.ts'
 import {
   findUntrusted,
@@ -80,7 +79,7 @@ export class FailureGossip {
     if (sinceMs < intervalMs) return
     const marks = await failures.read()
     this.#readMs = now
-    for (const [name, markMs] of [...marks, ...inferOverlaps(marks)]) {
+    for (const [name, markMs] of marks) {
       const event = toRemoteEvent(name)
       if (!this.#advance(name, markMs) || event === undefined) continue
       // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
@@ -165,17 +164,6 @@ export class FailureGossip {
     if (isHigher) this.#known.set(name, markMs)
     return isHigher
   }
-}
-
-/** Releases up to 0.3 publish no overlaps, but give the same time to nodes that failed together, as they do after a move. */
-function inferOverlaps(marks: WatermarkValues): readonly Mark[] {
-  const failures = [...marks]
-    .filter(([name]) => name.startsWith(nodePrefix))
-    .map(([name, markMs]) => ({ node: name.slice(nodePrefix.length), markMs }))
-    .filter(({ node, markMs }) => markMs > (marks.get(movePrefix + node) ?? 0))
-  return failures
-    .filter((one) => failures.some((other) => other !== one && other.markMs === one.markMs))
-    .map(({ node, markMs }) => [overlapPrefix + node, markMs])
 }
 
 function toRemoteEvent(name: string): ClusterEvent | undefined {

@@ -86,7 +86,11 @@ test.each([
 })
 
 test.each([
-  { situation: 'failed together', agesMs: { 'node/a': 9, 'node/b': 9 }, pr: undefined },
+  {
+    situation: 'failed together',
+    agesMs: { 'node/a': 9, 'node/b': 9, 'many/a': 9, 'many/b': 9 },
+    pr: undefined,
+  },
   { situation: 'failed in turn', agesMs: { 'node/a': 9_000, 'node/b': 9 }, pr: 'all' },
   {
     situation: 'exchanged partitions',
@@ -94,7 +98,7 @@ test.each([
     pr: 'all',
   },
 ])(
-  'the mail quorum is $pr if a 0.3 server reports nodes that $situation',
+  'the mail quorum is $pr if another server reports nodes that $situation',
   async ({ agesMs, pr }) => {
     const { clock, cluster } = observe([probe(), probe()])
     const marks = new Map(
