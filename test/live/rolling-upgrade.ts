@@ -17,11 +17,11 @@ import type { LiveCluster } from './cluster.ts'
 import { Server, type Post } from './mixed-servers.ts'
 import { eventually, scenarios } from './upgrade-scenarios.ts'
 
-const chosenRelease = process.env['RINGPOST_LIVE_OLD']
-const releases = ['18d9da53', 'd67d9d79', 'adce8297', '9b394100', '6aa14c1a']
-const oldReleases = chosenRelease === undefined ? releases : [chosenRelease]
+/** 0.4.0. Only the previous release may run beside the current one. */
+const previousRelease = 'dc0d20e9'
+const release = process.env['RINGPOST_LIVE_OLD'] ?? previousRelease
 
-function assertInHistory(release: string): void {
+function assertInHistory(): void {
   const { status, stderr } = spawnSync('git', ['cat-file', '-e', release], { encoding: 'utf8' })
   if (status === 0) return
   const advice = 'Use a full clone, or set RINGPOST_LIVE_OLD to a built checkout.'
@@ -44,13 +44,12 @@ async function upgradeUnderLoad(server: Server, other: Server, { id }: Post): Pr
 }
 
 export function describeRollingUpgrade(live: LiveCluster): void {
-  const title = 'a rolling upgrade from %s destroys nothing, and the indexes converge'
-  test.for(oldReleases)(title, async (release) => {
-    if (chosenRelease === undefined) assertInHistory(release)
+  test(`a rolling upgrade from ${release} destroys nothing, and the indexes converge`, async () => {
+    if (release === previousRelease) assertInHistory()
     const old = buildOther(release, console.log)
     const folder = freshFolder('upgrade')
     const [site, smtpPort, webhookPort] = [
-      `${live.names}upgrade${oldReleases.indexOf(release)}`,
+      `${live.names}upgrade`,
       await freePort(),
       await freePort(),
     ]
