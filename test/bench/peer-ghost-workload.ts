@@ -20,9 +20,14 @@ import { waitForSearchIndex } from './size-suite.ts'
 import type { Round } from './statistics.ts'
 import type { Context } from './suite.ts'
 
-export const ghostBenchmarks: readonly string[] = ['first', 'repeat', 'list', 'save', 'memory'].map(
-  (name) => `peer.ghost.${name}`,
-)
+export const ghostBenchmarks: readonly string[] = [
+  'first',
+  'repeat',
+  'list',
+  'save',
+  'save.warm',
+  'memory',
+].map((name) => `peer.ghost.${name}`)
 
 /** Loading the complete blog into Ghost takes minutes, so both sides get every eighth post. */
 const postStep = 8
@@ -31,16 +36,17 @@ const readers = 4
 const sampleSize = 15
 const listSize = 20
 /** The minimum number of requests in a warm-up round. */
-const warmUp = { views: 10 * sampleSize, lists: 12 }
+const warmUp = { views: 10 * sampleSize, lists: 12, saves: 100 }
 /** A cached response takes so little CPU time that a round needs this many times more requests. */
 const cachedFactor = 20
-const addition = 'This paragraph was added by the benchmark.'
 const compressed = { 'accept-encoding': 'gzip, deflate, br' }
 /** The cookie bypasses Ringpost's page cache, and `Prefer` its API response cache. */
 const bypassCache = { ...compressed, cookie: 'ringpost_fresh=1', prefer: 'handling=strict' }
 
 interface Blog extends BlogServer, Contender {
   readonly headers: Readonly<Record<string, string>>
+  /** The current content of each edited post, by id. */
+  readonly saved: Map<string, Post>
 }
 
 interface Post extends ListedPost {
@@ -76,6 +82,14 @@ export async function compareWithGhost(
     })
   }
 
+  async function compareSaves(name: string, rounds: readonly (readonly Post[])[]): Promise<void> {
+    if (!context.wants(name)) return
+    await compare(name, both, (blog, round) =>
+      measureEach(rounds[round]!, 1, (post) => appendParagraph(blog, post)),
+    )
+    for (const blog of both) for (const post of blog.saved.values()) await viewPost(blog, post)
+  }
+
   const timed = (blog: Blog, batch: number) => ({
     concurrency: readers,
     seconds: roundSeconds(context),
@@ -95,16 +109,12 @@ export async function compareWithGhost(
     const batch = round === 0 ? warmUp.lists : readers
     return measureLoops(() => listPosts(blog, posts.slice(0, listSize)), timed(blog, batch))
   })
-  const saved: [Blog, Post][] = []
-  await compare('peer.ghost.save', both, (blog, round) =>
-    measureEach(sample(groups[round]!, sampleSize), 1, async (post) => {
-      // The edit changes no link, so Ghost sends no webmention.
-      await blog.save(post, `${post.body}\n\n${addition}\n`)
-      saved.push([blog, { ...post, words: [...post.words, addition] }])
-    }),
-  )
-  for (const [blog, post] of saved) await viewPost(blog, post)
+  const edited = groups.map((group) => sample(group, sampleSize))
+  await compareSaves('peer.ghost.save', edited)
   if (context.wants('peer.ghost.memory')) reportMemory(context, both)
+  // The measured rounds edit the same posts again, so that both results are for the same lengths.
+  const warmUpPosts = Array.from({ length: warmUp.saves }, (_, n) => edited[0]![n % sampleSize]!)
+  await compareSaves('peer.ghost.save.warm', edited.with(0, warmUpPosts))
   for (const blog of both) await blog.stop()
 }
 
@@ -150,23 +160,39 @@ async function startRingpost(context: Context, data: string): Promise<BlogServer
   const server = await startServe(data, { ...context, sync: true })
   context.cleanUp(server.stop)
   await waitForSearchIndex(server)
+  const revisions = new Map<string, string>()
   return {
     url: server.url,
     pids: [server.pid],
     postPath: ({ slug }) => `/posts/${encodeURIComponent(slug)}`,
     listPath: (limit) => `/api/posts?limit=${limit}`,
-    save: ({ id, revision }, body) =>
-      fetchText(`${server.url}/api/posts/${id}`, {
+    async save({ id, slug, revision: imported }, body) {
+      const revision = revisions.get(id) ?? imported
+      const text = await fetchText(`${server.url}/api/posts/${id}`, {
         method: 'PATCH',
         headers: { authorization, 'content-type': 'application/json', 'if-match': revision },
         body: JSON.stringify({ body }),
-      }),
+      })
+      const saved = JSON.parse(text) as ListedPost & { conflicts: readonly unknown[] }
+      if (saved.body !== body || saved.conflicts.length > 0)
+        throw new Error(
+          `ringpost: the save of the post ${slug} returned another body or a conflict`,
+        )
+      revisions.set(id, saved.revision)
+      return saved.body
+    },
     stop: server.stop,
   }
 }
 
 function toContender(name: string, server: BlogServer): Blog {
-  return { ...server, name, headers: compressed, cpuMs: () => sum(server.pids.map(cpuMs)) }
+  return {
+    ...server,
+    name,
+    headers: compressed,
+    saved: new Map(),
+    cpuMs: () => sum(server.pids.map(cpuMs)),
+  }
 }
 
 function sum(values: readonly (number | undefined)[]): number {
@@ -188,6 +214,17 @@ async function viewPost(blog: Blog, post: Post): Promise<void> {
     post,
     await fetchText(url + blog.postPath(post), { headers, redirect: 'manual' }),
   )
+}
+
+/** The edit changes no link, so Ghost sends no webmention. */
+async function appendParagraph(blog: Blog, original: Post): Promise<void> {
+  const post = blog.saved.get(original.id) ?? original
+  // The offset makes each paragraph unique, so that a stale page fails verification.
+  const addition = `The benchmark added this paragraph at offset ${post.body.length}.`
+  const body = `${post.body}\n\n${addition}\n`
+  const edited = { ...post, body, words: [...post.words, addition] }
+  assertContent(blog, edited, await blog.save(post, body))
+  blog.saved.set(post.id, edited)
 }
 
 async function listPosts(blog: Blog, expected: readonly Post[]): Promise<void> {

@@ -28,14 +28,15 @@ export interface BlogServer {
   readonly postPath: (post: ListedPost) => string
   /** The public API's list of the newest posts, with their HTML, tags and authors. */
   readonly listPath: (limit: number) => string
-  /** Replaces the Markdown of a post, which can be done once. */
-  readonly save: (post: ListedPost, body: string) => Promise<unknown>
+  /** Replaces the Markdown of a post's current revision. @returns the saved body, in the blog's own format. */
+  readonly save: (post: ListedPost, body: string) => Promise<string>
   readonly stop: () => Promise<void>
 }
 
 interface GhostPost {
   readonly id: string
   readonly slug: string
+  readonly lexical: string
   readonly updated_at: string
 }
 
@@ -124,9 +125,13 @@ export async function startGhost(
     pids: [application.pid!, database.pid!],
     postPath: ({ id }) => `/${stored.get(id)!.slug}/`,
     listPath: (limit) => `/ghost/api/content/posts/?key=${key}&include=tags,authors&limit=${limit}`,
-    save(post, body) {
+    async save(post, body) {
       const { id, updated_at } = stored.get(post.id)!
-      return admin('PUT', `posts/${id}/`, { posts: [{ lexical: toLexical(body), updated_at }] })
+      const saved = await admin<{ posts: [GhostPost] }>('PUT', `posts/${id}/`, {
+        posts: [{ lexical: toLexical(body), updated_at }],
+      })
+      stored.set(post.id, saved.posts[0])
+      return saved.posts[0].lexical
     },
     async stop() {
       await stopProcess(application)
@@ -204,7 +209,7 @@ async function createOwner(url: string): Promise<AdminApi> {
 async function loadPosts(
   admin: AdminApi,
   posts: readonly ListedPost[],
-): Promise<ReadonlyMap<string, GhostPost>> {
+): Promise<Map<string, GhostPost>> {
   const configure = (values: Record<string, unknown>): Promise<unknown> =>
     admin('PUT', 'settings/', {
       settings: Object.entries(values).map(([key, value]) => ({ key, value })),
