@@ -37,7 +37,14 @@ import {
 } from '../source/import-source.ts'
 import { findDoubt } from '../text/notes.ts'
 import { postPath } from '../text/slugs.ts'
-import { keepChoices, keepPublished, isUserEdit, staysDraft, type Versions } from './blog-edits.ts'
+import {
+  keepChoices,
+  keepPublished,
+  isStatusChoice,
+  isUserEdit,
+  staysDraft,
+  type Versions,
+} from './blog-edits.ts'
 import { lastImported, listRevisions, type Imported } from './imported-revisions.ts'
 import { createLogEntry, type LogEntry } from './log-entry.ts'
 import {
@@ -231,7 +238,7 @@ export class ImportTarget {
     compared: Omit<Versions, 'history' | 'chosenStatus'>,
   ): Promise<{ readonly input: PostFields; readonly yieldsInConflicts: boolean }> {
     const history = await this.#readHistory(id)
-    const choice = history.find((each) => isUserEdit(each) && each.changed.includes('status'))
+    const choice = history.find(isStatusChoice)
     const chosen = choice && (await this.#withRetry(() => this.#blog.posts.revision(id, choice.id)))
     const versions = { ...compared, history, chosenStatus: chosen?.status }
     // Another release may have converted the same source differently. The latest imported revision comes first.
@@ -347,7 +354,7 @@ export class ImportTarget {
     const last = await this.#lastImported(id)
     const message = 'a post with this id exists but was not created by an import'
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
-    const source = resolveSource(post, wanted, last.fields, existing)
+    const source = await this.#resolveSource(post, wanted, last.fields, existing)
     const isEdited = existing !== undefined && existing.revision !== last.revisionId
     const versions = { base: last.fields, source, originalText: original.text }
     const { input, yieldsInConflicts } =
@@ -402,6 +409,26 @@ export class ImportTarget {
   }
 
   /**
+   * Doubt changes no status. A doubtful item replaces nothing that was public. A source that a setting may hide can have
+   * private text, so it updates a public post only if a user has published that post.
+   */
+  async #resolveSource(
+    post: SourcePost,
+    wanted: PostFields,
+    last: PostFields,
+    existing: PostView | undefined,
+  ): Promise<PostFields> {
+    const source = keepGuesses(post, wanted, last)
+    const doubt = findDoubt(post)?.doubt
+    const isPublic = existing?.status === 'published'
+    if (doubt === 'item' && (isPublic || last.status === 'published')) return last
+    if (doubt === undefined || !isPublic || isSame(source, last)) return source
+    if (!(await this.#readHistory(existing.id)).some(isStatusChoice)) return last
+    const publishedAt = source.publishedAt ?? existing.publishedAt
+    return { ...source, status: 'published', publishedAt }
+  }
+
+  /**
    * “Save draft” conflicts with the import's publication even if it changed only a setting. Resolves that conflict,
    * unless the post was saved again after `checked`, which `staysDraft` has examined.
    */
@@ -432,21 +459,6 @@ export class ImportTarget {
 /** The ids of unrelated posts that share a key, in the order in which they were imported. */
 const numberedId = (id: string, number: number): string =>
   number === 0 ? id : derivedId('import', 'namesake', id, String(number))
-
-/** Doubt changes no status, and a doubtful item replaces nothing that was public. */
-function resolveSource(
-  post: SourcePost,
-  wanted: PostFields,
-  last: PostFields,
-  existing: PostView | undefined,
-): PostFields {
-  const source = keepGuesses(post, wanted, last)
-  const doubt = findDoubt(post)?.doubt
-  const isPublic = existing?.status === 'published'
-  if (doubt === 'item' && (isPublic || last.status === 'published')) return last
-  if (doubt === undefined || !isPublic || isSame(source, last)) return source
-  return { ...source, status: 'published', publishedAt: source.publishedAt ?? existing.publishedAt }
-}
 
 function isSame(a: PostFields, b: PostFields): boolean {
   const names = [...postFieldNames, 'tagNames', 'relations'] as const

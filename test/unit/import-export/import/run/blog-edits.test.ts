@@ -200,7 +200,7 @@ describe('a source that may be hidden', () => {
   })
 
   test.each([{}, { date: undefined }])(
-    'leaves a post with %j public, and corrects it',
+    'leaves a post with %j public, and withholds its new text until the doubt is removed',
     async (fields) => {
       await importFile(fields)
       const { revision, publishedAt } = await read()
@@ -212,10 +212,26 @@ describe('a source that may be hidden', () => {
       }
       expect((await read()).revision).toBe(revision)
       for (const isDryRun of [true, false])
-        expect(await importFile(fields, corrected, isDryRun)).toMatch(
-          /still public, and show changes.*\/swarms/,
-        )
+        expect(await importFile(fields, corrected, isDryRun)).toMatch(stillPublic)
+      expect((await read()).revision).toBe(revision)
+      configure('')
+      await importFile(fields, corrected)
       expect(await read()).toMatchObject({ status: 'published', publishedAt, body: corrected })
+    },
+  )
+
+  test.each([{}, { date: undefined }])(
+    'keeps updating a draft with %j that an author has published',
+    async (fields) => {
+      addDoubt()
+      await importFile(fields)
+      await edit({ status: 'published' })
+      const { publishedAt } = await read()
+      for (const text of [corrected, body]) {
+        expect(await importFile(fields, text)).toMatch(/still public, and show changes.*\/swarms/)
+        const expected = { status: 'published', publishedAt, body: text, conflicts: [] }
+        expect(await read()).toMatchObject(expected)
+      }
     },
   )
 
