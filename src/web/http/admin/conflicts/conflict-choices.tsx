@@ -54,11 +54,18 @@ function RestoredLabel({ id, text }: Record<'id' | 'text', string>): Child {
 interface VersionsProps {
   readonly conflict: EditConflict
   readonly hint?: Child
+  /** Gives the current text a row, because the page does not show it elsewhere. */
+  readonly showsCurrent?: boolean | undefined
   readonly renderButton?: (choice: Choice, describedBy: string | undefined) => Child
 }
 
 /** A row for each author's changes, and the complete result of each choice. */
-export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps): Child {
+export function ConflictVersions({
+  conflict,
+  hint,
+  showsCurrent,
+  renderButton,
+}: VersionsProps): Child {
   const { heading, original, versions, both, current, hasLaterTyping } = conflict
   const { conflicts: messages, editorScript } = useAdminMessages()
   const compare = compareVersions(
@@ -76,7 +83,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
   const written = new Set(versions.flatMap(({ passage }) => listWords(passage?.source ?? '')))
   const isFirst = hasLaterTyping === true || versions.length < 2
   const hasFusedWord = listWords(current?.passage?.source ?? '').some((word) => !written.has(word))
-  const needsRow = isFirst || (hasFusedWord && renderButton !== undefined)
+  const needsRow = isFirst || showsCurrent === true || (hasFusedWord && renderButton !== undefined)
   const currents = toChoices(current, 'current')
   const rows = isFirst ? [...currents, ...authors] : authors.concat(needsRow ? currents : [])
   const others = renderButton ? toChoices(both, 'both').concat(needsRow ? [] : currents) : []
@@ -125,7 +132,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
   )
 }
 
-interface ConflictProps {
+interface ConflictProps extends Pick<VersionsProps, 'showsCurrent'> {
   readonly postId: string
   readonly post: PostView | undefined
   readonly conflict: EditConflict
@@ -160,7 +167,7 @@ export function ConflictChoices(props: ConflictProps): Child {
       </button>
     )
   const hint = <Explanation {...props} />
-  return <ConflictVersions conflict={props.conflict} hint={hint} renderButton={renderButton} />
+  return <ConflictVersions {...props} hint={hint} renderButton={renderButton} />
 }
 
 /** Explains why some conflicts are not listed, if any. */

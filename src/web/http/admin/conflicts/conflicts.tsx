@@ -80,7 +80,7 @@ function Conflict(props: {
   const { post, conflict } = props
   const { saved, heading } = conflict
   const messages = useAdminMessages().conflicts
-  const choices = <ConflictChoices postId={post.id} post={post} conflict={conflict} />
+  const choices = <ConflictChoices postId={post.id} post={post} conflict={conflict} showsCurrent />
   return (
     <article class="conflict">
       {mayResolve(conflict) ? <Form action={conflictsPath(post.id)}>{choices}</Form> : choices}

@@ -172,6 +172,23 @@ describe('an edit conflict', () => {
       expect(plainText(await show(url))).toContain('costs 100 250 euros. Keep the current text')
   })
 
+  test('shows the current text on the Conflicts page, which has no editor below it', async () => {
+    await editByApi({ body: 'We sail on Monday at noon.' })
+    const [anns, bens] = [await openTab(ann), await openTab(ben)]
+    for (const [tab, day] of [
+      [anns, 'Friday'],
+      [bens, 'Saturday'],
+    ] as const) {
+      tab.body.delete(11, 6)
+      tab.body.insert(11, day)
+      await tab.sync()
+      app.clock.advance(60_000)
+    }
+    const row = /(Friday Saturday|Saturday Friday) at noon\. Keep the current text/
+    expect(plainText(await show(`${path}/conflicts`))).toMatch(row)
+    expect(plainText(await show(path))).not.toMatch(row)
+  })
+
   test('appears with every version, but not as joined text, on the page that offers to discard it', async () => {
     await typePrices()
     const html = await show(`${path}/changes`)
@@ -267,7 +284,7 @@ describe('an edit conflict', () => {
       expect(page).toContain('<ins><em>noon</em></ins>')
       expect(page).not.toContain('Keep both')
       expect(
-        page.split(/Show full text|Write a new version/)[0]?.replace(/<[^>]*>/g, ''),
+        page.split(/Current text|Show full text|Write a new version/)[0]?.replace(/<[^>]*>/g, ''),
       ).not.toContain('figcaption')
     },
   )
