@@ -21,13 +21,15 @@ const coreFiles = [
 /** Tests allocate many short-lived objects. */
 const largeYoungHeap = '--max-semi-space-size=64'
 
+/** Most test code runs too briefly to repay the optimising compiler, which otherwise takes a fifth of the CPU time. */
+const lessInlining = '--max-inlined-bytecode-size-cumulative=100'
+
+/** V8 stops optimising regular expressions once a process has compiled many, and they then need more stack. Test that case. */
+const unoptimisedRegExps = '--no-regexp-optimization'
+
 const inProcess: TestUserConfig = {
   setupFiles: ['test/support/seed.ts', 'test/support/stop-blogs.ts'],
-  execArgv: [
-    // V8 stops optimising regular expressions once a process has compiled many, and they then need more stack. Test that case.
-    '--no-regexp-optimization',
-    largeYoungHeap,
-  ],
+  execArgv: [unoptimisedRegExps, largeYoungHeap, lessInlining],
 }
 
 /**
@@ -59,7 +61,7 @@ function project(name: string, include: string[], timeoutMs: number, options: Te
     isolate: false,
     // Otherwise every project and every run compiles the sources again.
     experimental: { fsModuleCache: true },
-    execArgv: [largeYoungHeap],
+    execArgv: [largeYoungHeap, lessInlining],
   }
   return { plugins: [constantImports], test: { name, include, ...defaults, ...options } }
 }
@@ -93,7 +95,11 @@ const projects = [
     ...inProcess,
     exclude: [slowFiles],
   }),
-  project('budgets', [`test/bench/${testFiles}`], 60_000, inProcess),
+  project('budgets', [`test/bench/${testFiles}`], 60_000, {
+    ...inProcess,
+    // The CPU time limits assume V8's default inlining.
+    execArgv: [unoptimisedRegExps, largeYoungHeap],
+  }),
 ]
 
 /** Rendering a simulator report starts an AsyncLocalStorage, which slows down every later promise of its worker. */
