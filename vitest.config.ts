@@ -83,6 +83,7 @@ const projects = [
   project('e2e', [`test/{e2e,scenario}/${testFiles}`], 1_200_000),
   project('browser', [`test/browser/${testFiles}`], 300_000, {
     globalSetup: ['test/browser/set-up.ts'],
+    setupFiles: ['test/support/stop-blogs.ts'],
   }),
   project('integration', [`test/integration/${testFiles}`], 300_000),
   project('exhaustive', [`test/exhaustive/${testFiles}`], 600_000),

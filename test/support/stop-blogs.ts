@@ -1,4 +1,4 @@
-/** Unit test files share a process, so a blog left open would keep polling for changes during later files. */
+/** Test files share a process, so a blog left open would keep polling for changes during later files. */
 
 import { afterAll } from 'vitest'
 import { openedBlogs } from './open-blog.ts'
