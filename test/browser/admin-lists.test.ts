@@ -57,6 +57,7 @@ describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 1
 
   test('selects a theme by thumbnail, previews a post in dark mode and reorders the menu', async () => {
     await fixture.post({ title: 'The newest', status: 'published' })
+    await fixture.blog.changeSettings({ about: 'Notes from the harbour.' }, 'dora')
     const context = await fixture.signedInContext(browser, 'dora')
     const page = await context.newPage()
     const problems = collectPageProblems(page, fixture.url)
