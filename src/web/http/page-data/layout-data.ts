@@ -32,7 +32,7 @@ export interface LayoutData {
   readonly locale: Locale
   /** The menu links whose targets are visible to readers. */
   readonly menu: SiteSettings['menu']
-  /** Whether there is an about text or page. */
+  /** @internal Whether there is an about text or page. */
   readonly hasAbout: boolean
   /** The logo's dimensions, if known, to prevent layout shift. */
   readonly logoSize: ImageDimensions | undefined
@@ -79,7 +79,9 @@ export interface LayoutCache {
    * Invalidates the cached data.
    * @param postId - a changed post, which is removed from `newest` immediately.
    */
-  drop(postId?: string, slugs?: readonly string[]): void
+  drop(postId?: string): void
+  /** @internal The post's slugs decide whether the about page is looked up again. */
+  drop(postId: string, slugs: readonly string[]): void
 }
 
 /** Translates the default tagline and colophon into the site's language. */
@@ -287,7 +289,7 @@ export function createLayoutCache(deps: {
       hasRemoval = false
       return hadRemoval
     },
-    drop(postId, slugs) {
+    drop(postId?: string, slugs?: readonly string[]) {
       drops += 1
       if (slugs?.includes('about') !== false) aboutPage = undefined
       if (postId !== undefined) {
