@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '0.5.0.tar.gz': [
+    'ringpost_qPQUFAK_PNCgQIDcmmUu89KBQtw8ZeYpGocXjpleb5s',
+    'ringpost_XBYJhetkIgyIEEH5JgaZmISWXP5Fy0XcTPLgNzxNpMA',
+    'ringpost_j216OfBofWfIB46qPyx-AgN-TmclCpT1aReQ7KVb5GI',
+  ],
   '0.4.0.tar.gz': [
     'ringpost_3EdlUkad0yhIWTYDGDbP7_IqOR4zH8psbAXGnLR1AIA',
     'ringpost_F4rhNle8QM6P5RkpCNCBGv4skNWEkmr1-5HI0whxXg8',
@@ -159,6 +164,18 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '0.5.0': {
+    atMs: 1799055129049,
+    session: 'jDgB3EMvNy-yvD_MvHQJ20VGPgnFRHEJwjPjYVFrubo',
+    cursor: 'WyJiMjUzNDliMyIsMTc5OTA1NTA3OTA2OCwxNzk5MDU1MTI5MDI4LG51bGwsbnVsbF0g',
+    autosavedId: '01MBG0M3C9VRD96ZTH19FAD2CR',
+    erasedId: '01MBG0M3PCY52XBY88512NFDA1',
+    webhook: {
+      id: '4RBZHTZS44G89JY4K2XZX0QWVG',
+      url: 'http://127.0.0.1:20052/hook',
+      secret: 'whsec_TDEySPfWsSWmOd3ulJuUucf2oukOcsZHh0ZH5hdgxTw=',
+    },
+  },
   '0.4.0': {
     atMs: 1798922656848,
     session: 'Two3vHQ6QoDyZaGO_fWFO-i1bM5CVucoEpvAVkGZ2m0',
