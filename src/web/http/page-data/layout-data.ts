@@ -81,6 +81,7 @@ export interface LayoutCache {
    */
   drop(postId?: string): void
   /** @internal The post's slugs decide whether the about page is looked up again. */
+  // oxlint-disable-next-line typescript/unified-signatures -- only the first overload is public
   drop(postId: string, slugs: readonly string[]): void
 }
 
