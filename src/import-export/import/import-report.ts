@@ -1,7 +1,7 @@
 /** Formats the notes of an import: losses first, identical findings once, and no longer than a screen. */
 
 import type { ImportReport } from './run/import-run.ts'
-import { differenceKinds, visibilityKinds } from './run/difference-notes.ts'
+import { conflictKind, differenceKinds, visibilityKinds } from './run/difference-notes.ts'
 import { skipReasons } from './sites/site.ts'
 import { lostUrls, missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
@@ -20,6 +20,8 @@ const losses: readonly string[] = [
   findings,
   missingFiles,
   lostUrls,
+  // Unlike the differences, conflicts cannot be listed by a later dry run.
+  [conflictKind],
   differenceKinds,
 ].flatMap((kinds) => Object.values<string>(kinds))
 /** Themes and repository files, which a site has by the dozen. */

@@ -51,6 +51,8 @@ export const visibilityKinds = {
   doubtfulDraft: doubtfulPosts as string,
 } as const
 
+export const conflictKind = 'edit conflicts to review'
+
 export const differenceKinds: readonly string[] = Object.values(notes).map(([kind]) => kind)
 
 export function describeDifference(origin: string, difference: Difference): Note {

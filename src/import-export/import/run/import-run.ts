@@ -44,7 +44,7 @@ import {
   type CountedKind,
 } from '../text/notes.ts'
 import { pickLanguage } from '../text/translations.ts'
-import { describeDifference, visibilityKinds } from './difference-notes.ts'
+import { conflictKind, describeDifference, visibilityKinds } from './difference-notes.ts'
 import { isItemError, ImportTarget } from './import-target.ts'
 import { lastImported } from './imported-revisions.ts'
 import { reportSkippedButPublic } from './skipped-files.ts'
@@ -423,7 +423,7 @@ class Run {
     if (!isConflict) return
     this.#tally.counts.conflicts += 1
     const text = 'the same part was changed in both the blog and the source'
-    this.#tally.noted(post.origin, { kind: 'edit conflicts to review', text })
+    this.#tally.noted(post.origin, { kind: conflictKind, text })
   }
 
   /** Unchanged posts are checked too, so that repeating an import shows what an earlier one lost. */

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 
 import { listNotes, summariseNotes } from '../../../../src/import-export/import/import-report.ts'
+import {
+  conflictKind,
+  differenceKinds,
+} from '../../../../src/import-export/import/run/difference-notes.ts'
 import { skipReasons } from '../../../../src/import-export/import/sites/site.ts'
 import {
   CountedNotes,
@@ -49,4 +53,14 @@ test('the summary of thousands of notes fits a screen and starts with the losses
   const { lines } = summariseNotes({ noted, incomplete: 6 })
   expect(lines).toHaveLength(24)
   expect(lines.slice(1, 3)).toEqual(['missing text: 6', '    499.md: text 499'])
+})
+
+test('a long summary names the post with a conflict, which a later dry run does not list', () => {
+  const noted = count([
+    ...differenceKinds.map((kind) => ['kept.md', kind, 'advice'] as const),
+    ['clash.md', conflictKind, 'changed twice'],
+  ])
+  const { lines, isComplete } = summariseNotes({ noted, incomplete: 0 })
+  expect(isComplete).toBe(false)
+  expect(lines).toContain('    clash.md: changed twice')
 })
