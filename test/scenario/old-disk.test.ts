@@ -117,6 +117,17 @@ class Fixture {
     return reported
   }
 
+  /**
+   * Converges the replicas by read repair. After a ring change, one can hold a concurrent value, which would win by its
+   * timestamp once the clocks are set back.
+   */
+  async repairCanaries(): Promise<void> {
+    const isDrained = () => this.cluster.running().every(({ node }) => node.healing.isDrained())
+    await vi.waitUntil(isDrained, waitOptions)
+    for (let n = 0; n < 48; n++)
+      await this.riak.get({ type: 'default', bucket: '~disk-marks', key: `blog/${n}` }, { r: 3 })
+  }
+
   /** Restarts the nodes with anti-entropy enabled. */
   async heal(): Promise<void> {
     const ports = this.#listeners.map(({ port }) => port)
@@ -217,6 +228,7 @@ describe('stale disk detection', () => {
     // A node's process exits after it leaves.
     await fixture.stop(2)
     expect(await fixture.pass(10)).toEqual([])
+    await fixture.repairCanaries()
 
     fixture.setClocks(-400 * 24 * 3_600_000)
     expect(await fixture.pass(10)).toEqual([])
