@@ -21,7 +21,7 @@ const coreFiles = [
 /** Tests allocate many short-lived objects. */
 const largeYoungHeap = '--max-semi-space-size=64'
 
-/** Most test code runs too briefly to repay the optimising compiler, which otherwise takes a fifth of the CPU time. */
+/** Makes V8's optimising compiler inline less. By default it takes a fifth of the CPU time, and most tests end too soon to benefit. */
 const lessInlining = '--max-inlined-bytecode-size-cumulative=100'
 
 /** V8 stops optimising regular expressions once a process has compiled many, and they then need more stack. Test that case. */
@@ -98,7 +98,7 @@ const projects = [
   }),
   project('budgets', [`test/bench/${testFiles}`], 60_000, {
     ...inProcess,
-    // The CPU time limits assume V8's default inlining.
+    // Omits `lessInlining`, because these tests check CPU time limits that assume V8's defaults.
     execArgv: [unoptimisedRegExps, largeYoungHeap],
   }),
 ]

@@ -112,7 +112,7 @@ export async function compareWithGhost(
   const edited = groups.map((group) => sample(group, sampleSize))
   await compareSaves('peer.ghost.save', edited)
   if (context.wants('peer.ghost.memory')) reportMemory(context, both)
-  // The measured rounds edit the same posts again, so that both results are for the same lengths.
+  // Only the warm-up round is replaced, so that the fresh and the warm server are measured on the same posts.
   const warmUpPosts = Array.from({ length: warmUp.saves }, (_, n) => edited[0]![n % sampleSize]!)
   await compareSaves('peer.ghost.save.warm', edited.with(0, warmUpPosts))
   for (const blog of both) await blog.stop()
@@ -219,7 +219,7 @@ async function viewPost(blog: Blog, post: Post): Promise<void> {
 /** The edit changes no link, so Ghost sends no webmention. */
 async function appendParagraph(blog: Blog, original: Post): Promise<void> {
   const post = blog.saved.get(original.id) ?? original
-  // The offset makes each paragraph unique, so that a stale page fails verification.
+  // Each save of a post adds different text, so that `viewPost` fails if the page shows an earlier save.
   const addition = `The benchmark added this paragraph at offset ${post.body.length}.`
   const body = `${post.body}\n\n${addition}\n`
   const edited = { ...post, body, words: [...post.words, addition] }

@@ -12,7 +12,8 @@ const [boats, nets, gulls] = [
 ]
 const paragraphs = (...texts: string[]) => texts.join('\n\n')
 
-// Two merges have the same clock, so their ids decide which entry wins. The titles vary the ids.
+// The saved and the unsaved merge have the same clock, so their revision ids decide whose listing entry wins.
+// The ids are content hashes, so several titles are needed to get both orders.
 const changes = ['One', 'Two', 'Three', 'Four'].flatMap((title) => [
   { title, status: 'published' as const },
   { title, status: 'draft' as const },

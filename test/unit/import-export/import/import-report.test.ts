@@ -55,7 +55,7 @@ test('the summary of thousands of notes fits a screen and starts with the losses
   expect(lines.slice(1, 3)).toEqual(['missing text: 6', '    499.md: text 499'])
 })
 
-test('a long summary names the post with a conflict, which a later dry run does not list', () => {
+test('a shortened import report still names the file with an edit conflict', () => {
   const noted = count([
     ...differenceKinds.map((kind) => ['kept.md', kind, 'advice'] as const),
     ['clash.md', conflictKind, 'changed twice'],

@@ -54,7 +54,7 @@ function RestoredLabel({ id, text }: Record<'id' | 'text', string>): Child {
 interface VersionsProps {
   readonly conflict: EditConflict
   readonly hint?: Child
-  /** Gives the current text a row, because the page does not show it elsewhere. */
+  /** Always adds a row for the current text. Set it on pages without an editor. */
   readonly showsCurrent?: boolean | undefined
   readonly renderButton?: (choice: Choice, describedBy: string | undefined) => Child
 }

@@ -172,7 +172,7 @@ describe('an edit conflict', () => {
       expect(plainText(await show(url))).toContain('costs 100 250 euros. Keep the current text')
   })
 
-  test('shows the current text on the Conflicts page, which has no editor below it', async () => {
+  test('has a row for the current text on the Conflicts page, but not in the editor', async () => {
     await editByApi({ body: 'We sail on Monday at noon.' })
     const [anns, bens] = [await openTab(ann), await openTab(ben)]
     for (const [tab, day] of [
