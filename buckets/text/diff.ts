@@ -19,7 +19,7 @@ import {
 } from './hunks.ts'
 
 /** The character budget for word-level comparison, equivalent to about 50 ms. */
-const wordCharsMax = 100_000
+export const wordCharsMax = 100_000
 
 export interface DiffPiece {
   readonly kind: 'same' | 'gone' | 'new'
