@@ -1,14 +1,16 @@
 /** Compares the versions of a passage with the original, and finds the words that each would restore. */
 
+import { wordCharsMax } from '../../../../../buckets/text/diff.ts'
 import type { Hunk } from '../../../../../buckets/text/hunks.ts'
 import { subtract } from '../../../../../buckets/text/similarity.ts'
-import { escapeHtml, oneLine, unescapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/text.ts'
 import { movedSimilarityMin } from '../../../../store/blog/find-moves.ts'
 import { findHunks } from '../diff/align.ts'
 import { addHeadingLevel, compareBlocks } from '../diff/compare-bodies.ts'
 import {
   selectSide,
   parseDiff,
+  readRestored,
   renderExcerpt,
   renderResult,
   type DiffPart,
@@ -16,7 +18,7 @@ import {
 } from '../diff/diff-words.ts'
 import { listLeaves, parseFormattedText, type FormattedNode } from '../diff/formatted-text.ts'
 import type { DiffOptions } from '../diff/inline-diff.ts'
-import { diffPlainText, markChange, type DiffHtml } from '../diff/text-diff.ts'
+import { diffPlainText, markChange, type DiffHtml, type DiffView } from '../diff/text-diff.ts'
 
 export interface Passage {
   readonly source: string
@@ -42,6 +44,9 @@ export interface ComparedPassage {
   /** The same for values that the text does not show, such as a link's URL. */
   readonly restoredAttributes: readonly string[]
 }
+
+/** Two longer passages exceed the budget of a word diff. */
+export const passageCharsMax: number = wordCharsMax / 2
 
 /** Passes after the first match moved text. */
 const passesMax = 3
@@ -84,6 +89,16 @@ const diffField = (before: Passage, after: Passage): DiffHtml =>
   after.isValue && before.source !== after.source
     ? markChange(escapeHtml(before.source), escapeHtml(after.source))
     : diffPlainText(before.source, after.source, true)
+
+const isTooLong = (passage?: Passage): boolean => (passage?.source.length ?? 0) > passageCharsMax
+
+/** Matching the words of a very long passage would block the server. */
+const compareLines = (before: Passage, after: Passage, view: DiffView): ComparedPassage => ({
+  excerpt: { text: diffPlainText(before.source, after.source)[view] },
+  result: { text: escapeHtml(after.source) },
+  restored: '',
+  restoredAttributes: [],
+})
 
 /** @returns the index in `before` of each word, or -1. */
 function matchWords(before: readonly Word[], after: readonly Word[]): Int32Array {
@@ -131,8 +146,13 @@ export function compareVersions(
   labels: DiffOptions['labels'],
 ): (passage: Passage) => ComparedPassage {
   const hasOriginal = Boolean(original?.source)
+  const view = hasOriginal ? 'inline' : 'after'
+  const findBase = (passage: Passage): Passage =>
+    (hasOriginal ? original : versions.find((each) => each !== passage)) ?? passage
+  if ([original, ...versions].some(isTooLong))
+    return (passage) => compareLines(findBase(passage), passage, view)
   const diff = (passage: Passage) => {
-    const base = (hasOriginal ? original : versions.find((each) => each !== passage)) ?? passage
+    const base = findBase(passage)
     // A heading that starts only one of the passages has not changed its level.
     const hasHeadings = [base, passage].every(({ source }) => source.startsWith('#'))
     const toBlock = ({ source, nodes = [] }: Passage) => ({
@@ -144,7 +164,6 @@ export function compareVersions(
       base.nodes && passage.nodes
         ? compareBlocks(toBlock(base), toBlock(passage), { labels, isComplete: true })
         : { formatted: diffField(base, passage), source: undefined }
-    const view = hasOriginal ? 'inline' : 'after'
     const isUnchanged = base.source === passage.source && Boolean(formatted?.after)
     const markdown = isUnchanged || differsInCaption(base, passage) ? undefined : source
     return {
@@ -168,22 +187,20 @@ export function compareVersions(
     ),
   )
   return (passage) => {
+    if (isTooLong(passage)) return compareLines(findBase(passage), passage, view)
     const { parts, sourceParts, sourceResult } = diffs.get(passage) ?? diff(passage)
     markMoves(parts)
     const words = selectSide(parts, 'new')
     const origins = matchWords(originalWords, words)
-    let restored = ''
     for (const [at, word] of words.entries()) {
       const isRemoved = (counts[origins[at] ?? -1] ?? diffs.size) < diffs.size
       // An author's row shows all new words, which may match by chance. Other choices have only their label.
-      if (!isRemoved || (diffs.has(passage) && word.change && !word.role)) continue
-      word.role = 'restored'
-      restored += (restored && words[at - 1]?.role !== 'restored' ? ' … ' : '') + word.html
+      if (isRemoved && !(diffs.has(passage) && word.change && !word.role)) word.role = 'restored'
     }
     return {
       excerpt: { text: renderExcerpt(parts), source: renderExcerpt(sourceParts) },
       result: { text: renderResult(parts), source: sourceResult },
-      restored: oneLine(unescapeHtml(restored.replace(/<[^>]*>/g, ''))),
+      restored: readRestored(parts),
       restoredAttributes: [...new Set(listInvisibleAttributes(passage))].filter((each) =>
         removed.has(each),
       ),

@@ -1,7 +1,7 @@
 /** Reads a diff's HTML as words, to mark and abridge them without breaking its elements. */
 
 import { splitWords } from '../../../../../buckets/text/hunks.ts'
-import { escapeHtml, unescapeHtml } from '../../../../common/text.ts'
+import { escapeHtml, oneLine, unescapeHtml } from '../../../../common/text.ts'
 import { ellipsis } from './text-diff.ts'
 
 /** One `<del>` or `<ins>` element. */
@@ -107,6 +107,28 @@ export function renderExcerpt(parts: readonly DiffPart[]): string {
 /** The complete new text. */
 export const renderResult = (parts: readonly DiffPart[]): string =>
   render(parts, ({ html, change }) => (change?.isDeletion ? '' : html))
+
+/** A tag or annotation that separates the words around it. */
+const separator =
+  /^<(?:br|bdi|\/(?:p|pre|li|dt|dd|th|td|caption|figcaption|div|blockquote)|[ou]l)\b/
+
+/** The restored words as plain text, with an ellipsis where other words lie between them. */
+export function readRestored(parts: readonly DiffPart[]): string {
+  let text = ''
+  /** What follows the last restored word. Undefined once that includes another word. */
+  let gap: string | undefined
+  for (const part of parts) {
+    const word = typeof part === 'string' ? undefined : part
+    const html = typeof part === 'string' ? part : part.html
+    if (word?.change?.isDeletion) continue
+    if (word?.role === 'restored') {
+      text += (gap ?? (text && ' … ')) + html
+      gap = ''
+    } else if (word?.key) gap = undefined
+    else if (gap !== undefined) gap += separator.test(html) ? ' ' : html
+  }
+  return oneLine(unescapeHtml(text.replace(/<[^>]*>/g, '')))
+}
 
 const roleTags = { moved: ['<span class="moved">', '</span>'], restored: ['<mark>', '</mark>'] }
 

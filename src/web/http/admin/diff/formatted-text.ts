@@ -38,6 +38,8 @@ const keptBlocks = new Set(
 const keptInline = new Set('code em i strong b s sub sup kbd'.split(' '))
 const otherBlocks = new Set(['div', 'section', 'details', 'summary'])
 
+const lineBreak: FormattedLeaf = { type: 'object', html: '<br>' }
+
 export const listLeaves = (nodes: readonly FormattedNode[]): readonly FormattedLeaf[] =>
   nodes.flatMap((node) => ('children' in node ? listLeaves(node.children) : node))
 
@@ -63,7 +65,10 @@ function convertElement(node: HtmlElement, html: string, depth: number): readonl
     const image = `<img${copy('src')}${copy('alt')}>`
     return [{ type: 'object', html: image }, ...expose('src', 'alt', 'title')]
   }
-  const children = convertNodes(node.children, html, depth + 1)
+  // The editor writes an empty paragraph or list item as a non-breaking space.
+  const isEmpty =
+    (name === 'p' || name === 'li') && /^<\w+>(?:\u00a0|&nbsp;)<\/\w+>$/.test(outerHtml)
+  const children = isEmpty ? [lineBreak] : convertNodes(node.children, html, depth + 1)
   const wrap = (type: FormattedElement['type'], tag: string, attributes = '') => [
     { type, name: tag, attributes, children },
   ]

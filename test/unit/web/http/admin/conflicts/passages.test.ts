@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 
+import { escapeHtml } from '../../../../../../src/common/text.ts'
 import { renderPostMarkdown } from '../../../../../../src/content/markdown/markdown.ts'
 import {
   compareVersions,
   parsePassage,
+  passageCharsMax,
 } from '../../../../../../src/web/http/admin/conflicts/passages.ts'
 
 const render = (source: string) => parsePassage(source, renderPostMarkdown(source, { math: true }))
@@ -144,4 +146,31 @@ test('a version that is too long to render is compared as Markdown, and stays te
   expect(excerpt.text).toMatch(/a29 <del>rye<\/del> ?<ins>oat<\/ins> &lt;b&gt; b0/)
   expect(excerpt.text).not.toContain('a0 ')
   expect(result.text).toMatch(/a0 .*oat.* b29/)
+})
+
+test.each([
+  ['list items', '- Rye\n- Oats\n  - Spelt', 'Rye Oats Spelt'],
+  ['table cells', '| Rye | Oats |\n|-|-|\n| Five | Six |', 'Rye Oats Five Six'],
+  ['lines and paragraphs', 'Rye\\\nOats\n\nSpelt', 'Rye Oats Spelt'],
+  ['formatted words', '**Rye** and [oats](/o), un*sal*ted', 'Rye and oats, unsalted'],
+])('the quotation of restored %s has the spacing of the text', (_, original, quotation) => {
+  expect(compareAll(original, '', original)[1]!.restored).toBe(quotation)
+})
+
+test.each(['Rye\n\n&nbsp;', '- Rye\n- &nbsp;'])(
+  'shows no code point for the empty block in %j',
+  (text) => {
+    const { excerpt, result } = compareAll(text.replace(/\n.*$/s, ''), text)[0]!
+    expect(excerpt.text).toContain('↵')
+    expect(excerpt.text + result.text).not.toContain('U+00A0')
+  },
+)
+
+test('passages above the size limit are shown as text, without a word diff', () => {
+  const write = (word: string) => ({ source: `${'ab '.repeat(passageCharsMax / 3)}${word} <b>` })
+  const versions = [write('oat'), write('spelt')]
+  const { excerpt, result } = compareVersions(write('rye'), versions, {})(versions[0]!)
+  const [old, now] = ['rye', 'oat'].map((word) => escapeHtml(write(word).source))
+  expect(excerpt.text === `<del>${old}</del> <ins>${now}</ins>`).toBe(true)
+  expect(result.text === now).toBe(true)
 })
