@@ -169,6 +169,41 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     expect(await page.locator('#edit-conflicts[open]').count()).toBe(0)
   })
 
+  test('never shows the button of one version without the number of versions', async () => {
+    const write = (price: number, end = '') => ({
+      title: `Rye for ${price}`,
+      body: `It costs ${price} now. We bake daily.${end}\n\nCome by.\n\n| Loaf | Price |\n|-|-|\n| Rye | ${price} |`,
+    })
+    const post = await fixture.post({ status: 'published', ...write(5, ' Call 555 0142.') })
+    await fixture.change(post, write(6), 'ann')
+    await fixture.change(post, write(8, ' Call 555 0142.'), 'ben')
+    const page = await edit('ann', post.id)
+    await waitForSaveStatus(page, 'Saved with conflicts')
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({ width, height: 800 })
+      const signs = await page.evaluate(`{
+        const panel = document.querySelector('#unsaved')
+        const summary = panel.querySelector('summary')
+        const isInView = (element) => {
+          const { x, y, width, height } = element.getBoundingClientRect()
+          return document.elementFromPoint(x + width / 2, y + 0.7 * height) === element
+        }
+        const signs = new Set()
+        for (let top = 0; top < panel.scrollHeight; top += 4) {
+          panel.scrollTop = top
+          for (const row of panel.querySelectorAll('.version')) {
+            const sign = row.querySelector('.position')
+            const isScrolledPast = row.getBoundingClientRect().top < summary.getBoundingClientRect().bottom
+            if (isInView(row.querySelector('button')) && !isScrolledPast)
+              signs.add(isInView(sign) && sign.textContent)
+          }
+        }
+        Array.from(signs)
+      }`)
+      expect(signs, `at ${width} px`).toEqual(['1 of 2', '2 of 2'])
+    }
+  })
+
   test('sends every Update that is pressed before the first response', async () => {
     const { id } = await createPublished()
     const page = await edit('ann', id)

@@ -3,7 +3,6 @@
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
-import { listWords } from '../../../../../buckets/text/tokens.ts'
 import { compareText } from '../../../../common/text.ts'
 import { excerpt } from '../../../../content/markdown/html-fragments.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
@@ -51,21 +50,20 @@ function RestoredLabel({ id, text }: Record<'id' | 'text', string>): Child {
   )
 }
 
+function RowPosition({ number, count }: Record<'number' | 'count', number>): Child {
+  const locale = useLocale()
+  const values = { number: locale.number(number), count: locale.number(count) }
+  return <small class="position">{fill(useAdminMessages().conflicts.position, values)}</small>
+}
+
 interface VersionsProps {
   readonly conflict: EditConflict
   readonly hint?: Child
-  /** Always adds a row for the current text. Set it on pages without an editor. */
-  readonly showsCurrent?: boolean | undefined
   readonly renderButton?: (choice: Choice, describedBy: string | undefined) => Child
 }
 
 /** A row for each author's changes, and the complete result of each choice. */
-export function ConflictVersions({
-  conflict,
-  hint,
-  showsCurrent,
-  renderButton,
-}: VersionsProps): Child {
+export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps): Child {
   const { heading, original, versions, both, current, hasLaterTyping } = conflict
   const { conflicts: messages, editorScript } = useAdminMessages()
   const compare = compareVersions(
@@ -79,22 +77,21 @@ export function ConflictVersions({
     return [{ ...option, id: `resolve-${conflict.id}-${name}`, compared }]
   }
   const authors = versions.flatMap(toChoices).sort((a, b) => compareText(a.title, b.title))
-  // The current text needs a row if it has words that no other row shows, as when “150” and “200” join into “250”.
-  const written = new Set(versions.flatMap(({ passage }) => listWords(passage?.source ?? '')))
-  const isFirst = hasLaterTyping === true || versions.length < 2
-  const hasFusedWord = listWords(current?.passage?.source ?? '').some((word) => !written.has(word))
-  const needsRow = isFirst || showsCurrent === true || (hasFusedWord && renderButton !== undefined)
   const currents = toChoices(current, 'current')
-  const rows = isFirst ? [...currents, ...authors] : authors.concat(needsRow ? currents : [])
-  const others = renderButton ? toChoices(both, 'both').concat(needsRow ? [] : currents) : []
+  const isFirst = hasLaterTyping === true || versions.length < 2
+  // A page without buttons shows only what somebody wrote.
+  const rows = isFirst ? [...currents, ...authors] : authors.concat(renderButton ? currents : [])
+  const others = renderButton ? toChoices(both, 'both') : []
   return (
     <>
       <div class="conflict-heading">
         <h2>{heading}</h2> {hint}
       </div>
-      {rows.map((row) => (
+      {rows.map((row, at) => (
         <div class="version compared">
           <h3>
+            {/* The panel scrolls, so the other rows may be out of view. */}
+            {rows.length > 1 && <RowPosition number={at + 1} count={rows.length} />}{' '}
             <bdi>{row.title}</bdi> {row.savedAt ? <SavedAt at={row.savedAt} /> : null}
           </h3>
           <div class="changes" id={`${row.id}-text`}>
@@ -132,7 +129,7 @@ export function ConflictVersions({
   )
 }
 
-interface ConflictProps extends Pick<VersionsProps, 'showsCurrent'> {
+interface ConflictProps {
   readonly postId: string
   readonly post: PostView | undefined
   readonly conflict: EditConflict
@@ -141,15 +138,21 @@ interface ConflictProps extends Pick<VersionsProps, 'showsCurrent'> {
 }
 
 function Explanation({ postId, post, conflict }: ConflictProps): Child {
-  const { saved, versions, hasLaterTyping } = conflict
+  const { saved, versions, hasLaterTyping, keepsOtherEdits } = conflict
   const messages = useAdminMessages().conflicts
-  const hint = (text: Child): Child => <p class="when">{text}</p>
+  const kept = keepsOtherEdits && messages.otherEditsKept
+  const hint = (text: Child): Child =>
+    (text || kept) && (
+      <p class="when">
+        {text} {kept}
+      </p>
+    )
   if (versions.length < 2)
     return hint(fillWith(messages.seeHistory, { history: linkTo(historyPath(postId)) }))
   if (saved === undefined) return hint(hasLaterTyping ? messages.laterTyping : messages.chooseFirst)
   if (!isInPlace(saved))
     return hint(fillWith(messages.edited, { text: linkTo(editorPath(postId)) }))
-  return post?.status === 'published' ? hint(messages.intro) : null
+  return hint(post?.status === 'published' && messages.intro)
 }
 
 export function ConflictChoices(props: ConflictProps): Child {

@@ -41,14 +41,16 @@ function offersCustomText(conflict: EditConflict): boolean {
 /** A separate form, so that Enter in its field does not choose a version. */
 function CustomTextForm(props: {
   readonly post: PostView
+  readonly conflict: EditConflict
   readonly saved: ConflictView
   readonly submitted: string | undefined
 }): Child {
-  const { post, saved, submitted } = props
+  const { post, conflict, saved, submitted } = props
   const admin = useAdminMessages()
   const { writeNew, yourVersion, save } = admin.conflicts
   const name = customTextFieldName(saved.id)
-  const text = submitted ?? trimBlankLines(saved.shown.text)
+  const shown = conflict.versions.at(-1)?.passage?.source ?? ''
+  const text = submitted ?? trimBlankLines(shown)
   return (
     <details class="own" open={submitted !== undefined}>
       <summary>{writeNew}</summary>
@@ -80,7 +82,7 @@ function Conflict(props: {
   const { post, conflict } = props
   const { saved, heading } = conflict
   const messages = useAdminMessages().conflicts
-  const choices = <ConflictChoices postId={post.id} post={post} conflict={conflict} showsCurrent />
+  const choices = <ConflictChoices postId={post.id} post={post} conflict={conflict} />
   return (
     <article class="conflict">
       {mayResolve(conflict) ? <Form action={conflictsPath(post.id)}>{choices}</Form> : choices}

@@ -93,6 +93,18 @@ export function addIdentical(ids: readonly string[], conflicts: readonly Conflic
 export const groupConflicts = (conflicts: readonly ConflictView[]): readonly ConflictGroup[] =>
   groupIdentical(conflicts).flatMap((groups) => groups.slice(0, 1))
 
+/** Finds the passages with more than two versions. Each further version is stored as another conflict. */
+export function findSharedPassages(groups: readonly ConflictGroup[]): ReadonlySet<ConflictGroup> {
+  const lines = groups.flatMap((ends) => {
+    const texts = ends.flatMap(({ field, hidden, shown }) =>
+      field === 'body' ? [hidden.text, shown.text] : [],
+    )
+    return [...new Set(trimmedParts(texts.join('\n'), '\n'))].map((line) => ({ line, ends }))
+  })
+  const shared = [...groupBy(lines, ({ line }) => line).values()].filter(({ length }) => length > 1)
+  return new Set(shared.flat().map(({ ends }) => ends))
+}
+
 /** @returns the choice for every end of each move for which a side was chosen at one end only. */
 export function listMoveChoices(
   choices: ReadonlyMap<string, Choice>,

@@ -10,7 +10,6 @@ import { parseHeads } from '../../../../common/heads.ts'
 import { limits } from '../../../../common/limits.ts'
 import { compareText } from '../../../../common/text.ts'
 import type {
-  ConflictSide,
   ConflictView,
   Overlap,
   PostView,
@@ -27,10 +26,16 @@ import {
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
-import { renderedCharsMax } from '../diff/compare-bodies.ts'
 import { conflictName } from '../diff/diff-view.tsx'
-import { groupConflicts, joinEnds, omitOverlapped, type ConflictGroup } from './duplicates.ts'
-import { parsePassage, repeatsImage, type Passage } from './passages.ts'
+import { isChosen, listChoiceTexts, listSavedChoiceTexts } from './choice-texts.ts'
+import {
+  findSharedPassages,
+  groupConflicts,
+  joinEnds,
+  omitOverlapped,
+  type ConflictGroup,
+} from './duplicates.ts'
+import { parsePassage, passageCharsMax, repeatsImage, type Passage } from './passages.ts'
 import type { ResolveAction } from './resolution-form.ts'
 import { readAuthorNames } from './version-authors.ts'
 
@@ -51,11 +56,13 @@ export interface EditConflict {
   readonly heading: string
   /** The text before the edits, if it is known. */
   readonly original: Passage | undefined
-  /** What each author wrote. */
+  /** The result of choosing each author. */
   readonly versions: readonly ConflictOption[]
+  /** A version includes edits of the other author. */
+  readonly keepsOtherEdits: boolean
   readonly both: ConflictOption | undefined
-  /** The working copy's text, for an overlap. */
-  readonly current?: ConflictOption
+  /** The working copy's text, for an overlap in which it differs from every version. */
+  readonly current?: ConflictOption | undefined
   /** `current` has words that were typed after the overlap, and that the versions lack. */
   readonly hasLaterTyping?: boolean
   /** Absent for an overlap. */
@@ -98,7 +105,7 @@ async function renderPassage(
     return { source: text && locale.dates.exactDate(text), isValue: true }
   if (field !== 'body') return { source: text }
   const body = trimBlankLines(text)
-  if (body.length > renderedCharsMax) return { source: body }
+  if (body.length > passageCharsMax) return { source: body }
   // Cached by content, because typing in one passage sends all of them again.
   const input = { id, revision: '', body, summary: '' }
   const { html } = await web.rendered.render(
@@ -144,27 +151,33 @@ export async function describeOverlap(
   const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
   const subject = field === 'body' ? messages.samePassage : diff.fields.title
   const hasLaterTyping = overlap.isEdited === true
+  const texts = listChoiceTexts(overlap)
   return omitRepeatingOption({
     id,
     hasLaterTyping,
+    keepsOtherEdits: texts.some((text, at) => text !== versions[at]?.text),
     heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
     original: base === undefined ? undefined : await renderPassage(context, copy, field, base),
     versions: await Promise.all(
-      names.map((name, at) => offer(name, fill(useVersion, { name }), versions[at]?.text)),
+      names.map((name, at) => offer(name, fill(useVersion, { name }), texts[at])),
     ),
     both:
       canCombine && !hasLaterTyping
         ? await offer(messages.bothVersions, messages.keepBoth, combined)
         : undefined,
-    current: await offer(messages.currentText, messages.keepCurrent),
+    current: texts.includes(from)
+      ? undefined
+      : await offer(messages.currentText, messages.keepCurrent),
   })
 }
 
+/** @param isShared - another conflict is about the same lines, and could not be resolved after they have changed. */
 async function describeSavedConflict(
   context: AdminContext,
   post: PostView,
   copy: WorkingCopyView,
   ends: ConflictGroup,
+  isShared: boolean,
 ): Promise<EditConflict> {
   const saved = joinEnds(ends, post.body)
   const isSplitMove = ends.length > 1
@@ -177,25 +190,35 @@ async function describeSavedConflict(
   const isLive = post.status === 'published'
   const mayResolve = id === getStoredId(saved) && (!isLive || hasRole(signedIn.role, 'author'))
   const mayReplace = mayResolve && isInPlace(saved) && !hidden.isUnreadable
-  const choose = (resolution: 'shown' | 'hidden' | 'both', isAllowed: boolean) =>
-    isAllowed ? { id, resolution, was: post.revision, isLive } : undefined
-  const describeSide = async ({ by, savedAt, text, isUnreadable }: ConflictSide, role: string) => ({
-    title: name === other ? role : displayNameOf(by),
-    savedAt,
-    passage: isUnreadable ? undefined : await renderPassage(context, copy, field, text),
-  })
-  const describeBoth = async () => ({
+  const seen = { id, was: post.revision, isLive }
+  const describeSide = async (side: 'hidden' | 'shown', text: string, role: string) => {
+    const { by, savedAt, isUnreadable } = saved[side]
+    const action: ResolveAction =
+      text === saved[side].text
+        ? { ...seen, resolution: side }
+        : { ...seen, resolution: 'own', text }
+    return {
+      title: name === other ? role : displayNameOf(by),
+      savedAt,
+      passage: isUnreadable ? undefined : await renderPassage(context, copy, field, text),
+      action: (side === 'shown' ? mayResolve : mayReplace) ? action : undefined,
+    }
+  }
+  const describeBoth = async (): Promise<ConflictOption> => ({
     title: messages.bothVersions,
     passage: await renderPassage(context, copy, field, combineSides(saved, post.body).text),
     label: messages.keepBoth,
-    action: choose('both', true),
+    action: { ...seen, resolution: 'both' },
   })
   const isDeletion = field === 'status' && hidden.text === 'deleted'
   const isEdited =
     !isInPlace(saved) ||
     (shown.by === '' && !shown.isUnreadable) ||
     ((field === 'body' || field === 'title') && !copy.values[field].includes(shown.text.trim()))
-  const keep = isEdited || name === other ? messages.keepCurrent : messages.keepVersionBy
+  const [hiddenText = hidden.text, shownText = shown.text] =
+    isEdited || isSplitMove || isShared ? [] : listSavedChoiceTexts(saved)
+  const keepUnnamed = shownText === shown.text ? messages.keepCurrent : messages.useThis
+  const keep = isEdited || name === other ? keepUnnamed : messages.keepVersionBy
   const replace = name === other ? messages.useThis : messages.useVersionBy
   const kind = (await web.layoutCache.settings()).kinds.find((each) => each.name === post.type)
   const subject = field === 'body' ? messages.samePassage : conflictName(saved, kind, locale.admin)
@@ -203,6 +226,7 @@ async function describeSavedConflict(
     id,
     saved,
     isSplitMove,
+    keepsOtherEdits: hiddenText !== hidden.text || shownText !== shown.text,
     heading: isDeletion
       ? fill(messages.deletedBy, { name, other })
       : formatHeading(context, [name, other], subject),
@@ -212,14 +236,12 @@ async function describeSavedConflict(
         : undefined,
     versions: [
       {
-        ...(await describeSide(hidden, messages.otherVersion)),
+        ...(await describeSide('hidden', hiddenText, messages.otherVersion)),
         label: fill(isDeletion ? messages.deletePost : replace, { name }),
-        action: choose('hidden', mayReplace),
       },
       {
-        ...(await describeSide(shown, messages.currentVersion)),
+        ...(await describeSide('shown', shownText, messages.currentVersion)),
         label: fill(isDeletion ? messages.keepPost : keep, { name: other }),
-        action: choose('shown', mayResolve),
       },
     ],
     both:
@@ -251,27 +273,22 @@ export async function readEditConflicts(
     readSavedConflicts(context, post).catch(ignoreStoreError),
     context.web.blog.workingCopies.listJoinedConflicts(post.id).catch(ignoreStoreError),
   ])
+  const groups = groupConflicts(conflicts ?? [])
+  const shared = findSharedPassages(groups)
   // An earlier release may have joined both sides without recording an overlap.
-  const isChosen = ({ field, hidden, shown }: ConflictView): boolean =>
-    (field !== 'body' && field !== 'title') ||
-    [hidden, shown].some(
-      ({ text }) =>
-        text.trim() !== '' &&
-        `\n${copy.values[field]}\n`.includes(`\n${text.replace(/^\n+|(?<!\n)\n+$/g, '')}\n`),
-    )
   const open =
     conflicts &&
-    omitOverlapped(groupConflicts(conflicts), post, copy).filter((ends) =>
+    omitOverlapped(groups, post, copy).filter((ends) =>
       ends.some(
         (conflict) =>
           !joined.includes(getStoredId(conflict)) ||
-          (listsJoined && overlaps.length === 0 && !isChosen(conflict)),
+          (listsJoined && overlaps.length === 0 && !isChosen(conflict, post.body, copy.values)),
       ),
     )
   const saved = await mapConcurrent(
     open?.slice(0, limit - listed.length) ?? [],
     limits.storeConcurrency,
-    (ends) => describeSavedConflict(context, post, copy, ends),
+    (ends) => describeSavedConflict(context, post, copy, ends, shared.has(ends)),
   )
   return {
     listed: [...listed, ...saved],

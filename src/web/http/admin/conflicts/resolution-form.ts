@@ -9,7 +9,8 @@ import { resolutions, type Choice, type Resolution } from '../../../../store/blo
 const resolveActionSchema = z.union([
   z.strictObject({
     id: z.string(),
-    resolution: z.enum(['shown', 'hidden', 'both']),
+    resolution: z.enum(['shown', 'hidden', 'both', 'own']),
+    text: z.string().exactOptional(),
     was: z.string().regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/),
     isLive: z.boolean(),
   }),
@@ -27,6 +28,8 @@ export type ResolveAction =
   | {
       readonly id: string
       readonly resolution: Resolution
+      /** For the resolution `own`. */
+      readonly text?: string
       readonly was: string
       readonly isLive: boolean
     }

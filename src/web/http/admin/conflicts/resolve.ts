@@ -124,10 +124,12 @@ export async function submitChoices(
   const action = parseResolveAction(button)
   if (action === undefined) return { count: 0, status: 'failed' }
   if ('resolution' in action) {
-    const { id, resolution, was, isLive } = action
-    const choices = new Map([[id, { resolution, customText: '' }]])
+    const { id, resolution, text = '', was, isLive } = action
+    const choices = new Map([[id, { resolution, customText: text }]])
     const displayed = { was: parseHeads(was), isLive }
-    return saveChoices(context, requireFound(post), choices, displayed)
+    const outcome = await saveChoices(context, requireFound(post), choices, displayed)
+    // The user has not typed a button's text, so a failure need not show it again.
+    return outcome instanceof Response ? outcome : { count: outcome.count, status: outcome.status }
   }
   const { id, edit } = action
   if (!(await web.blog.workingCopies.resolveOverlap(getPostId(context), signedIn.name, id, edit)))

@@ -172,7 +172,7 @@ describe('an edit conflict', () => {
       expect(plainText(await show(url))).toContain('costs 100 250 euros. Keep the current text')
   })
 
-  test('has a row for the current text on the Conflicts page, but not in the editor', async () => {
+  test('has a row for the current text if that only combines words of the versions', async () => {
     await editByApi({ body: 'We sail on Monday at noon.' })
     const [anns, bens] = [await openTab(ann), await openTab(ben)]
     for (const [tab, day] of [
@@ -185,8 +185,19 @@ describe('an edit conflict', () => {
       app.clock.advance(60_000)
     }
     const row = /(Friday Saturday|Saturday Friday) at noon\. Keep the current text/
-    expect(plainText(await show(`${path}/conflicts`))).toMatch(row)
-    expect(plainText(await show(path))).not.toMatch(row)
+    for (const url of [path, `${path}/conflicts`]) expect(plainText(await show(url))).toMatch(row)
+  })
+
+  test('has no row or button for a current text that equals a version', async () => {
+    const { anns, html } = await typeOverlap()
+    expect(html).toMatch(/1 of 3.*2 of 3.*3 of 3.*Current text/s)
+    anns.set('body', edited('flaw'))
+    await anns.sync()
+    for (const url of [path, `${path}/conflicts`]) {
+      const page = await show(url)
+      expect(page).toMatch(/2 of 2.*Use Ben’s version/s)
+      expect(page).not.toMatch(/current text/i)
+    }
   })
 
   test('appears with every version, but not as joined text, on the page that offers to discard it', async () => {

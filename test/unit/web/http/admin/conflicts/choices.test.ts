@@ -1,0 +1,170 @@
+/** Choosing an author in the admin decides only the sentences that collide, however the edits met. */
+
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+
+import type { PostView } from '../../../../../../src/store/blog/blog.ts'
+import { parseAttributes } from '../../../../../../src/testing/simulator/clients/sent-form.ts'
+import { EditorServers } from '../../../../../support/editor-servers.ts'
+import {
+  createBlogServer,
+  plainText,
+  submitAndConfirm,
+  writerAt,
+  type Writer,
+} from '../../../../../support/writers.ts'
+
+const wrap = (passage: string) =>
+  ['Welcome aboard.', passage, 'See you soon.'].filter(Boolean).join('\n\n')
+const call = ' Call 555 0142 to book.'
+const dogs = ' Dogs are welcome.'
+const write = (price: number, middle = '', end = '') =>
+  wrap(`The hire costs ${price} euros.${middle} We sail at noon.${end}`)
+
+const original = write(480, call)
+const edits = { ann: write(450), ben: write(520, call, dogs) }
+const results = { ann: write(450, '', dogs), ben: write(520, '', dogs) }
+const authors = ['ann', 'ben'] as const
+
+const servers = new EditorServers()
+let writers: Writer[]
+let base: PostView
+
+beforeEach(async () => {
+  base = await servers.start(2, {
+    title: 'Canal',
+    body: original,
+    status: 'published',
+    publishedAt: '2020-01-01T00:00:00.000Z',
+  })
+  writers = await Promise.all(
+    authors.map((name, at) => writerAt(createBlogServer(servers.blog(at)), servers.blog(at), name)),
+  )
+})
+afterEach(() => servers.stop())
+
+const load = async (page = '', server = 0) =>
+  (await writers[server]!.get(`/admin/posts/${base.id}${page}`)).text()
+
+function findChoice(html: string, author: string): string {
+  const [button = ''] = new RegExp(`<button [^>]*>(?:Use|Keep) ${author}’s`).exec(html) ?? []
+  return parseAttributes(button).get('value')!
+}
+
+const submit = (resolve: string, server = 0) =>
+  submitAndConfirm(writers[server]!, `/admin/posts/${base.id}/conflicts`, { resolve })
+
+const readBody = async () => (await servers.openTab('ann')).body.toJSON()
+
+async function heal(): Promise<void> {
+  await servers.replicate(1, 0)
+  await load()
+  await servers.replicate(0, 1)
+}
+
+async function save(texts: Readonly<Record<string, string>>, from = base): Promise<void> {
+  const options = { ifMatch: from.revision.split('.'), mode: 'change' } as const
+  for (const [by, body] of Object.entries(texts))
+    await servers.blog().posts.save(base.id, { body }, { ...options, by })
+}
+
+async function typeApart(texts: typeof edits, pressesUpdate: boolean): Promise<void> {
+  await servers.openTab('ann')
+  await servers.replicate(0, 1)
+  for (const [server, author] of authors.entries()) {
+    const tab = await servers.openTab(author, server)
+    tab.set('body', texts[author])
+    await (pressesUpdate ? servers.save(tab, server, author) : tab.sync())
+  }
+  servers.wait(60_000)
+}
+
+describe.each([
+  ['saved', () => save(edits)],
+  ['typed', () => typeApart(edits, false)],
+  ['both typed and saved', () => typeApart(edits, true)],
+])('a conflict that is %s', (_, collide) => {
+  beforeEach(async () => {
+    await collide()
+    await heal()
+  })
+
+  test.each([
+    ['ann', ''],
+    ['ben', '/conflicts'],
+  ] as const)('is asked once, and keeps the other edits if %s is chosen', async (author, page) => {
+    const html = await load(page)
+    expect(html.split('class="conflict"')).toHaveLength(2)
+    expect(html).toContain('Edits that do not conflict are kept')
+    for (const row of html.split('class="version compared"').slice(1, 3))
+      expect(row.split('<button')[0]).toMatch(/<del>[^<]*555 0142.*<ins>[^<]*Dogs/)
+
+    await submit(findChoice(html, author))
+    for (const each of ['', '/conflicts']) expect(await load(each)).not.toContain('name="resolve"')
+    await servers.save(await servers.openTab('ann'))
+    expect(await servers.readPost()).toMatchObject({ body: results[author], conflicts: [] })
+  })
+
+  test.each(authors)(
+    'keeps the other edits once if ann and %s are chosen concurrently',
+    async (second) => {
+      for (const [server, author] of ['ann', second].entries())
+        await submit(findChoice(await load('', server), author), server)
+      await heal()
+      const html = await load('/conflicts')
+      if (second === 'ann') expect(html).not.toContain('name="resolve"')
+      // Different choices are a new conflict, unless one of them kept the shown sentence.
+      if (html.includes('name="resolve"')) await submit(findChoice(html, 'ann'))
+      expect(await load('/conflicts')).not.toContain('name="resolve"')
+      expect([results.ann, results[second]]).toContain(await readBody())
+    },
+  )
+})
+
+test('a chosen deletion that is both typed and saved is not asked again', async () => {
+  await typeApart({ ann: wrap(''), ben: edits.ben }, true)
+  await heal()
+  await submit(findChoice(await load(), 'ann'))
+  expect(await readBody()).toBe(wrap(''))
+  expect(await load('/conflicts')).not.toContain('name="resolve"')
+})
+
+describe('a saved conflict', () => {
+  const listResolutions = async () =>
+    [...(await load('/conflicts')).matchAll(/resolution&quot;:&quot;(\w+)/g)].map(
+      ([, each]) => each,
+    )
+
+  test('submits a result that equals a side as that side', async () => {
+    await save({ ann: write(450, call), ben: write(520, call, dogs) })
+    expect(await listResolutions()).toEqual(['own', 'shown', 'both'])
+  })
+
+  test('starts a new version from the text that has the other edits', async () => {
+    await save(edits)
+    const [, text] = /<textarea[^>]*>\n?([^<]*)/.exec(await load('/conflicts'))!
+    expect(Object.values(results)).toContain(wrap(text!))
+  })
+
+  test('offers whole sides if the passage has three versions', async () => {
+    await save({ ...edits, cho: write(600, call).replace('noon', 'dawn') })
+    expect(await listResolutions()).not.toContain('own')
+    expect(await load('/conflicts')).not.toContain('are kept')
+  })
+
+  test('offers only the current text if the passage was edited since', async () => {
+    await save(edits)
+    const post = await servers.readPost()
+    await save({ cho: post.body.replace('noon', 'dawn') }, post)
+    expect(await listResolutions()).toEqual(['shown'])
+  })
+
+  test('does not present a superseded choice as text that the user wrote', async () => {
+    await save(edits)
+    const html = await load()
+    await submit(findChoice(html, 'ann'))
+    const page = await (await submit(findChoice(html, 'ben'))).text()
+    expect(plainText(page)).toContain('already been resolved')
+    expect(page).not.toContain('<textarea')
+    expect((await servers.readPost()).body).toBe(results.ann)
+  })
+})
