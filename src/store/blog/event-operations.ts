@@ -30,7 +30,12 @@ export type ContentEvent =
   /** A post, or data that belongs to it, was erased. */
   | { readonly kind: 'erased'; readonly postId: string }
   /** Anything may have changed: after a bulk write, restore or cache reset, or if a changed post cannot be read. */
-  | { readonly kind: 'many'; readonly missingPostId?: string }
+  | {
+      readonly kind: 'many'
+      readonly missingPostId?: string
+      /** @internal A cache reset: the store may have lost the results of work that this server remembers as done. */
+      readonly isReset?: true
+    }
   | CrosspostEvent
 
 export type StoreEvent =

@@ -5,8 +5,11 @@ import { Watermarks } from '../objects/watermark.ts'
 import { Subscription, type FollowerContext } from './subscription.ts'
 
 export function openFollower(context: FollowerContext): ChangeFollower {
+  // Subscriptions poll this count. They have no end, so a listener of their own would leak.
+  let resets = 0
+  context.events.onReset(() => resets++)
   return {
-    follow: (consumer) => new Subscription(context, consumer),
+    follow: (consumer) => new Subscription(context, consumer, () => resets),
 
     storedCheckpoint(key, per = 'centre') {
       const { objects, centres } = context

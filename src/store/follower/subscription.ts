@@ -70,6 +70,7 @@ interface Delivered {
 export class Subscription implements ChangeSubscription {
   readonly #context: FollowerContext
   readonly #consumer: ChangeConsumer
+  readonly #countResets: () => number
   readonly #recent: Record<SourceType, RecentRange>
   /** Whether the cluster was healthy when each entry was handled. If not, the entry is delivered once more. */
   readonly #delivered = createLruCache<boolean>(rememberedMax)
@@ -87,10 +88,12 @@ export class Subscription implements ChangeSubscription {
   #healingRecheckMs = -Infinity
   #nextRecheckMs = -Infinity
   #unhandledPasses = 0
+  #knownResets = 0
 
-  constructor(context: FollowerContext, consumer: ChangeConsumer) {
+  constructor(context: FollowerContext, consumer: ChangeConsumer, countResets: () => number) {
     this.#context = context
     this.#consumer = consumer
+    this.#countResets = countResets
     const nowMs = context.clock.nowMs()
     this.#recent = { posts: new RecentRange(nowMs), comments: new RecentRange(nowMs) }
   }
@@ -101,6 +104,7 @@ export class Subscription implements ChangeSubscription {
   }
 
   async catchUpRecent(): Promise<void> {
+    this.#forgetIfReset()
     const notBeforeMs = (await this.#consumer.notBeforeMs?.()) ?? 0
     for (const type of this.#consumer.types) {
       const fromMs = Math.max(notBeforeMs, this.#recent[type].fromMs)
@@ -116,6 +120,7 @@ export class Subscription implements ChangeSubscription {
   async catchUp({ recheck, pace = unpaced }: CatchUpOptions = {}): Promise<{
     readonly isComplete: boolean
   }> {
+    this.#forgetIfReset()
     const { clock, cluster } = this.#context
     const { types, checkpoint, comparesEntries = false } = this.#consumer
     const startedMs = clock.monotonicMs()
@@ -174,6 +179,13 @@ export class Subscription implements ChangeSubscription {
       this.#unhandledPasses = 0
     }
     return { isComplete: isHandled && wasSteady && cluster.isSteady() }
+  }
+
+  #forgetIfReset(): void {
+    if (this.#knownResets === this.#countResets()) return
+    this.#knownResets = this.#countResets()
+    this.#delivered.clear()
+    this.#provisional = undefined
   }
 
   /** The stored checkpoint waits for failed objects, so that another server finds them too. */

@@ -46,13 +46,18 @@ export interface SweeperOptions extends StoreCore {
 export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepairs'> {
   const { riak, site, clock, log, follower, rederiver, derived } = options
   const failedItems = options.jobRunner.failedItems('repair-changes')
-  /** Read once: it can only change while no server runs. */
+  /** Cached: only a restore can change it while a server runs. */
   let fullyDerivedMs: number | undefined
   let recheckAtMs = clock.monotonicMs() + recheckEveryMs
   let isBackfilled = false
   let isStopping = false
   let isRunOver = (): boolean => false
   let healedCount = 0
+  options.events.onReset(() => {
+    derived.clear()
+    fullyDerivedMs = undefined
+    isBackfilled = false
+  })
 
   async function repair(
     { type, changes, isRecheck }: ChangeBatch,

@@ -16,6 +16,12 @@ export class EventStream implements StoreEvents {
     listener: EventListener<Kind>,
   ): (() => void) => this.#add({ [kind]: listener })
 
+  onReset(listener: () => void): void {
+    this.on('many', ({ isReset }) => {
+      if (isReset) listener()
+    })
+  }
+
   #add(listeners: {
     readonly [Kind in StoreEvent['kind']]?: EventListener<Kind> | null
   }): () => void {

@@ -13,6 +13,7 @@ import { mapConcurrent } from '../../common/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { createLruCache } from '../../common/promise-cache.ts'
 import { limits } from '../../common/limits.ts'
+import type { StoreCore } from '../objects/core.ts'
 import type { Objects } from '../objects/objects.ts'
 
 export class EmptyThreads {
@@ -23,8 +24,9 @@ export class EmptyThreads {
   readonly #deferred = new Set<string>()
   readonly #opening = new Map<string, Promise<unknown>>()
 
-  constructor(objects: Objects) {
+  constructor({ objects, events }: Pick<StoreCore, 'objects' | 'events'>) {
     this.#objects = objects
+    events.onReset(() => this.#known.clear())
   }
 
   /**

@@ -37,6 +37,7 @@ export class ErasedPosts {
       settings: null,
       crosspost: null,
     })
+    core.events.onReset(() => this.#known.clear())
   }
 
   /** Whether this server has seen the post's tombstone. */

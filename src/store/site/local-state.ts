@@ -99,7 +99,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     settings.forget()
     others.forget()
     options.revocations.forget()
-    options.events.emit({ kind: 'many' })
+    options.events.emit({ kind: 'many', isReset: true })
   }
 
   function forget(stored: readonly KnownSave[]): void {

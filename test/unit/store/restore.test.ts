@@ -2,9 +2,12 @@
 
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
 
+import { publicThreadName } from '../../../mapreduce/rows.ts'
+import { threads } from '../../../buckets/threads/bucket.ts'
 import { checkRestore } from '../../../src/cli/commands/checks/restore.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import type { EventStream } from '../../../src/store/objects/event-stream.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
 import { ServerGroup } from '../../support/server-group.ts'
@@ -103,6 +106,53 @@ test('a revision whose copy the restore removed is stored again when it is repla
   await group.save(server.blog, post.id, { title: 'Edited' })
   const stored = await (await group.openBlog()).posts.revision(post.id, post.revision)
   expect(stored?.title).toBe('Imported')
+})
+
+/** The server keeps its connections, because it would recheck recent changes after a fault. */
+async function restoreAndReset(): Promise<void> {
+  group.riak.copyFrom(backup)
+  await (await group.openBlog()).localState.reset()
+  await group.runWorkers(15_000)
+}
+
+test('a running server derives again what the backup caught half written', async () => {
+  const { sweeper, listings, site } = server.blog
+  group.riak.hooks.afterPut = ({ type }) => {
+    if (type !== 'posts') return
+    group.riak.hooks.afterPut = undefined
+    backup.copyFrom(group.riak)
+  }
+  const key = publicThreadName(await group.publish(server.blog, 'Trains'))
+  const readDerived = async () => ({
+    listed: (await listings.page({ kind: 'all' }, { limit: 10 })).total,
+    hasThread: (await group.riak.get({ type: threads.type, bucket: site, key })) !== undefined,
+  })
+  await group.run(sweeper.catchUp())
+  await restoreAndReset()
+  expect(await readDerived()).toEqual({ listed: 1, hasThread: false })
+  await group.run(sweeper.catchUp())
+  expect(await readDerived()).toEqual({ listed: 2, hasThread: true })
+})
+
+test('a follower delivers handled changes again after a reset, but not after a bulk write', async () => {
+  const { follower, events } = server.blog
+  const delivered: string[] = []
+  const subscription = follower.follow({
+    types: ['posts'],
+    checkpoint: follower.storedCheckpoint('test/mark'),
+    handle({ changes }) {
+      delivered.push(...changes.map(({ key }) => key))
+      return Promise.resolve(true)
+    },
+  })
+  await group.run(subscription.catchUp())
+  ;(events as EventStream).emit({ kind: 'many' })
+  await group.run(subscription.catchUp())
+  expect(delivered).toEqual([id])
+  await restoreAndReset()
+  await group.run(subscription.catchUp())
+  await group.run(subscription.catchUp())
+  expect(delivered).toEqual([id, id])
 })
 
 test('a running server neither writes its newer settings back nor continues to show them', async () => {
