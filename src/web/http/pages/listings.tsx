@@ -130,16 +130,30 @@ export async function findTagRedirect(
   const { tags } = await web.layoutCache.load()
   const redirects = await web.blog.tagRedirects()
   const inUse = new Set(tags.map(({ tag }) => tag))
+  // A page beyond the last is missing too. Two tags that redirect to each other would loop.
+  if (inUse.has(requested)) return undefined
   // Iterating a set visits each added tag once, so a cycle ends.
   const chain = new Set([requested])
   for (const tag of chain) {
-    if (tag !== requested && inUse.has(tag)) return { tag, status: 301 }
+    if (inUse.has(tag)) return { tag, status: 301 }
     chain.add(redirects.get(tag) ?? tag)
   }
-  // `c#` is no spelling of `c++`.
-  const plain = requested.replace(/[-_+.]+/g, '-')
-  const [tag = requested, other] = [...inUse].filter((each) => slugify(each) === plain)
-  return tag === requested || other ? undefined : { tag, status: 302 }
+  const plain = slugify(requested)
+  const symbols = findSymbols(requested)
+  const [match, other] = [...inUse].filter(
+    (each) => plain && slugify(each) === plain && (!symbols || symbols === findSymbols(each)),
+  )
+  if (match !== undefined) return other ? undefined : { tag: match, status: 302 }
+  // Other platforms nest tags, as in `outdoors/travel`.
+  const last = requested.slice(requested.lastIndexOf('/') + 1)
+  if (last === requested) return undefined
+  const tag = inUse.has(last) ? last : (await findTagRedirect(web, last))?.tag
+  return tag === undefined ? undefined : { tag, status: 302 }
+}
+
+/** Finds the symbols that are part of a name: `c#` is no spelling of `c++`, nor `.net` of `net`. */
+function findSymbols(tag: string): string | undefined {
+  return tag.match(/^\.|(?<=\w)(?:[#♯*]|\+\+|\+$)/g)?.join('')
 }
 
 export async function tagPage(web: AppContext, tag: string, page: number): Promise<Page> {

@@ -58,7 +58,8 @@ export function routePublic(app: Hono<Env>, web: AppContext, rateLimits: Comment
       const found = await withFeedRedirect(web, c.req.path, await handler(c, isPrivate))
       const isIndexFile = found.status === 404 && /^\/\w+\/index\.\w+$/.test(c.req.path)
       const target = isIndexFile && resolveLegacyPath(c.req.path.slice(1))
-      return target ? redirectPage(target, [...found.dependsOn, 'settings']) : found
+      if (!target || target === c.req.path) return found
+      return redirectPage(target, [...found.dependsOn, 'settings'])
     }
     app.get(path as string, web.pages.cached(render))
   }
@@ -224,7 +225,7 @@ async function tagFeed(web: AppContext, tag: string, [file, render]: FeedFormat)
  * Serves `/tags/ci/cd`, which some proxies decode from `/tags/ci%2Fcd`. A redirect would loop.
  *
  * @param path - decoded, without a slash at either end.
- * @returns undefined where there is no such tag.
+ * @returns the tag's page, a redirect to another tag, or undefined.
  */
 export async function slashedTagPage(
   web: AppContext,
@@ -235,8 +236,10 @@ export async function slashedTagPage(
   const tag = requested.includes('/') ? parseTagSegment(requested) : undefined
   const format = feedFormats.find(([name]) => name === file)
   if (tag === undefined || (file !== undefined && format === undefined)) return undefined
-  const found = await (format ? tagFeed(web, tag, format) : tagPage(web, tag, number))
-  return found.status === 200 ? found : undefined
+  const found = await withCanonicalTag(web, tag, format ? `/${file}` : '', () =>
+    format ? tagFeed(web, tag, format) : tagPage(web, tag, number),
+  )
+  return found.status === 404 ? undefined : found
 }
 
 async function tagSubscribePage(web: AppContext, tag: string): Promise<Page> {

@@ -53,6 +53,10 @@ const paginationPattern = /^(?:(.+)\/)?page\/(\d{1,6})$/
 
 export const stripIndexFile = (path: string): string => path.replace(/\/index\.html?$/, '')
 
+/** Whether a path that looks like a listing's index file may be a post's instead: `1984/index.html`. */
+export const mayBePostIndex = (path: string): boolean =>
+  /^(?:blog\/)?(?:\d+\/\d+\/)?[^/]+\/index\.html$/.test(path)
+
 const toFeedFile = (name?: string): string =>
   name === undefined ? '' : `/feed.${/atom|json/.exec(name)?.[0] ?? 'rss'}`
 

@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { mediaPath } from '../../../../buckets/media/urls.ts'
@@ -170,6 +171,114 @@ describe('legacy URLs', () => {
       ['/tags/.net', '404'],
       ['/tags/go?page=9', '404'],
       ['/tags/fsharp/feed.rss', '301 /tags/f%23/feed.rss'],
+    ])
+  })
+
+  test('guesses a tag from its accented, punctuated or nested spelling', async () => {
+    const tags = ['zurich', 'salt pepper', 'whats new', 'c++', 'c++ tips', 'rss', '🐟']
+    await app.blog.posts.create({ title: 'Tags', tags, status: 'published' }, { by: 'vilem' })
+    await app.blog.addTagRedirects(new Map([['turicum', 'zurich']]))
+    await expectRedirects([
+      ['/tags/z%C3%BCrich', '302 /tags/zurich'],
+      ['/tags/z%C3%BCrich/feed.atom', '302 /tags/zurich/feed.atom'],
+      ['/tags/%23zurich', '302 /tags/zurich'],
+      ['/tags/salt-%26-pepper', '302 /tags/salt-pepper'],
+      ['/tags/salt%2B%26%2Bpepper', '302 /tags/salt-pepper'],
+      ['/tags/what%E2%80%99s-new%3F', '302 /tags/whats-new'],
+      ['/tags/c%2B%2B_tips', '302 /tags/c%2B%2B-tips'],
+      ['/tags/cities/zurich', '302 /tags/zurich'],
+      ['/tags/cities/turicum', '302 /tags/zurich'],
+      ['/tags/cities%2Fzurich', '302 /tags/zurich'],
+      ['/tags/cities/zurich/feed.json', '302 /tags/zurich/feed.json'],
+      ['/tags/zurich/rss', '301 /tags/zurich/feed.rss'],
+      ['/tags/cities/bern', '404'],
+      ['/tags/c%23', '404'],
+      ['/tags/c%23-tips', '404'],
+      ['/tags/%F0%9F%90%99', '404'],
+    ])
+  })
+
+  test('prefers a post to the listing that its index.html could also mean', async () => {
+    for (const title of ['2001', '7', 'Home', 'Riak'])
+      await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
+    await app.blog.posts.create({ title: '2002' }, { by: 'vilem' })
+    await expectRedirects([
+      ['/2001/index.html', '302 /posts/2001'],
+      ['/blog/2001/index.html', '302 /posts/2001'],
+      ['/2016/03/7/index.html', '302 /posts/7'],
+      ['/home/index.html', '301 /posts/home'],
+      ['/2002/index.html', '301 /archive/2002'],
+      ['/2016/7/index.html', '301 /archive/2016/07'],
+      ['/archive/2001/index.html', '301 /archive/2001'],
+      ['/page/7/index.html', '301 /?page=7'],
+      ['/tag/riak/index.html', '301 /tags/riak'],
+    ])
+  })
+
+  test('no redirect leads back to itself', async () => {
+    const tags = ['ci/cd', 'zurich', 'old', 'new', 'index.rss']
+    await app.blog.posts.create({ title: 'Café', tags, status: 'published' }, { by: 'vilem' })
+    await app.blog.addTagRedirects(new Map(Object.entries({ old: 'new', new: 'old' })))
+    const sections = 'tags Tags tag categories authors author posts pages archive blog de 2016'
+    const names = `riak old ci cd ci%2Fcd z%C3%BCrich caf%C3%A9 Vilem 2016 page 2 feed feed.atom
+      index.html index.htm index.php index.json index.rss index.xml subscribe comments about`
+    const pick = (words: string) => fc.constantFrom(...words.split(/\s+/))
+    const paths = fc
+      .tuple(
+        pick(sections),
+        fc.array(pick(names), { maxLength: 3 }),
+        fc.constantFrom('', '/', '?page=9', '?feed=atom'),
+      )
+      .map(([section, rest, ending]) => ['', section, ...rest].join('/') + ending)
+    const endsWithoutLoop = async (start: string): Promise<void> => {
+      const visited: string[] = []
+      for (let path: string | undefined = start; path !== undefined;) {
+        expect(visited).not.toContain(path)
+        expect(visited.push(path)).toBeLessThan(8)
+        path = (await app.get(path)).headers.get('location')?.split('#')[0]
+      }
+    }
+    await fc.assert(fc.asyncProperty(paths, endsWithoutLoop), {
+      numRuns: 500,
+      examples: [['/tags/index.php'], ['/tags/old?page=9']],
+    })
+  })
+
+  test.each([
+    ['post', 'ทำอาหาร'],
+    ['page', 'ຄຳນຳ'],
+    ['post', 'Crème brûlée'],
+    ['page', 'Cre\u0300me'],
+    ['post', 'ＡＢＣ１２３'],
+    ['post', 'ｶﾞｲﾄﾞ'],
+    ['post', '気温35℃'],
+    ['page', 'Who’s there?'],
+  ] as const)('finds the %s “%s” by its title as typed', async (kind, title) => {
+    const path = `/${kind}s/${encodeURIComponent(title)}`
+    const { post } = await app.blog.posts.create({ title, kind }, { by: 'vilem' })
+    expect(await getRedirect(path)).toBe('404')
+    const options = { ifMatch: '*', mode: 'change', by: 'vilem' } as const
+    await app.blog.posts.save(post.id, { status: 'published' }, options)
+    const target = `/${kind}s/${encodeURIComponent(post.slug)}`
+    expect(await getRedirect(path)).toBe(`302 ${target}`)
+    if (kind === 'post')
+      expect(await getRedirect(`${path}/comments.atom`)).toBe(`302 ${target}/comments.atom`)
+  })
+
+  test('prefers a slug or alias to a typed title, even that of a draft', async () => {
+    for (const input of [
+      { title: 'Resume', status: 'published' },
+      { slug: 'résumé', status: 'published', aliases: ['posts/resumé'] },
+      { slug: 'résume', aliases: ['posts/rèsume'] },
+    ] as const)
+      await app.blog.posts.create({ title: 'Other', ...input }, { by: 'vilem' })
+    const exact = `301 /posts/${encodeURIComponent('résumé')}`
+    await expectRedirects([
+      ['/posts/résumé', '200'],
+      ['/posts/résumé).', exact],
+      ['/posts/resumé', exact],
+      ['/posts/résume', '404'],
+      ['/posts/rèsume', '404'],
     ])
   })
 
