@@ -41,29 +41,37 @@ export interface ThemeSettings {
   readonly css?: string
 }
 
-export const themeSettingsSchema: z.ZodType<ThemeSettings> = z.looseObject({
-  preset: z.string().exactOptional(),
-  accent: z.string().exactOptional(),
-  fonts: z.string().exactOptional(),
-  logo: z.string().exactOptional(),
-  icon: z.string().exactOptional(),
-  card: z.string().exactOptional(),
-  home: z.string().exactOptional(),
-  punctuation: z.string().exactOptional(),
-  blocks: z
-    .array(
-      z.looseObject({
-        id: z.string(),
-        title: z.string().exactOptional(),
-        isHidden: z.boolean().exactOptional(),
-      }),
-    )
-    .exactOptional(),
-  menu: z
-    .array(z.looseObject({ url: z.string(), isHidden: z.boolean().exactOptional() }))
-    .exactOptional(),
-  css: z.string().exactOptional(),
-})
+function defineTheme(
+  object: <T extends z.ZodRawShape>(shape: T) => z.ZodObject<z.util.Writeable<T>>,
+): z.ZodType<ThemeSettings> {
+  return object({
+    preset: z.string().exactOptional(),
+    accent: z.string().exactOptional(),
+    fonts: z.string().exactOptional(),
+    logo: z.string().exactOptional(),
+    icon: z.string().exactOptional(),
+    card: z.string().exactOptional(),
+    home: z.string().exactOptional(),
+    punctuation: z.string().exactOptional(),
+    blocks: z
+      .array(
+        object({
+          id: z.string(),
+          title: z.string().exactOptional(),
+          isHidden: z.boolean().exactOptional(),
+        }),
+      )
+      .exactOptional(),
+    menu: z
+      .array(object({ url: z.string(), isHidden: z.boolean().exactOptional() }))
+      .exactOptional(),
+    css: z.string().exactOptional(),
+  })
+}
+
+export const themeSettingsSchema: z.ZodType<ThemeSettings> = defineTheme(z.looseObject)
+/** Removes the names that this version does not know. */
+export const knownThemeSchema: z.ZodType<ThemeSettings> = defineTheme(z.object)
 
 export const presetNames = ['quiet', 'magazine', 'workshop', 'poster', 'letter'] as const
 export const fontNames = ['book', 'modern', 'typewriter'] as const

@@ -70,6 +70,7 @@ export interface ApiRequest<Q, B, S> {
   readonly c: Context<Env>
   readonly caller: S extends 'none' ? Caller | undefined : Caller
   readonly query: Q
+  readonly ignored: IgnoredInput
   readonly param: (name: string) => string
   /**
    * Returns the id in the path.
@@ -140,6 +141,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         c,
         caller: caller as ApiRequest<Q, B, S>['caller'],
         query: requireValidQuery(ignored.parse(query, parameters.values, definition.lenient)),
+        ignored,
         param: (name: string) => c.req.param(name) ?? '',
         id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         body: async (bytesMax: number = limits.requestBytesMax) =>

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import { contentTypeSchema } from '../../../../buckets/sites/content-types.ts'
-import { themeSettingsSchema } from '../../../../buckets/sites/theme.ts'
+import { knownThemeSchema, themeSettingsSchema } from '../../../../buckets/sites/theme.ts'
 import { limits } from '../../../common/limits.ts'
 import type { SettingsChange, SiteSettings } from '../../../store/blog/blog.ts'
 import {
@@ -45,7 +45,7 @@ const fields = {
     .enum(['on', 'off'])
     .describe('`on` sends webmentions to the pages that new posts link to.'),
   look: themeSettingsSchema.describe(
-    'The theme settings, as in a theme file. An empty object selects the default theme.',
+    'The theme settings, as in a theme file. An update replaces all of them, so an empty object selects the default theme.',
   ),
   kinds: z
     .array(z.object({ name: z.string(), schema: contentTypeSchema }))
@@ -86,8 +86,10 @@ export const siteEndpoints: readonly Endpoint[] = [
     body: changeSchema,
     response: settingsSchema,
     statuses: { 200: 'All settings, after the update.' },
-    async run({ web, caller, query, body }) {
+    async run({ web, caller, query, body, ignored }) {
       const change = await body(limits.settingsFormBytesMax)
+      const { look = {} } = change
+      ignored.checkFields({ look }, { look: knownThemeSchema.parse(look) })
       return { value: await web.blog.changeSettings(change, caller.name, writeTuning(query)) }
     },
   }),

@@ -166,3 +166,27 @@ test.each([
   expect((await send('POST', '', fields, 'handling=strict')).status).toBe(422)
   expect((await send('POST', '', { ...fields, webOnly: 'yes' })).status).toBe(422)
 })
+
+test('unknown keys in look are stored and reported, unless handling is strict', async () => {
+  const app = openTestApp()
+  app.blog.addToken('A', 'admin')
+  const patch = (look: object, headers = {}) =>
+    app.send('PATCH', '/api/settings', { look }, { token: 'A', headers })
+  const look = { preset: 'poster', blocks: [{ id: 'tags' }], menu: [{ url: '/tags' }] }
+  expect((await patch(look, strict)).status).toBe(200)
+
+  const misspelt = {
+    acent: '#112233',
+    blocks: [{ id: 'tags', hidden: true }],
+    menu: [{ url: '/tags', name: 'Topics' }],
+  }
+  const fields = ['look.blocks.0.hidden', 'look.menu.0.name', 'look.acent']
+  expect(await (await patch(misspelt, strict)).json()).toMatchObject({
+    status: 422,
+    errors: fields.map((field) => ({ field })),
+  })
+  expect((await app.blog.settings()).look).toEqual(look)
+
+  expect((await patch(misspelt)).headers.get('ringpost-ignored')).toBe(fields.join(', '))
+  expect((await app.blog.settings()).look).toEqual(misspelt)
+})
