@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { fillHostileBlog, hostileSlug, setHostileSettings } from '../support/hostile-blog.ts'
 import { payloads } from '../support/payloads.ts'
 import { variants } from '../support/rounds.ts'
+import { withSearch } from '../support/open-search.ts'
 import { openTestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
@@ -38,7 +39,7 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
   let browser: Browser
   let base: string
   let close: () => void
-  const app = openTestApp({ publicUrl: 'http://127.0.0.1' })
+  const app = openTestApp({ ...withSearch, publicUrl: 'http://127.0.0.1' })
 
   beforeAll(async () => {
     await fillHostileBlog(app.blog)

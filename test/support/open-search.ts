@@ -64,3 +64,9 @@ export function searchOn(
     ...(options.bytesMax === undefined ? {} : { bytesMax: options.bytesMax }),
   })
 }
+
+/** Options for `openTestApp`, so that its pages offer search. The index is never started. */
+export const withSearch = {
+  search: ({ blog, clock }: Pick<SearchIndexerDeps, 'blog' | 'clock'>): Search =>
+    searchOn(blog, { clock }),
+}

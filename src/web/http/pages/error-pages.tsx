@@ -9,7 +9,6 @@ import type { AppContext } from '../context/app-context.ts'
 import { useMessages, type Locale } from '../i18n/locale.ts'
 import { fill, fillWith } from '../i18n/messages.ts'
 import { EntryList } from './entry.tsx'
-import type { LayoutData } from '../page-data/layout-data.ts'
 import { htmlPage } from './layout.tsx'
 import { SearchBox } from './search-box.tsx'
 
@@ -34,11 +33,12 @@ export function messagePage(
 }
 
 /** Links to the search, the archive and the newest posts. */
-function Suggestions({ layout }: { layout: LayoutData }): Child {
+function Suggestions({ web }: { web: AppContext }): Child {
+  const layout = web.layoutCache.cached()
   const { notFound } = useMessages()
   return (
     <>
-      <SearchBox />
+      {web.search === undefined ? null : <SearchBox />}
       <p>
         {fillWith(notFound.browse, {
           archive: (text) => <a href="/archive">{text}</a>,
@@ -71,7 +71,7 @@ export function missingPage(
     <>
       <p>{text}</p>
       {children}
-      <Suggestions layout={web.layoutCache.cached()} />
+      <Suggestions web={web} />
     </>,
     { status: 404, dependsOn, isMissing: true },
   )
@@ -90,7 +90,7 @@ export function gonePage(
     <>
       <p>{goneText}</p>
       {children}
-      <Suggestions layout={web.layoutCache.cached()} />
+      <Suggestions web={web} />
     </>,
     { status: 410, dependsOn, isMissing: true },
   )

@@ -211,7 +211,7 @@ function siteData(web: AppContext, layout: LayoutData): unknown {
     ...(tagline === '' ? {} : { description: tagline }),
     url: web.links.absolute('/'),
     inLanguage: language,
-    potentialAction: {
+    potentialAction: web.search && {
       '@type': 'SearchAction',
       target: {
         '@type': 'EntryPoint',

@@ -63,7 +63,9 @@ export async function handleSearch(
   const { signal, leave } = waiters.join(searchPath(words, page), c.req.raw.signal)
   try {
     const find = web.pages.cached(async () =>
-      page > pagesMax ? missingPage(web, []) : await searchPage(web, { words, page, signal }),
+      web.search === undefined || page > pagesMax
+        ? missingPage(web, [])
+        : await searchPage(web, { words, page, signal }),
     )
     return await find(c)
   } catch (error) {
@@ -75,6 +77,7 @@ export async function handleSearch(
 
 /** OpenSearch 1.1: with it browsers offer this search in their address bar. */
 export async function openSearchDescription(web: AppContext): Promise<Page> {
+  if (web.search === undefined) return missingPage(web, [])
   const { settings, locale } = await web.layoutCache.loadOrThrow()
   const template = `${web.links.absolute('/search')}?q={searchTerms}`
   // The standard allows 16 characters.

@@ -3,10 +3,11 @@
 import { expect, test } from 'vitest'
 
 import { png } from '../../../support/files.ts'
+import { withSearch } from '../../../support/open-search.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 test('with a shared cache, a response is private, or expires even while the origin is down', async () => {
-  const app = openTestApp({ sharedCacheSeconds: 5 })
+  const app = openTestApp({ ...withSearch, sharedCacheSeconds: 5 })
   const { post } = await app.blog.posts.create(
     { title: 'Tides', status: 'published' },
     { by: 'ann' },

@@ -11,6 +11,7 @@ import { jobTable } from '../../../../src/common/job-table.ts'
 import { memoryFile, type MemoryFile } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
+import { withSearch } from '../../../support/open-search.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
@@ -27,7 +28,7 @@ type Settings = Omit<NonNullable<Parameters<typeof openTestApp>[0]>, 'copies'> &
 
 /** Starts a server with the sample blog and no recent writes. */
 async function startServer({ version = '1.0.0', ...more }: Settings = {}): Promise<TestApp> {
-  const app = openTestApp({ ...more, copies: { file, version } })
+  const app = openTestApp({ ...withSearch, ...more, copies: { file, version } })
   await fillSampleBlog(app.blog)
   app.clock.advance(limits.listingLagMs)
   await app.start()

@@ -6,6 +6,7 @@ import { pageStaleMs } from '../../../../src/web/http/cache/page-cache.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
+import { withSearch } from '../../../support/open-search.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
@@ -82,7 +83,7 @@ describe.each([
   test.each(['/subscribe', '/opensearch.xml', '/search', '/about'])(
     '%s is a 503 until the settings have been read',
     async (path) => {
-      const fresh = openTestApp()
+      const fresh = openTestApp(withSearch)
       fresh.blog.failure = failure
       const response = await fresh.get(path)
       expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])

@@ -16,6 +16,7 @@ import { buildPalette } from '../../../../src/web/http/themes/themes.ts'
 import { loadAssets } from '../../../../src/web/http/files/assets.ts'
 import { png } from '../../../support/files.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
+import { withSearch } from '../../../support/open-search.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 const schemes = ['light', 'dark'] as const
@@ -38,7 +39,7 @@ async function renderWithTheme(
   look: ThemeSettings,
   path = '/',
 ): Promise<{ html: string; policy: string }> {
-  const app = openTestApp()
+  const app = openTestApp(withSearch)
   await app.blog.posts.create(
     { title: 'Boats', body: '![A boat](/boat.png)\n\nThey float.', status: 'published' },
     { by: 'ann' },

@@ -326,7 +326,7 @@ describe('/api/search', () => {
 })
 
 test('the OpenSearch description uses the public URL', async () => {
-  const response = await openTestApp().get('/opensearch.xml', { host: 'evil.example' })
+  const response = await setUp().get('/opensearch.xml', { host: 'evil.example' })
   const text = await response.text()
   expect(response.headers.get('content-type')).toContain('opensearchdescription+xml')
   expect(text).toContain('template="https://blog.example/search?q={searchTerms}"')
@@ -340,4 +340,21 @@ test('/metrics reports the search index state', async () => {
   const text = await (await fixture.get('/metrics')).text()
   expect(text).toMatch(/ringpost_search_posts\{site="[^"]+"\} 1/)
   expect(text).toMatch(/ringpost_search_ready\{site="[^"]+"\} 1/)
+})
+
+test('an app offers search only if it has one', async () => {
+  const offers = ['href="/search"', 'rel="search"', 'SearchAction', 'action="/search"']
+  const findOffers = async (app: TestApp): Promise<readonly string[]> => {
+    const html = (await (await app.get('/')).text()) + (await (await app.get('/nothing')).text())
+    return offers.filter((offer) => html.includes(offer))
+  }
+  expect(await findOffers(setUp())).toEqual(offers)
+  const app = openTestApp()
+  expect(await findOffers(app)).toEqual([])
+  for (const path of ['/search', '/search?q=otter', '/opensearch.xml'])
+    expect((await app.get(path)).status, path).toBe(404)
+
+  // The program that embeds the app may serve that path itself.
+  await app.blog.changeSettings({ menu: [{ name: 'Find', url: '/search' }] }, 'ann')
+  expect(await findOffers(app)).toEqual(['href="/search"'])
 })

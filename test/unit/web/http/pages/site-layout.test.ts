@@ -5,11 +5,12 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import { limits } from '../../../../../src/common/limits.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
 import { scriptedCheck } from '../../../../support/spam-checks.ts'
+import { withSearch } from '../../../../support/open-search.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 let app: TestApp
 beforeEach(async () => {
-  app = openTestApp()
+  app = openTestApp(withSearch)
   await fillSampleBlog(app.blog)
 })
 const read = async (path: string): Promise<string> => (await app.get(path)).text()

@@ -17,7 +17,7 @@ import {
   setHostileSettings,
 } from '../../../../support/hostile-blog.ts'
 import { findUnsafeHtml } from '../../../../support/unsafe-html.ts'
-import { searchOn } from '../../../../support/open-search.ts'
+import { searchOn, withSearch } from '../../../../support/open-search.ts'
 import { payloads } from '../../../../support/payloads.ts'
 import { until } from '../../../../support/program.ts'
 import { rounds } from '../../../../support/rounds.ts'
@@ -203,7 +203,7 @@ describe('XSS payloads in search results', () => {
 
 describe('XSS payloads in machine-readable output', () => {
   test('are escaped in the OpenSearch description', async () => {
-    const app = openTestApp()
+    const app = openTestApp(withSearch)
     for (const n of payloads.keys()) {
       setHostileSettings(app.blog, n)
       const text = await (await app.get('/opensearch.xml')).text()

@@ -13,6 +13,7 @@ import {
 } from '../../../../support/hostile-blog.ts'
 import { findUnsafeHtml } from '../../../../support/unsafe-html.ts'
 import { payloads } from '../../../../support/payloads.ts'
+import { withSearch } from '../../../../support/open-search.ts'
 import { openTestApp } from '../../../../support/test-app.ts'
 import { parseXml, type XmlElement } from '../../../../support/xml.ts'
 
@@ -48,7 +49,7 @@ describe('XSS payloads on public pages', () => {
   })
 
   test.each(cases)('are inert in site settings: %s', async (_, n) => {
-    const app = openTestApp()
+    const app = openTestApp(withSearch)
     await addHostilePost(app.blog, 0)
     setHostileSettings(app.blog, n)
     for (const path of ['/', '/about', '/posts/hostile-0', '/none', '/tags']) {

@@ -8,10 +8,11 @@ import { describe, expect, test } from 'vitest'
 import { recordingLog } from '../../../../support/open-blog.ts'
 import { testPassword } from '../../../../support/watched-blog.ts'
 import { fillSampleBlog } from '../../../../support/sample-blog.ts'
+import { withSearch } from '../../../../support/open-search.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
-  const app = openTestApp(options)
+  const app = openTestApp({ ...withSearch, ...options })
   await fillSampleBlog(app.blog)
   return app
 }
