@@ -161,6 +161,8 @@ export interface PostFields extends TextFields, Flags {
   readonly webOnly?: boolean
   /** The draft was submitted for review. */
   readonly inReview?: boolean
+  /** @internal An import made this draft because it could not tell whether its source was public. */
+  readonly isDoubtful?: boolean
   /**
    * Whether a draft's slug follows its `title` in the editor, or a `user` has typed it. Stored only if the other fields
    * suggest the opposite (`src/store/blog/draft-slug.ts`), and removed on publication.
@@ -180,6 +182,7 @@ const systemFieldNames = [
   'revisedAt',
   'webOnly',
   'inReview',
+  'isDoubtful',
   'slugSource',
 ] as const
 export type SystemFields = Pick<PostFields, (typeof systemFieldNames)[number]>
@@ -265,6 +268,7 @@ const stored = {
   revisedAt: timeTextSchema.exactOptional(),
   webOnly: z.boolean().exactOptional(),
   inReview: z.boolean().exactOptional(),
+  isDoubtful: z.boolean().exactOptional(),
   slugSource: z.string().exactOptional(),
   language: z.string().exactOptional(),
   type: z.string().exactOptional(),
@@ -295,6 +299,7 @@ const unreportedFields = [
   'revisedAt',
   'webOnly',
   'inReview',
+  'isDoubtful',
   'slugSource',
   'type',
   'data',
@@ -366,7 +371,7 @@ export function normaliseFields(
     relations: relationSet(relations),
     // Restoring a post clears its withdrawal.
     ...(status === 'deleted' ? {} : { withdrawn: '' }),
-    ...(status === 'draft' ? {} : { inReview: false }),
+    ...(status === 'draft' ? {} : { inReview: false, isDoubtful: false }),
     ...(status === 'published' ? { slugSource: '' } : {}),
     data: type === '' ? {} : normaliseData(data),
   }

@@ -31,6 +31,7 @@ const holdsText: Readonly<Record<OtherFieldName, boolean>> = {
   revisedAt: false,
   webOnly: false,
   inReview: false,
+  isDoubtful: false,
   slugSource: false,
   type: false,
 }

@@ -80,6 +80,7 @@ const systemChecks: Checks<SystemFields> = {
   withdrawn: (_issues, value) => value as SystemFields['withdrawn'],
   webOnly: (_issues, value) => value === true,
   inReview: (_issues, value) => value === true,
+  isDoubtful: (_issues, value) => value === true,
   slugSource: (issues, value, name) => issues.choice(name, value, ['', 'title', 'user']),
 }
 

@@ -383,13 +383,14 @@ class Run {
       isConflict,
       differences = [],
       unpublishes,
+      isScheduled,
       publicPath,
     } = await this.#target.savePost(item, fields)
     const doubt = publicPath === undefined ? undefined : findDoubt(post)
     if (publicPath !== undefined && unpublishes === true) {
       const text = `its source is hidden: if ${publicPath} should be public, publish it from “Drafts” at /admin/posts`
       this.#tally.noted(post.origin, { kind: visibilityKinds.unpublished, text })
-    } else if (doubt !== undefined) {
+    } else if (doubt !== undefined && isScheduled !== true) {
       const kind = visibilityKinds[outcome === 'unchanged' ? 'doubtfulPublic' : 'doubtfulUpdated']
       this.#tally.noted(post.origin, { kind, text: `${publicPath} is still public: ${doubt.text}` })
     }

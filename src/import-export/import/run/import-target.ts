@@ -42,6 +42,7 @@ import {
   keepPublished,
   isStatusChoice,
   isUserEdit,
+  revealsSource,
   staysDraft,
   type Versions,
 } from './blog-edits.ts'
@@ -65,6 +66,7 @@ export interface SaveOutcome {
   readonly isConflict: boolean
   readonly differences?: readonly Difference[]
   readonly unpublishes?: boolean
+  readonly isScheduled?: boolean
 }
 
 export interface SavedPost extends SaveOutcome {
@@ -176,6 +178,7 @@ export class ImportTarget {
       }
       const isPublic = existing?.status === 'published'
       return {
+        isScheduled: this.#hasFutureDate(existing),
         ...result,
         id,
         publicPath: isPublic ? postPath(existing.kind, existing.slug) : undefined,
@@ -241,6 +244,7 @@ export class ImportTarget {
     const choice = history.find(isStatusChoice)
     const chosen = choice && (await this.#withRetry(() => this.#blog.posts.revision(id, choice.id)))
     const versions = { ...compared, history, chosenStatus: chosen?.status }
+    if (revealsSource(versions)) return { input: versions.base, yieldsInConflicts: false }
     // Another release may have converted the same source differently. The latest imported revision comes first.
     const areFromOtherRelease = (await this.#findRuns(id, history)).map(
       (runs) => runs.length === 0 || runs.some((run) => run.release !== packageVersion),
@@ -382,8 +386,10 @@ export class ImportTarget {
     // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
     if (this.#isDryRun) {
-      const unpublishes = input.status === 'draft' && last.fields.status === 'published'
-      return { outcome, isConflict: false, differences, unpublishes }
+      const unpublishes = input.status === 'draft' && existing?.status === 'published'
+      const dated = input.publishedAt === last.fields.publishedAt ? existing : input
+      const isScheduled = this.#hasFutureDate(dated)
+      return { outcome, isConflict: false, differences, unpublishes, isScheduled }
     }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
@@ -392,10 +398,15 @@ export class ImportTarget {
     const sourceDate = post.revisedAt ?? (isSameContent ? last.fields.revisedAt : undefined)
     const revisedAt = existing?.revision === last.revisionId ? sourceDate : undefined
     // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
-    const reset = { tagNames: [], language: '', relations: [], ...pickFlags({}) }
+    const reset = { tagNames: [], language: '', relations: [], isDoubtful: false, ...pickFlags({}) }
     const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
-    const options = { ifMatch: [last.revisionId], mode: 'replace', by, yieldsInConflicts } as const
+    const isNewlyHidden = last.fields.isDoubtful === true && input.status === 'draft'
+    const ifMatch =
+      isNewlyHidden && existing?.status === 'published'
+        ? await this.#adoptPublication(existing, last)
+        : [last.revisionId]
+    const options = { ifMatch, mode: 'replace', by, yieldsInConflicts } as const
     let saved = await this.write(({ posts }) => posts.save(id, fields, options))
     const publishes = input.status === 'published' && last.fields.status === 'draft'
     if (publishes && existing?.status === 'draft' && saved?.post.status === 'draft')
@@ -405,12 +416,18 @@ export class ImportTarget {
       isConflict: saved?.merge === 'conflict',
       differences: isEdited && saved ? compare(source, saved.post) : [],
       unpublishes: saved?.post.status === 'draft',
+      isScheduled: this.#hasFutureDate(saved?.post),
     }
+  }
+
+  #hasFutureDate(fields: PostFields | undefined): boolean {
+    return Date.parse(fields?.publishedAt ?? '') > this.#entry.sinceMs
   }
 
   /**
    * Doubt changes no status. A doubtful item replaces nothing that was public. A source that a setting may hide can have
-   * private text, so it updates a public post only if a user has published that post.
+   * private text, so it updates a public post only if a user has published that post. A future date always
+   * applies.
    */
   async #resolveSource(
     post: SourcePost,
@@ -421,11 +438,29 @@ export class ImportTarget {
     const source = keepGuesses(post, wanted, last)
     const doubt = findDoubt(post)?.doubt
     const isPublic = existing?.status === 'published'
-    if (doubt === 'item' && (isPublic || last.status === 'published')) return last
+    const withheld = this.#hasFutureDate(source)
+      ? { ...last, publishedAt: source.publishedAt }
+      : last
+    if (doubt === 'item' && (isPublic || last.status === 'published')) return withheld
     if (doubt === undefined || !isPublic || isSame(source, last)) return source
-    if (!(await this.#readHistory(existing.id)).some(isStatusChoice)) return last
+    if (!(await this.#readHistory(existing.id)).some(isStatusChoice)) return withheld
     const publishedAt = source.publishedAt ?? existing.publishedAt
-    return { ...source, status: 'published', publishedAt }
+    return { ...source, status: 'published', publishedAt, isDoubtful: false }
+  }
+
+  /**
+   * Records a user's publication in the last imported revision, because a draft that is based on a draft would not
+   * unpublish the post. Readers see no change.
+   *
+   * @returns the base for the next save.
+   */
+  async #adoptPublication(existing: PostView, last: Imported): Promise<readonly string[]> {
+    const publishedAt = last.fields.publishedAt ?? existing.publishedAt
+    const options = { ifMatch: [last.revisionId], mode: 'change', by } as const
+    const saved = await this.write(({ posts }) =>
+      posts.save(existing.id, { status: 'published', publishedAt }, options),
+    )
+    return saved?.own ?? options.ifMatch
   }
 
   /**
@@ -462,7 +497,7 @@ const numberedId = (id: string, number: number): string =>
 
 function isSame(a: PostFields, b: PostFields): boolean {
   const names = [...postFieldNames, 'tagNames', 'relations'] as const
-  return names.every((name) => isSameJson(a[name], b[name]))
+  return names.every((name) => isSameJson(a[name], b[name])) && !a.isDoubtful === !b.isDoubtful
 }
 
 const itemErrorCodes: ReadonlySet<string> = new Set([

@@ -8,12 +8,20 @@ import {
 import { containsTex } from '../../../content/syntax/tex.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import type { SourcePost } from '../source/import-source.ts'
+import { findDoubt } from '../text/notes.ts'
 
 export function toStoredFields(post: SourcePost, body: string): PostFields {
   const revisedAt = resolveRevisedAt(post)
   // Pages have no comments and cannot be pinned.
   const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
-  const fields = { math: containsTex(body), ...pickPostFields(post), ...pageFlags, body }
+  const isDoubtful = findDoubt(post) !== undefined
+  const fields = {
+    math: containsTex(body),
+    ...pickPostFields(post),
+    ...pageFlags,
+    body,
+    isDoubtful,
+  }
   return normaliseFields(
     checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
   )

@@ -23,7 +23,9 @@ export function keepGuesses(
     body: reuseStoredMedia(existing.body, wanted.body),
     ...(post.isDefaultAuthor === true && existing.author === '' ? { author: '' } : {}),
     ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
-    ...(findDoubt(post) && existing.status === 'published' ? { status: 'published' } : {}),
+    ...(findDoubt(post) && existing.status === 'published'
+      ? { status: 'published', isDoubtful: false }
+      : {}),
     ...(keepsSlug ? { slug: existing.slug } : {}),
   }
 }

@@ -47,9 +47,9 @@ function importFile(fields: object = {}, text = body, isDryRun = false): Promise
 }
 
 /** Stores the post without a log entry of this release. */
-async function importWithEarlierRelease(): Promise<void> {
+async function importWithEarlierRelease(status: PostInput['status'] = 'published'): Promise<void> {
   const fields = { title: 'Swarms', body, author: '', publishedAt: '2020-01-01T00:00:00Z' }
-  await blog.posts.create({ ...fields, status: 'published' }, { id, by: 'import' })
+  await blog.posts.create({ ...fields, status }, { id, by: 'import' })
 }
 
 describe('after an import by an earlier release', () => {
@@ -290,6 +290,65 @@ describe('a source that may be hidden', () => {
     expect((await read()).status).toBe('draft')
   })
 
+  describe.each([
+    ['the same text', body],
+    ['a private note', `${body}\nThe neighbour was stung.\n`],
+  ])('and then is known to be hidden, with %s', (_, text) => {
+    test.each([
+      ['draft: true', { draft: true }, undefined],
+      ['a password', { password: 'wax' }, ''],
+      ['a literal setting', {}, 'config.ignores.add("swarms.md")'],
+    ])('unpublishes by %s a draft that an author has published', async (_, fields, code) => {
+      addDoubt()
+      await importFile()
+      await edit({ status: 'published' })
+      if (code !== undefined) configure(code)
+      for (const isDryRun of [true, false])
+        expect(await importFile(fields, text, isDryRun)).toMatch(
+          /^published posts that become drafts: .*\/swarms/,
+        )
+      expect(await read()).toMatchObject({ status: 'draft', body: text, conflicts: [] })
+      await edit({ status: 'published' })
+      expect(await importFile(fields, text)).toContain('posts that stay published')
+      expect((await read()).status).toBe('published')
+    })
+
+    test.each(['an import', 'an author'])('postpones a post that %s published', async (who) => {
+      if (who === 'an author') addDoubt()
+      await importFile()
+      if (who === 'an author') await edit({ status: 'published' })
+      addDoubt()
+      for (const isDryRun of [true, false, false])
+        expect(await importFile({ date: '2999-01-01' }, text, isDryRun)).not.toContain('still')
+      expect(await read()).toMatchObject({
+        status: 'published',
+        publishedAt: '2999-01-01T00:00:00.000Z',
+        body: who === 'an author' ? text : body,
+      })
+    })
+  })
+
+  test('unpublishes an undated draft that an author has edited and published', async () => {
+    addDoubt()
+    await importFile({ date: undefined })
+    await edit({ status: 'published', summary: 'Mine' })
+    await importFile({ date: undefined, draft: true })
+    expect(await read()).toMatchObject({ status: 'draft', summary: 'Mine', conflicts: [] })
+    configure('')
+    await edit({ status: 'published' })
+    await importFile({ date: undefined }, corrected)
+    expect(await read()).toMatchObject({ status: 'published', summary: 'Mine', body: corrected })
+  })
+
+  test('leaves a post public that an author published after its source became hidden', async () => {
+    addDoubt()
+    await importFile()
+    await importFile({ draft: true })
+    await edit({ status: 'published' })
+    expect(await importFile({ draft: true })).toContain('posts that stay published')
+    expect((await read()).status).toBe('published')
+  })
+
   test('leaves a public post unchanged if its front matter is unreadable', async () => {
     await importFile()
     const before = await read()
@@ -320,6 +379,17 @@ test('a conflict shows the changed source if this release imported the post', as
   await edit({ title: 'Mine' })
   await importFile({ title: 'Theirs' })
   expect(await read()).toMatchObject({ title: 'Theirs', conflicts: [{ field: 'title' }] })
+})
+
+test.each([
+  ['this', () => importFile({ draft: true })],
+  ['an earlier', () => importWithEarlierRelease('draft')],
+])('a hidden source does not update a published draft from %s release', async (_, importDraft) => {
+  await importDraft()
+  const { revision } = await edit({ status: 'published' })
+  for (const text of [body, `${body}\nThe neighbour was stung.\n`])
+    expect(await importFile({ draft: true }, text)).toContain('posts that stay published')
+  expect(await read()).toMatchObject({ revision, body })
 })
 
 describe('a draft whose source is now published', () => {
