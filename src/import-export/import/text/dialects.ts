@@ -15,7 +15,10 @@
  */
 
 import { nameToEmoji } from 'gemoji'
-import { replaceMatches } from '../../../content/syntax/fences.ts'
+import type { MarkedToken, Token } from 'marked'
+import { isHeavy, lexInline } from '../../../content/markdown/markdown.ts'
+import { applyEdits, replaceMatches, type Edit } from '../../../content/syntax/fences.ts'
+import { splitMarkdownBlocks } from '../../../content/syntax/markdown-blocks.ts'
 import { placeholderSource, rewriteProse, type Literals } from './literals.ts'
 import { fromKramdown, keepCodeInCells, unwrapAttributeLists } from './kramdown.ts'
 import { convertGists } from './links.ts'
@@ -47,9 +50,10 @@ const tagsOnly = /^(?:#[^\s#]+[ \t]+)+#[^\s#]+[ \t]*$/
  */
 const tocMarker =
   /^[ \t]*(?:\[\[?_?toc_?\]\]?|@\[toc\](?:\([^()\n]*\))?)[ \t]*$|^ {0,3}(?:[-*+]|\d+\.)[ \t][^\n]{0,200}\n[ \t]{0,9}\{:[^{}\n]{0,200}\btoc\b[^{}\n]{0,200}\}[ \t]*$/gim
-const highlight = /(?<![=\w])==(?=[^\s=])([^\n=]*[^\s=])==(?![=\w])/g
+const highlight = /(?<![=\w])==(?=[^\s=])((?:[^=]|=(?!=))*[^\s=])==(?![=\w])/g
+const tableCell = /(?:\\.|[^|\n])+/g
 const looseTarget =
-  /(\]\([ \t]*)(?![ \t])((?:[^()<>"\n]|\([^()<>"\n]*\))+?)(?<![ \t])((?:[ \t]+(?:"[^"\n]*"|'[^'\n]*'|\([^()\n]*\)))?[ \t]*\))/g
+  /(\]\([ \t]*)(?![ \t])((?:[^()<>"\n]|\([^()<>"\n]*\))+?)(?<![ \t])((?:[ \t]+(?:"[^"\n]*"|'(?:\\.|[^\\'\n])*'|\([^()\n]*\)))?[ \t]*\))/g
 
 /** Obsidian writes a video embed as an image, and Notion as a link whose text is its URL. */
 const embed = /^([ \t]*)(!?)\[([^[\]\n]*)\]\((https?:\/\/[^\s()]+)\)[ \t]*$/gm
@@ -113,7 +117,7 @@ function withEmoji(text: string): string {
 }
 
 const inlineFootnote =
-  /\^\[((?:[^[\]\n]|\[[^[\]\n]*\](?:\([^()\s]*\))?)*)\](?!\^|\((?:https?:|\/))/g
+  /(?<!\\)\^\[((?:\\.|[^\\[\]\n]|\[(?:\\.|[^\\[\]\n])*\](?:\([^()\s]*\))?)*)\](?!\^|\((?:https?:|\/))/g
 
 function convertInlineFootnotes(text: string): string {
   if (!text.includes('^[')) return text
@@ -133,7 +137,9 @@ function withHeadings(text: string, areAllShort: boolean): string {
   return replaceMatches(text, heading, (found) => {
     const [line, indent = '', marks = '', blank, label = '', close = ''] = found
     if (blank === '' && !areAllShort && tagsOnly.test(line)) return undefined
-    return `${indent}${marks} ${label}${close === marks ? '' : close}`.trimEnd()
+    // In `# Learn C#`, the last character is text.
+    const isClosed = close === marks && (marks !== '#' || blank === '')
+    return `${indent}${marks} ${label}${isClosed ? '' : close}`.trimEnd()
   })
 }
 
@@ -154,31 +160,56 @@ function convertEmbeds(text: string): string {
   })
 }
 
-function withHighlights(text: string): string {
-  if (!text.includes('==')) return text
-  return replaceMatches(text, highlight, ([, label = '']) => `<mark>${label}</mark>`)
+/** Rewrites each paragraph, heading, table cell and HTML block that has `marker`. Emphasis cannot cross their ends. */
+function rewriteInline(text: string, marker: string, rewrite: (inline: string) => string): string {
+  if (!text.includes(marker)) return text
+  const edits = splitMarkdownBlocks(text, 'post').map(({ kind, start, end }): Edit => {
+    const source = text.slice(start, end)
+    if (!source.includes(marker)) return [start, end, undefined]
+    return [start, end, kind === 'table' ? source.replace(tableCell, rewrite) : rewrite(source)]
+  })
+  return applyEdits(text, edits)
 }
 
-const strong = /(?<![*\\])\*\*(?=[^\s*])([^*\n]*[^\s*])([ \t\u00a0]*)\*\*(?!\*)/g
+const withHighlights = (text: string): string =>
+  rewriteInline(text, '==', (inline) => inline.replace(highlight, '<mark>$1</mark>'))
+
+const strong = /(?<![*\\])\*\*(?=[^\s*])([^*]*[^\s*])(\s*)\*\*(?!\*)/g
+/** Stands for an asterisk that is not literal text. A Unicode noncharacter. */
+const usedAsterisk = '\ufdd0'
 
 /**
- * Converts bold text that CommonMark would ignore: `**` between inner punctuation and a letter, or a closing `**` after
- * whitespace.
+ * Converts bold text that the renderer would ignore: `**` between inner punctuation and a letter, or a closing `**`
+ * after whitespace.
  *
  * @param isLoose - whether the old renderer accepted all of these. Otherwise only `**` after a non-breaking space is
  *   converted.
  */
 function withBold(text: string, isLoose: boolean): string {
-  if (!text.includes(isLoose ? '**' : '\u00a0**')) return text
-  return replaceMatches(text, strong, (found) => {
-    const { 0: fullMatch, 1: label = '', 2: blank = '', index } = found
+  const convertPair = (found: RegExpExecArray): string | undefined => {
+    const { 0: pair, 1: label = '', 2: blank = '', index, input } = found
+    if (pair.includes('\n')) return undefined
     if (!isLoose && !(blank.endsWith('\u00a0') && isLetter(label.charAt(0)))) return undefined
     const isIgnored =
       blank !== '' ||
-      (/^[\p{P}\p{S}]/u.test(label) && isLetter(text.charAt(index - 1))) ||
-      (/[\p{P}\p{S}]$/u.test(label) && isLetter(text.charAt(index + fullMatch.length)))
+      (/^[\p{P}\p{S}]/u.test(label) && isLetter(input.charAt(index - 1))) ||
+      (/[\p{P}\p{S}]$/u.test(label) && isLetter(input.charAt(index + pair.length)))
     return isIgnored ? `<strong>${label}</strong>${blank}` : undefined
-  })
+  }
+  const convertTokens = (source: string, tokens: readonly Token[]): string => {
+    const parts = (tokens as readonly MarkedToken[]).map((token) => {
+      if (token.type === 'text') return token.raw
+      const raw = 'tokens' in token ? convertTokens(token.raw, token.tokens) : token.raw
+      return raw.replaceAll('*', usedAsterisk)
+    })
+    const converted = replaceMatches(parts.join(''), strong, convertPair)
+    return source.replace(tokens.map(({ raw }) => raw).join(''), () => converted)
+  }
+  return rewriteInline(text, isLoose ? '**' : '\u00a0**', (inline) =>
+    isHeavy(inline) || inline.includes(usedAsterisk)
+      ? inline
+      : convertTokens(inline, lexInline(inline)).replaceAll(usedAsterisk, '*'),
+  )
 }
 
 const isLetter = (char: string): boolean => /[\p{L}\p{N}]/u.test(char)

@@ -62,12 +62,53 @@ test.each([
 test.each([
   ['**Note:**bring **salt**', '<strong>Note:</strong>bring **salt**'],
   ['**Salt **and **oil**, 2 ** 3 ** 4', '<strong>Salt</strong> and **oil**, 2 ** 3 ** 4'],
-  ['Only**(*10*)**', 'Only**(*10*)**'],
+  ['Only**(*10*)**', 'Only<strong>(*10*)</strong>'],
   ['Only**“ten”**.', 'Only<strong>“ten”</strong>.'],
   ['`**Note:**bring` 2 **3 `**/` *** a', '`**Note:**bring` 2 **3 `**/` *** a'],
 ])("keeps kramdown's bold text between punctuation and letters: %s", (text, expected) => {
   expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(expected)
   expect(convertDialect(text)).toBe(text)
+})
+
+test.each([
+  'Feed the **rye\nstarter**, then add **salt** to it.',
+  'Ask [**the old\nmiller**](/miller) or [**Eva**](/eva).',
+  '> Use **very *cold* water**, not **milk**.',
+  '- **Fold\n  twice**;\u00a0**rest** once',
+  '**Rye\nbread**s\u00a0**and** rolls',
+  '***Rye* bread**, or **wheat**',
+  '**黑麦\n面包：**和**盐**',
+  '[Flour](/a**b:**c) <a title="**b:**c">d</a>',
+  '| A | B |\n| - | - |\n| **a | b **c |',
+  '**Rye\nbread:**bake, then **cool',
+])('leaves valid bold text and unrelated asterisks unchanged: %j', (text) => {
+  expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(text)
+  expect(convertDialect(text)).toBe(text)
+})
+
+test.each([
+  ['**Rye\nbread**, **Note:**bake', '**Rye\nbread**, <strong>Note:</strong>bake'],
+  ['**A *b*:**c **d:**e', '<strong>A *b*:</strong>c <strong>d:</strong>e'],
+  [
+    '[**Note:**bake](/a) ~~so **b **c~~',
+    '[<strong>Note:</strong>bake](/a) ~~so <strong>b</strong> c~~',
+  ],
+  ['- a **b\n- **[C](/c):**d', '- a **b\n- <strong>[C](/c):</strong>d'],
+  ['| **A:**b |\n| - |', '| <strong>A:</strong>b |\n| - |'],
+  ['<div>**A:**b</div>', '<div><strong>A:</strong>b</div>'],
+])('converts only the bold text that would show its asterisks: %j', (text, expected) => {
+  expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(expected)
+})
+
+test.each([
+  ['==黑麦\n面包==和==盐==', '<mark>黑麦\n面包</mark>和<mark>盐</mark>'],
+  ['==(a = 1)==/==(b)==', '<mark>(a = 1)</mark>/<mark>(b)</mark>'],
+  ['- ==a\n- b==\n\nTitle\n==\n==c\n\nd==', undefined],
+  ['##A\n\n# Learn C#', '## A\n\n# Learn C#'],
+  ['Salt^[see \\] here] \\^[not this]', 'Salt[^note-1] \\^[not this]\n\n[^note-1]: see \\] here\n'],
+  ["[Rye](/rye 'Eva\\'s best/worst')", undefined],
+])('pairs other markers with their own closing marker: %j', (text, expected) => {
+  expect(convertDialect(text, { hasHighlights: true })).toBe(expected ?? text)
 })
 
 test('moves inline footnotes to the end', () => {
