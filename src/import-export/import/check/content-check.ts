@@ -7,6 +7,8 @@ import { decodeUri, oneLine, unique } from '../../../common/text.ts'
 import type { OriginalPost, SourcePost } from '../source/import-source.ts'
 import type { SourceField } from '../text/attachments.ts'
 import { replaceEnclosed } from '../../../content/syntax/fences.ts'
+import { isInside } from '../../../content/syntax/markdown-code.ts'
+import { literalRanges } from '../text/literals.ts'
 import { findings, templateNotes, type Note } from '../text/notes.ts'
 import { splitWords } from '../text/words.ts'
 import { decoratingScript, type Content } from './html-content.ts'
@@ -39,6 +41,10 @@ const leftoverSyntax = new RegExp(
 /** Headings, fences and bold text that show as text, usually because they directly follow HTML. */
 const leftoverMarkdown =
   /^(?:#{2,6} \S|```)[^\n]{0,100}|(?<![\w*])\*\*\p{L}[^*\n]{0,100}(?<! )\*\*(?![\w*])/gmu
+
+/** Comments that Gatsby and Docusaurus remove from code when they highlight its lines. */
+const codeMarker =
+  /(?:\/\/|#|\/\*|<!--) ?(?:highlight|hide)-(?:(?:next-)?line|start|end|range ?\{[\d, -]{1,40}\})(?= ?(?:\*\/|-->)|[ \t]*$)/gm
 
 export interface CheckedPost {
   readonly notes: readonly Note[]
@@ -92,7 +98,10 @@ export async function checkContent(
         .filter(({ kind }) => Object.values<string>(templateNotes).includes(kind))
         .map(({ text }) => text.replace(/ .*/, '')),
     ),
-    ...toNotes(findings.syntax, findLeftovers(original, rendered.content)),
+    ...toNotes(findings.syntax, [
+      ...findLeftovers(original, rendered.content),
+      ...findCodeMarkers(post.body),
+    ]),
     ...toNotes(
       findings.fields,
       original.fields
@@ -153,6 +162,12 @@ function isFieldMissing(
     !/^a:\d+:\{|^audio\/|^video\//m.test(value) &&
     findMissingText(content, rendered).length > 0
   )
+}
+
+function findCodeMarkers(body: string): readonly string[] {
+  const markers = [...body.matchAll(codeMarker)]
+  const code = markers.length === 0 ? [] : literalRanges(body, ['fenced'])
+  return markers.filter(({ index }) => isInside(code, index)).map(([marker]) => marker)
 }
 
 function findLeftovers(

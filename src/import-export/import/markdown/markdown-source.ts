@@ -109,6 +109,7 @@ export function markdownSource(
       const folder = { files, site, oldSite, fetched, listener, nowMs, conventions, ...blog }
       const { planned, skipped, skippedFiles } = await planPosts(folder, cachedCharsMax)
       reportUnsupportedFiles(folder)
+      reportCommentFiles(folder)
       const rules = await readRedirectRules(files, listPublishedFolders(site))
       const oldUrls = new OldUrls(
         planned.toSorted((a, b) => a.rank - b.rank),
@@ -166,6 +167,16 @@ function reportUnsupportedFiles(folder: FolderContext): void {
     const text = 'if it lists posts or subscribers, import it separately'
     listener.noted(path, { kind: 'CSV files that were not read', text })
   }
+}
+
+/** Staticman stores each comment in a data file. */
+const commentFile = /^(.*?(?<![^/])_?data\/comments)\/.*\.(?:ya?ml|json)$/
+
+function reportCommentFiles({ files, listener }: FolderContext): void {
+  const folders = files.paths.flatMap((path) => commentFile.exec(path)?.[1] ?? [])
+  if (folders[0] === undefined) return
+  const text = `${pluralise(folders.length, 'file')} not imported`
+  listener.noted(folders[0], { kind: 'skipped: comment folders', text, isSkipped: true })
 }
 
 /** Samples are spread across the folder to cover both standard and daylight saving time. */

@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../../src/store/blog/blog.ts'
+import { listNotes } from '../../../../../src/import-export/import/import-report.ts'
 import { openImport } from '../../../../../src/import-export/import/open-import.ts'
 import type { Note } from '../../../../../src/import-export/import/text/notes.ts'
 import { realClock } from '../../../../support/real-clock.ts'
@@ -63,6 +64,21 @@ test('suggests importing the feed when a site stores its posts in SQLite', async
   const noted = (_origin: string, note: Note): number => notes.push(note.text)
   await opened.run({ blog, clock: realClock(), listener: { ...recordingListener(), noted } })
   expect(notes.join()).toContain("import the site's feed")
+})
+
+test('counts the comment files of Staticman in one note', async () => {
+  writeInto(root, {
+    'a.md': dated('2020-01-01'),
+    '_data/comments/a/1.yml': 'name: Ana',
+    '_data/comments/b/2.json': '{}',
+    '_data/comments.yml': 'enabled: true',
+    'metadata/comments/3.yml': 'name: Ben',
+  })
+  const opened = await openImport(root, { format: undefined, html: 'markdown', media: undefined })
+  const report = await opened.run({ blog, clock: realClock(), listener: recordingListener() })
+  expect(listNotes(report)).toEqual([
+    'skipped: comment folders: _data/comments: 2 files not imported',
+  ])
 })
 
 test("skips a README in a site's source code", async () => {
