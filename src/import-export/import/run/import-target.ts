@@ -6,12 +6,7 @@
  * out of the listings.
  */
 
-import { isSameJson } from '../../../../buckets/canonical-json.ts'
-import {
-  postFieldNames,
-  pickFlags,
-  type PostFields,
-} from '../../../../buckets/posts/fields/post-fields.ts'
+import { pickFlags, type PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { packageVersion } from '../../../common/package-version.ts'
 import { retryWhileBusy, limitConcurrency } from '../../../common/async.ts'
 import { ignoreStoreError, InvalidInputError, StoreError } from '../../../common/errors.ts'
@@ -46,7 +41,12 @@ import {
   staysDraft,
   type Versions,
 } from './blog-edits.ts'
-import { lastImported, listRevisions, type Imported } from './imported-revisions.ts'
+import {
+  adoptPublication,
+  lastImported,
+  listRevisions,
+  type Imported,
+} from './imported-revisions.ts'
 import { createLogEntry, type LogEntry } from './log-entry.ts'
 import {
   chooseCandidate,
@@ -54,6 +54,7 @@ import {
   type Candidate,
   type SourceIdentity,
 } from './post-identity.ts'
+import { isSame } from './stored-fields.ts'
 import { keepGuesses, reuseStoredMedia } from './stored-guesses.ts'
 
 const by = systemActors.importer
@@ -402,10 +403,11 @@ export class ImportTarget {
     const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
     const isNewlyHidden = last.fields.isDoubtful === true && input.status === 'draft'
-    const ifMatch =
+    const adopted =
       isNewlyHidden && existing?.status === 'published'
-        ? await this.#adoptPublication(existing, last)
-        : [last.revisionId]
+        ? await this.write(({ posts }) => adoptPublication(posts, existing, last))
+        : undefined
+    const ifMatch = adopted?.own ?? [last.revisionId]
     const options = { ifMatch, mode: 'replace', by, yieldsInConflicts } as const
     let saved = await this.write(({ posts }) => posts.save(id, fields, options))
     const publishes = input.status === 'published' && last.fields.status === 'draft'
@@ -449,21 +451,6 @@ export class ImportTarget {
   }
 
   /**
-   * Records a user's publication in the last imported revision, because a draft that is based on a draft would not
-   * unpublish the post. Readers see no change.
-   *
-   * @returns the base for the next save.
-   */
-  async #adoptPublication(existing: PostView, last: Imported): Promise<readonly string[]> {
-    const publishedAt = last.fields.publishedAt ?? existing.publishedAt
-    const options = { ifMatch: [last.revisionId], mode: 'change', by } as const
-    const saved = await this.write(({ posts }) =>
-      posts.save(existing.id, { status: 'published', publishedAt }, options),
-    )
-    return saved?.own ?? options.ifMatch
-  }
-
-  /**
    * “Save draft” conflicts with the import's publication even if it changed only a setting. Resolves that conflict,
    * unless the post was saved again after `checked`, which `staysDraft` has examined.
    */
@@ -494,11 +481,6 @@ export class ImportTarget {
 /** The ids of unrelated posts that share a key, in the order in which they were imported. */
 const numberedId = (id: string, number: number): string =>
   number === 0 ? id : derivedId('import', 'namesake', id, String(number))
-
-function isSame(a: PostFields, b: PostFields): boolean {
-  const names = [...postFieldNames, 'tagNames', 'relations'] as const
-  return names.every((name) => isSameJson(a[name], b[name])) && !a.isDoubtful === !b.isDoubtful
-}
 
 const itemErrorCodes: ReadonlySet<string> = new Set([
   'BLOG_INVALID_INPUT',

@@ -1,8 +1,8 @@
-/** Reads the revisions that imports have saved. */
+/** The revisions that imports save. */
 
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
-import type { Posts, RevisionSummary } from '../../../store/blog/blog.ts'
+import type { Posts, PostView, RevisionSummary, SaveResult } from '../../../store/blog/blog.ts'
 
 export interface Imported {
   readonly revisionId: string
@@ -22,6 +22,20 @@ export async function lastImported(posts: Posts, id: string): Promise<Imported |
     return fields === undefined ? undefined : { revisionId, fields }
   }
   return undefined
+}
+
+/**
+ * Applies a user's publication to the last imported revision, because a draft that is based on a draft would not
+ * unpublish the post. Readers see no change.
+ */
+export function adoptPublication(
+  posts: Posts,
+  post: PostView,
+  last: Imported,
+): Promise<SaveResult | undefined> {
+  const publishedAt = last.fields.publishedAt ?? post.publishedAt
+  const options = { ifMatch: [last.revisionId], mode: 'change', by: systemActors.importer } as const
+  return posts.save(post.id, { status: 'published', publishedAt }, options)
 }
 
 /** Yields a post's revisions, newest first. */

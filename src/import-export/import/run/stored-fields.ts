@@ -1,8 +1,10 @@
 /** Normalises a source's fields as the store does, so that they can be compared with the stored post. */
 
+import { isSameJson } from '../../../../buckets/canonical-json.ts'
 import {
   normaliseFields,
   pickPostFields,
+  postFieldNames,
   type PostFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import { containsTex } from '../../../content/syntax/tex.ts'
@@ -25,6 +27,11 @@ export function toStoredFields(post: SourcePost, body: string): PostFields {
   return normaliseFields(
     checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
   )
+}
+
+export function isSame(a: PostFields, b: PostFields): boolean {
+  const names = [...postFieldNames, 'tagNames', 'relations'] as const
+  return names.every((name) => isSameJson(a[name], b[name])) && !a.isDoubtful === !b.isDoubtful
 }
 
 /** The modification date defaults to the publication date. */
