@@ -12,7 +12,12 @@ import { linkTo, SavedAt } from '../common/components.tsx'
 import { editorPath, historyPath } from '../common/paths.ts'
 import { MarkdownSource } from '../diff/diff-view.tsx'
 import type { ConflictOption, EditConflict, EditConflicts } from './edit-conflicts.ts'
-import { compareVersions, type ComparedPassage, type PassageHtml } from './passages.ts'
+import {
+  compareVersions,
+  markSharedChanges,
+  type ComparedPassage,
+  type PassageHtml,
+} from './passages.ts'
 import { isInPlace } from '../../../../store/blog/resolution.ts'
 
 /** The length of the quotation in a row's label. The row shows the rest. */
@@ -64,12 +69,13 @@ interface VersionsProps {
 
 /** A row for each author's changes, and the complete result of each choice. */
 export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps): Child {
-  const { heading, original, versions, both, current, hasLaterTyping } = conflict
+  const { heading, original, versions, sides, both, current, hasLaterTyping } = conflict
   const { conflicts: messages, editorScript } = useAdminMessages()
   const compare = compareVersions(
     original,
     versions.flatMap(({ passage }) => passage ?? []),
     { alt: editorScript.altTextLabel },
+    sides,
   )
   const toChoices = (option: ConflictOption | undefined, name: string | number): Choice[] => {
     if (option === undefined) return []
@@ -77,6 +83,9 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
     return [{ ...option, id: `resolve-${conflict.id}-${name}`, compared }]
   }
   const authors = versions.flatMap(toChoices).sort((a, b) => compareText(a.title, b.title))
+  const excerpts = authors.map(({ compared }) => compared?.excerpt.text ?? '')
+  const markShared = (html: PassageHtml): PassageHtml =>
+    sides ? { ...html, text: markSharedChanges(html.text, excerpts) } : html
   const currents = toChoices(current, 'current')
   const isFirst = hasLaterTyping === true || versions.length < 2
   // A page without buttons shows only what somebody wrote.
@@ -97,7 +106,7 @@ export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps
           <div class="changes" id={`${row.id}-text`}>
             {/* The label comes first, so that it is visible whenever the button is. */}
             <RestoredLabel id={row.id} text={quoteRestored(row, quotationCharsMax)} />
-            <PassageText html={row.compared?.excerpt} />
+            <PassageText html={row.compared && markShared(row.compared.excerpt)} />
           </div>
           {renderButton?.(row, `${row.id}-text`)}
         </div>
@@ -138,9 +147,9 @@ interface ConflictProps {
 }
 
 function Explanation({ postId, post, conflict }: ConflictProps): Child {
-  const { saved, versions, hasLaterTyping, keepsOtherEdits } = conflict
+  const { saved, versions, sides, hasLaterTyping } = conflict
   const messages = useAdminMessages().conflicts
-  const kept = keepsOtherEdits && messages.otherEditsKept
+  const kept = sides && !hasLaterTyping && messages.otherEditsKept
   const hint = (text: Child): Child =>
     (text || kept) && (
       <p class="when">

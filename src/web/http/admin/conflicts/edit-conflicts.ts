@@ -58,11 +58,11 @@ export interface EditConflict {
   readonly original: Passage | undefined
   /** The result of choosing each author. */
   readonly versions: readonly ConflictOption[]
-  /** A version includes edits of the other author. */
-  readonly keepsOtherEdits: boolean
+  /** What each author wrote. Absent unless a version also includes edits of the other author. */
+  readonly sides: readonly Passage[] | undefined
   readonly both: ConflictOption | undefined
-  /** The working copy's text, for an overlap in which it differs from every version. */
-  readonly current?: ConflictOption | undefined
+  /** The text of the working copy or the post, if it differs from every version. */
+  readonly current: ConflictOption | undefined
   /** `current` has words that were typed after the overlap, and that the versions lack. */
   readonly hasLaterTyping?: boolean
   /** Absent for an overlap. */
@@ -114,6 +114,16 @@ async function renderPassage(
   return parsePassage(body, html)
 }
 
+async function renderSides(
+  context: AdminContext,
+  copy: WorkingCopyView,
+  sides: readonly { readonly text: string }[],
+  choiceTexts: readonly string[],
+): Promise<EditConflict['sides']> {
+  if (sides.every(({ text }, at) => text === choiceTexts[at])) return undefined
+  return Promise.all(sides.map(({ text }) => renderPassage(context, copy, 'body', text)))
+}
+
 function formatHeading({ locale }: AdminContext, names: readonly string[], field: string): string {
   const { changedBy, changedTwice } = locale.admin.conflicts
   const [name = locale.admin.actors.somebody, ...others] = new Set(names.toSorted(compareText))
@@ -155,7 +165,7 @@ export async function describeOverlap(
   return omitRepeatingOption({
     id,
     hasLaterTyping,
-    keepsOtherEdits: texts.some((text, at) => text !== versions[at]?.text),
+    sides: await renderSides(context, copy, versions, texts),
     heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
     original: base === undefined ? undefined : await renderPassage(context, copy, field, base),
     versions: await Promise.all(
@@ -190,6 +200,13 @@ async function describeSavedConflict(
   const isLive = post.status === 'published'
   const mayResolve = id === getStoredId(saved) && (!isLive || hasRole(signedIn.role, 'author'))
   const mayReplace = mayResolve && isInPlace(saved) && !hidden.isUnreadable
+  const isEdited =
+    !isInPlace(saved) ||
+    (shown.by === '' && !shown.isUnreadable) ||
+    ((field === 'body' || field === 'title') && !copy.values[field].includes(shown.text.trim()))
+  const [hiddenText = hidden.text, shownText = shown.text] =
+    isEdited || isSplitMove || isShared ? [] : listSavedChoiceTexts(saved)
+  const isShownCurrent = shownText === shown.text
   const seen = { id, was: post.revision, isLive }
   const describeSide = async (side: 'hidden' | 'shown', text: string, role: string) => {
     const { by, savedAt, isUnreadable } = saved[side]
@@ -198,7 +215,7 @@ async function describeSavedConflict(
         ? { ...seen, resolution: side }
         : { ...seen, resolution: 'own', text }
     return {
-      title: name === other ? role : displayNameOf(by),
+      title: name === other && isShownCurrent ? role : displayNameOf(by),
       savedAt,
       passage: isUnreadable ? undefined : await renderPassage(context, copy, field, text),
       action: (side === 'shown' ? mayResolve : mayReplace) ? action : undefined,
@@ -210,15 +227,14 @@ async function describeSavedConflict(
     label: messages.keepBoth,
     action: { ...seen, resolution: 'both' },
   })
+  const describeCurrent = async (): Promise<ConflictOption> => ({
+    title: messages.currentText,
+    passage: await renderPassage(context, copy, field, shown.text),
+    label: messages.keepCurrent,
+    action: mayResolve ? { ...seen, resolution: 'shown' } : undefined,
+  })
   const isDeletion = field === 'status' && hidden.text === 'deleted'
-  const isEdited =
-    !isInPlace(saved) ||
-    (shown.by === '' && !shown.isUnreadable) ||
-    ((field === 'body' || field === 'title') && !copy.values[field].includes(shown.text.trim()))
-  const [hiddenText = hidden.text, shownText = shown.text] =
-    isEdited || isSplitMove || isShared ? [] : listSavedChoiceTexts(saved)
-  const keepUnnamed = shownText === shown.text ? messages.keepCurrent : messages.useThis
-  const keep = isEdited || name === other ? keepUnnamed : messages.keepVersionBy
+  const keep = isEdited || name === other ? messages.keepCurrent : messages.keepVersionBy
   const replace = name === other ? messages.useThis : messages.useVersionBy
   const kind = (await web.layoutCache.settings()).kinds.find((each) => each.name === post.type)
   const subject = field === 'body' ? messages.samePassage : conflictName(saved, kind, locale.admin)
@@ -226,7 +242,7 @@ async function describeSavedConflict(
     id,
     saved,
     isSplitMove,
-    keepsOtherEdits: hiddenText !== hidden.text || shownText !== shown.text,
+    sides: await renderSides(context, copy, [hidden, shown], [hiddenText, shownText]),
     heading: isDeletion
       ? fill(messages.deletedBy, { name, other })
       : formatHeading(context, [name, other], subject),
@@ -241,9 +257,12 @@ async function describeSavedConflict(
       },
       {
         ...(await describeSide('shown', shownText, messages.currentVersion)),
-        label: fill(isDeletion ? messages.keepPost : keep, { name: other }),
+        label: fill(isDeletion ? messages.keepPost : isShownCurrent ? keep : replace, {
+          name: other,
+        }),
       },
     ],
+    current: isShownCurrent ? undefined : await describeCurrent(),
     both:
       mayReplace && !isSplitMove && offersBoth(saved, post.body) ? await describeBoth() : undefined,
   })

@@ -138,12 +138,14 @@ function markMoves(parts: readonly DiffPart[]): void {
 /**
  * Without an original, each passage marks only the words that another version lacks.
  *
+ * @param sides - what each author wrote, if the versions include more than that.
  * @returns a function that compares one of `versions`, or a text that was made from them.
  */
 export function compareVersions(
   original: Passage | undefined,
   versions: readonly Passage[],
   labels: DiffOptions['labels'],
+  sides: readonly Passage[] = versions,
 ): (passage: Passage) => ComparedPassage {
   const hasOriginal = Boolean(original?.source)
   const view = hasOriginal ? 'inline' : 'after'
@@ -172,17 +174,17 @@ export function compareVersions(
       sourceResult: markdown?.after,
     }
   }
-  const diffs = new Map(versions.map((version) => [version, diff(version)]))
+  const diffs = new Map(sides.map((side) => [side, diff(side)]))
   const [first] = diffs.values()
   const originalWords =
     first && hasOriginal && !original?.isValue ? selectSide(first.parts, 'old') : []
-  // For each word of the original, the number of versions that have it.
+  // For each word of the original, the number of sides that have it.
   const counts = new Uint32Array(originalWords.length)
   for (const { parts } of diffs.values())
     for (const origin of matchWords(originalWords, selectSide(parts, 'new')))
       if (origin >= 0) counts[origin] = (counts[origin] ?? 0) + 1
   const removed = new Set(
-    versions.flatMap((each) =>
+    sides.flatMap((each) =>
       each.nodes ? subtract(listInvisibleAttributes(original), listInvisibleAttributes(each)) : [],
     ),
   )
@@ -195,7 +197,8 @@ export function compareVersions(
     for (const [at, word] of words.entries()) {
       const isRemoved = (counts[origins[at] ?? -1] ?? diffs.size) < diffs.size
       // An author's row shows all new words, which may match by chance. Other choices have only their label.
-      if (isRemoved && !(diffs.has(passage) && word.change && !word.role)) word.role = 'restored'
+      if (isRemoved && !(versions.includes(passage) && word.change && !word.role))
+        word.role = 'restored'
     }
     return {
       excerpt: { text: renderExcerpt(parts), source: renderExcerpt(sourceParts) },
@@ -206,4 +209,15 @@ export function compareVersions(
       ),
     }
   }
+}
+
+/** A deletion with its replacement, or an insertion. */
+const changePattern = /<del>.*?<\/del>(?: ?<ins>.*?<\/ins>)?|<ins>.*?<\/ins>/gs
+
+/** Marks the changes that are in every excerpt, so that the disputed ones stand out. */
+export function markSharedChanges(html: string, excerpts: readonly string[]): string {
+  const changes = excerpts.map((each) => new Set(each.match(changePattern)))
+  return html.replace(changePattern, (change) =>
+    changes.every((all) => all.has(change)) ? `<span class="shared">${change}</span>` : change,
+  )
 }

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { PostView } from '../../../../../../src/store/blog/blog.ts'
 import { parseAttributes } from '../../../../../../src/testing/simulator/clients/sent-form.ts'
 import { EditorServers } from '../../../../../support/editor-servers.ts'
+import { buttonField } from '../../../../../support/sent-form.ts'
 import {
   createBlogServer,
   plainText,
@@ -94,9 +95,11 @@ describe.each([
   ] as const)('is asked once, and keeps the other edits if %s is chosen', async (author, page) => {
     const html = await load(page)
     expect(html.split('class="conflict"')).toHaveLength(2)
-    expect(html).toContain('Edits that do not conflict are kept')
+    expect(html).toContain('keeps the other author’s edits')
     for (const row of html.split('class="version compared"').slice(1, 3))
-      expect(row.split('<button')[0]).toMatch(/<del>[^<]*555 0142.*<ins>[^<]*Dogs/)
+      expect(row.split('<button')[0]).toMatch(
+        /costs <del>480.*"shared"><del>[^<]*555 0142.*"shared"><ins>[^<]*Dogs/,
+      )
 
     await submit(findChoice(html, author))
     for (const each of ['', '/conflicts']) expect(await load(each)).not.toContain('name="resolve"')
@@ -139,6 +142,23 @@ describe('a saved conflict', () => {
     expect(await listResolutions()).toEqual(['own', 'shown', 'both'])
   })
 
+  test('has a row for the text that readers see if both choices change it', async () => {
+    await save(edits)
+    const { body } = await servers.readPost()
+    const html = await load('/conflicts')
+    expect(html).not.toContain('(current)')
+    await submit(buttonField(html, 'Keep the current text')['resolve']!)
+    expect(await servers.readPost()).toMatchObject({ body, conflicts: [] })
+  })
+
+  test('quotes all that “Keep both” restores, also a word that a new sentence repeats', async () => {
+    await save({ ann: edits.ann, ben: write(520, call, ' Dogs have to wait outside.') })
+    const text = plainText(await load('/conflicts'))
+    expect(text.match(/(?:Keep both )?Restores “.*?”/g)).toEqual([
+      `Keep both Restores “${call.trim()}”`,
+    ])
+  })
+
   test('starts a new version from the text that has the other edits', async () => {
     await save(edits)
     const [, text] = /<textarea[^>]*>\n?([^<]*)/.exec(await load('/conflicts'))!
@@ -148,7 +168,7 @@ describe('a saved conflict', () => {
   test('offers whole sides if the passage has three versions', async () => {
     await save({ ...edits, cho: write(600, call).replace('noon', 'dawn') })
     expect(await listResolutions()).not.toContain('own')
-    expect(await load('/conflicts')).not.toContain('are kept')
+    expect(await load('/conflicts')).not.toContain('keeps the other')
   })
 
   test('offers only the current text if the passage was edited since', async () => {
