@@ -71,11 +71,13 @@ interface VersionsProps {
 export function ConflictVersions({ conflict, hint, renderButton }: VersionsProps): Child {
   const { heading, original, versions, sides, both, current, hasLaterTyping } = conflict
   const { conflicts: messages, editorScript } = useAdminMessages()
+  const listPassages = (options: readonly (ConflictOption | undefined)[]) =>
+    options.flatMap((each) => each?.passage ?? [])
   const compare = compareVersions(
     original,
-    versions.flatMap(({ passage }) => passage ?? []),
+    listPassages([...versions, current]),
     { alt: editorScript.altTextLabel },
-    sides,
+    sides ?? listPassages(versions),
   )
   const toChoices = (option: ConflictOption | undefined, name: string | number): Choice[] => {
     if (option === undefined) return []

@@ -27,7 +27,7 @@ import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { conflictName } from '../diff/diff-view.tsx'
-import { isChosen, listChoiceTexts, listSavedChoiceTexts } from './choice-texts.ts'
+import { isChosen, listSavedChoiceTexts, listTypedChoiceTexts } from './choice-texts.ts'
 import {
   findSharedPassages,
   groupConflicts,
@@ -160,11 +160,10 @@ export async function describeOverlap(
   })
   const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
   const subject = field === 'body' ? messages.samePassage : diff.fields.title
-  const hasLaterTyping = overlap.isEdited === true
-  const texts = listChoiceTexts(overlap)
+  const { texts, lacksLaterTyping } = listTypedChoiceTexts(overlap)
   return omitRepeatingOption({
     id,
-    hasLaterTyping,
+    hasLaterTyping: lacksLaterTyping,
     sides: await renderSides(context, copy, versions, texts),
     heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
     original: base === undefined ? undefined : await renderPassage(context, copy, field, base),
@@ -172,7 +171,7 @@ export async function describeOverlap(
       names.map((name, at) => offer(name, fill(useVersion, { name }), texts[at])),
     ),
     both:
-      canCombine && !hasLaterTyping
+      canCombine && !overlap.isEdited
         ? await offer(messages.bothVersions, messages.keepBoth, combined)
         : undefined,
     current: texts.includes(from)

@@ -138,7 +138,8 @@ function markMoves(parts: readonly DiffPart[]): void {
 /**
  * Without an original, each passage marks only the words that another version lacks.
  *
- * @param sides - what each author wrote, if the versions include more than that.
+ * @param versions - the passages that have a row.
+ * @param sides - what each author wrote.
  * @returns a function that compares one of `versions`, or a text that was made from them.
  */
 export function compareVersions(
@@ -150,8 +151,8 @@ export function compareVersions(
   const hasOriginal = Boolean(original?.source)
   const view = hasOriginal ? 'inline' : 'after'
   const findBase = (passage: Passage): Passage =>
-    (hasOriginal ? original : versions.find((each) => each !== passage)) ?? passage
-  if ([original, ...versions].some(isTooLong))
+    (hasOriginal ? original : sides.find((each) => each !== passage)) ?? passage
+  if ([original, ...sides].some(isTooLong))
     return (passage) => compareLines(findBase(passage), passage, view)
   const diff = (passage: Passage) => {
     const base = findBase(passage)
@@ -196,7 +197,7 @@ export function compareVersions(
     const origins = matchWords(originalWords, words)
     for (const [at, word] of words.entries()) {
       const isRemoved = (counts[origins[at] ?? -1] ?? diffs.size) < diffs.size
-      // An author's row shows all new words, which may match by chance. Other choices have only their label.
+      // A row shows all new words, which may match by chance. "Keep both" has only its label.
       if (isRemoved && !(versions.includes(passage) && word.change && !word.role))
         word.role = 'restored'
     }

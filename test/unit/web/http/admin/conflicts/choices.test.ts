@@ -123,6 +123,32 @@ describe.each([
   )
 })
 
+describe('typing after a conflict has appeared', () => {
+  async function typeMore(from: string | RegExp, to: string): Promise<string> {
+    await typeApart(edits, false)
+    await heal()
+    const tab = await servers.openTab('ann')
+    tab.set('body', tab.body.toJSON().replace(from, to))
+    await tab.sync()
+    return load()
+  }
+
+  test.each(authors)('in another sentence is kept if %s is chosen', async (author) => {
+    const html = await typeMore('are welcome.', 'are very welcome. Cats are not.')
+    expect(html).not.toContain('Only the current text')
+    await submit(findChoice(html, author))
+    expect(await readBody()).toBe(
+      results[author].replace('are welcome.', 'are very welcome. Cats are not.'),
+    )
+  })
+
+  test('in the disputed words is only in the current text, and the hint says so', async () => {
+    const html = await typeMore(/costs .* euros/, 'costs 500 euros')
+    expect(html).toContain('Only the current text')
+    expect(html).not.toContain('keeps the other')
+  })
+})
+
 test('a chosen deletion that is both typed and saved is not asked again', async () => {
   await typeApart({ ann: wrap(''), ben: edits.ben }, true)
   await heal()
