@@ -1,6 +1,7 @@
 /** Applies a save request to its base version. */
 
-import { mapFlags, mapTextFields, normaliseText, normaliseFields } from './fields/post-fields.ts'
+import { mapOptionalFields } from './fields/optional-fields.ts'
+import { normaliseText, normaliseFields } from './fields/post-fields.ts'
 import { pickSystemFields, type PostFields, type EditableFields } from './fields/post-fields.ts'
 import { isEdited, isRetracted, isTaggedBy, tagRetractions } from './retractions.ts'
 import { hashRequest } from './retries.ts'
@@ -60,7 +61,7 @@ export function applyEdit(
 const whenAbsent: Readonly<Record<keyof EditableFields, 'kept' | 'reset'>> = {
   title: 'reset',
   body: 'reset',
-  ...mapTextFields(() => 'reset'),
+  summary: 'reset',
   tags: 'reset',
   status: 'reset',
   kind: 'reset',
@@ -72,9 +73,8 @@ const whenAbsent: Readonly<Record<keyof EditableFields, 'kept' | 'reset'>> = {
   author: 'kept',
   publishedAt: 'kept',
   tagNames: 'kept',
-  language: 'kept',
-  // A client that is unaware of a flag must not reopen comments or list an unlisted post.
-  ...mapFlags(() => 'kept'),
+  // A client that is unaware of a field must not clear it, reopen comments or list an unlisted post.
+  ...mapOptionalFields(() => 'kept'),
 }
 
 /** The editable fields that a request sets or resets. */

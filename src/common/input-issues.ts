@@ -47,8 +47,8 @@ export class Issues {
   }
 
   /** Reads an optional URL, adding `https://` if the scheme is missing. */
-  url(field: string, value: unknown): string {
-    const line = this.line(field, value, { charsMax: limits.urlCharsMax })
+  url(field: string, value: unknown, charsMax: number = limits.urlCharsMax): string {
+    const line = this.line(field, value, { charsMax })
     const url = line === '' ? '' : normaliseWebUrl(line)
     if (url === undefined) {
       this.add(field, reason('webAddress', { example: 'https://mara.example.org' }))

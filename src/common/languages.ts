@@ -2,6 +2,7 @@
 
 import { reason } from './faults.ts'
 import type { Issues } from './input-issues.ts'
+import { limits } from './limits.ts'
 
 /** Canonicalises a tag: `pt-br` → `pt-BR`. Returns undefined for an invalid one such as `german`. */
 export function languageTag(input: string): string | undefined {
@@ -15,7 +16,10 @@ export function languageTag(input: string): string | undefined {
 
 /** @returns the tag in its canonical form, e.g. `en-GB`. */
 export function checkLanguage(issues: Issues, value: unknown): string {
-  const tag = issues.line('language', value, { charsMax: 35, isRequired: true })
+  const tag = issues.line('language', value, {
+    charsMax: limits.languageCharsMax,
+    isRequired: true,
+  })
   const known = languageTag(tag)
   if (known === undefined && tag !== '') {
     issues.add('language', reason('language'))

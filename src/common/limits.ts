@@ -26,6 +26,8 @@ export const limits = {
   tagCharsMax: 100,
   /** Applies to the byline and to the name of a revision's author. */
   authorCharsMax: 200,
+  /** The length of a language tag that BCP 47 requires implementations to support. */
+  languageCharsMax: 35,
   /** The notes that the admin page lists for one import. */
   importNotesMax: 50_000,
   /** Redirects from former URLs, per post. */

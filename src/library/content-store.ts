@@ -89,7 +89,7 @@ export interface RevisionPage extends Pick<Page, 'next'> {
 }
 
 export interface PostRevision
-  extends Required<PostChange>, Pick<RevisionSummary, 'id' | 'parents' | 'by' | 'savedAt'> {
+  extends Pick<Post, keyof PostChange>, Pick<RevisionSummary, 'id' | 'parents' | 'by' | 'savedAt'> {
   readonly postId: string
 }
 

@@ -2,13 +2,16 @@
 
 import { z } from 'zod'
 
+import {
+  isAddedField,
+  mapOptionalFields,
+  pickOptionalFields,
+} from '../../buckets/posts/fields/optional-fields.ts'
 import { tagDisplayNames } from '../../buckets/names.ts'
 import {
   isListed,
   isPublic,
-  mapFlags,
   normaliseFields,
-  pickFlags,
   type PostFields,
 } from '../../buckets/posts/fields/post-fields.ts'
 import { InvalidInputError, OperationError, ignoreProvisionalAbsence } from '../common/errors.ts'
@@ -47,9 +50,8 @@ const fieldsSchema = z
     publishedAt: anything,
     relations: anything,
     data: anything,
-    ...mapFlags(() => z.boolean()),
+    ...mapOptionalFields(({ kind }) => (kind === 'flag' ? z.boolean() : z.string())),
     webOnly: z.boolean(),
-    language: z.string(),
     resolves: z.array(z.string()),
     // The store ignores these, so a post can be passed back as it was read.
     id: anything,
@@ -123,7 +125,7 @@ const authorView = { seen: [] }
 
 function pickFields(fields: PostFields): Required<PostChange> {
   const { title, slug, summary, body, status, tags, kind, author, publishedAt } = fields
-  const { language = '', relations = [], type = '', data = {}, webOnly = false } = fields
+  const { relations = [], type = '', data = {}, webOnly = false } = fields
   return {
     title,
     slug,
@@ -135,18 +137,18 @@ function pickFields(fields: PostFields): Required<PostChange> {
     publishedAt,
     tags,
     tagNames: tagDisplayNames(fields),
-    language,
     relations,
     type,
     data,
     webOnly,
-    ...pickFlags(fields),
+    ...pickOptionalFields(fields),
   }
 }
 
+/** A post that was read with an earlier release lacks the added fields. */
 const isWholePost = (value: object): value is Post =>
   Object.keys(fieldsSchema.shape).every(
-    (name) => name === 'resolves' || Reflect.get(value, name) !== undefined,
+    (name) => name === 'resolves' || isAddedField(name) || Reflect.get(value, name) !== undefined,
   )
 
 /** Lets a search result be passed back as it was read. Elsewhere, `snippet` is an unknown field. */

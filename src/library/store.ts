@@ -1,5 +1,10 @@
-/** The library's types. Everything here is public, so fields are listed by name and not inherited from the store. */
+/** The library's types. Everything here is public, so only the optional post fields are inherited from the store. */
 
+import type {
+  AddedFieldName,
+  AddedFields,
+  OptionalFields,
+} from '../../buckets/posts/fields/optional-fields.ts'
 import type { PostFields } from '../../buckets/posts/fields/post-fields.ts'
 import type { Log } from '../common/ports.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
@@ -101,12 +106,13 @@ export type PostChange = Partial<
   Pick<PostFields, 'title' | 'slug' | 'summary' | 'body' | 'tags' | 'tagNames' | 'author'> &
     Pick<
       PostFields,
-      'status' | 'publishedAt' | 'kind' | 'language' | 'relations' | 'type' | 'data'
+      'status' | 'publishedAt' | 'kind' | 'relations' | 'type' | 'data' | 'webOnly'
     > &
-    Pick<PostFields, 'commentsClosed' | 'pinned' | 'unlisted' | 'math' | 'webOnly'>
+    OptionalFields
 >
 
-export interface Post extends Required<PostChange> {
+/** Posts have every field. The added ones are declared optional, so that an existing mock of `Store` still compiles. */
+export interface Post extends Required<Omit<PostChange, AddedFieldName>>, AddedFields {
   readonly id: string
   readonly revision: string
   readonly updatedAt: string

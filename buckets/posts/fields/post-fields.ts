@@ -3,10 +3,18 @@
 import { z } from 'zod'
 
 import { assert } from '../../../src/common/errors.ts'
-import { limits } from '../../../src/common/limits.ts'
 import { compareText, oneLine } from '../../../src/common/text.ts'
 import { timeTextSchema } from '../../bucket.ts'
 import { sortedUnique } from '../../lattice.ts'
+import {
+  listNamesOfKind,
+  mapOptionalFields,
+  pickOptionalFields,
+  type AddedFieldName,
+  type AddedFields,
+  type NameOfKind,
+  type OptionalFields,
+} from './optional-fields.ts'
 import { relationSet, type Relation } from './relations.ts'
 import { slugKey, slugify, tagDisplayNames, normaliseTags } from '../../names.ts'
 
@@ -33,28 +41,14 @@ function isEmptyList(value: DataValue): boolean {
   return typeof value === 'object' && value.length === 0
 }
 
-/**
- * Plain-text post fields. Adding one here and to `textFields` makes it available in the store, API, editor, history,
- * search and exports. The compiler and `text-fields.test.ts` report the remaining steps.
- *
- * New fields must be optional, because existing posts lack them.
- */
-export interface TextFields {
-  readonly summary: string
-}
+/** The plain-text fields, which are searched and count as content. */
+export type TextFieldName = keyof (Pick<PostFields, 'summary'> &
+  Pick<OptionalFields, NameOfKind<'text'>>)
 
-export type TextFieldName = keyof TextFields
-
-export const textFields: Readonly<Record<TextFieldName, { readonly charsMax: number }>> = {
-  summary: { charsMax: limits.summaryCharsMax },
-}
-
-export const textFieldNames: readonly TextFieldName[] = Object.keys(
-  textFields,
-) as readonly TextFieldName[]
+export const textFieldNames: readonly TextFieldName[] = ['summary', ...listNamesOfKind('text')]
 
 export function isTextField(name: string): name is TextFieldName {
-  return name in textFields
+  return (textFieldNames as readonly string[]).includes(name)
 }
 
 /** Builds a record with one value per text field. */
@@ -70,41 +64,13 @@ export function pickTextFields(fields: {
   return mapTextFields((name) => fields[name] ?? '')
 }
 
-/**
- * Boolean post fields, false if absent. Adding one here and to `flagDescriptions` makes it available in the store, API,
- * editor, history and exports. A PUT that omits a flag leaves it unchanged.
- */
-export interface Flags {
-  readonly commentsClosed?: boolean
-  readonly pinned?: boolean
-  readonly unlisted?: boolean
-  readonly math?: boolean
-}
+export type FlagName = NameOfKind<'flag'>
+export type Flags = Pick<OptionalFields, FlagName>
 
-export type FlagName = keyof Flags
-
-/** Used in the OpenAPI document. */
-export const flagDescriptions: Readonly<Record<FlagName, string>> = {
-  commentsClosed:
-    'Closes the post to new comments. If false, the `comments` and `commentDays` settings apply.',
-  pinned: 'Shows the post first on the home page.',
-  unlisted:
-    'Excludes the post from listings, feeds, the sitemap, search and email. Its URL still works.',
-  math: 'Renders `$…$`, `\\(…\\)`, `\\[…\\]` and TeX environments as math. `$$…$$` and `math` fences always render.',
-}
-
-export const flagNames: readonly FlagName[] = Object.keys(flagDescriptions) as readonly FlagName[]
+export const flagNames: readonly FlagName[] = listNamesOfKind('flag')
 
 export function isFlag(name: string): name is FlagName {
-  return name in flagDescriptions
-}
-
-export function mapFlags<T>(create: (name: FlagName) => T): Record<FlagName, T> {
-  return Object.fromEntries(flagNames.map((name) => [name, create(name)])) as Record<FlagName, T>
-}
-
-export function pickFlags(fields: Flags): Required<Flags> {
-  return mapFlags((name) => fields[name] === true)
+  return (flagNames as readonly string[]).includes(name)
 }
 
 export type PostStatus = 'draft' | 'published' | 'deleted'
@@ -124,8 +90,9 @@ export interface Crosspost {
 }
 
 /** Times are ISO 8601 UTC. */
-export interface PostFields extends TextFields, Flags {
+export interface PostFields extends Omit<OptionalFields, AddedFieldName> {
   readonly title: string
+  readonly summary: string
   /** Markdown, LF line ends. */
   readonly body: string
   /** Tag keys (`../../names.ts`), sorted, unique. */
@@ -136,8 +103,6 @@ export interface PostFields extends TextFields, Flags {
   readonly slug: string
   readonly status: PostStatus
   readonly kind: PostKind
-  /** A BCP 47 tag. If absent, the post is in the site's language. */
-  readonly language?: string
   /** The byline. */
   readonly author: string
   /** Set at the first publication or by the author; null on a draft that has none. */
@@ -173,6 +138,9 @@ export interface PostFields extends TextFields, Flags {
   /** The values of the content type's custom fields. */
   readonly data?: PostData
 }
+
+/** @internal The low-level API's declarations do not grow. */
+export interface PostFields extends AddedFields {} // oxlint-disable-line typescript/no-empty-object-type
 
 /** Fields that the server, an import or an action such as publishing sets. They are not in the editor's form. */
 const systemFieldNames = [
@@ -211,13 +179,11 @@ export const defaultFields: PostFields = {
 /** The defaults, including optional fields. */
 const emptyFields: Required<EditableFields> = {
   ...defaultFields,
-  ...pickTextFields({}),
   tagNames: [],
   relations: [],
-  language: '',
   type: '',
   data: {},
-  ...pickFlags({}),
+  ...pickOptionalFields({}),
 }
 
 /** Returns every editable field, with defaults filled in. `tagNames` holds the display names of all tags. */
@@ -229,11 +195,6 @@ export function pickEditableFields(fields: PostFields): Required<EditableFields>
     tagNames: tagDisplayNames(fields),
   } as Required<EditableFields>
 }
-
-/** Posts from before a text field was added do not have it. */
-const storedTexts = mapTextFields((name) =>
-  name in defaultFields ? z.string() : z.string().exactOptional(),
-) as Record<TextFieldName, z.ZodString>
 
 export const relationsSchema: z.ZodType<readonly Relation[]> = z.array(
   z.looseObject({
@@ -252,7 +213,7 @@ export const crosspostSchema: z.ZodType<Crosspost> = z.looseObject({
 const stored = {
   title: z.string(),
   body: z.string(),
-  ...storedTexts,
+  summary: z.string(),
   tags: z.array(z.string()),
   slug: z.string(),
   status: z.enum(['draft', 'published', 'deleted']),
@@ -270,10 +231,15 @@ const stored = {
   inReview: z.boolean().exactOptional(),
   isDoubtful: z.boolean().exactOptional(),
   slugSource: z.string().exactOptional(),
-  language: z.string().exactOptional(),
   type: z.string().exactOptional(),
   data: postDataSchema.exactOptional(),
-  ...mapFlags(() => z.boolean().exactOptional()),
+  ...(mapOptionalFields(({ kind }) =>
+    (kind === 'flag' ? z.boolean() : z.string()).exactOptional(),
+  ) as {
+    readonly [Name in keyof OptionalFields]-?: z.ZodExactOptional<
+      z.ZodType<Required<OptionalFields>[Name]>
+    >
+  }),
 } satisfies { readonly [Name in keyof PostFields]-?: z.ZodType }
 
 export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)

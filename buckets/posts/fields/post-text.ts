@@ -1,15 +1,11 @@
 /** Defines a post's text: what is searched, and where a link counts as a use of an uploaded file. */
 
-import {
-  textFieldNames,
-  type FlagName,
-  type PostFields,
-  type TextFieldName,
-} from './post-fields.ts'
+import type { OptionalFieldName } from './optional-fields.ts'
+import { textFieldNames, type PostFields, type TextFieldName } from './post-fields.ts'
 
-type OtherFieldName = Exclude<keyof PostFields, TextFieldName | FlagName>
+type OtherFieldName = Exclude<keyof PostFields, TextFieldName | OptionalFieldName>
 
-/** Declared text fields always hold text, and flags never do. Every other field must be listed here. */
+/** An optional field holds text if that is its kind. Every other field must be listed here. */
 const holdsText: Readonly<Record<OtherFieldName, boolean>> = {
   body: true,
   data: true,
@@ -20,7 +16,6 @@ const holdsText: Readonly<Record<OtherFieldName, boolean>> = {
   slug: false,
   status: false,
   kind: false,
-  language: false,
   author: false,
   publishedAt: false,
   aliases: false,

@@ -16,15 +16,17 @@
 import { parseDocument, stringify } from 'yaml'
 import { z } from 'zod'
 
+import {
+  mapOptionalFields,
+  type OptionalFields,
+} from '../../../buckets/posts/fields/optional-fields.ts'
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import { mediaUrlStartPattern } from '../../../buckets/media/urls.ts'
 import {
   postDataSchema,
-  mapTextFields,
-  pickTextFields,
+  type PostFields,
   pickEditableFields,
 } from '../../../buckets/posts/fields/post-fields.ts'
-import { mapFlags, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type {
   DataValue,
   PostData,
@@ -103,12 +105,13 @@ const frontMatterSchema = z.looseObject({
   type: z.string().optional(),
   data: postDataSchema.optional(),
   author: z.string().optional(),
-  language: z.string().optional(),
   tags: stringList.optional(),
-  ...mapTextFields(() => z.string().optional()),
+  summary: z.string().optional(),
   aliases: stringList.optional(),
   relations: stringList.optional(),
-  ...mapFlags(() => z.enum(['true', 'false']).optional()),
+  ...mapOptionalFields(({ kind }) =>
+    (kind === 'flag' ? z.enum(['true', 'false']) : z.string()).optional(),
+  ),
   ringpost: z.looseObject({
     id: z.string(),
     revision: z.string(),
@@ -151,12 +154,13 @@ export function parsePostFile(text: string): ParsedPostFile | string {
     type: type === 'page' || type === 'post' ? '' : type,
     data: frontMatter.data ?? {},
     author: frontMatter.author ?? '',
-    language: frontMatter.language ?? '',
     tags: frontMatter.tags ?? [],
-    ...pickTextFields(frontMatter),
+    summary: frontMatter.summary ?? '',
     aliases: (frontMatter.aliases ?? []).map((alias) => alias.replace(/^\/+/, '')),
     relations: relationSet((frontMatter.relations ?? []).map(parseRelation)),
-    ...mapFlags((name) => frontMatter[name] === 'true'),
+    ...(mapOptionalFields((field, name) =>
+      field.kind === 'flag' ? frontMatter[name] === 'true' : (frontMatter[name] ?? field.default),
+    ) as Required<OptionalFields>),
     body: body.replace(linkFromFile, '/media/'),
   }
   return { id: ringpost.id, revision: ringpost.revision, workingCopy: ringpost.workingCopy, fields }

@@ -1,17 +1,18 @@
 /** A post as the fields of the editor's form. A working copy stores changes in this form, because they may be incomplete. */
 
+import {
+  addedFieldNames,
+  mapAddedFields,
+  type AddedFieldName,
+  type AddedFields,
+} from '../../../buckets/posts/fields/optional-fields.ts'
 import { tagDisplayNames } from '../../../buckets/names.ts'
 import {
   defaultFields,
-  flagNames,
-  mapTextFields,
+  isFlag,
   normaliseFields,
   type EditableFields,
-  pickTextFields,
-  textFieldNames,
-  type FlagName,
   type PostFields,
-  type TextFieldName,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import { formatRelation, parseRelation } from '../../../buckets/posts/fields/relations.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
@@ -46,11 +47,12 @@ const basicNames = [
   'exact',
   /** The site's time zone when the form was shown, an IANA name. */
   'zone',
+  'summary',
 ] as const
 
-/** Flags are checkboxes with the value `yes` or empty, except for two whose default is not simply "off". */
-export type CheckboxName = Exclude<FlagName, 'commentsClosed' | 'math'>
-const checkboxNames = flagNames.filter((name) => name !== 'commentsClosed' && name !== 'math')
+/** Their value is `yes` or empty. */
+const checkboxNames = ['pinned', 'unlisted'] as const
+type CheckboxName = (typeof checkboxNames)[number]
 
 export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<CheckboxName, T> {
   return Object.fromEntries(checkboxNames.map((name) => [name, make(name)])) as Record<
@@ -60,19 +62,20 @@ export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<Checkb
 }
 
 /** Fields that every form has. */
-export type FormFieldName = TextFieldName | CheckboxName | (typeof basicNames)[number]
-export const formFieldNames: readonly FormFieldName[] = [
+export type FormFieldName = CheckboxName | (typeof basicNames)[number]
+export const formFieldNames: readonly (FormFieldName | AddedFieldName)[] = [
   ...basicNames,
-  ...textFieldNames,
   ...checkboxNames,
+  ...addedFieldNames,
 ]
 
 /** The name of a custom field, such as `data.recipe.cookTime`. Empty fields are omitted. */
 type DataName = `data.${string}`
 
+/** A missing added field is unchanged. `keyof PostFields` keeps those fields out of the public declarations. */
 export type PostFormValues = Readonly<Record<FormFieldName, string>> & {
-  readonly [name: DataName]: string
-}
+  readonly [Name in keyof PostFields & AddedFieldName]?: string
+} & { readonly [name: DataName]: string }
 
 export const dataName = (kind: string, field: string): DataName => `data.${kind}.${field}`
 
@@ -92,7 +95,7 @@ export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValu
   return {
     title: post.title,
     body: post.body,
-    ...pickTextFields(post),
+    summary: post.summary,
     tags: formatTagList(tagDisplayNames(post)),
     slug: followsTitle(post) ? '' : post.slug,
     kind: post.type ?? post.kind,
@@ -102,12 +105,18 @@ export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValu
     aliases: post.aliases.map((path) => `/${path}`).join('\n'),
     relations: (post.relations ?? []).map(formatRelation).join('\n'),
     comments: post.commentsClosed === true ? 'closed' : '',
-    ...mapCheckboxes((name) => (post[name] === true ? 'yes' : '')),
+    ...mapCheckboxes((name) => formatValue(post[name])),
+    ...mapAddedFields((_, name) => formatValue(post[name])),
     at: toLocalMinute(post.publishedAt, zone),
     exact: post.publishedAt ?? '',
     zone,
     ...formatCustomFields(post, zone),
   }
+}
+
+function formatValue(value: string | boolean = ''): string {
+  if (typeof value === 'string') return value
+  return value ? 'yes' : ''
 }
 
 /** A post that was saved with TeX but without math stays that way until an author enables it. */
@@ -178,12 +187,12 @@ export function toPostInput(
   kinds: readonly ContentType[],
   before: Partial<Pick<PostFields, 'type' | 'data' | 'author'>> = {},
 ): PostInput {
-  const { title, body, slug, author } = values
+  const { title, body, summary, slug, author } = values
   const tags = parseTagList(values.tags)
-  const fields: Required<Omit<EditableFields, Composed>> = {
+  const fields: Required<Omit<EditableFields, Composed | AddedFieldName>> = {
     title,
     body,
-    ...mapTextFields((name) => values[name]),
+    summary,
     slug,
     author: author === before.author ? author : straightenQuotes(author),
     tags,
@@ -196,7 +205,19 @@ export function toPostInput(
     commentsClosed: values.comments === 'closed',
     ...mapCheckboxes((name) => values[name] !== ''),
   }
-  return { ...fields, ...readContentType(values, kinds, before), ...readChangedDate(values) }
+  return {
+    ...fields,
+    ...readAddedFields(values),
+    ...readContentType(values, kinds, before),
+    ...readChangedDate(values),
+  }
+}
+
+function readAddedFields(values: PostFormValues): AddedFields {
+  const present = addedFieldNames.filter((name) => name in values)
+  return Object.fromEntries(
+    present.map((name) => [name, isFlag(name) ? values[name] !== '' : values[name]]),
+  )
 }
 
 /** Phone keyboards type typographic quotes, but only straight ones keep a byline whole (`unquoteByline`). */

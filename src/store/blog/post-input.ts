@@ -4,9 +4,11 @@
  */
 
 import {
-  mapFlags,
-  mapTextFields,
-  textFields,
+  mapOptionalFields,
+  type OptionalField,
+  type OptionalFields,
+} from '../../../buckets/posts/fields/optional-fields.ts'
+import {
   type PostFields,
   type EditableFields,
   type SystemFields,
@@ -43,16 +45,32 @@ const line =
   (issues, value, name) =>
     issues.line(name, value, { charsMax, isRequired })
 
+const plainText =
+  (charsMax: number): Check<string> =>
+  (issues, value, name) => {
+    const text = issues.block(name, value, { bytesMax: charsMax * 4 })
+    if (charCount(text) > charsMax) issues.add(name, reason('tooLong', { count: charsMax }))
+    return text
+  }
+
+const flag: Check<boolean> = (_issues, value) => value === true
+
+function createCheck(field: OptionalField): Check<string | boolean> {
+  if (field.kind === 'flag') return flag
+  // Programs that predate a field may pass null.
+  return (issues, value, name) => {
+    if (typeof value !== 'string') return undefined
+    if (field.kind === 'language') return value && checkLanguage(issues, value)
+    if (field.kind === 'url') return issues.url(name, value, field.charsMax)
+    return plainText(field.charsMax)(issues, value, name)
+  }
+}
+
 /** Validators for the fields that authors edit. A field missing here would be dropped on every save. */
 const editableChecks: Checks<EditableFields> = {
   title: line(limits.titleCharsMax, true),
   body: (issues, value, name) => issues.block(name, value, { bytesMax: limits.postBodyBytesMax }),
-  ...mapTextFields((field): Check<string> => (issues, value, name) => {
-    const { charsMax } = textFields[field]
-    const text = issues.block(name, value, { bytesMax: charsMax * 4 })
-    if (charCount(text) > charsMax) issues.add(name, reason('tooLong', { count: charsMax }))
-    return text
-  }),
+  summary: plainText(limits.summaryCharsMax),
   tags: checkTags,
   tagNames: checkTags,
   // An empty slug means the default, as an empty form field does.
@@ -60,16 +78,13 @@ const editableChecks: Checks<EditableFields> = {
   status: (issues, value, name) => issues.choice(name, value, ['draft', 'published', 'deleted']),
   kind: (issues, value, name) => issues.choice(name, value, ['post', 'page']),
   author: line(limits.authorCharsMax),
-  // Programs that predate this field may pass null.
-  language: (issues, value) =>
-    typeof value === 'string' ? value && checkLanguage(issues, value) : undefined,
   publishedAt: (issues, value, name) => issues.time(name, value),
   type: line(limits.tagCharsMax),
   // The content type's schema is applied by callers that know the types (`custom-fields.ts`).
   data: (issues, value) => checkData(issues, value, undefined),
   aliases: checkAliases,
   relations: checkRelations,
-  ...mapFlags((): Check<boolean> => (_issues, value) => value === true),
+  ...(mapOptionalFields(createCheck) as Checks<OptionalFields>),
 }
 
 /** Validators for the fields that the server and importers set. */
@@ -78,9 +93,9 @@ const systemChecks: Checks<SystemFields> = {
   revisedAt: (issues, value, name) => issues.time(name, value) ?? undefined,
   carries: (_issues, value) => value as SystemFields['carries'],
   withdrawn: (_issues, value) => value as SystemFields['withdrawn'],
-  webOnly: (_issues, value) => value === true,
-  inReview: (_issues, value) => value === true,
-  isDoubtful: (_issues, value) => value === true,
+  webOnly: flag,
+  inReview: flag,
+  isDoubtful: flag,
   slugSource: (issues, value, name) => issues.choice(name, value, ['', 'title', 'user']),
 }
 
@@ -98,10 +113,10 @@ const blocks =
 const autosaveChecks: Checks<EditableFields> = {
   ...editableChecks,
   title: block,
-  ...mapTextFields(() => block),
+  summary: block,
   slug: block,
   author: block,
-  language: block,
+  ...(mapOptionalFields(({ kind }) => (kind === 'flag' ? flag : block)) as Checks<OptionalFields>),
   tags: blocks(limits.tagsMax),
   tagNames: blocks(limits.tagsMax),
   aliases: blocks(limits.aliasesMax),

@@ -1,6 +1,6 @@
 /** Limits on new input in a working copy's form fields. What is stored already is never rejected. */
 
-import { textFields } from '../../../buckets/posts/fields/post-fields.ts'
+import { optionalCharLimits } from '../../../buckets/posts/fields/optional-fields.ts'
 import { InvalidInputError } from '../../common/errors.ts'
 import { reason, type Reason } from '../../common/faults.ts'
 import { groupBy } from '../../common/group-by.ts'
@@ -26,7 +26,8 @@ const itemLimits = new Map<string, number>([
   ['relations', limits.relationsMax],
 ])
 const charLimits = new Map<string, number>([
-  ...Object.entries(textFields).map(([name, { charsMax }]) => [name, charsMax] as const),
+  ...Object.entries(optionalCharLimits),
+  ['summary', limits.summaryCharsMax],
   ['slug', limits.slugCharsMax],
   ['author', limits.authorCharsMax],
   ['tags', limits.tagCharsMax],

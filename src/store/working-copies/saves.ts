@@ -12,7 +12,9 @@ import { byClock } from '../../../buckets/lattice.ts'
 import {
   defaultFields,
   normaliseText,
+  pickTextFields,
   textFieldNames,
+  type PostFields,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   buildRevisionGraph,
@@ -69,7 +71,12 @@ function listShortenedFields(document: CopyDocument, version: Version, { values 
     const remaining = current[name].split('').filter((_, at) => sources[at] !== undefined)
     return !isSubsequence(values[name], normaliseText(remaining.join('')))
   })
-  return [...texts, ...textFieldNames.filter((name) => !isSubsequence(values[name], current[name]))]
+  const submitted = pickTextFields(values)
+  const stored = pickTextFields(current)
+  return [
+    ...texts,
+    ...textFieldNames.filter((name) => !isSubsequence(submitted[name], stored[name])),
+  ]
 }
 
 /** Whether the save would add a tag that the working copy no longer has. */
@@ -191,12 +198,14 @@ export async function compareSave(
   const hasDeletedText =
     hasRemovedTag ||
     shortened.some((name) => {
+      const read = (fields: Pick<PostFields, typeof name>): string =>
+        ({ ...fields, ...pickTextFields(fields) })[name]
       const merged =
         post && base.status === 'found'
-          ? mergeText(base.object.fields[name], save.values[name], post.view.fields[name])
+          ? mergeText(read(base.object.fields), read(save.values), read(post.view.fields))
           : undefined
-      const text = merged?.conflicts.length === 0 ? merged.text : save.values[name]
-      return hasRemovedWords(text, current[name])
+      const text = merged?.conflicts.length === 0 ? merged.text : read(save.values)
+      return hasRemovedWords(text, read(current))
     })
   const isUndone =
     hasDeletedText &&

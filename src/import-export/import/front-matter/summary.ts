@@ -2,7 +2,9 @@
 
 import { Lexer, type MarkedToken, type Token } from 'marked'
 
-import { textFields, type TextFieldName } from '../../../../buckets/posts/fields/post-fields.ts'
+import { optionalCharLimits } from '../../../../buckets/posts/fields/optional-fields.ts'
+import type { TextFieldName } from '../../../../buckets/posts/fields/post-fields.ts'
+import { limits } from '../../../common/limits.ts'
 import { withPlainTextScripts } from '../../../content/syntax/superscripts.ts'
 import { findFormulas } from '../../../content/syntax/tex.ts'
 import { escapeText } from '../html/escape-html.ts'
@@ -41,7 +43,7 @@ export function readTextField(
   notes: Note[],
   isJekyll = false,
 ): string {
-  const { charsMax } = textFields[field]
+  const charsMax = { ...optionalCharLimits, summary: limits.summaryCharsMax }[field]
   const { keys, plural } = textFieldKeys[field]
   for (const key of keys) {
     const value = metadata.get(key)

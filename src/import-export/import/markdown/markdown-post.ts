@@ -5,6 +5,7 @@
  * unique slugs and `../run/import-run.ts` for saving.
  */
 
+import type { AddedFields } from '../../../../buckets/posts/fields/optional-fields.ts'
 import { limits } from '../../../common/limits.ts'
 import {
   feedIdentity,
@@ -221,7 +222,7 @@ function buildPost(
       ...feedIdentity(feedId, readModifiedDate(metadata, source)),
       aliases: urls.aliases.slice(0, limits.aliasesMax),
       notes,
-    },
+    } satisfies SourcePost & Required<AddedFields>,
     isSlugFromTitle: urls.slug === '',
     oldUrl: usesPermalink || 'buildUrl' in classified ? url : undefined,
     otherUrls: classified.listOtherUrls?.(explicit) ?? [],

@@ -6,7 +6,8 @@
  * out of the listings.
  */
 
-import { pickFlags, type PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
+import { pickOptionalFields } from '../../../../buckets/posts/fields/optional-fields.ts'
+import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { packageVersion } from '../../../common/package-version.ts'
 import { retryWhileBusy, limitConcurrency } from '../../../common/async.ts'
 import { ignoreStoreError, InvalidInputError, StoreError } from '../../../common/errors.ts'
@@ -399,7 +400,7 @@ export class ImportTarget {
     const sourceDate = post.revisedAt ?? (isSameContent ? last.fields.revisedAt : undefined)
     const revisedAt = existing?.revision === last.revisionId ? sourceDate : undefined
     // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
-    const reset = { tagNames: [], language: '', relations: [], isDoubtful: false, ...pickFlags({}) }
+    const reset = { tagNames: [], relations: [], isDoubtful: false, ...pickOptionalFields({}) }
     const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
     const isNewlyHidden = last.fields.isDoubtful === true && input.status === 'draft'

@@ -11,12 +11,11 @@
  * Invariant: bodies are held one post at a time, and a plan grows by a few hundred bytes per post.
  */
 
+import type { OptionalFields } from '../../../../buckets/posts/fields/optional-fields.ts'
 import type {
-  Flags,
   PostFields,
   PostKind,
   PostStatus,
-  TextFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { CommentToImport } from '../../../store/blog/blog.ts'
 import type { SourceField } from '../text/attachments.ts'
@@ -45,7 +44,7 @@ export type ImportFormat = (typeof importFormats)[number]
  */
 export type DateSource = 'stated' | 'path' | 'mtime' | 'none'
 
-export interface SourcePost extends TextFields, Flags, Pick<PostFields, 'language' | 'relations'> {
+export interface SourcePost extends OptionalFields, Pick<PostFields, 'summary' | 'relations'> {
   readonly id: string
   /** The path or number that `id` is derived from, if another source may use the same one (`run/post-identity.ts`). */
   readonly localKey?: string

@@ -58,9 +58,8 @@ describe('a Markdown import', () => {
     const filled = textFieldNames.filter(
       (each) => found.kind === 'post' && found.post[each] === text,
     )
-    expect(
-      filled,
-      'see textFieldKeys in src/import-export/import/markdown/markdown-post.ts',
-    ).toEqual([name])
+    expect(filled, 'see textFieldKeys in src/import-export/import/front-matter/summary.ts').toEqual(
+      [name],
+    )
   })
 })

@@ -1,10 +1,11 @@
-/** The post settings that control how its content is rendered. */
+/** The post settings for the optional fields, other than checkboxes. */
 
 import type { Child } from 'hono/jsx'
 
+import type { OptionalField } from '../../../../../buckets/posts/fields/optional-fields.ts'
 import { languageOptions } from '../../../../common/languages.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
-import { Select, type FieldErrors } from '../common/field.tsx'
+import { Field, Select, TextArea, type FieldErrors } from '../common/field.tsx'
 import type { PostFormValues } from './post-form.ts'
 
 interface Props {
@@ -38,6 +39,26 @@ export function MathField({ typed }: Props): Child {
         ['no', math.off],
       ]}
       chosen={typed.math}
+    />
+  )
+}
+
+export function AddedField({
+  kind,
+  ...props
+}: Pick<OptionalField, 'kind'> & Parameters<typeof TextArea>[0]): Child {
+  const { yes, no } = useAdminMessages().editor
+  if (kind === 'text') return <TextArea {...props} rows={3} />
+  if (kind !== 'flag') return <Field {...props} type={kind === 'url' ? 'url' : 'text'} />
+  // A form omits an unchecked checkbox, which would leave the flag unchanged.
+  return (
+    <Select
+      {...props}
+      of={[
+        ['', no],
+        ['yes', yes],
+      ]}
+      chosen={props.value}
     />
   )
 }

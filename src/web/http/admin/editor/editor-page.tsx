@@ -4,7 +4,10 @@ import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
 import { hasRole } from '../../../../common/roles.ts'
-import { mapTextFields } from '../../../../../buckets/posts/fields/post-fields.ts'
+import {
+  mapAddedFields,
+  type AddedFieldName,
+} from '../../../../../buckets/posts/fields/optional-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../../buckets/sites/content-types.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../../store/blog/blog.ts'
 import { getInputType } from '../../../../store/blog/custom-fields.ts'
@@ -29,13 +32,14 @@ import {
   Hidden,
 } from '../common/field.tsx'
 import { getPostId } from '../common/post-access.ts'
-import { LanguageField, MathField } from './content-fields.tsx'
+import { AddedField, LanguageField, MathField } from './content-fields.tsx'
 import {
   dataName,
   mapCheckboxes,
   type PostFormValues,
   type FormFieldName,
   formFieldNames,
+  toFormValues,
 } from './post-form.ts'
 import { formatHeads, type Heads } from '../../../../common/heads.ts'
 import { formatSource, type Source } from './save-request.ts'
@@ -249,11 +253,17 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
   const bar = toolbarProps(context, post)
   const form = { typed, errors, settings, lang: contentLanguage(context) }
   const { lang, dir = 'ltr' } = documentLanguage(settings.language)
-  const fieldProps = createFieldProps<FormFieldName>(typed, errors)
+  const fieldProps = createFieldProps<FormFieldName | AddedFieldName>(
+    // The form submits every input, so a missing value must not appear as an empty one.
+    { ...(post && toFormValues(post)), ...typed },
+    errors,
+  )
   const admin = useAdminMessages()
   const messages = admin.editor
   /** The post settings, in display order. */
-  const settingsFields: Readonly<Record<Exclude<FormFieldName, SeparateField>, Child>> = {
+  const settingsFields: Readonly<
+    Record<Exclude<FormFieldName | AddedFieldName, SeparateField>, Child>
+  > = {
     slug: <Field {...fieldProps('slug')} label={messages.slug} hint={messages.slugHint} />,
     at: (
       <Field
@@ -272,11 +282,12 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
         list="known-tags"
       />
     ),
-    ...mapTextFields((name) => {
-      const { label, hint } = admin.textFields[name]
-      return <TextArea {...fieldProps(name)} label={label} hint={hint} rows={3} />
-    }),
+    summary: <TextArea {...fieldProps('summary')} {...admin.textFields.summary} rows={3} />,
     language: <LanguageField {...form} />,
+    ...mapAddedFields(({ kind }, name) => {
+      const { label, hint } = admin.textFields[name as 'summary' | AddedFieldName]
+      return <AddedField kind={kind} {...fieldProps(name)} label={label} hint={hint} />
+    }),
     math: <MathField {...form} />,
     kind: <ContentType {...form} />,
     author: (

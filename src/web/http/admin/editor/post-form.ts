@@ -6,6 +6,7 @@
  * Invariant: submitting an unmodified form changes nothing. The store validates the fields.
  */
 
+import { isAddedField } from '../../../../../buckets/posts/fields/optional-fields.ts'
 import {
   normaliseText,
   isPublic,
@@ -38,7 +39,9 @@ export function readFormValues(form: URLSearchParams): PostFormValues {
       )
     }
   }
-  const read = formFieldNames.map((name) => [name, normaliseText(form.get(name) ?? '')] as const)
+  const read = formFieldNames
+    .filter((name) => form.has(name) || !isAddedField(name))
+    .map((name) => [name, normaliseText(form.get(name) ?? '')] as const)
   const data = [...form].filter(([name, text]) => name.startsWith('data.') && text.trim() !== '')
   const values = {
     ...Object.fromEntries(data.map(([name, text]) => [name, normaliseText(text)])),

@@ -6,7 +6,6 @@
 import fc from 'fast-check'
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { textFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { limits } from '../../../../../src/common/limits.ts'
 import type { CommentStatus, QueuedComment } from '../../../../../src/store/blog/blog.ts'
 import {
@@ -263,7 +262,7 @@ describe('random combinations of XSS payloads', () => {
           const fields = {
             title: title.slice(0, limits.titleCharsMax),
             body,
-            summary: summary.slice(0, textFields.summary.charsMax),
+            summary: summary.slice(0, limits.summaryCharsMax),
             tags: [tag.slice(0, limits.tagCharsMax)],
             author: author.slice(0, limits.authorCharsMax),
             slug: 'x',
