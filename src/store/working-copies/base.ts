@@ -13,6 +13,7 @@
 import * as Y from 'yjs'
 import { z } from 'zod'
 
+import { isAddedField } from '../../../buckets/posts/fields/optional-fields.ts'
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import { clockSchema, hashSchema } from '../../../buckets/bucket.ts'
 import {
@@ -71,8 +72,11 @@ export function toBase({ heads, clock, fields }: SavedContent, savedVersion = ''
   }
 }
 
+/** Omits the added fields that the base lacks, because an earlier release may have dropped them from it. */
 export function formatBase({ fields, math }: Base, zone?: string): PostFormValues {
-  return { ...toFormValues(fields, zone), math }
+  const values = Object.entries({ ...toFormValues(fields, zone), math })
+  const known = values.filter(([name]) => name in fields || !isAddedField(name))
+  return Object.fromEntries(known) as PostFormValues
 }
 
 /** The winning steps, oldest first, starting with the root `''`. */

@@ -173,7 +173,10 @@ export async function followRevisions(
     if (saved === undefined) return !(await isLost(base.clock))
     if (!document.revertDeletions(saved)) return false
   }
-  if (isSameHeads(base.heads, view.heads)) return true
+  if (isSameHeads(base.heads, view.heads)) {
+    document.completeBase(view)
+    return true
+  }
   const stored = buildRevisionGraph(post.value, post.bases)
   const lineage = collectAncestors(stored, view.heads)
   const graph =

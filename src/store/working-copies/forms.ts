@@ -21,6 +21,7 @@ import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { z } from 'zod'
 
+import { isAddedField } from '../../../buckets/posts/fields/optional-fields.ts'
 import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import {
@@ -105,10 +106,10 @@ function readValues(
   return { ...readFields(doc, saved), body: doc.getText('body').toJSON() }
 }
 
-/** The fields that differ, except where a form has only omitted an empty custom field or normalised line breaks. */
+/** The fields that differ, except where a form has only omitted an empty custom field or an added field, or normalised line breaks. */
 function findChanges(before: FieldValues, after: FieldValues): FieldValues {
   const names = Object.keys({ ...before, ...after }).filter(
-    (name) => name !== 'zone' && name !== 'exact',
+    (name) => name !== 'zone' && name !== 'exact' && (name in after || !isAddedField(name)),
   )
   const changed = names.filter((name) => normaliseText(before[name] ?? '') !== (after[name] ?? ''))
   return Object.fromEntries(changed.sort().map((name) => [name, after[name] ?? '']))

@@ -1,5 +1,6 @@
 /** Converts between the fields of the editor's form and a typed request. Forms of earlier releases are translated here. */
 
+import { isAddedField } from '../../../../../buckets/posts/fields/optional-fields.ts'
 import { epochPattern } from '../../../../../buckets/collaboration/copies.ts'
 import { compress, decompress } from '../../../../common/compression.ts'
 import { formatHeads, type Heads } from '../../../../common/heads.ts'
@@ -115,6 +116,7 @@ export function withContent(
 ): AdminFormContext {
   const isReplaced = (name: string): boolean =>
     name.startsWith('data.') ||
+    isAddedField(name) ||
     name === 'unchecked' ||
     (name === 'shownAt' && values.at !== context.field('at')) ||
     (mark !== undefined && ['displayed', 'page', 'merged'].includes(name))
