@@ -28,6 +28,13 @@ const declared = {
     description:
       'Renders `$…$`, `\\(…\\)`, `\\[…\\]` and TeX environments as math. `$$…$$` and `math` fences always render.',
   },
+  canonicalUrl: {
+    kind: 'url',
+    charsMax: limits.urlCharsMax as number,
+    default: '',
+    description:
+      'The http(s) URL of the original, if the post was first published elsewhere. Otherwise empty.',
+  },
 } as const
 
 /** A default is empty and is not stored, so a new field changes no revision hash. The description is for OpenAPI. */

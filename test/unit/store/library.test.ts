@@ -44,6 +44,18 @@ test('a post is read, listed, counted and announced', async () => {
   expect((await store.changes.list()).changes.map(({ id }) => id)).toContain(draft.id)
 })
 
+test('a canonical URL is validated, and is unchanged by a complete post that lacks it', async () => {
+  const canonicalUrl = 'https://first.example/boats'
+  const { canonicalUrl: saved, ...older } = await store.posts.update(post, { canonicalUrl })
+  expect([post.canonicalUrl, saved]).toEqual(['', canonicalUrl])
+  expect(await store.posts.update(older, { ...older, body: 'Blue.' })).toMatchObject({
+    canonicalUrl,
+  })
+  await expect(
+    store.posts.update(older, { canonicalUrl: 'ftp://a.example' }),
+  ).rejects.toMatchObject({ issues: [{ field: 'canonicalUrl' }] })
+})
+
 test('passing a post back as it was read changes nothing', async () => {
   expect(await store.posts.update(post, post)).toEqual(post)
 })

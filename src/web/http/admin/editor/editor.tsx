@@ -116,7 +116,8 @@ async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise
   const post = requireFound(await web.blog.posts.read(id, { seen: [] }))
   await requirePostAccess({ web, signedIn }, post)
   const fields = pickPostFields((await readCurrentContent(web, post)).current)
-  return { ...fields, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
+  const urls = { slug: '', aliases: [], canonicalUrl: '' }
+  return { ...fields, ...urls, publishedAt: null, relations: [], pinned: false }
 }
 
 export async function show(context: AdminContext): Promise<Response> {

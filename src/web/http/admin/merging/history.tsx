@@ -117,9 +117,10 @@ function VersionLabel({ text, label }: { text: PostVersion; label: string }): Ch
 
 /** Restoring leaves the post's URLs, date, byline and visibility as they are in `current`. */
 function restoreFields(old: PostFields, current: PostFields): PostFields {
-  const { status, slug, aliases, publishedAt, author } = current
+  const { status, slug, aliases, canonicalUrl = '', publishedAt, author } = current
   const { pinned = false, unlisted = false, commentsClosed = false } = current
-  return { ...old, status, slug, aliases, publishedAt, author, pinned, unlisted, commentsClosed }
+  const urls = { slug, aliases, canonicalUrl }
+  return { ...old, ...urls, status, publishedAt, author, pinned, unlisted, commentsClosed }
 }
 
 /** The Restore button appears only beside a diff of what it would change. */

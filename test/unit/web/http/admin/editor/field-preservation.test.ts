@@ -35,6 +35,7 @@ const written: Required<EditableFields> = {
   unlisted: true,
   language: 'de-AT',
   math: true,
+  canonicalUrl: 'https://first.example/jelly',
 }
 const others: Required<EditableFields> = {
   title: 'Another',
@@ -56,6 +57,7 @@ const others: Required<EditableFields> = {
   unlisted: false,
   language: '',
   math: false,
+  canonicalUrl: '',
 }
 /** The remaining fields are not editable; admin actions and imports set them. */
 const names = allFieldNames.filter((name): name is keyof EditableFields => name in written)
@@ -196,6 +198,7 @@ describe('every post field is preserved', () => {
       'author',
       'publishedAt',
       'aliases',
+      'canonicalUrl',
       'pinned',
       'unlisted',
       'commentsClosed',
