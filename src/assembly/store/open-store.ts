@@ -56,6 +56,8 @@ export interface OpenRiak {
 
 export interface CommandStore extends OpenRiak {
   readonly blog: Blog
+  /** RINGPOST_URL, or the URL of an additional site. */
+  readPublicUrl(): Promise<string>
 }
 
 /**
@@ -85,7 +87,11 @@ export async function openCommandStore(request: StoreRequest): Promise<CommandSt
       await firstBlog?.stop()
       await open.close()
     }
-    return { ...open, blog, close }
+    const readPublicUrl = async (): Promise<string> => {
+      const sites = await firstBlog?.otherSites.list()
+      return sites?.find(({ name }) => name === environment.site)?.url ?? publicUrl(environment)
+    }
+    return { ...open, blog, readPublicUrl, close }
   } catch (error) {
     await open.close()
     throw error

@@ -113,6 +113,7 @@ async function importSource(
     const isUpload = terminal.send !== undefined
     report = await opened.run({
       blog: store.blog,
+      publicUrl: await store.readPublicUrl(),
       clock,
       listener: {
         ...listener,

@@ -132,7 +132,7 @@ function addImport(program: Command, terminal: Terminal): void {
     )
     .option(
       '--old-site <address>',
-      'URL of the old site, for links, feed IDs and --fetch-media if the source omits it',
+      'URL of the old site, for links, canonical URLs, feed IDs and --fetch-media if the source omits it',
     )
     .option(
       '--encoding <name>',

@@ -68,6 +68,7 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
         total: planned.length,
         language: settings.get('locale') ?? settings.get('lang') ?? settings.get('default_locale'),
         timeZone: timeZone === 'Etc/UTC' ? undefined : timeZone,
+        siteUrls: options.oldSite === undefined ? [] : [options.oldSite],
         tagAddresses: tags.bySlug,
         posts: () => posts(planned, files, options),
       }
@@ -295,6 +296,7 @@ function readGhostPost(post: PlannedPost, moved: MovedUrls, html: 'keep' | 'mark
     status,
     kind: getContentType(post),
     author: buildByline(post),
+    canonicalUrl: text('canonical_url').replace(siteUrlPlaceholder, ''),
     pinned: fields['featured'] === true || fields['featured'] === 1,
     publishedAt: publishedAt ?? (status === 'draft' ? null : new Date(0).toISOString()),
     dateSource: publishedAt === undefined && status === 'draft' ? 'none' : 'stated',
@@ -390,10 +392,6 @@ function noteUnsupportedFields({ fields }: GhostPost, notes: Note[]): void {
   const scripts = [fields['codeinjection_head'], fields['codeinjection_foot']]
   if (scripts.some((item) => asString(item).trim() !== '')) {
     notes.push({ kind: 'skipped: code injection', text: 'the injected code was not imported' })
-  }
-  const canonical = asString(fields['canonical_url'])
-  if (canonical !== '') {
-    notes.push({ kind: 'skipped: canonical URLs', text: canonical.slice(0, 200) })
   }
 }
 

@@ -214,6 +214,8 @@ function buildPost(
         ...languageFields.map((name) => metadata.get(name)),
         site?.language,
       ),
+      canonicalUrl:
+        fields.find(([name, value]) => canonicalField.test(name) && value !== '')?.[1] ?? '',
       kind,
       author: formatByline(byline || siteAuthor),
       ...(siteAuthor === '' ? {} : { isDefaultAuthor: true }),
@@ -246,6 +248,7 @@ function deriveFeedId(site: Site | undefined, oldUrl: string, day: string): stri
 }
 
 const languageFields = ['lang', 'language', 'locale']
+const canonicalField = /^(?:(?:params|extra|seo|metadata)\.)?canonical(?:[_-]?url)?$/
 const translationField = /^(?:translation[_-]?(?:key|id)|(?:lang[_-]?)?ref|page_id)$/i
 
 /** Obsidian plugins such as Excalidraw and Kanban store their data in notes. */

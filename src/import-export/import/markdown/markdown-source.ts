@@ -131,6 +131,7 @@ export function markdownSource(
         sample,
         language,
         timeZone: zone,
+        siteUrls: [...oldSite.hosts].map((host) => `https://${host}/${oldSite.basePath}`),
         skippedFiles,
         feedRedirects: site && planFeedRedirects(site, planned, oldSite, listener),
         posts: () => readPlannedPosts(folder, planned, oldUrls),

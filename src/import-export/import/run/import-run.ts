@@ -48,6 +48,7 @@ import { conflictKind, describeDifference, visibilityKinds } from './difference-
 import { isItemError, ImportTarget } from './import-target.ts'
 import { lastImported } from './imported-revisions.ts'
 import { reportSkippedButPublic } from './skipped-files.ts'
+import { resolveCanonicalUrl } from '../text/canonical-url.ts'
 import { toStoredFields } from './stored-fields.ts'
 import { reuseStoredMedia } from './stored-guesses.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
@@ -117,6 +118,8 @@ export interface ImportOptions {
   readonly blog: Blog
   readonly clock: Clock
   readonly listener: ImportListener
+  /** This site's URL. A canonical URL on it is not imported. */
+  readonly publicUrl?: string
   /** The file or folder name shown in the import log. */
   readonly name?: string
   /** Reads and compares everything, and writes nothing. */
@@ -227,6 +230,8 @@ class Run {
   #unindexedCount = 0
   #listing: Promise<void> | undefined
   #isFetching = false
+  /** The URLs of this site and of the imported one. */
+  readonly #siteUrls: string[]
 
   constructor(
     {
@@ -235,6 +240,7 @@ class Run {
       listener,
       check,
       onCollision,
+      publicUrl,
       isVerbose = false,
       name = '',
       isDryRun = false,
@@ -245,6 +251,7 @@ class Run {
     this.#listener = listener
     this.#clock = clock
     this.#check = check
+    this.#siteUrls = publicUrl === undefined ? [] : [publicUrl]
     this.#isVerbose = isVerbose
     this.#tally = new ReportBuilder(listener)
     const isStopped = (): boolean => this.#stoppedBy !== undefined
@@ -261,6 +268,7 @@ class Run {
         (await lastImported(this.#blog.posts, id).catch(ignoreStoreError))?.fields.slug,
       isPublished: (id) => this.#isPublished(id),
     })
+    this.#siteUrls.push(...(plan.siteUrls ?? []))
     this.#isFetching = source.isFetching === true
     this.#target.sample = plan.sample ?? []
     this.#listener.found(plan.total)
@@ -370,7 +378,8 @@ class Run {
     const { post } = item
     const existing = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
     const resolved = await item.resolveFiles(existing?.body)
-    const fields = toStoredFields(post, resolved.body)
+    const canonical = resolveCanonicalUrl(post.canonicalUrl ?? '', this.#siteUrls)
+    const fields = toStoredFields({ ...post, canonicalUrl: canonical.url }, resolved.body)
     const stored = await this.#target.saveFiles(resolved.files, (difference) =>
       this.#tally.differs(post.origin, difference),
     )
@@ -408,6 +417,7 @@ class Run {
     // The link check leaves these to the conversion.
     const isLoss = ({ kind }: Note): boolean => this.#check !== undefined && lossKinds.has(kind)
     for (const note of notes) if (isReported || isLoss(note)) this.#tally.noted(post.origin, note)
+    if (isReported && canonical.note) this.#tally.noted(post.origin, canonical.note)
     if (outcome === 'unchanged') return
     if (collidingTitle !== undefined) {
       const kind = 'imported as separate posts, because a different post has the same path or id'

@@ -170,6 +170,8 @@ export interface ImportPlan {
   readonly timeZone?: string | undefined
   /** The language of the site, as its settings spell it. */
   readonly language?: string | undefined
+  /** Where the site was served, as far as that is known. */
+  readonly siteUrls?: readonly string[]
   /** Tag keys, keyed by the slug in their old URLs. */
   readonly tagAddresses?: ReadonlyMap<string, string>
   readonly feedRedirects?: readonly FeedRedirect[] | undefined

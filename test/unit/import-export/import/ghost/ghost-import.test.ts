@@ -228,12 +228,28 @@ describe('Ghost import', () => {
       expect(await blog.posts.bySlug(`post-${n}`)).toEqual({ kind: 'hidden' })
     expect((await post('post-6')).body).not.toContain('script')
     expect([...noteKinds(report)].sort()).toEqual([
+      'canonical URLs on other sites',
       'email-only posts, imported as drafts',
       'members-only posts, imported as drafts',
       'scheduled posts (their date is kept), imported as drafts',
-      'skipped: canonical URLs',
       'skipped: code injection',
     ])
+  })
+
+  test('keeps a canonical URL unless it is on the imported site', async () => {
+    const urls = [
+      'https://first.example/a/',
+      '__GHOST_URL__/b/',
+      '/c/',
+      'https://old.example/d/',
+      null,
+    ]
+    const path = write('x.json', site(urls.map((url, n) => row(n, { canonical_url: url }))))
+    await runImport(path, { oldSite: 'https://old.example/' })
+    const posts = await Promise.all(urls.map((_, n) => post(`post-${n}`)))
+    expect(
+      posts.flatMap(({ slug, canonicalUrl }) => (canonicalUrl ? [[slug, canonicalUrl]] : [])),
+    ).toEqual([['post-0', urls[0]]])
   })
 
   test('redirects permalinks and redirects.json entries, and rewrites links between posts', async () => {

@@ -1,0 +1,34 @@
+/** Decides whether an imported post keeps its canonical URL. */
+
+import { limits } from '../../../common/limits.ts'
+import { normaliseWebUrl, parseUrl } from '../../../common/text.ts'
+import type { Note } from './notes.ts'
+import { extractPath, normalizeHost } from './slugs.ts'
+
+/** Ignores the scheme and `www.`. A site with a path does not include the rest of its host. */
+function isOnSite(url: string, siteUrl: string): boolean {
+  const [host, siteHost] = [url, siteUrl].map((each) => normalizeHost(parseUrl(each)?.host ?? ''))
+  const base = extractPath(siteUrl)
+  return host === siteHost && (base === '' || `${extractPath(url)}/`.startsWith(`${base}/`))
+}
+
+/**
+ * @param siteUrls - the URLs of this site and of the imported one.
+ * @returns an empty URL unless the value is the URL of a page on another site.
+ */
+export function resolveCanonicalUrl(
+  value: string,
+  siteUrls: readonly string[],
+): { readonly url: string; readonly note?: Note } {
+  const text = value.trim()
+  if (text === '' || /^\/(?!\/)/.test(text)) return { url: '' }
+  // Without a scheme, `boats.html` would be read as a host.
+  const url = /^(?:https?:)?\/\//i.test(text) ? normaliseWebUrl(text) : undefined
+  if (url === undefined || url.length > limits.urlCharsMax) {
+    const advice = `${text.slice(0, 200)} is not a complete http(s) URL, or is too long: set it in the editor`
+    return { url: '', note: { kind: 'skipped: canonical URLs', text: advice } }
+  }
+  if (siteUrls.some((siteUrl) => isOnSite(url, siteUrl))) return { url: '' }
+  const advice = `${url.slice(0, 200)}: if that is the old site, repeat the import with --old-site`
+  return { url, note: { kind: 'canonical URLs on other sites', text: advice } }
+}
