@@ -33,6 +33,8 @@ export interface PostRow {
   readonly relations?: readonly Relation[]
   /** The source post on another site, if this is a crosspost. */
   readonly carries?: Crosspost
+  /** @internal For the sitemap. Absent in rows that 0.5.0 or earlier wrote. */
+  readonly canonicalUrl?: string
 }
 
 /** A tag or month with its count; the id of the entry is the tag or the month. */
@@ -59,6 +61,7 @@ export const postRowSchema: z.ZodType<PostRow> = z.looseObject({
   updatedAt: timeTextSchema,
   relations: relationsSchema.exactOptional(),
   carries: crosspostSchema.exactOptional(),
+  canonicalUrl: z.string().exactOptional(),
 })
 
 export const catalogRowSchema: z.ZodType<CatalogRow> = z.looseObject({

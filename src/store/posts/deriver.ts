@@ -434,6 +434,7 @@ function toPostRow(merged: MergedPost): ShownPost {
     publishedAt: fields.publishedAt ?? '',
     updatedAt: changedAt(merged.view),
     ...(fields.carries === undefined ? {} : { carries: fields.carries }),
+    ...(fields.canonicalUrl === undefined ? {} : { canonicalUrl: fields.canonicalUrl }),
   }
 }
 

@@ -150,6 +150,7 @@ export function openCrossposts({ blog: { events }, clock, library }: Deps): Cros
     const { kinds } = type === undefined ? {} : await readSettings(carries.site, library)
     const kind = kinds?.find(({ name }) => name === type)
     return {
+      ...(original.canonicalUrl === undefined ? {} : { canonicalUrl: original.canonicalUrl }),
       ...local,
       ...mapTextFields((name) => local[name] || pickTextFields(original)[name]),
       ...mergeMetadata(local, original),

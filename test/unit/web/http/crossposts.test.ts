@@ -41,6 +41,14 @@ const crosspost = (name: string, post: string): Promise<string> =>
   addFromLibrary(server, name, { site: 'blog', post })
 
 describe('a crosspost', () => {
+  test('declares the canonical URL of its original, if that has one', async () => {
+    const post = await publish('Roses')
+    await save(home, post, { canonicalUrl: 'https://first.example/roses' })
+    await crosspost('garden', post)
+    const page = await garden.read('/posts/roses')
+    expect(page.text).toContain('<link rel="canonical" href="https://first.example/roses">')
+  })
+
   test('is created from the library and shows the original’s body', async () => {
     const post = await publish('Roses', 'Red ones.\n\n![A rose](/media/rose-0123456789ab.jpg)')
     await signIn(home, 'ada')
