@@ -10,6 +10,7 @@
  * `findPostLinks`. The store derives the backlinks.
  */
 
+import { parseBasePath } from '../../../src/common/base-path.ts'
 import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/text.ts'
 import { codeRanges, isInside, type Range } from '../../../src/content/syntax/markdown-code.ts'
 import { findUrlEnd } from '../../../src/content/syntax/url-end.ts'
@@ -114,12 +115,18 @@ const sorted = (relations: ReadonlyMap<string, Relation>): readonly Relation[] =
 /** A link in a text to `/posts/…` or `/pages/…`. */
 export interface PostLink {
   readonly slug: string
-  /** The host of an absolute URL (`blog.example:8080`). Absent for a relative link. */
+  /** The host and base path of an absolute URL (`blog.example:8080`, `example.com/blog`). Absent for a relative link. */
   readonly host?: string
 }
 
+/** The `host` of links to the blog at this URL. */
+export function parseLinkHost(blogUrl: string): string | undefined {
+  const url = parseUrl(blogUrl)
+  return url && url.host + (parseBasePath(url) ?? '').toLowerCase()
+}
+
 const linkPattern =
-  /(?:https?:\/\/([^\s/<>()[\]"'`]+)|(?<=[(<"']|\]:[ \t]{0,3}))\/(?:posts|pages)\/([^\s/?#<>()[\]"'`]+)/gi
+  /(?:https?:\/\/([^\s/<>()[\]"'`]+(?:\/[\w.~/-]+?)??)|(?<=[(<"']|\]:[ \t]{0,3}))\/(?:posts|pages)\/([^\s/?#<>()[\]"'`]+)/gi
 
 /** What precedes the URL of a Markdown or HTML link, whose own syntax ends it. */
 const linkOpening = /(?:\]\(|\]:[ \t]*|<|=["']?)$/

@@ -179,7 +179,7 @@ export type RelationsByListing = ReadonlyMap<string, readonly Relation[]>
 /**
  * @param recorded - the post's stored memberships. An absolute URL counts as internal if a server that knows the blog's
  *   host has recorded it as such.
- * @param ownHost - the blog's host, if known, such as `blog.example`.
+ * @param ownHost - the result of `parseLinkHost`, if the blog's URL is known.
  */
 export function relationsByListing(
   fields: PostFields,

@@ -4,6 +4,7 @@ import { upperFirst } from '../../../common/text.ts'
 import { isListed } from '../../../../buckets/posts/fields/post-fields.ts'
 import {
   collectAllRelations,
+  parseLinkHost,
   kindOfTarget,
   slugOfTarget,
   targetKey,
@@ -270,7 +271,7 @@ async function* publishedPosts(
 const batchSize = 32
 
 function listRelations({ url }: GraphSource, post: PostView): readonly Relation[] {
-  const ownHost = new URL(url).host
+  const ownHost = parseLinkHost(url)
   return collectAllRelations(post, (host) => host === ownHost)
 }
 

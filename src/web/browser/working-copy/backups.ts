@@ -9,6 +9,7 @@ import type {
   SyncResponse,
 } from '../../../common/collaboration/protocol.ts'
 import { postForm, type Fields } from '../admin/post-form.ts'
+import { readBasePath } from '../shared/base-path.ts'
 import { randomHex } from '../shared/random-hex.ts'
 
 export interface Backup {
@@ -26,8 +27,11 @@ interface LegacyBackup {
   readonly version?: string
 }
 
+/** Blogs under different base paths of one origin share its storage. */
+const toOwner = (writer: string): string => writer + readBasePath()
+
 export function backupKey(writer: string, postId: string, windowId: string): string {
-  return `ringpost edits ${writer} ${postId} ${windowId}`
+  return `ringpost edits ${toOwner(writer)} ${postId} ${windowId}`
 }
 
 /** @returns false if storage is full or disabled. */
@@ -45,7 +49,7 @@ export function readBackups(writer: string): Backup[] {
   try {
     return Object.entries<string>(localStorage).flatMap(([key, json]) => {
       const [, owner, postId = ''] = /^ringpost (?:edits|text) (\S+) (\w+) /.exec(key) ?? []
-      return owner === writer
+      return owner === toOwner(writer)
         ? { key, postId, json, content: JSON.parse(json) as Backup['content'] }
         : []
     })

@@ -59,7 +59,7 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
     if (c.req.method !== 'GET' && c.req.method !== 'HEAD') {
       const withRights = sessionToken(headers) !== undefined
       // defence: admin-csrf
-      checkSameSite(headers, web.links.origin, { withRights })
+      checkSameSite(headers, web.links, { withRights })
     }
     await web.layoutCache.load()
     await next()

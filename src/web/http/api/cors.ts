@@ -46,7 +46,7 @@ export async function checkCommentOrigin(
   const origin = headers.get('origin')
   if (origin === null || (await isCommentOrigin(web, origin))) return 'allow'
   try {
-    checkSameSite(headers, web.links.origin)
+    checkSameSite(headers, web.links)
     return 'allow'
   } catch {
     if (!web.blog.hasConfiguredOrigins()) return 'hold'

@@ -3,6 +3,7 @@
 import { KeyObject } from 'node:crypto'
 import { z } from 'zod'
 
+import { basePathRule, parseBasePath } from '../../../common/base-path.ts'
 import type { Log, Random } from '../../../common/ports.ts'
 import { parseUrl } from '../../../common/text.ts'
 import type { HttpConfig, SetupOffer } from './app-context.ts'
@@ -42,10 +43,14 @@ export function checkConfig(
   }
 
   const publicUrl = String(config.publicUrl).trim().replace(/\/+$/, '')
-  if (parseUrl(publicUrl) === undefined)
-    throw new TypeError(`createApp: config.publicUrl ${urlAdvice}`)
+  const url = parseUrl(publicUrl)
+  if (url === undefined) throw new TypeError(`createApp: config.publicUrl ${urlAdvice}`)
   if (!/^https?:\/\/[^\s?#@]+$/i.test(publicUrl))
     warn(`publicUrl ${urlAdvice}; links may be broken`)
+  else if (parseBasePath(url) === undefined)
+    warn(
+      `publicUrl has an unsupported path, so only absolute links include it; the path ${basePathRule}`,
+    )
   const secret = readSecret(config.secret)
   const proxies = z.coerce.number().int().min(0).or(z.literal(Infinity))
   const setup = z.custom<SetupOffer>((value) => typeof value === 'object')

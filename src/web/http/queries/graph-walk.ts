@@ -9,6 +9,7 @@
 import { isListed } from '../../../../buckets/posts/fields/post-fields.ts'
 import {
   collectAllRelations,
+  parseLinkHost,
   kindOfTarget,
   slugOfTarget,
   tagged,
@@ -21,7 +22,6 @@ import { tagName } from '../../../../buckets/names.ts'
 import { mapConcurrent, waitAtMost } from '../../../common/async.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { parseUrl } from '../../../common/text.ts'
 import { isId } from '../../../common/ids.ts'
 import type { PostEntry, PostView } from '../../../store/blog/blog.ts'
 import { postPath, tagPath } from '../urls/links.ts'
@@ -91,7 +91,7 @@ export async function walkGraph(
 
 /** Returns a predicate that recognises this blog's host. */
 export function isOwnHost({ links }: Pick<AppContext, 'links'>): (host: string) => boolean {
-  const own = parseUrl(links.publicUrl)?.host
+  const own = parseLinkHost(links.publicUrl)
   return (host) => host === own
 }
 

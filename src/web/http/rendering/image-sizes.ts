@@ -51,7 +51,7 @@ export function readImageSize(bytes: Uint8Array): ImageDimensions | undefined {
   }
 }
 
-const imagePattern = /<img src="(https?:\/\/[^"/]+)?(\/media\/[^"]+)"[^>]*>/g
+const imagePattern = /<img src="(https?:\/\/[^"?#]+)?(\/media\/[^"]+)"[^>]*>/g
 const hasSize = /\s(?:width|height)="/
 const hasSrcset = /\ssrcset="/
 

@@ -207,7 +207,7 @@ export async function receiveCommentEdit(
   c: Context<Env>,
   rateLimits: CommentRateLimits,
 ): Promise<Response> {
-  checkSameSite(c.req.raw.headers, web.links.origin)
+  checkSameSite(c.req.raw.headers, web.links)
   const form = await readForm(c, limits.formBytesMax)
   const edit = await openEdit(web, c, form)
   if (edit instanceof Response) return edit

@@ -249,10 +249,10 @@ export async function receiveComment(
   senders: Senders,
 ): Promise<Response> {
   const { headers: requestHeaders } = c.req.raw
-  checkSameSite(requestHeaders, web.links.origin)
+  checkSameSite(requestHeaders, web.links)
   const writer = await web.writer(requestHeaders)
   // defence: signed-in-comment-csrf
-  checkSameSite(requestHeaders, web.links.origin, { withRights: writer !== undefined })
+  checkSameSite(requestHeaders, web.links, { withRights: writer !== undefined })
   const submission = await readSubmission(web, c, writer)
   const { locale } = web.layoutCache.cached()
   const errors = validateCommentDraft(submission.draft, locale)

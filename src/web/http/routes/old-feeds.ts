@@ -3,7 +3,7 @@
 import { decodeUri } from '../../../common/text.ts'
 import type { Page } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { tagPath } from '../urls/links.ts'
+import { listFormerPaths, tagPath } from '../urls/links.ts'
 import { redirectPage } from './post-routes.tsx'
 
 /** Replaces a 404 page with a redirect if the path is that of an old feed. */
@@ -12,7 +12,9 @@ export async function withFeedRedirect(web: AppContext, path: string, page: Page
   // Refreshes the cached settings, which contain the redirects.
   await web.layoutCache.load()
   const old = decodeUri(path).normalize('NFC')
-  const feed = web.blog.findFeedRedirect(old.replace(/^\/|\/$/g, ''))
+  const [feed] = listFormerPaths(web.links, old.replace(/^\/|\/$/g, '')).flatMap(
+    (each) => web.blog.findFeedRedirect(each) ?? [],
+  )
   if (feed === undefined) return page
   const target = `${feed.tag === undefined ? '' : tagPath(feed.tag)}/feed.${feed.format}`
   return decodeUri(target) === old ? page : redirectPage(target, [...page.dependsOn, 'settings'])

@@ -39,7 +39,7 @@ export function subscribeHandler(web: AppContext): (c: Context<Env>) => Promise<
   const globalLimit = createLimit(300, 12_000)
 
   return async (c) => {
-    checkSameSite(c.req.raw.headers, web.links.origin)
+    checkSameSite(c.req.raw.headers, web.links)
     const form = await readForm(c, limits.formBytesMax)
     if (config.sendsMail !== true || !(await blog.newsletter.read()).isOn) {
       // The newsletter setting may be on an unreachable node.

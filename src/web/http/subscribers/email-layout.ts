@@ -1,5 +1,6 @@
 /** The document around a newsletter email's content: the blog's masthead, a centred column and the footer. */
 
+import { toAbsoluteUrl } from '../../../common/base-path.ts'
 import { escapeHtml } from '../../../common/text.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import type { Locale } from '../i18n/locale.ts'
@@ -24,7 +25,7 @@ function renderMasthead({ url, settings: { title, tagline, look }, styles }: Ema
   const { logo = '' } = look
   // Only these formats work in all clients.
   const name = /^\/.*\.(?:png|jpe?g|gif)$/i.test(logo)
-    ? `<img class="logo" src="${escapeHtml(url + logo)}" alt="${escapeHtml(title)}" height="48">`
+    ? `<img class="logo" src="${escapeHtml(toAbsoluteUrl(url, logo))}" alt="${escapeHtml(title)}" height="48">`
     : escapeHtml(title)
   const site = `<div class="site"><a href="${escapeHtml(url)}/">${name}</a></div>`
   return inlineStyles(

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { checkSameSite } from '../../../../src/web/http/request/security.ts'
+import { createLinks } from '../../../../src/web/http/urls/links.ts'
 
 const publicOrigin = 'https://blog.example'
 const host = 'blog.example'
@@ -9,7 +10,7 @@ type HeaderValues = Readonly<Record<string, string>>
 
 function isAccepted(sent: HeaderValues, withRights: boolean): boolean {
   try {
-    checkSameSite(new Headers({ host, ...sent }), publicOrigin, { withRights })
+    checkSameSite(new Headers({ host, ...sent }), createLinks(publicOrigin), { withRights })
     return true
   } catch {
     return false
@@ -95,7 +96,7 @@ describe('checkSameSite', () => {
 describe('the cross-site error message', () => {
   const getMessage = (sent: HeaderValues): string => {
     try {
-      checkSameSite(new Headers({ host, ...sent }), publicOrigin)
+      checkSameSite(new Headers({ host, ...sent }), createLinks(publicOrigin))
       return ''
     } catch (error) {
       return (error as Error).message

@@ -4,12 +4,14 @@ import { z } from 'zod'
 
 import { isListed, type Crosspost } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
+import { removeBasePath } from '../../../../common/base-path.ts'
 import { limits } from '../../../../common/limits.ts'
 import { parseHostName } from '../../../../common/site-names.ts'
 import { decodeUri, parseUrl } from '../../../../common/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../../store/blog/blog.ts'
 import { followSlug } from '../../page-data/related-posts.ts'
 import { fill } from '../../i18n/messages.ts'
+import { createLinks } from '../../urls/links.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 /** A post on its original site. */
@@ -110,8 +112,9 @@ export async function findByUrl(
   const messages = context.locale.admin.library
   const url = parseUrl(address.includes('://') ? address : `https://${address}`)
   const site = otherSites(context).find((each) => parseHostName(each.url) === url?.hostname)
-  const [, slug] = /^\/posts\/([^/]+)\/?$/.exec(url?.pathname ?? '') ?? []
   if (site === undefined) return messages.noSite
+  const path = removeBasePath(createLinks(site.url).basePath, url?.pathname ?? '')
+  const [, slug] = /^\/posts\/([^/]+)\/?$/.exec(path) ?? []
   if (slug === undefined) return messages.noPost
   const blog = await openIfAllowed(context, site.name)
   if (blog === undefined) return noAccount(context, site)

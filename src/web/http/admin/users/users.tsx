@@ -72,7 +72,7 @@ interface FormState extends FormErrors {
   readonly link?: {
     readonly to: AuthorView
     readonly address: string
-    /** The request's origin, if it differs from the link's. */
+    /** The blog's URL on the request's origin, if that differs from the link's. */
     readonly here?: string
     /** Undefined if no email was attempted. */
     readonly isEmailed: boolean | undefined
@@ -316,7 +316,7 @@ async function issueLink(
   const isElsewhere = parseUrl(here) !== undefined && here !== web.links.origin
   const address = createInvitationUrl(web, to, context.signedIn.account)
   const isEmailed = await emailInvitation(context, to, address)
-  return { to, address, isEmailed, ...(isElsewhere ? { here } : {}) }
+  return { to, address, isEmailed, ...(isElsewhere ? { here: here + web.links.basePath } : {}) }
 }
 
 const isRole = (text: string): text is Role => roles.some((role) => role === text)

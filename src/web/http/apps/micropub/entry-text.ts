@@ -10,6 +10,7 @@
 
 import { protectBrackets } from '../../../../content/syntax/escape-markdown.ts'
 import { isJsonObject } from '../../../../common/json.ts'
+import { toAbsoluteUrl } from '../../../../common/base-path.ts'
 import { limits } from '../../../../common/limits.ts'
 import {
   decodeUri,
@@ -153,8 +154,9 @@ function parseLinkLine(paragraph = ''): Property | undefined {
   return [property, { type: [type], properties: { name: [name], url: [url] } }]
 }
 
-function parseMediaLine(origin: string, paragraph = ''): Property | undefined {
-  const toAbsolute = (url: string): string => (url.startsWith('/') ? origin + url : url)
+function parseMediaLine(publicUrl: string, paragraph = ''): Property | undefined {
+  const toAbsolute = (url: string): string =>
+    url.startsWith('/') ? toAbsoluteUrl(publicUrl, url) : url
   const [, player, source = ''] = playerLine.exec(paragraph) ?? []
   if (player !== undefined) return [player, toAbsolute(source)]
   const [, alt, url = ''] = photoLine.exec(paragraph) ?? []
@@ -165,13 +167,13 @@ function parseMediaLine(origin: string, paragraph = ''): Property | undefined {
   ]
 }
 
-/** @param origin - the blog's origin, which makes media paths absolute. */
-export function splitText(body: string, origin: string): Properties {
+/** @param publicUrl - the blog's public URL, which makes media paths absolute. */
+export function splitText(body: string, publicUrl: string): Properties {
   const paragraphs = body.split('\n\n')
   const links: Property[] = []
   const files: Property[] = []
   for (let link; (link = parseLinkLine(paragraphs[links.length]));) links.push(link)
-  for (let file; (file = parseMediaLine(origin, paragraphs.at(-1))); paragraphs.pop())
+  for (let file; (file = parseMediaLine(publicUrl, paragraphs.at(-1))); paragraphs.pop())
     files.push(file)
   const entry: Record<string, unknown[]> = {}
   for (const [name, value] of [...links, ...files.reverse()]) (entry[name] ??= []).push(value)
