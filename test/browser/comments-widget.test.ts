@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { serve } from '@hono/node-server'
 import { expect, onTestFinished, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
@@ -13,7 +14,7 @@ async function listen(fetch: TestApp['fetch']): Promise<string> {
   const server = serve({ fetch, port: 0, hostname: '127.0.0.1' })
   onTestFinished(() => void server.close())
   await once(server, 'listening')
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`
 }
 
 function serveWidget(blogUrl: string, postId: string): Promise<string> {

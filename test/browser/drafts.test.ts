@@ -141,7 +141,7 @@ describe.skipIf(!hasBrowser)('drafts', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'Reset preview link' }).click()
     const link = page.locator('#said a:focus')
     expect((await link.boundingBox())?.y).toBeGreaterThan(0)
-    const preview = await fetch(`${fixture.url}${await link.getAttribute('href')}`)
+    const preview = await fetch(new URL((await link.getAttribute('href'))!, fixture.url))
     expect(await preview.text()).toContain('High water.')
   })
 })

@@ -462,7 +462,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       }
       throw new Error(`${selector} is not reached by ${key}`)
     }
-    await tabTo('a[href="/admin/posts/new"]')
+    await tabTo('a[href$="/admin/posts/new"]')
     await Promise.all([page.waitForURL(/posts\/[0-9A-Z]{26}/), page.keyboard.press('Enter')])
     await page.locator('.tools').waitFor()
     if (!(await page.evaluate('document.activeElement.id === "title"'))) await tabTo('#title')

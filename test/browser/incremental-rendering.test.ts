@@ -6,6 +6,7 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { presetNames } from '../../buckets/sites/theme.ts'
+import { basePath } from '../support/base-path.ts'
 import { variants } from '../support/rounds.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
@@ -31,7 +32,7 @@ async function startSlowProxy(
 ): Promise<SlowProxy> {
   const server = createServer((request, response) => {
     const send = async (): Promise<void> => {
-      const page = await fetch(blog + (request.url ?? '/'))
+      const page = await fetch(new URL(request.url ?? '/', blog))
       const type = page.headers.get('content-type') ?? ''
       response.writeHead(page.status, { 'content-type': type })
       if (!type.startsWith('text/html')) {
@@ -51,7 +52,7 @@ async function startSlowProxy(
   })
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening))
   const { port } = server.address() as AddressInfo
-  return { url: `http://127.0.0.1:${port}`, close: () => server.close() }
+  return { url: `http://127.0.0.1:${port}${basePath}`, close: () => server.close() }
 }
 
 /**

@@ -95,12 +95,12 @@ describe.skipIf(!hasBrowser)('keyboard navigation', { timeout: 120_000 }, () => 
 
   test('a reader can search, open a result and reach the footer', () =>
     onPage('/', async (page) => {
-      await tabTo(page, '.masthead a[href="/search"]')
+      await tabTo(page, '.masthead a[href$="/search"]')
       await press(page, 'Enter', /\/search$/)
       await page.locator('input[name=q]:focus').waitFor()
       await page.keyboard.type('consistency')
       await press(page, 'Enter', /\/search\?q=consistency/)
-      await tabTo(page, '.results a[href^="/posts/"]')
+      await tabTo(page, '.results a[href*="/posts/"]')
       await press(page, 'Enter', /\/posts\//)
       await tabTo(page, '.foot a:last-of-type')
     }))

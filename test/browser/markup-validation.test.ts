@@ -3,6 +3,7 @@
 import { Parser } from 'htmlparser2'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { findHtmlErrors } from '../support/validate-html.ts'
 import { until } from '../support/program.ts'
 import {
@@ -22,7 +23,7 @@ afterAll(() => {
   sample.close()
 })
 
-const publicOrigin = 'http://127.0.0.1'
+const publicUrl = `http://127.0.0.1${basePath}`
 
 /** Retries on 503, which the server returns while it builds the first sitemap. */
 function fetchWhenReady(url: string): Promise<string> {
@@ -41,7 +42,7 @@ function testBothBlogs(
   ) => Promise<void>,
 ): void {
   test('in the sample blog', () =>
-    check((path) => fetchWhenReady(sample.url + path), publicOrigin, false))
+    check((path) => fetchWhenReady(sample.url + path), publicUrl, false))
   test('in the imported blog', async () => {
     const baseUrl = importedBlogUrl()
     await check((path) => fetchWhenReady(baseUrl + path), baseUrl, true)
@@ -184,7 +185,7 @@ describe('a post has Open Graph, feed discovery and JSON-LD metadata', () => {
 describe('validator self-tests', () => {
   test('the Atom validator reports relative links, missing ids and duplicate ids', async () => {
     const good = await (await fetch(`${sample.url}/feed.atom`)).text()
-    const self = `${publicOrigin}/feed.atom`
+    const self = `${publicUrl}/feed.atom`
     const ids = [...good.matchAll(/<entry>\s*<id>([^<]+)<\/id>/g)].map((match) => match[1] ?? '')
     expect(validateAtom(good.replace(ids[1]!, ids[0]!), self)).toEqual([
       `an entry id twice: ${ids[0]}`,

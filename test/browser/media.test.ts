@@ -5,6 +5,7 @@ import { serve } from '@hono/node-server'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { hostileFiles, png, svg } from '../support/files.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import {
@@ -33,7 +34,7 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     browser = await openBrowser()
     app = openTestApp({
-      publicUrl: 'http://127.0.0.1',
+      publicUrl: `http://127.0.0.1${basePath}`,
       downloads: {
         get: (sourceUrl) =>
           Promise.resolve(
@@ -45,7 +46,7 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
     })
     server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))
-    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`
     app.blog.addAccount('ann', 'author')
     cookie = (await app.blog.signIn('ann')).cookie.split('=')[1] ?? ''
   })

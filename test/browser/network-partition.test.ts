@@ -111,7 +111,7 @@ describe.runIf(hasBrowser && isFullRun)(
       // There has been no save since the merge, so the sweeper must index the conflict.
       await until('the post appears in the conflict list', 300_000, async () => {
         await page.goto(`${ana.server.url}/admin/conflicts`)
-        return (await page.locator(`main a[href="/admin/posts/${id}/conflicts"]`).count()) > 0
+        return (await page.locator(`main a[href$="/admin/posts/${id}/conflicts"]`).count()) > 0
       })
       await auditPage(page, 'broken-network-listed')
 

@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { serve } from '@hono/node-server'
 import { expect, onTestFinished, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { freePort } from '../support/program.ts'
 import { openTestApp } from '../support/test-app.ts'
 import { testPassword } from '../support/watched-blog.ts'
@@ -14,7 +15,7 @@ test.skipIf(!hasBrowser)(
   'a registered passkey signs the user in without a username or password',
   async () => {
     const port = await freePort()
-    const url = `http://localhost:${port}`
+    const url = `http://localhost:${port}${basePath}`
     const app = openTestApp({ publicUrl: url })
     app.blog.addAccount('ana', 'author')
     const server = serve({ fetch: app.fetch, port, hostname: '127.0.0.1' })

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { readImageSize } from '../../src/web/http/rendering/image-sizes.ts'
 import { sharpImageScaler } from '../../src/common/adapters/sharp-images.ts'
+import { basePath } from '../support/base-path.ts'
 import { jpegWithMetadata, pngWithMetadata, secret, webpWithMetadata } from '../support/photos.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, saveScreenshot, openBrowser } from './chromium.ts'
@@ -55,12 +56,12 @@ describe.skipIf(!hasBrowser)('photos', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     browser = await openBrowser()
     app = openTestApp({
-      publicUrl: 'http://127.0.0.1',
+      publicUrl: `http://127.0.0.1${basePath}`,
       pictures: sharpImageScaler({ write: () => undefined }),
     })
     server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))
-    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`
     page = await (await browser.newContext({ bypassCSP: true })).newPage()
     await page.goto(url)
   })

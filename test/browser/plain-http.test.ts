@@ -12,6 +12,7 @@ import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { png } from '../support/files.ts'
 import { freshFolder, serve, until, type RunningServer } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
@@ -72,7 +73,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
     browser = await openBrowser([`--host-resolver-rules=${rules}`])
     thirdParty = await startThirdPartyServer()
     server = await serve({ RINGPOST_DATA: join(folder.path, 'data') })
-    blog = `http://blog.test:${new URL(server.url).port}`
+    blog = `http://blog.test:${new URL(server.url).port}${basePath}`
     owner = await browser.newContext()
     page = await owner.newPage()
   }, 120_000)
@@ -86,7 +87,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
   /** Rewrites a generated link to use the LAN host name. */
   const toLanUrl = (link: string): string => {
     const { pathname, search } = new URL(link)
-    return `${blog}${pathname}${search}`
+    return new URL(pathname + search, blog).href
   }
   const submit = (formPage: Page): Promise<void> =>
     formPage.locator('main button.strong').first().click()

@@ -7,6 +7,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { sharpImageScaler } from '../../src/common/adapters/sharp-images.ts'
+import { basePath } from '../support/base-path.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser, measureOverflow } from './chromium.ts'
 
@@ -28,7 +29,7 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     browser = await openBrowser()
     const pictures = sharpImageScaler({ write: () => undefined })
-    app = openTestApp({ publicUrl: 'http://127.0.0.1', pictures })
+    app = openTestApp({ publicUrl: `http://127.0.0.1${basePath}`, pictures })
     const [wide, tall] = [await uploadPhoto(1_300, 700), await uploadPhoto(400, 600)]
     for (const [title, body] of [
       ['Ebb', `It goes.\n\n${tall}`],
@@ -39,7 +40,7 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
     }
     server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))
-    postUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}/posts/flow`
+    postUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}/posts/flow`
   })
   afterAll(async () => {
     await browser.close()

@@ -4,6 +4,7 @@ import type { Browser, Locator, Page, Route } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import {
   closeContext,
   password,
@@ -189,7 +190,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
         .evaluateAll((links) => links.map((link) => link.getAttribute('href')))
       expect(hrefs).toEqual([
         'https://www.example.org/mill',
-        'http://127.0.0.1/posts/sourdough-starter',
+        `http://127.0.0.1${basePath}/posts/sourdough-starter`,
       ])
       await inspect('email')
       await tabTo(page, page.locator('#confirm'), 'Tab')
@@ -276,7 +277,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
 
   test('reports no conflict when two co-authors save a draft at the same time', async () => {
     const first = await edit('Start')
-    const path = new URL(first.url()).pathname
+    const path = new URL(first.url()).pathname.slice(basePath.length)
     const second = await open(path)
     const held = new Promise<Route>(
       (resolve) => void first.route(`**${path}`, resolve, { times: 1 }),

@@ -8,6 +8,7 @@ import { serve } from '@hono/node-server'
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { fillHostileBlog, hostileSlug, setHostileSettings } from '../support/hostile-blog.ts'
 import { payloads } from '../support/payloads.ts'
 import { variants } from '../support/rounds.ts'
@@ -39,13 +40,13 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
   let browser: Browser
   let base: string
   let close: () => void
-  const app = openTestApp({ ...withSearch, publicUrl: 'http://127.0.0.1' })
+  const app = openTestApp({ ...withSearch, publicUrl: `http://127.0.0.1${basePath}` })
 
   beforeAll(async () => {
     await fillHostileBlog(app.blog)
     const server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))
-    base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    base = `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`
     close = () => void server.close()
     browser = await openBrowser()
   })
@@ -74,7 +75,7 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
         await page.goto(base + path)
         expect(await page.evaluate(fireEventsScript), path).toBe(0)
         expect(await page.evaluate(injectedElementsScript), path).toEqual([])
-        expect(new URL(page.url()).origin, path).toBe(base)
+        expect(new URL(page.url()).origin + basePath, path).toBe(base)
       }
       expect(foreign).toEqual([])
     })
