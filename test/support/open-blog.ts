@@ -69,6 +69,7 @@ export async function blogOn(
     readonly log?: Log
     readonly site?: string
     readonly centre?: string
+    readonly url?: string
     readonly isSingleNode?: boolean
     readonly isAlone?: boolean
     readonly passwords?: Passwords
@@ -87,6 +88,7 @@ export async function blogOn(
     ...(options.judgePassword === undefined ? {} : { judgePassword: options.judgePassword }),
     site: options.site ?? 'blog',
     centre: options.centre,
+    ...(options.url === undefined ? {} : { url: options.url }),
     eraseFromSearch: options.eraseFromSearch,
     isHandoffPending: options.isHandoffPending,
     isSingleNode: options.isSingleNode ?? true,

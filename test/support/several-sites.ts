@@ -7,6 +7,7 @@ import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, OtherSite } from '../../src/store/blog/blog.ts'
 import { openBlog } from '../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
+import { readBasePath } from './base-path.ts'
 import { blogOn, recordingLog } from './open-blog.ts'
 import { searchOn } from './open-search.ts'
 import { patientClock } from './patient-clock.ts'
@@ -29,7 +30,8 @@ export interface SeveralSites {
   close(): Promise<void>
 }
 
-const siteUrl = (name: string): string => `https://${name}.example`
+const siteUrl = (name: string): string =>
+  `https://${name}.example${name === 'blog' ? readBasePath() : ''}`
 
 export async function severalSites(
   riak: RiakKv,
