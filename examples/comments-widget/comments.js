@@ -4,7 +4,8 @@ const widget = document.querySelector('#comments')
 const form = widget.querySelector('form')
 const button = form.querySelector('button')
 const notice = widget.querySelector('[role=status]')
-const url = new URL(`/api/posts/${widget.dataset.post}/comments`, widget.dataset.blog).href
+const blog = widget.dataset.blog.replace(/\/$/, '')
+const url = `${blog}/api/posts/${widget.dataset.post}/comments`
 
 async function request(target, options) {
   const response = await fetch(target, options).catch(() => {

@@ -14,7 +14,7 @@ async function listen(fetch: TestApp['fetch']): Promise<string> {
   const server = serve({ fetch, port: 0, hostname: '127.0.0.1' })
   onTestFinished(() => void server.close())
   await once(server, 'listening')
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
 function serveWidget(blogUrl: string, postId: string): Promise<string> {
@@ -44,8 +44,9 @@ test.skipIf(!hasBrowser)(
       { author: '<i>Ada</i>', body: '*First*' },
       { verdict: 'approved' },
     )
-    const blogUrl = await listen(app.fetch)
-    const origin = await serveWidget(blogUrl, post.id)
+    const blogUrl = (await listen(app.fetch)) + basePath
+    // Requests to 127.0.0.1 must stay under the base path.
+    const origin = (await serveWidget(blogUrl, post.id)).replace('127.0.0.1', 'localhost')
     const browser = await openBrowser()
     onTestFinished(() => browser.close())
     const page = await browser.newPage()
