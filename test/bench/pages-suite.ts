@@ -5,12 +5,14 @@
  *                                                  bare Hono app  ◀─ the same requests, same bytes back
  */
 
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { makePosts, makeText, seeded, writePosts } from './blog-data.ts'
 import type { HonoFloor } from './hono-floor.ts'
 import type { HttpLoad } from './http-load.ts'
 import { measureImport } from './import-posts.ts'
 import { measureWithBaseline } from './measure.ts'
+import { freePort } from './peer-process.ts'
 import type { Context, Suite } from './suite.ts'
 import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
 import { warmUpPage, recordWarmResponse } from './warm-response.ts'
@@ -37,8 +39,10 @@ const pageNames = [
   'page.post.uncached',
 ] as const
 
+const basePathName = 'page.base-path'
+
 export const pagesSuite: Suite = {
-  names: [...pageNames, 'import.posts'],
+  names: [...pageNames, basePathName, 'import.posts'],
 
   async run(context) {
     const { cleanUp } = context
@@ -53,6 +57,8 @@ export const pagesSuite: Suite = {
       blog,
       posts: postCount,
     })
+    if (context.wants(basePathName))
+      await measureBasePath(context, data, `/posts/${posts[0]?.slug ?? ''}`)
     if (!pageNames.some(context.wants)) return
     const token = await createToken(data)
     const server = await startServe(data, context)
@@ -65,6 +71,32 @@ export const pagesSuite: Suite = {
       newest.map((slug) => `/posts/${slug}`),
     )
   },
+}
+
+/** Compares a cached post under a base path with the same post at the root. Each server gets a copy of the data. */
+async function measureBasePath(context: Context, data: string, path: string): Promise<void> {
+  const load = startWorker<HttpLoad>('http-load.ts')
+  context.cleanUp(load.end)
+  const start = async (name: string, basePath: string) => {
+    const port = await freePort()
+    const url = `http://127.0.0.1:${port}`
+    cpSync(data, `${data}-${name}`, { recursive: true })
+    const env = { PORT: String(port), RINGPOST_URL: url + basePath }
+    const server = await startServe(`${data}-${name}`, { env })
+    context.cleanUp(server.stop)
+    await warmUpPage(server.url + path, browserHeaders)
+    const options = { url, paths: [basePath + path], headers: browserHeaders, connections }
+    return { ...server, round: (seconds: number) => load.call('round', { ...options, seconds }) }
+  }
+  const [root, prefixed] = [await start('root', ''), await start('prefixed', '/blog')]
+  await measureWithBaseline(context, {
+    name: basePathName,
+    unit: 'requests/s',
+    pid: prefixed.pid,
+    program: prefixed.round,
+    floor: root.round,
+  })
+  await Promise.all([root.stop(), prefixed.stop()])
 }
 
 /** @returns a token with write scope. */

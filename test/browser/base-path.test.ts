@@ -6,7 +6,7 @@ import sharp from 'sharp'
 import { expect, onTestFinished, test } from 'vitest'
 
 import { basePath } from '../support/base-path.ts'
-import { freePort, freshFolder, serve } from '../support/program.ts'
+import { freePort, freshFolder, serve, until } from '../support/program.ts'
 import { password } from './blog-fixture.ts'
 import { collectPageProblems, hasBrowser, openBrowser, withNewPage } from './chromium.ts'
 
@@ -35,7 +35,13 @@ test.skipIf(!hasBrowser)(
 
     await withNewPage(browser, { width: 1280 }, async (page) => {
       const problems = collectPageProblems(page, `${url}/`)
-      await page.goto((await server.waitForOutput(/^Set up {2}(\S+)$/m))[1]!)
+      await page.goto(
+        await until(
+          'the setup link is printed',
+          30_000,
+          () => /^Set up {2}(\S+)$/m.exec(server.stdout())?.[1],
+        ),
+      )
       for (const [name, value] of Object.entries({
         title: 'Kettles',
         name: 'ida',

@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 
 import { OperationError } from '../../src/common/errors.ts'
 import type { PostView } from '../../src/store/blog/blog.ts'
+import { basePath } from '../support/base-path.ts'
 import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
@@ -148,7 +149,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     const typed = { title: 'Precious', body: editedBody, kind: 'post' }
     const backup = JSON.stringify({ typed, was: post.revision, held: '' })
     await page.evaluate(
-      `localStorage.setItem('ringpost text ann ${post.id} 0123456789abcdef', ${JSON.stringify(backup)})`,
+      `localStorage.setItem('ringpost text ann${basePath} ${post.id} 0123456789abcdef', ${JSON.stringify(backup)})`,
     )
     await page.reload()
     await page.locator('#unsaved [name=take]').waitFor()

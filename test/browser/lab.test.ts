@@ -3,6 +3,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { basePath } from '../support/base-path.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { freshFolder, type Run } from '../support/program.ts'
 import {
@@ -26,7 +27,8 @@ async function expectOneScreen(page: Page): Promise<void> {
   await expect.poll(() => page.evaluate(overflows), pollOptions).toEqual([0, 0])
 }
 
-describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
+// The lab is not a blog, and has no base path.
+describe.skipIf(!hasBrowser || basePath !== '')('Lab page', { timeout: 600_000 }, () => {
   const folder = freshFolder('lab-page')
   const runs: Run[] = []
   let browser: Browser

@@ -110,6 +110,8 @@ describe('findPostLinks', () => {
   test.each([
     ['See [this](/posts/hello "t") and [that](</pages/about>).', ['hello', 'about']],
     ['<a href="/posts/a#b">x</a> [r]\n\n[r]: /posts/c', ['a', 'c']],
+    ['https://example.com/our/Blog/posts/hello/comments/1', ['example.com/our/blog/hello']],
+    ['https://archive.example/2020/https://blog.example/posts/a', ['blog.example/a']],
     ['https://blog.example/posts/hello.', ['blog.example/hello']],
     ['[umlaut](/posts/gr%C3%BC%C3%9Fe) [again](/posts/GRÜSSE)', ['grüße', 'grüsse']],
     ['`[a](/posts/code)`\n\n```\n[b](/posts/code)\n```\n[c](/posts/text)', ['text']],
