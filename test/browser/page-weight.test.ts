@@ -67,7 +67,10 @@ describe('gzipped size', () => {
     for (const path of samplePaths) {
       const html = await (await fetch(sample.url + path)).text()
       for (const [, source = ''] of html.matchAll(/<script[^>]+src="([^"]+)"/g)) {
-        expect((await measureResponse(sample.url + source)).gzipBytes, source).toBeLessThan(5_000)
+        expect(
+          (await measureResponse(new URL(source, sample.url).href)).gzipBytes,
+          source,
+        ).toBeLessThan(5_000)
       }
     }
   })
