@@ -14,6 +14,7 @@ import {
   until,
   type RunningServer,
 } from '../support/program.ts'
+import { writeTemplates } from '../support/template-folder.ts'
 
 const password = 'a few good words'
 
@@ -38,7 +39,12 @@ describe('several sites on one server', () => {
 
   test('a site added at run time has separate content and accounts and survives eviction; unknown hosts get 421', async () => {
     const server = remember(
-      await serve({ ...env(), RINGPOST_URL: 'http://first.test', TRUST_PROXY: '1' }),
+      await serve({
+        ...env(),
+        RINGPOST_URL: 'http://first.test',
+        TRUST_PROXY: '1',
+        RINGPOST_TEMPLATES: writeTemplates({ 'footer.liquid': 'Acme Ltd' }),
+      }),
     )
     const runCommand = async (args: readonly string[], input = ''): Promise<string> => {
       const { code, output } = await runToEnd(args, server.env, { input })
@@ -82,6 +88,8 @@ describe('several sites on one server', () => {
     expect((await post('garden.test')).status).toBe(201)
     expect((await getWithHost(server, 'garden.test', '/posts/roses')).text).toContain('The garden')
     expect((await getWithHost(server, 'first.test', '/posts/roses')).status).toBe(404)
+    expect((await getWithHost(server, 'first.test')).text).toContain('Acme Ltd')
+    expect((await getWithHost(server, 'garden.test')).text).not.toContain('Acme Ltd')
 
     // Send the same cookies to both sites through a simulated proxy.
     const cookies = new Map<string, string>()

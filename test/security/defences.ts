@@ -379,6 +379,58 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'const scripts = "\'unsafe-inline\'"',
     test: 'test/unit/web/http/security/headers.test.ts',
   },
+  'template-scripts-session': {
+    against: 'A template’s script acting as a signed-in user',
+    by: 'a request with the session cookie gets a CSP without it',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
+  'template-scripts-secret': {
+    against: 'A template’s script reading a secret URL',
+    by: 'a page with secretUrlHeaders gets a CSP without it',
+    without: 'return false',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
+  'template-scripts-paths': {
+    against: 'A template’s script reading a preview, or the error page of a secret URL',
+    by: 'their paths get a CSP without it',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
+  'template-scripts-referrer': {
+    against: 'A template’s script reading a secret URL as the next page’s referrer',
+    by: 'the referrer is reduced to the origin',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
+  'template-scripts-vary': {
+    against: 'A reader’s cached copy, with template scripts, reused after sign-in',
+    by: 'pages vary by cookie',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
+  'template-scripts-304': {
+    against: 'A 304 that leaves a signed-in user with a reader’s CSP',
+    by: 'the overload copy is sent in full',
+    without: 'const isUnconditional = false',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
+  'template-escaping': {
+    against: 'XSS through values that a template prints',
+    by: 'output is escaped by default',
+    test: 'test/unit/web/http/templates.test.ts',
+  },
+  'template-json': {
+    against: 'XSS by closing a template’s JSON script element',
+    by: 'the json filter escapes <, > and &',
+    test: 'test/unit/web/http/templates.test.ts',
+  },
+  'template-folder': {
+    against: 'A template reading other files of the server',
+    by: 'partials come from memory',
+    test: 'test/unit/web/http/templates.test.ts',
+  },
+  'template-origins': {
+    against: 'A line of origins.txt that adds CSP keywords or directives',
+    by: 'each line must be one origin',
+    test: 'test/unit/web/http/templates.test.ts',
+  },
   'body-size-limit': {
     against: 'An unbounded request body or upload',
     by: 'reading stops at the route’s size limit',

@@ -3,6 +3,7 @@
 import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
 
 import { OperationError } from '../../common/errors.ts'
+import { sessionToken } from './admin/common/signed-in.ts'
 import { addCorsHeaders } from './api/cors.ts'
 import { authenticate } from './api/endpoint.ts'
 import { PageBody, type Page } from './cache/cached-page.ts'
@@ -14,10 +15,11 @@ import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
 import { createMethodCheck } from './request/method-check.ts'
 import { WebError, problemResponse, logFailure } from './request/problem.ts'
 import type { UnverifiedToken } from './request/read-admission.ts'
-import { defaultSecurityHeaders } from './request/security.ts'
+import { defaultSecurityHeaders, secretUrlHeaders } from './request/security.ts'
 import { addressGroup, clientAddress } from './request/sender.ts'
 import type { Metrics } from './metrics/metrics.ts'
 import { serveUnknown } from './routes/unmatched-urls.ts'
+import type { Templates } from './themes/templates.ts'
 
 const isApi = (c: Context<Env>): boolean => c.req.path === '/api' || c.req.path.startsWith('/api/')
 
@@ -26,6 +28,44 @@ export function serveCachedPage({ pages }: AppContext): MiddlewareHandler<Env> {
   return async (c, next) => {
     const cached = isRevalidation(c.env) ? undefined : pages.fromMemory(c.req.raw, c.env)
     return cached ?? next()
+  }
+}
+
+/** Does not read the store, so it gives the same result during an outage. */
+const hasSessionCookie = (c: Context<Env>): boolean => sessionToken(c.req.raw.headers) !== undefined
+
+/** Previews and URLs with a secret. Their error pages have the same URL, but not `secretUrlHeaders`. */
+export const privatePaths: readonly string[] = [
+  '/admin/*',
+  '/preview/*',
+  '/mail/*',
+  '/subscription/*',
+]
+
+export function isPrivateView(c: Context<Env>): boolean {
+  // defence: template-scripts-session
+  if (hasSessionCookie(c)) return true
+  // defence: template-scripts-secret
+  return c.res.headers.get('referrer-policy') === secretUrlHeaders['referrer-policy']
+}
+
+/** Removes the scripts of templates from a response's CSP. Admin pages never have them, and stay unchanged. */
+export function blockTemplateScripts(
+  { readerScripts, builtInScripts }: Templates,
+  applies: (c: Context<Env>) => boolean = () => true,
+): MiddlewareHandler<Env> {
+  return async (c, next) => {
+    await next()
+    if (!applies(c)) return
+    const { headers } = c.res
+    const policy = headers.get('content-security-policy')
+    if (policy?.includes(readerScripts) !== true) return
+    headers.set('content-security-policy', policy.replace(readerScripts, builtInScripts))
+    headers.set('cache-control', 'private, no-store')
+    // Otherwise the next page's scripts could read a secret in `document.referrer`.
+    // defence: template-scripts-referrer
+    if (headers.get('referrer-policy') !== 'no-referrer')
+      headers.set('referrer-policy', 'strict-origin')
   }
 }
 
@@ -66,7 +106,10 @@ export function admitReads({ web, admission, metrics }: AppParts): MiddlewareHan
     if (c.finalized) return undefined
     // Another request may have started the render meanwhile.
     if (pages.sharesRender(c.req.raw, bindings)) return next()
-    const expired = await pages.expired(c)
+    // After a 304, a browser may keep the CSP of its copy, which runs template scripts.
+    // defence: template-scripts-304
+    const isUnconditional = web.templates !== undefined && hasSessionCookie(c)
+    const expired = await pages.expired(c, isUnconditional)
     metrics.recordShed(expired === undefined ? 'rejected' : 'stale')
     return expired ?? reject(c)
   }

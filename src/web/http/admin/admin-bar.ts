@@ -22,7 +22,7 @@ interface PageSubject {
  * @returns a function that renders the bar for a page.
  */
 export async function createAdminBar(
-  web: Pick<AppContext, 'blog'>,
+  web: Pick<AppContext, 'blog' | 'templates'>,
   signedIn: SignedIn,
   headers: Headers,
   pageLanguage: string,
@@ -36,6 +36,9 @@ export async function createAdminBar(
   const moderate = hasRole(signedIn.role, 'editor')
     ? link('/admin/comments', messages.comments)
     : ''
+  const note = web.templates?.hasScripts
+    ? `<div class="hint">${escapeHtml(messages.scriptsOff)}</div>`
+    : ''
   return async ({ post }) => {
     const edit =
       post !== undefined && (await isKnownWritable({ web, signedIn }, post))
@@ -45,7 +48,7 @@ export async function createAdminBar(
     return (
       `<div class="visitor"${language}><nav aria-label="${escapeHtml(messages.label)}">` +
       `${edit}${link(newPostPath, messages.newPost)}${moderate}` +
-      `${link('/admin', signedIn.displayName)}</nav></div>`
+      `${link('/admin', signedIn.displayName)}</nav>${note}</div>`
     )
   }
 }

@@ -1,0 +1,263 @@
+/** The operator's templates. `security/template-scripts.test.ts` covers who runs their scripts. */
+
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+
+import type { PostInput } from '../../../../src/store/blog/blog.ts'
+import { previewLink } from '../../../../src/web/http/pages/preview-link.ts'
+import { contentHash } from '../../../../src/web/http/request/security.ts'
+import { loadTemplates } from '../../../../src/web/http/themes/templates.ts'
+import { recordingLog } from '../../../support/open-blog.ts'
+import {
+  exampleTemplates,
+  writeTemplates,
+  type TemplateFiles,
+} from '../../../support/template-folder.ts'
+import { openTestApp, testSecret } from '../../../support/test-app.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
+
+const load = (files: TemplateFiles) => loadTemplates(writeTemplates(files), recordingLog())
+
+/** Opens a blog with one post, `/posts/tea`. */
+async function openBlog(files: TemplateFiles | string, fields: PostInput = {}, basePath = '') {
+  const errors: string[] = []
+  const folder = typeof files === 'string' ? files : writeTemplates(files)
+  const templates = loadTemplates(folder, {
+    write: (_level, _event, about) =>
+      errors.push(`${String(about?.['file'])} ${String(about?.['error'])}`),
+  })
+  const app = openTestApp({ templates, publicUrl: `https://blog.example${basePath}` })
+  const input = { title: 'Tea', slug: 'tea', body: 'Hot.', status: 'published', ...fields } as const
+  const { post } = await app.blog.posts.create(input, { by: 'ann' })
+  const get = async (path: string) =>
+    app.fetch(new Request(`https://blog.example${basePath}${path}`))
+  const read = async (path = '/posts/tea') => (await get(path)).text()
+  /** The JSON that a template printed in `<output>`. */
+  const readJson = async (path?: string): Promise<Record<string, unknown>> =>
+    JSON.parse(/<output>(.*?)<\/output>/s.exec(await read(path))?.[1] ?? '')
+  return { app, post, errors, get, read, readJson }
+}
+
+const printJson = (name: string) => ({
+  'footer.liquid': `<output>{{ ${name} | json | raw }}</output>`,
+})
+
+describe('template output', () => {
+  test('extends the head, and replaces or wraps the header, footer and post', async () => {
+    const { read } = await openBlog({
+      'head.liquid': '<meta name="company">',
+      'header.liquid': '<div id="top">{{ default }}</div>',
+      'footer.liquid': '<footer>Acme</footer>',
+      'post.liquid': '<h1>{{ post.title }}!</h1>{{ post.html | raw }}',
+    })
+    const html = await read()
+    expect(html).toMatch(/<title>Tea.*<\/style>.*<meta name="company">.*<\/head>/s)
+    expect(html).toContain('<!--visitor--><div id="top"><header class="masthead">')
+    expect(html).toContain('<h1>Tea!</h1><p>Hot.</p>')
+    expect(html).toContain('<footer>Acme</footer>')
+    expect(html).toContain('id="respond"')
+    expect(html).not.toMatch(/class="foot"|h-entry|<!--\/?part/)
+    expect(await read('/nothing')).toContain('<footer>Acme</footer>')
+  })
+
+  test('is escaped exactly once, except for the built-in part and the body', async () => {
+    const source = `[{{ post.title }}|{{ post.title | escape }}|{% echo post.title %}|{{ post.html }}|{{ nothing }}]`
+    const { read } = await openBlog({ 'post.liquid': source }, { title: '<b>&' })
+    const title = '&lt;b&gt;&amp;'
+    expect(await read()).toContain(`[${title}|${title}|${title}|<p>Hot.</p>\n|]`)
+  })
+
+  test('of the json filter cannot close a script element', async () => {
+    const source = '<script type="application/json">{{ post.title | json | raw }}</script>'
+    const { read } = await openBlog({ 'head.liquid': source }, { title: '</script>' })
+    expect(await read()).toContain('json">"\\u003c/script\\u003e"</script>')
+  })
+
+  test('keeps its SVG and punctuation, while the body gets typographic punctuation', async () => {
+    const own = `<nav id="a">"Acme" -- $& <svg><path d="M0 0"/></svg></nav>`
+    const files = { 'post.liquid': `${own}{{ post.html }}` }
+    const { read } = await openBlog(files, { body: '"Tee"', language: 'de' })
+    expect(await read()).toContain(`${own}<p>„Tee“</p>`)
+  })
+
+  test('has dates in the site’s time zone and language', async () => {
+    const files = { 'post.liquid': `[{{ post.publishedAt | date: '%-d %B %H:%M' }}]` }
+    const { app, read } = await openBlog(files, { publishedAt: '2020-02-29T20:00:00Z' })
+    await app.blog.changeSettings({ timeZone: 'Asia/Tokyo', language: 'de' }, 'ann')
+    expect(await read()).toContain('[1 März 05:00]')
+  })
+
+  test('appears in a preview', async () => {
+    const files = { 'post.liquid': '[{{ post.title }} {{ post.url }}]' }
+    const { app, post, read } = await openBlog(files, { status: 'draft' })
+    const { path } = previewLink(post, app.clock.nowMs(), testSecret)
+    expect(await read(path)).toContain('[Tea https://blog.example/posts/tea]')
+  })
+})
+
+describe('template values', () => {
+  test('of the post and the site equal those of the API', async () => {
+    const fields = { body: '![A cup](/media/cup.png)', tags: ['CI/CD'], summary: 'Short.' }
+    const posts = await openBlog(printJson('post'), fields)
+    const post = await posts.readJson()
+    expect(Object.keys(post).sort().join(' ')).toBe(
+      'author cover data excerpt html kind language publishedAt slug summary tagNames tags title type url',
+    )
+    expect(await (await posts.get(`/api/posts/${posts.post.id}`)).json()).toMatchObject(post)
+
+    const sites = await openBlog(printJson('site'))
+    await sites.app.blog.changeSettings({ menu: [{ name: 'Shop', url: '/shop' }] }, 'ann')
+    const site = await sites.readJson()
+    expect(Object.keys(site).sort().join(' ')).toBe('language look menu tagline timeZone title')
+    expect(await (await sites.get('/api/settings')).json()).toMatchObject(site)
+  })
+
+  test('describe the page', async () => {
+    const { readJson } = await openBlog(printJson('page'))
+    const home = { isHome: true, basePath: '', path: '/', url: 'https://blog.example/' }
+    expect(await readJson('/')).toEqual(home)
+    expect(await readJson()).toMatchObject({ title: 'Tea', isHome: false, path: '/posts/tea' })
+    expect(await readJson('/nothing')).not.toHaveProperty('url')
+  })
+})
+
+describe('under a sub-path', () => {
+  test('links and CSS that a template’s author wrote are not rewritten', async () => {
+    const own =
+      '<a href="/">Acme</a><a href="/about">Us</a><style>a{background:url(/assets/a.png)}</style>'
+    const files = Object.fromEntries(
+      ['head', 'header', 'post', 'footer'].map((name) => [`${name}.liquid`, `${own}{{ default }}`]),
+    )
+    const html = await (await openBlog(files, { tags: ['hot'] }, '/blog')).read()
+    expect(html.split(own)).toHaveLength(5)
+    expect(html).toContain('<p class="site-title"><a href="/blog/">')
+    expect(html).toContain('<a href="/blog/tags/hot" rel="tag">')
+    expect(html).not.toContain('/blog/blog')
+  })
+
+  test('the values have the prefix once', async () => {
+    const footer = `<output>[{{ site | json | raw }},{{ page | json | raw }},{{ post | json | raw }}]</output>`
+    const body = '[Old](/posts/old) [Plans](/pricing) ![A cup](/media/cup.png)'
+    const { app, readJson } = await openBlog({ 'footer.liquid': footer }, { body }, '/blog')
+    const menu = ['/archive/2020', '/pricing'].map((url) => ({ name: url, url }))
+    await app.blog.changeSettings({ menu, look: { logo: '/media/logo.png' } }, 'ann')
+    const url = 'https://blog.example/blog/posts/tea'
+    expect(await readJson()).toMatchObject([
+      {
+        menu: [{ url: '/blog/archive/2020' }, { url: '/pricing' }],
+        look: { logo: '/blog/media/logo.png' },
+      },
+      { basePath: '/blog', path: '/blog/posts/tea', url },
+      {
+        url,
+        cover: 'https://blog.example/blog/media/cup.png',
+        html: expect.stringMatching(/"\/blog\/posts\/old".*"\/pricing".*"\/blog\/media\/cup.png"/),
+      },
+    ])
+  })
+})
+
+describe('loading templates', () => {
+  test.each<[string, TemplateFiles, RegExp]>([
+    ['an unclosed tag', { 'header.liquid': '\n{% if a %}' }, /file:header\.liquid, line:2/],
+    ['an unknown filter', { 'parts/a.liquid': '\n\n{{ a | b }}' }, /file:parts\/a\.liquid, line:3/],
+    ['an unclosed output', { 'head.liquid': '\n{{ a' }, /file:head\.liquid, line:2/],
+    [
+      'Liquid in a script',
+      { 'head.liquid': '\n<script>{{ a }}</script>' },
+      /head\.liquid, line 2: .*data-/,
+    ],
+    ['an origin with a path', { 'origins.txt': '\nhttps://a.test/a.js' }, /origins\.txt, line 2/],
+    ['a CSP keyword as an origin', { 'origins.txt': "https://a.test 'unsafe-inline'" }, /line 1/],
+    ['UTF-16', { 'head.liquid': Buffer.from('\ufeff<p>', 'utf16le') }, /head\.liquid is not UTF-8/],
+  ])('rejects %s, and says where', (_name, files, message) => {
+    expect(() => load(files)).toThrow(message)
+  })
+
+  test('ignores a BOM, CRLF, trailing spaces, comments and hidden files', () => {
+    const clean = load({
+      'head.liquid': '<script>\na()\n</script>',
+      'origins.txt': 'https://a.test',
+    })
+    const saved = load({
+      'head.liquid': '\ufeff<script>\r\na()\r\n</script>',
+      'origins.txt': '\ufeff# Statistics\r\n\r\nhttps://a.test/ \r\n',
+      '._head.liquid': '{% broken',
+    })
+    expect([saved.tag, saved.readerScripts]).toEqual([clean.tag, clean.readerScripts])
+  })
+
+  test.each([
+    ['<script data-a="{% if a > 1 %}b.json{% endif %}" data-b="1>0">', '</script>', 'a()'],
+    ['<!-- Put the <script> here. --><SCRIPT type="module">', '</SCRIPT >', 'a()'],
+    ['{% raw %}<script>', '</script>{% endraw %}', 'if (a) {{ b() }}'],
+  ])('hashes the inline script after %s', (before, after, code) => {
+    const { readerScripts } = load({ 'head.liquid': before + code + after })
+    expect(readerScripts.split("'self' ")[1]).toBe(contentHash(code))
+  })
+})
+
+describe('a failing template', () => {
+  test.each([
+    ['a missing partial', "{% render 'nothing' %}", 'nothing'],
+    ['endless recursion', "{% render 'footer' %}", ''],
+    ['a huge range', '{% for n in (1..1000000000) %}{% endfor %}', 'memory alloc limit'],
+    ['too much output', `{% for n in (1..200) %}${'x'.repeat(10_000)}{% endfor %}`, 'output limit'],
+  ])('shows the built-in part after %s, and is logged once', async (_name, source, cause) => {
+    const { read, errors } = await openBlog({ 'footer.liquid': source, 'header.liquid': 'Acme' })
+    for (const path of ['/', '/posts/tea']) expect(await read(path)).toMatch(/Acme.*class="foot"/s)
+    expect(errors).toEqual([expect.stringMatching(`^footer.liquid .*${cause}`)])
+  })
+
+  test('is stopped at the time limit', async () => {
+    const { read, errors } = await openBlog({
+      'footer.liquid': '{% for n in (1..99) %}.{% endfor %}',
+    })
+    let nowMs = performance.now()
+    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10))
+    onTestFinished(() => now.mockRestore())
+    expect(await read()).toContain('class="foot"')
+    expect(errors).toEqual([expect.stringContaining('render limit exceeded')])
+  })
+
+  test.each(['render', 'include', 'layout'])('cannot %s a file outside its folder', async (tag) => {
+    const outside = writeTemplates({ 'secret.liquid': 'Classified' })
+    const { read, errors } = await openBlog({
+      'header.liquid': `{% ${tag} '${join(outside, 'secret')}' %}`,
+      'footer.liquid': `{% ${tag} '${exampleTemplates}/partials/logo' %}`,
+    })
+    expect(await read()).not.toMatch(/Classified|Acme/)
+    expect(errors).toHaveLength(2)
+  })
+})
+
+test('the ETag is equal for equal templates, and changes with any file', async () => {
+  const readEtag = async (files: TemplateFiles) =>
+    (await (await openBlog(files)).get('/archive')).headers.get('etag')
+  const files = { 'footer.liquid': 'Acme' }
+  const etag = await readEtag(files)
+  expect(await readEtag(files)).toBe(etag)
+  expect(await readEtag({ 'footer.liquid': 'Acme Ltd' })).not.toBe(etag)
+  expect(await readEtag({ ...files, 'origins.txt': 'https://a.test' })).not.toBe(etag)
+})
+
+test('the example renders valid pages, with its own layout for an event', async () => {
+  const { app, read, errors } = await openBlog(exampleTemplates, {}, '/blog')
+  const data = {
+    startDate: '2030-05-14T18:30:00Z',
+    location: 'Hall <1>',
+    offers: 'https://a.test/',
+  }
+  const event = { title: 'Launch', slug: 'launch', type: 'event', data, body: 'Join us.' }
+  await app.blog.posts.create({ ...event, status: 'published' }, { by: 'ann' })
+  for (const path of ['/', '/posts/tea', '/posts/launch', '/nothing']) {
+    const html = await read(path)
+    expect(await findHtmlErrors(html), path).toEqual([])
+    expect(html).toMatch(/stats\.example\.com.*acme-logo" href="\/".*href="\/blog\/subscribe"/s)
+  }
+  expect(await read()).toContain('<article class="post h-entry">')
+  expect(await read('/posts/launch')).toMatch(
+    /Tuesday, 14 May 2030, 18:30.*Hall &lt;1&gt;.*Get tickets/s,
+  )
+  expect(errors).toEqual([])
+})
