@@ -395,6 +395,12 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'their paths get a CSP without it',
     test: 'test/unit/web/http/security/template-scripts.test.ts',
   },
+  'template-scripts-cached': {
+    against: 'A template’s script reading a mistyped secret URL, whose 404 is cached',
+    by: 'such paths skip the cache’s fast path',
+    without: 'if (key === undefined) return undefined',
+    test: 'test/unit/web/http/security/template-scripts.test.ts',
+  },
   'template-scripts-referrer': {
     against: 'A template’s script reading a secret URL as the next page’s referrer',
     by: 'the referrer is reduced to the origin',

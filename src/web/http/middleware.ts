@@ -15,7 +15,7 @@ import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
 import { createMethodCheck } from './request/method-check.ts'
 import { WebError, problemResponse, logFailure } from './request/problem.ts'
 import type { UnverifiedToken } from './request/read-admission.ts'
-import { defaultSecurityHeaders, secretUrlHeaders } from './request/security.ts'
+import { defaultSecurityHeaders, privatePath, secretUrlHeaders } from './request/security.ts'
 import { addressGroup, clientAddress } from './request/sender.ts'
 import type { Metrics } from './metrics/metrics.ts'
 import { serveUnknown } from './routes/unmatched-urls.ts'
@@ -34,29 +34,23 @@ export function serveCachedPage({ pages }: AppContext): MiddlewareHandler<Env> {
 /** Does not read the store, so it gives the same result during an outage. */
 const hasSessionCookie = (c: Context<Env>): boolean => sessionToken(c.req.raw.headers) !== undefined
 
-/** Previews and URLs with a secret. Their error pages have the same URL, but not `secretUrlHeaders`. */
-export const privatePaths: readonly string[] = [
-  '/admin/*',
-  '/preview/*',
-  '/mail/*',
-  '/subscription/*',
-]
-
-export function isPrivateView(c: Context<Env>): boolean {
+function isPrivateView(c: Context<Env>): boolean {
   // defence: template-scripts-session
   if (hasSessionCookie(c)) return true
+  // defence: template-scripts-paths
+  if (privatePath.test(c.req.path)) return true
   // defence: template-scripts-secret
   return c.res.headers.get('referrer-policy') === secretUrlHeaders['referrer-policy']
 }
 
-/** Removes the scripts of templates from a response's CSP. Admin pages never have them, and stay unchanged. */
-export function blockTemplateScripts(
-  { readerScripts, builtInScripts }: Templates,
-  applies: (c: Context<Env>) => boolean = () => true,
-): MiddlewareHandler<Env> {
+/** Removes the scripts of templates from a private view's CSP. Admin pages never have them, and stay unchanged. */
+export function blockTemplateScripts({
+  readerScripts,
+  builtInScripts,
+}: Templates): MiddlewareHandler<Env> {
   return async (c, next) => {
     await next()
-    if (!applies(c)) return
+    if (!isPrivateView(c)) return
     const { headers } = c.res
     const policy = headers.get('content-security-policy')
     if (policy?.includes(readerScripts) !== true) return

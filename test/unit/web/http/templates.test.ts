@@ -34,7 +34,10 @@ async function openBlog(files: TemplateFiles | string, fields: PostInput = {}, b
   const read = async (path = '/posts/tea') => (await get(path)).text()
   /** The JSON that a template printed in `<output>`. */
   const readJson = async (path?: string): Promise<Record<string, unknown>> =>
-    JSON.parse(/<output>(.*?)<\/output>/s.exec(await read(path))?.[1] ?? '')
+    JSON.parse(/<output>(.*?)<\/output>/s.exec(await read(path))?.[1] ?? '') as Record<
+      string,
+      unknown
+    >
   return { app, post, errors, get, read, readJson }
 }
 

@@ -138,24 +138,30 @@ describe('template scripts do not run', () => {
 
   test('on a page with the headers of a secret URL', async () => {
     const { app } = await openBlog({ sendsMail: true })
+    await app.blog.newsletter.setEnabled(true, 'ann')
     const response = await app.form('/subscribe', { email: 'ada@example.com' })
     expect(response.headers.get('referrer-policy')).toBe('strict-origin')
     expect(listAllowed(response)).toEqual([])
   })
 
-  test('on the error page of a secret URL, which is not sent as a referrer either', async () => {
-    const { app, preview } = await openBlog()
-    const check = async (path: string): Promise<void> => {
-      const response = await app.get(path)
-      expect([response.ok, listAllowed(response)], path).toEqual([false, []])
-      expect(response.headers.get('referrer-policy')).toBe('strict-origin')
-    }
-    // The second request for a mistyped path is a cache hit.
-    const mistyped = '/preview/x?key=a'
-    for (const path of ['/mail?key=a', '/subscription?key=a', mistyped, mistyped]) await check(path)
-    app.blog.failure = outage
-    await check(preview)
-  })
+  test.each(['', '/blog'])(
+    'on the error page of a secret URL under “%s/”, which is not sent as a referrer either',
+    async (basePath) => {
+      const publicUrl = `https://blog.example${basePath}`
+      const { app, preview } = await openBlog({ publicUrl })
+      const check = async (path: string): Promise<void> => {
+        const response = await app.fetch(new Request(publicUrl + path))
+        expect([response.ok, listAllowed(response)], path).toEqual([false, []])
+        expect(response.headers.get('referrer-policy')).toBe('strict-origin')
+      }
+      // The second request for a mistyped path is a cache hit.
+      const mistyped = '/preview/x?key=a'
+      for (const path of ['/mail?key=a', '/subscription?key=a', mistyped, mistyped])
+        await check(path)
+      app.blog.failure = outage
+      await check(preview)
+    },
+  )
 })
 
 test('a signed-in user’s page allows the comment script, and says that template scripts are off', async () => {
