@@ -18,7 +18,7 @@ const expectLoaded = (image: Locator): Promise<void> =>
 test.skipIf(!hasBrowser)(
   'no request leaves the base path from setup to the first comment',
   async () => {
-    const base = `${basePath}/company/blog`
+    const base = basePath || '/company/blog'
     const port = await freePort()
     const url = `http://127.0.0.1:${port}${base}`
     const folder = freshFolder('base-path')
