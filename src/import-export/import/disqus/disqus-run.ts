@@ -17,7 +17,7 @@ import { mapConcurrent, retryWhileBusy, toBatches } from '../../../common/async.
 import { compareText } from '../../../common/text.ts'
 import type { SourceComment } from '../source/import-source.ts'
 import { ReportBuilder, type ImportOptions, type ImportReport } from '../run/import-run.ts'
-import { isItemError } from '../run/import-target.ts'
+import { isItemError } from '../run/item-errors.ts'
 import { createLogEntry, type LogEntry } from '../run/log-entry.ts'
 import type { XmlFile } from '../source/xml-files.ts'
 import { readComment, readDisqusRecords, commentName, scanExport } from './disqus-reader.ts'

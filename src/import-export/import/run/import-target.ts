@@ -246,7 +246,8 @@ export class ImportTarget {
     const choice = history.find(isStatusChoice)
     const chosen = choice && (await this.#withRetry(() => this.#blog.posts.revision(id, choice.id)))
     const versions = { ...compared, history, chosenStatus: chosen?.status }
-    if (revealsSource(versions)) return { input: versions.base, yieldsInConflicts: false }
+    if (revealsSource(versions))
+      return { input: this.#withhold(versions.source, versions.base), yieldsInConflicts: false }
     // Another release may have converted the same source differently. The latest imported revision comes first.
     const areFromOtherRelease = (await this.#findRuns(id, history)).map(
       (runs) => runs.length === 0 || runs.some((run) => run.release !== packageVersion),
@@ -387,11 +388,14 @@ export class ImportTarget {
       return { ...unchanged, differences }
     // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
+    const isNewlyHidden = last.fields.isDoubtful === true && input.status === 'draft'
     if (this.#isDryRun) {
-      const unpublishes = input.status === 'draft' && existing?.status === 'published'
+      const unpublishes =
+        isNewlyHidden || (input.status === 'draft' && last.fields.status === 'published')
+      const remaining = differences.filter(({ kind }) => !unpublishes || kind !== 'published post')
       const dated = input.publishedAt === last.fields.publishedAt ? existing : input
       const isScheduled = this.#hasFutureDate(dated)
-      return { outcome, isConflict: false, differences, unpublishes, isScheduled }
+      return { outcome, isConflict: false, differences: remaining, unpublishes, isScheduled }
     }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
@@ -403,7 +407,6 @@ export class ImportTarget {
     const reset = { tagNames: [], relations: [], isDoubtful: false, ...pickOptionalFields({}) }
     const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
-    const isNewlyHidden = last.fields.isDoubtful === true && input.status === 'draft'
     const adopted =
       isNewlyHidden && existing?.status === 'published'
         ? await this.write(({ posts }) => adoptPublication(posts, existing, last))
@@ -427,10 +430,14 @@ export class ImportTarget {
     return Date.parse(fields?.publishedAt ?? '') > this.#entry.sinceMs
   }
 
+  /** Keeps a source's changes out of the post, except a future date, which postpones it. */
+  #withhold(source: PostFields, last: PostFields): PostFields {
+    return this.#hasFutureDate(source) ? { ...last, publishedAt: source.publishedAt } : last
+  }
+
   /**
    * Doubt changes no status. A doubtful item replaces nothing that was public. A source that a setting may hide can have
-   * private text, so it updates a public post only if a user has published that post. A future date always
-   * applies.
+   * private text, so it updates a public post only if a user has published that post.
    */
   async #resolveSource(
     post: SourcePost,
@@ -441,9 +448,7 @@ export class ImportTarget {
     const source = keepGuesses(post, wanted, last)
     const doubt = findDoubt(post)?.doubt
     const isPublic = existing?.status === 'published'
-    const withheld = this.#hasFutureDate(source)
-      ? { ...last, publishedAt: source.publishedAt }
-      : last
+    const withheld = this.#withhold(source, last)
     if (doubt === 'item' && (isPublic || last.status === 'published')) return withheld
     if (doubt === undefined || !isPublic || isSame(source, last)) return source
     if (!(await this.#readHistory(existing.id)).some(isStatusChoice)) return withheld
@@ -482,15 +487,3 @@ export class ImportTarget {
 /** The ids of unrelated posts that share a key, in the order in which they were imported. */
 const numberedId = (id: string, number: number): string =>
   number === 0 ? id : derivedId('import', 'namesake', id, String(number))
-
-const itemErrorCodes: ReadonlySet<string> = new Set([
-  'BLOG_INVALID_INPUT',
-  'BLOG_TOO_LARGE',
-  'BLOG_UNREADABLE_VALUE',
-  'BLOG_BAD_REQUEST',
-])
-
-/** Whether the error affects only one post or record, so that the run can continue. */
-export function isItemError(error: unknown): error is StoreError {
-  return error instanceof StoreError && itemErrorCodes.has(error.code)
-}

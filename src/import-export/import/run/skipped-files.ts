@@ -9,7 +9,7 @@ import type { ImportPlan, SourceListener } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { postPath } from '../text/slugs.ts'
 import { visibilityKinds } from './difference-notes.ts'
-import { isItemError } from './import-target.ts'
+import { isItemError } from './item-errors.ts'
 
 /** The post is left alone, because it may have been edited since, or come from another source. */
 export async function reportSkippedButPublic(

@@ -34,6 +34,7 @@ I am pleased.
     expect(post).toEqual({
       id: post.id,
       origin: 'posts/file.md',
+      canonicalUrl: '',
       commentsClosed: false,
       pinned: false,
       unlisted: false,

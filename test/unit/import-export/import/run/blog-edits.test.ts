@@ -305,7 +305,7 @@ describe('a source that may be hidden', () => {
       if (code !== undefined) configure(code)
       for (const isDryRun of [true, false])
         expect(await importFile(fields, text, isDryRun)).toMatch(
-          /^published posts that become drafts: .*\/swarms/,
+          /^(?![^]*stay published)published posts that become drafts: .*\/swarms/,
         )
       expect(await read()).toMatchObject({ status: 'draft', body: text, conflicts: [] })
       await edit({ status: 'published' })
@@ -390,6 +390,19 @@ test.each([
   for (const text of [body, `${body}\nThe neighbour was stung.\n`])
     expect(await importFile({ draft: true }, text)).toContain('posts that stay published')
   expect(await read()).toMatchObject({ revision, body })
+})
+
+test('a hidden source with a future date postpones a published draft, without its new text', async () => {
+  await importFile({ draft: true })
+  await edit({ status: 'published' })
+  const fields = { draft: true, date: '2999-01-01' }
+  for (const isDryRun of [true, false])
+    expect(await importFile(fields, `${body}\nA note.\n`, isDryRun)).not.toContain('become drafts')
+  expect(await read()).toMatchObject({
+    body,
+    publishedAt: '2999-01-01T00:00:00.000Z',
+    conflicts: [],
+  })
 })
 
 describe('a draft whose source is now published', () => {
