@@ -268,7 +268,7 @@ export async function homePage(web: AppContext, page: number): Promise<Page> {
           ? { title: fill(locale.messages.list.page, { page: locale.number(page) }) }
           : { jsonLd: siteData(web, layout) }),
         canonical: pagePath('/', page),
-        ...codeScript(web, shown.map(({ rendered }) => rendered?.html ?? '').join('')),
+        ...codeScript(shown.map(({ rendered }) => rendered?.html ?? '').join('')),
         prev: newer,
         next: older,
       },

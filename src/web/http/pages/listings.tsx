@@ -13,7 +13,8 @@ import { formatPlural } from '../i18n/locale.ts'
 import { fill, type PluralForms, type PlaceholderValues } from '../i18n/messages.ts'
 import { EntryList, Pager } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
-import { htmlPage, type FeedLink } from './layout.tsx'
+import type { FeedLink } from './head-tags.ts'
+import { htmlPage } from './layout.tsx'
 import { TagCloud } from './sidebar.tsx'
 
 /**

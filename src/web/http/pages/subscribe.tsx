@@ -37,7 +37,7 @@ export async function subscribePage(
       title: heading,
       description: fill(subscribe.description, { site: title }),
       canonical: `${base}/subscribe`,
-      script: web.assets.copyScript.path,
+      script: 'copyScript',
     },
     <>
       <h1 class="title listing-title">{heading}</h1>

@@ -46,6 +46,7 @@ function toTemplatePost(web: AppContext, layout: LayoutData, { post, rendered }:
     ...{ title, slug, summary, author, publishedAt, kind, tags, type, data, url },
     tagNames: tagDisplayNames(post),
     language: post.language ?? '',
+    canonicalUrl: post.canonicalUrl ?? '',
     html: addBasePathToHtml(web.links.basePath, html),
     excerpt: localiseDescription(layout.locale, rendered),
     cover: findCoverUrl(rendered, url) ?? null,

@@ -45,6 +45,20 @@ const printJson = (name: string) => ({
   'footer.liquid': `<output>{{ ${name} | json | raw }}</output>`,
 })
 
+test.each(['/', '/posts/tea', '/subscribe'])(
+  'the built-in script of %s is allowed beside templates',
+  async (path) => {
+    const { get, read } = await openBlog({ 'footer.liquid': 'Acme' }, { body: '```\ntea\n```' })
+    const response = await get(path)
+    const [, src = '', integrity] = /<script src="(.*?)" integrity="(.*?)"/.exec(
+      await response.text(),
+    )!
+    const hash = contentHash(await read(src))
+    expect(integrity).toContain(hash.slice(1, -1))
+    expect(response.headers.get('content-security-policy')).toContain(hash)
+  },
+)
+
 describe('template output', () => {
   test('extends the head, and replaces or wraps the header, footer and post', async () => {
     const { read } = await openBlog({
@@ -104,7 +118,7 @@ describe('template values', () => {
     const posts = await openBlog(printJson('post'), fields)
     const post = await posts.readJson()
     expect(Object.keys(post).sort().join(' ')).toBe(
-      'author cover data excerpt html kind language publishedAt slug summary tagNames tags title type url',
+      'author canonicalUrl cover data excerpt html kind language publishedAt slug summary tagNames tags title type url',
     )
     expect(await (await posts.get(`/api/posts/${posts.post.id}`)).json()).toMatchObject(post)
 
