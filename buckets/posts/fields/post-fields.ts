@@ -153,7 +153,8 @@ const systemFieldNames = [
   'isDoubtful',
   'slugSource',
 ] as const
-export type SystemFields = Pick<PostFields, (typeof systemFieldNames)[number]>
+/** The public declarations omit some of these fields, so `keyof PostFields` narrows the names. */
+export type SystemFields = Pick<PostFields, keyof PostFields & (typeof systemFieldNames)[number]>
 
 export type EditableFields = Omit<PostFields, keyof SystemFields>
 
