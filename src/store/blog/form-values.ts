@@ -13,6 +13,7 @@ import {
   normaliseFields,
   type EditableFields,
   type PostFields,
+  type PostKind,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import { formatRelation, parseRelation } from '../../../buckets/posts/fields/relations.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
@@ -150,17 +151,25 @@ export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>)
   return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
 }
 
+type SavedFields = Partial<Pick<PostFields, 'kind' | 'type' | 'data' | 'author'>>
+
+/** An item stays a post or a page for as long as it keeps its content type. */
+export function chooseKind(type: string, before: SavedFields = {}): PostKind {
+  return (before.type === type ? before.kind : undefined) ?? 'post'
+}
+
 /** Reads the selected content type and its custom fields. */
 function readContentType(
   values: PostFormValues,
   kinds: readonly ContentType[],
-  before: Pick<PostFields, 'type' | 'data'>,
+  before: SavedFields,
 ): Pick<PostInput, 'kind' | 'type' | 'data'> {
   if (values.kind === 'page' || values.kind === 'post')
     return { kind: values.kind, type: '', data: {} }
   const kind = kinds.find(({ name }) => name === values.kind)
+  const typed = { kind: chooseKind(values.kind, before), type: values.kind }
   // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
-  if (kind === undefined) return { kind: 'post', type: values.kind }
+  if (kind === undefined) return typed
   const { properties } = kind.schema
   const data = Object.entries(properties).flatMap(([field, schema]) => {
     const value = parseFieldValue(schema, values[dataName(kind.name, field)] ?? '', values.zone)
@@ -170,7 +179,7 @@ function readContentType(
   const others = Object.entries(before.type === kind.name ? (before.data ?? {}) : {}).filter(
     ([field]) => !(field in properties),
   )
-  return { kind: 'post', type: kind.name, data: Object.fromEntries([...others, ...data]) }
+  return { ...typed, data: Object.fromEntries([...others, ...data]) }
 }
 
 /** Fields whose value needs more than the text of one input. */
@@ -185,7 +194,7 @@ type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
 export function toPostInput(
   values: PostFormValues,
   kinds: readonly ContentType[],
-  before: Partial<Pick<PostFields, 'type' | 'data' | 'author'>> = {},
+  before: SavedFields = {},
 ): PostInput {
   const { title, body, summary, slug, author } = values
   const tags = parseTagList(values.tags)

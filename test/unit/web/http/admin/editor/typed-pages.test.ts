@@ -1,0 +1,70 @@
+/** An item with a content type stays a post or a page, and the type's `x-kind` applies only when an item gets the type. */
+
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
+import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
+
+type Fields = Record<string, string>
+
+let app: TestApp
+let session: Fields
+let id: string
+
+beforeEach(async () => {
+  app = openTestApp()
+  app.blog.addAccount('ann', 'admin')
+  session = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ann')) }
+  id = app.blog.posts.freshId()
+})
+
+const show = async (path: string): Promise<string> => (await app.get(path, session)).text()
+const readItem = async () => (await app.blog.posts.read(id))!
+
+function declareType(name: string, kind: 'post' | 'page') {
+  const properties = { town: { type: 'string' } } as const
+  const keyword = kind === 'page' && { 'x-kind': kind }
+  const schema = { type: 'object', title: name, properties, ...keyword } as const
+  return app.blog.changeSettings({ kinds: [{ name, schema }] }, 'ann')
+}
+
+async function createEvent(fields: PostInput) {
+  const event = { title: 'Fair', type: 'event', data: { town: 'Ely' } }
+  const options = { by: 'ann', id }
+  return (await app.blog.posts.create({ ...event, status: 'published', ...fields }, options)).post
+}
+
+async function fillEditor(fields: Fields, query = ''): Promise<Fields> {
+  const form = sentForm(await show(`/admin/posts/${id}${query}`), 'id="writing"')
+  return { ...Object.fromEntries(form), ...fields }
+}
+
+async function submit(form: Fields, path = `/admin/posts/${id}`): Promise<void> {
+  const send = (fields: Fields | URLSearchParams) => app.form(path, fields, session)
+  expect((await confirmIfAsked(await send(form), send)).status).toBe(303)
+}
+
+describe.each([{ kind: 'page', typeKind: 'post' }] as const)(
+  'a $kind whose content type creates $typeKind items',
+  ({ kind, typeKind }) => {
+    const path = `/${kind}s/fair`
+    const kept = { kind, type: 'event', data: { town: 'Ely' }, conflicts: [] }
+    beforeEach(() => declareType('event', typeKind))
+
+    test('keeps its kind, URL and place in the feed on Update', async () => {
+      await createEvent({ kind })
+      await submit(await fillEditor({ body: 'Rides.' }))
+      expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.' })
+      expect((await app.get(path)).status).toBe(200)
+      expect((await show('/feed.json')).includes('Fair')).toBe(kind === 'post')
+    })
+
+    test('keeps its kind after its content type is removed', async () => {
+      await createEvent({ kind })
+      await app.blog.changeSettings({ kinds: [{ name: 'event', schema: null }] }, 'ann')
+      await submit(await fillEditor({ body: 'Rides.' }))
+      expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.' })
+    })
+  },
+)
