@@ -39,6 +39,8 @@ export interface ContentTypeSchema {
   readonly 'x-schema-org'?: string
   /** A Markdown template with `{{field}}` placeholders. By default, fields are rendered according to their types. */
   readonly 'x-template'?: string
+  /** @internal */
+  readonly 'x-kind'?: 'post' | 'page'
 }
 
 export interface ContentType {
@@ -83,6 +85,10 @@ export const contentTypeSchema: z.ZodType<ContentTypeSchema> = z.looseObject({
   properties: z.record(z.string(), fieldSchema),
   'x-schema-org': z.string().exactOptional(),
   'x-template': z.string().exactOptional(),
+  'x-kind': z
+    .enum(['post', 'page'])
+    .describe('The `kind` of items that the editor creates. The API does not apply it.')
+    .exactOptional(),
 })
 
 const storedSchema: z.ZodType<StoredSchema> = contentTypeSchema.and(

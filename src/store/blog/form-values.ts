@@ -154,8 +154,13 @@ export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>)
 type SavedFields = Partial<Pick<PostFields, 'kind' | 'type' | 'data' | 'author'>>
 
 /** An item stays a post or a page for as long as it keeps its content type. */
-export function chooseKind(type: string, before: SavedFields = {}): PostKind {
-  return (before.type === type ? before.kind : undefined) ?? 'post'
+export function chooseKind(
+  type: string,
+  kinds: readonly ContentType[],
+  before: SavedFields = {},
+): PostKind {
+  const kept = before.type === type ? before.kind : undefined
+  return kept ?? kinds.find(({ name }) => name === type)?.schema['x-kind'] ?? 'post'
 }
 
 /** Reads the selected content type and its custom fields. */
@@ -167,7 +172,7 @@ function readContentType(
   if (values.kind === 'page' || values.kind === 'post')
     return { kind: values.kind, type: '', data: {} }
   const kind = kinds.find(({ name }) => name === values.kind)
-  const typed = { kind: chooseKind(values.kind, before), type: values.kind }
+  const typed = { kind: chooseKind(values.kind, kinds, before), type: values.kind }
   // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
   if (kind === undefined) return typed
   const { properties } = kind.schema

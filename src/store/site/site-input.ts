@@ -221,7 +221,15 @@ const fieldPattern = /^[a-z][A-Za-z0-9]{0,59}$/
 const builtInTypes: readonly string[] = ['post', 'page']
 
 /** The supported keywords. Others are rejected, because they would not be enforced. */
-const schemaKeywords = ['$schema', 'type', 'title', 'properties', 'x-schema-org', 'x-template']
+const schemaKeywords = [
+  '$schema',
+  'type',
+  'title',
+  'properties',
+  'x-schema-org',
+  'x-template',
+  'x-kind',
+]
 const fieldKeywords = [
   ...['type', 'title', 'description', 'enum', 'x-schema-org', 'format', 'items', 'minimum'],
   'maximum',

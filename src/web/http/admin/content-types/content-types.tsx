@@ -16,6 +16,7 @@ import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   Button,
+  Checkbox,
   TextArea,
   Field,
   Options,
@@ -167,6 +168,13 @@ function ContentTypeForm({
           <FieldRow row={row} index={index} />
         ))}
       </fieldset>
+      <Checkbox
+        name="items"
+        value="page"
+        label={messages.asPages}
+        hint={messages.asPagesHint}
+        isOn={kind.schema['x-kind'] === 'page'}
+      />
       <Template kind={kind} />
       <p>
         <Button class="strong" name="do" value="save" label={messages.save} />{' '}
@@ -331,6 +339,7 @@ function toParts(schema: ContentTypeSchema): ReadonlyMap<string, string> {
   return new Map([
     ['title', schema.title],
     ['template', schema['x-template'] ?? ''],
+    ['items', schema['x-kind'] === 'page' ? 'page' : ''],
     ...Object.entries(schema.properties).map(
       ([name, field]) => [`.${name}`, canonicalJson(field)] as const,
     ),
@@ -362,9 +371,12 @@ function mergeFormChanges(
     const field = pick(`.${name}`).properties[name]
     return field === undefined ? [] : [[name, field] as const]
   })
+  const { 'x-kind': _kind, ...others } = now
   return {
     schema: {
-      ...now,
+      ...others,
+      // Earlier releases cannot edit a type that has this keyword, so the default is omitted.
+      ...(pick('items')['x-kind'] === 'page' && { 'x-kind': 'page' }),
       title: pick('title').title,
       properties: Object.fromEntries(properties),
       'x-template': pick('template')['x-template'] ?? '',
@@ -402,6 +414,7 @@ function readSchemaForm(
     ...before,
     title: (form.get('title') ?? '').trim(),
     properties,
+    'x-kind': form.has('items') ? 'page' : 'post',
     ...(template === undefined ? {} : { 'x-template': template }),
   }
 }

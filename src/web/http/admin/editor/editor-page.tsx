@@ -34,6 +34,7 @@ import {
 import { getPostId } from '../common/post-access.ts'
 import { AddedField, LanguageField, MathField } from './content-fields.tsx'
 import {
+  chooseKind,
   dataName,
   mapCheckboxes,
   type PostFormValues,
@@ -211,7 +212,7 @@ function BodyField({ typed, errors, lang }: FormProps): Child {
 }
 
 /** The content type selector. Each custom type is followed by its fields. */
-function ContentType(form: FormProps): Child {
+function ContentType({ post, ...form }: FormProps & Pick<EditorState, 'post'>): Child {
   const { typed } = form
   const { kinds } = form.settings
   const isKnown = ['post', 'page', ...kinds.map(({ name }) => name)].includes(typed.kind)
@@ -222,6 +223,7 @@ function ContentType(form: FormProps): Child {
     </label>
   )
   const messages = useAdminMessages().editor
+  const hints = { post: messages.customTypeHint, page: messages.customPageHint }
   return (
     <fieldset class="kind">
       <legend>{messages.type}</legend>
@@ -229,7 +231,11 @@ function ContentType(form: FormProps): Child {
       <Choice value="page" label={messages.page} hint={messages.pageHint} />
       {kinds.map((kind) => (
         <>
-          <Choice value={kind.name} label={kind.schema.title} hint={messages.customTypeHint} />
+          <Choice
+            value={kind.name}
+            label={kind.schema.title}
+            hint={hints[chooseKind(kind.name, kinds, post)]}
+          />
           <CustomFields {...form} kind={kind} />
         </>
       ))}
@@ -289,7 +295,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       return <AddedField kind={kind} {...fieldProps(name)} label={label} hint={hint} />
     }),
     math: <MathField {...form} />,
-    kind: <ContentType {...form} />,
+    kind: <ContentType {...form} post={post} />,
     author: (
       <Field
         {...fieldProps('author')}

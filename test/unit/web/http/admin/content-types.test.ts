@@ -109,6 +109,27 @@ describe('the content types page', () => {
     expect(names).toHaveLength(6)
   })
 
+  test('stores the checkbox for pages as x-kind, which a stale form leaves unchanged', async () => {
+    await addStarterType('event')
+    const openForm = async () =>
+      Object.fromEntries(sentForm(await read('/admin/kinds?kind=event'), 'class="narrow"'))
+    const save = async (form: Record<string, string>) => {
+      expect((await send('/admin/kinds', { ...form, do: 'save' })).status).toBe(303)
+      return (await app.blog.settings()).kinds[0]?.schema
+    }
+    const unchecked = await openForm()
+    await save({ ...unchecked, items: 'page' })
+    expect(await save({ ...unchecked, title: 'Gig' })).toMatchObject({
+      title: 'Gig',
+      'x-kind': 'page',
+    })
+    const checked = await openForm()
+    const { items, ...cleared } = checked
+    expect(items).toBe('page')
+    await save(cleared)
+    expect(await save({ ...checked, title: 'Show' })).not.toHaveProperty('x-kind')
+  })
+
   test('creates one type for a non-Latin name, however often the form is submitted', async () => {
     const schema = { type: 'object', title: '歌', properties: {} } as const
     await app.blog.changeSettings({ kinds: [{ name: 'kind-1', schema }] }, 'ann')

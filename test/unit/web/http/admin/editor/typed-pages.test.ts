@@ -45,26 +45,74 @@ async function submit(form: Fields, path = `/admin/posts/${id}`): Promise<void> 
   expect((await confirmIfAsked(await send(form), send)).status).toBe(303)
 }
 
-describe.each([{ kind: 'page', typeKind: 'post' }] as const)(
-  'a $kind whose content type creates $typeKind items',
-  ({ kind, typeKind }) => {
-    const path = `/${kind}s/fair`
-    const kept = { kind, type: 'event', data: { town: 'Ely' }, conflicts: [] }
-    beforeEach(() => declareType('event', typeKind))
+describe.each([
+  { kind: 'page', typeKind: 'post' },
+  { kind: 'post', typeKind: 'page' },
+] as const)('a $kind whose content type creates $typeKind items', ({ kind, typeKind }) => {
+  const path = `/${kind}s/fair`
+  const kept = { kind, type: 'event', data: { town: 'Ely' }, conflicts: [] }
+  beforeEach(() => declareType('event', typeKind))
 
-    test('keeps its kind, URL and place in the feed on Update', async () => {
-      await createEvent({ kind })
-      await submit(await fillEditor({ body: 'Rides.' }))
-      expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.' })
-      expect((await app.get(path)).status).toBe(200)
-      expect((await show('/feed.json')).includes('Fair')).toBe(kind === 'post')
-    })
+  test('keeps its kind, URL and place in the feed on Update', async () => {
+    await createEvent({ kind })
+    await submit(await fillEditor({ body: 'Rides.' }))
+    expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.' })
+    expect((await app.get(path)).status).toBe(200)
+    expect((await show('/feed.json')).includes('Fair')).toBe(kind === 'post')
+  })
 
-    test('keeps its kind after its content type is removed', async () => {
-      await createEvent({ kind })
-      await app.blog.changeSettings({ kinds: [{ name: 'event', schema: null }] }, 'ann')
-      await submit(await fillEditor({ body: 'Rides.' }))
-      expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.' })
-    })
-  },
-)
+  test('is labelled with its own kind in the editor', async () => {
+    await createEvent({ kind })
+    expect(await show(`/admin/posts/${id}`)).toContain(`a ${kind} with custom fields`)
+  })
+
+  test('keeps its kind when its working copy is published from the list', async () => {
+    await createEvent({ kind, status: 'draft' })
+    await submit(await fillEditor({ body: 'Rides.', store: 'yes' }))
+    await submit({ 'post[]': id, do: 'published' }, '/admin/posts')
+    expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.', status: 'published' })
+  })
+
+  test('keeps its kind when a stale form is merged', async () => {
+    const { revision } = await createEvent({ kind })
+    const form = await fillEditor({ body: 'Rides.' })
+    const options = { ifMatch: [revision], mode: 'change', by: 'bob' } as const
+    await app.blog.posts.save(id, { summary: 'Fun' }, options)
+    await submit(form)
+    expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.', summary: 'Fun' })
+  })
+
+  test('has a duplicate of the kind that its content type creates', async () => {
+    const source = await createEvent({ kind })
+    id = app.blog.posts.freshId()
+    await submit(await fillEditor({ do: 'publish' }, `?new&like=${source.id}`))
+    expect(await readItem()).toMatchObject({ ...kept, kind: typeKind })
+  })
+
+  test('keeps its kind after its content type is removed', async () => {
+    await createEvent({ kind })
+    await app.blog.changeSettings({ kinds: [{ name: 'event', schema: null }] }, 'ann')
+    await submit(await fillEditor({ body: 'Rides.' }))
+    expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.' })
+  })
+})
+
+test('a new item is a page if its content type creates pages, and the publish step shows that URL', async () => {
+  await declareType('event', 'page')
+  const form = await fillEditor({ title: 'Fair', kind: 'event', do: 'publish' }, '?new')
+  expect(await (await app.form(`/admin/posts/${id}`, form, session)).text()).toContain(
+    '/pages/fair',
+  )
+  await submit(form)
+  expect(await readItem()).toMatchObject({ kind: 'page', type: 'event', status: 'published' })
+})
+
+test('an item that changes its content type gets the kind of the new type', async () => {
+  await declareType('event', 'page')
+  await declareType('recipe', 'post')
+  await createEvent({ kind: 'page' })
+  await submit(await fillEditor({ kind: 'recipe' }))
+  expect(await readItem()).toMatchObject({ kind: 'post', type: 'recipe' })
+  await submit(await fillEditor({ kind: 'event' }))
+  expect(await readItem()).toMatchObject({ kind: 'page', type: 'event' })
+})
