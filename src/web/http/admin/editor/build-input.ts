@@ -23,14 +23,18 @@ export async function buildInput(
   const { web, signedIn } = context
   const { kinds } = (await web.layoutCache.load()).settings
   const saved = post === 'new' ? undefined : post
-  const { author, ...input } = toPostInput(values, kinds, saved)
+  const { author, kind = 'post', ...input } = toPostInput(values, kinds, saved)
   const { type = '', data: submitted } = input
   const data = submitted && { data: validateCustomFields(kinds, type, submitted, `data.${type}`) }
   const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
+  // If the saved kind is unknown, leave it unchanged. Only an undated draft may still become a page.
+  const isUnknown = type !== '' && post !== 'new' && post?.isPending !== false
+  const setsKind = !isUnknown || (kind === 'page' && values.exact === '')
   return {
     ...(post === 'new' && { author: signedIn.displayName }),
     ...input,
     ...data,
+    ...(setsKind && { kind }),
     ...(post !== undefined && chooseSlug(id, input, saved)),
     ...(saved && (await followScheduledTitle(context, input, saved))),
     ...(isChosen && { author }),

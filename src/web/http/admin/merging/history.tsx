@@ -119,7 +119,8 @@ function VersionLabel({ text, label }: { text: PostVersion; label: string }): Ch
 function restoreFields(old: PostFields, current: PostFields): PostFields {
   const { status, slug, aliases, canonicalUrl = '', publishedAt, author } = current
   const { pinned = false, unlisted = false, commentsClosed = false } = current
-  const urls = { slug, aliases, canonicalUrl }
+  const { kind } = old.type !== undefined && old.type === current.type ? current : old
+  const urls = { kind, slug, aliases, canonicalUrl }
   return { ...old, ...urls, status, publishedAt, author, pinned, unlisted, commentsClosed }
 }
 

@@ -1,12 +1,25 @@
 /** An item with a content type stays a post or a page, and the type's `x-kind` applies only when an item gets the type. */
 
-import { beforeEach, describe, expect, test } from 'vitest'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
+import { comparePath, historyPath } from '../../../../../../src/web/http/admin/common/paths.ts'
+import {
+  exportsFolder,
+  newBlog,
+  runTestExport,
+  runTestRestore,
+} from '../../../../../support/round-trip.ts'
 import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 
 type Fields = Record<string, string>
+
+const folder = exportsFolder()
+afterAll(() => {
+  folder.remove()
+})
 
 let app: TestApp
 let session: Fields
@@ -87,6 +100,37 @@ describe.each([
     id = app.blog.posts.freshId()
     await submit(await fillEditor({ do: 'publish' }, `?new&like=${source.id}`))
     expect(await readItem()).toMatchObject({ ...kept, kind: typeKind })
+  })
+
+  test('has a byline in the preview of the form only if it is a post', async () => {
+    await createEvent({ kind, author: 'Ann Onymous' })
+    const headers = { ...session, accept: 'application/json' }
+    const preview = await app.form(`/admin/preview/${id}`, await fillEditor({}), headers)
+    expect(preview.status).toBe(200)
+    expect((await preview.text()).includes('Ann Onymous')).toBe(kind === 'post')
+  })
+
+  test('keeps its kind when a revision is restored, as the comparison shows', async () => {
+    const old = await createEvent({ kind: typeKind, body: 'Old.' })
+    const options = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+    await app.blog.posts.save(id, { kind, body: 'New.' }, options)
+    const comparison = await show(comparePath(id, 'now', old.revision))
+    expect(comparison).toContain('class="bring-back"')
+    expect(comparison).not.toContain(`<del>${kind}</del>`)
+    await submit({ restore: old.revision }, historyPath(id))
+    await submit(await fillEditor({}))
+    expect(await readItem()).toMatchObject({ ...kept, body: 'Old.' })
+  })
+
+  test('keeps its kind when an edited Markdown export of its working copy is imported', async () => {
+    await createEvent({ kind, status: 'draft' })
+    await submit(await fillEditor({ body: 'Rides.', store: 'yes' }))
+    await runTestExport(app.blog, folder.at(kind), { layout: 'markdown' })
+    const file = `${folder.at(kind)}/drafts/fair/index.md`
+    writeFileSync(file, readFileSync(file, 'utf8').replace('Rides', 'Stalls'))
+    const { blog } = await newBlog()
+    expect((await runTestRestore(blog, folder.at(kind))).failed).toEqual([])
+    expect(await blog.posts.read(id)).toMatchObject({ ...kept, body: 'Stalls.' })
   })
 
   test('keeps its kind after its content type is removed', async () => {

@@ -1,21 +1,27 @@
 import { expect, test } from 'vitest'
 
+import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { blogOn } from '../../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
 import { sentForm } from '../../../../../support/sent-form.ts'
 import { createBlogServer, writerAt } from '../../../../../support/writers.ts'
 
 /** Ana opens her post on side A. Side B has the accounts, but no replica of the post. */
-async function setUp(role: 'author' | 'editor') {
+async function setUp(role: 'author' | 'editor', fields: PostInput = {}) {
   const sides = await partitionedBlogs(0)
   const a = await blogOn(sides.a.store)
   const ana = await writerAt(createBlogServer(a), a, 'ana', role)
   const ben = await writerAt(createBlogServer(a), a, 'ben', 'author')
+  const schema = { type: 'object', title: 'Event', properties: {}, 'x-kind': 'page' } as const
+  await a.changeSettings({ kinds: [{ name: 'event', schema }] }, 'ana')
   await sides.heal()
   const b = await blogOn(sides.b.store, { isSingleNode: false })
   await b.settings()
   sides.b.store.setHealth(1, 3)
-  const { post } = await a.posts.create({ title: 'Post', status: 'published' }, { by: 'ana' })
+  const { post } = await a.posts.create(
+    { title: 'Post', status: 'published', ...fields },
+    { by: 'ana' },
+  )
   const path = `/admin/posts/${post.id}`
   const form = sentForm(await (await ana.get(path)).text(), 'id="writing"')
   form.set('body', 'Typed in a partition')
@@ -59,6 +65,33 @@ test('saving an unreachable public post twice with the default button does not u
   await sides.heal()
   expect(await sides.a.posts.read(id)).toMatchObject({ body: 'Saved twice', status: 'published' })
   expect(page).toContain('Status unavailable')
+})
+
+test.each([
+  { kind: 'page', type: 'recipe' },
+  { kind: 'page', type: 'event' },
+  { kind: 'post', type: 'event' },
+] as const)(
+  'an unreachable $kind of the type $type keeps its kind through two saves',
+  async (fields) => {
+    const { sides, id, path, form, ana } = await setUp('editor', fields)
+    const page = await (await ana.get((await ana.post(path, form)).headers.get('location')!)).text()
+    const second = sentForm(page, 'id="writing"')
+    second.set('body', 'Saved twice')
+    expect((await ana.post(path, second)).status).toBe(303)
+    sides.b.store.setHealth(3, 3)
+    await sides.heal()
+    expect(await sides.a.posts.read(id)).toMatchObject({ ...fields, body: 'Saved twice' })
+  },
+)
+
+test('an unreachable draft that gets a content type for pages becomes a page', async () => {
+  const { sides, id, path, form, ana } = await setUp('editor', { status: 'draft' })
+  form.set('kind', 'event')
+  expect((await ana.post(path, form)).status).toBe(303)
+  sides.b.store.setHealth(3, 3)
+  await sides.heal()
+  expect(await sides.a.posts.read(id)).toMatchObject({ kind: 'page', type: 'event' })
 })
 
 test('an author cannot save the unreachable post of another author', async () => {
