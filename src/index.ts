@@ -1,6 +1,6 @@
 /** The package's entry point. */
 
-import type { ContentStore } from './library/content-store.ts'
+import type { SiteStore } from './library/content-store.ts'
 import type { StoreOptions } from './library/store.ts'
 
 export type * from './library/content-store.ts'
@@ -22,7 +22,7 @@ export * from './library/compat/index.ts'
  *
  * @throws StoreError if an option is invalid or the store is unreachable.
  */
-export async function openStore(options: StoreOptions): Promise<ContentStore> {
+export async function openStore(options: StoreOptions): Promise<SiteStore> {
   // The embedded node needs a native module, which programs that only call `openBlog` do not load.
   return (await import('./library/open-store.ts')).openStore(options)
 }

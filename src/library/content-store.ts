@@ -1,5 +1,6 @@
-/** What `openStore` returns. It extends `Store` instead of changing it, so that users' implementations of `Store` compile. */
+/** What `openStore` returns. Each type extends a released one instead of changing it, so that users' implementations compile. */
 
+import type { ContentTypeSchema } from '../../buckets/sites/content-types.ts'
 import type { ConflictResolution, MediaFile, RevisionSummary } from '../store/blog/blog.ts'
 import type {
   ChangePage,
@@ -68,6 +69,25 @@ export interface ContentStore extends Store {
   }
   /** Searches the posts that `posts.list` shows readers, best match first. */
   search(query: Paging & { readonly q: string }): Promise<SearchPage>
+}
+
+export interface SiteStore extends ContentStore {
+  readonly contentTypes: {
+    list(): Promise<{ readonly contentTypes: readonly ContentType[] }>
+    /** Adds or replaces one content type. A null schema removes it. */
+    set(
+      type: ContentType | { readonly name: string; readonly schema: null },
+      options?: Pick<WriteOptions, 'by'>,
+    ): Promise<void>
+  }
+}
+
+export interface ContentType {
+  readonly name: string
+  readonly schema: ContentTypeSchema & {
+    /** The `kind` of items that the editor creates. `posts.create` does not apply it. */
+    readonly 'x-kind'?: 'post' | 'page'
+  }
 }
 
 export interface RevisionPage extends Pick<Page, 'next'> {

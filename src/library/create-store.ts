@@ -1,18 +1,19 @@
-/** Assembles a `ContentStore` on an open blog. */
+/** Assembles a `SiteStore` on an open blog. */
 
+import { systemActors } from '../common/reserved-names.ts'
 import type { Blog } from '../store/blog/blog.ts'
-import { explainCursorError } from './arguments.ts'
+import { explainCursorError, parseWriteOptions } from './arguments.ts'
 import { Calls } from './calls.ts'
 import { createChangeMethods } from './changes.ts'
 import { createCommentMethods } from './comments.ts'
-import type { ContentStore } from './content-store.ts'
+import type { ContentStore, SiteStore } from './content-store.ts'
 import type { StorePorts } from './ports.ts'
 import { createPostMethods } from './posts.ts'
 import { createSearchMethod } from './search.ts'
 
 type Method = (...args: never[]) => Promise<unknown>
 
-export function createStore(blog: Blog, ports: StorePorts): ContentStore {
+export function createStore(blog: Blog, ports: StorePorts): SiteStore {
   const { clock } = ports
   const calls = new Calls()
   const stops: (() => unknown)[] = []
@@ -68,6 +69,13 @@ export function createStore(blog: Blog, ports: StorePorts): ContentStore {
       }),
       fetch: (request) => calls.run(async () => (await loadMedia()).fetch(request)),
     },
+    contentTypes: trackAll<SiteStore['contentTypes']>({
+      list: async () => ({ contentTypes: (await blog.settings()).kinds }),
+      async set(type, options) {
+        const { by = systemActors.operator } = parseWriteOptions(options)
+        await blog.changeSettings({ kinds: [type] }, by)
+      },
+    }),
     tags: trackAll({ list: async () => ({ tags: await blog.listings.tags() }) }),
     changes: createChangeMethods(blog, clock, calls),
     ...trackAll({ search: createSearchMethod(blog, clock, loadSearch) }),

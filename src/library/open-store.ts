@@ -14,7 +14,7 @@ import type { Log } from '../common/ports.ts'
 import { defaultSiteName, siteNamePattern } from '../common/site-names.ts'
 import { CommandError } from '../common/terminal/command-error.ts'
 import { parseArgument } from './arguments.ts'
-import type { ContentStore } from './content-store.ts'
+import type { SiteStore } from './content-store.ts'
 import { createStore } from './create-store.ts'
 import type { StoreOptions } from './store.ts'
 
@@ -66,7 +66,7 @@ function toEnvironment(options: unknown = {}): Environment {
   }
 }
 
-export async function openStore(options: StoreOptions): Promise<ContentStore> {
+export async function openStore(options: StoreOptions): Promise<SiteStore> {
   const allowExit = keepAlive()
   try {
     return await open(options, allowExit)
@@ -76,7 +76,7 @@ export async function openStore(options: StoreOptions): Promise<ContentStore> {
   }
 }
 
-async function open(options: StoreOptions, onClosed: () => void): Promise<ContentStore> {
+async function open(options: StoreOptions, onClosed: () => void): Promise<SiteStore> {
   const environment = toEnvironment(options)
   const machine = systemMachine('warn')
   const log: Log = options.log ?? machine.log

@@ -1,16 +1,16 @@
-/** The methods that `ContentStore` adds to `Store`, on an in-memory node. */
+/** The methods that `SiteStore` adds to `Store`, on an in-memory node. */
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
-import type { ContentStore, Post, PostChange } from '../../../src/index.ts'
+import type { ContentType, Post, PostChange, SiteStore } from '../../../src/index.ts'
 import { createStore } from '../../../src/library/create-store.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
 
 const beforeSearchStart = vi.fn<() => Promise<void>>()
-let store: ContentStore
+let store: SiteStore
 let failingType: string | undefined
 
 beforeEach(async () => {
@@ -308,3 +308,47 @@ test.for(['its signal aborts', 'the store closes'])(
     expect((await waiting).done).toBe(true)
   },
 )
+
+describe('contentTypes', () => {
+  const starts = { type: 'string', format: 'date-time', title: 'Starts' } as const
+  const event: ContentType = {
+    name: 'event',
+    schema: { type: 'object', title: 'Event', 'x-kind': 'page', properties: { starts } },
+  }
+
+  test('adds, replaces and removes one type, and leaves the others', async () => {
+    const book = {
+      name: 'book',
+      schema: { type: 'object', title: 'Book', properties: {} },
+    } as const
+    await Promise.all([store.contentTypes.set(event), store.contentTypes.set(book, { by: 'ann' })])
+    expect(await store.contentTypes.list()).toEqual({ contentTypes: [book, event] })
+    await store.contentTypes.set({ name: 'event', schema: book.schema })
+    await store.contentTypes.set({ name: 'book', schema: null })
+    expect((await store.contentTypes.list()).contentTypes).toEqual([{ ...book, name: 'event' }])
+  })
+
+  test('makes posts.create validate the fields of the type, but not apply x-kind', async () => {
+    await store.contentTypes.set(event)
+    await expect(publish({ type: 'event', data: { starts: 'soon' } })).rejects.toThrow('starts')
+    expect(await publish({ type: 'event' })).toMatchObject({ kind: 'post' })
+  })
+
+  test.each(
+    [
+      undefined,
+      'event',
+      [event],
+      { name: 'event' },
+      { ...event, name: 'page' },
+      { ...event, schema: { ...event.schema, 'x-kind': 'note' } },
+      { ...event, schema: { ...event.schema, required: ['starts'] } },
+    ].map((type) => ({ type })),
+  )('rejects $type, and changes nothing', async ({ type }) => {
+    await store.contentTypes.set(event)
+    await expect(store.contentTypes.set(type as never)).rejects.toMatchObject({
+      code: 'BLOG_INVALID_INPUT',
+    })
+    expect(await store.contentTypes.list()).toEqual({ contentTypes: [event] })
+  })
+})
