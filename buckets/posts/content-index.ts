@@ -4,10 +4,12 @@
  *
  *     page//newest/…          page//oldest/…           all pages
  *     post/recipe/newest/…    post/recipe/oldest/…     posts of one content type
+ *     post/recipe/fields/ROW                           the same posts, with their fields (`field-row.ts`)
  */
 
 import { newestFirstTerm, oldestFirstTerm } from '../bucket.ts'
 import { sortedUnique } from '../lattice.ts'
+import { encodeFieldRow, toFieldRow } from './field-row.ts'
 import type { PostKind } from './fields/post-fields.ts'
 import { isReference, type PostValue } from './schema.ts'
 
@@ -16,17 +18,24 @@ export const contentIndexField = 'content_bin'
 export const dateOrders = ['newest', 'oldest'] as const
 export type DateOrder = (typeof dateOrders)[number]
 
-export interface ContentRange {
+export interface ContentGroup {
   readonly kind: PostKind
   /** Empty for any content type. */
   readonly type: string
-  readonly order: DateOrder
+}
+
+export interface ContentRange<Order = DateOrder> extends ContentGroup {
+  readonly order: Order
 }
 
 /** Keeps dates before 1970 positive. */
 const epochOffsetMs = 1e14
 
-export function contentIndexPrefix({ kind, type, order }: ContentRange): string {
+export function contentIndexPrefix({
+  kind,
+  type,
+  order,
+}: ContentRange<DateOrder | 'fields'>): string {
   return `${kind}/${encodeURIComponent(type.toWellFormed())}/${order}`
 }
 
@@ -44,9 +53,17 @@ export function contentIndexTerms({ id, heads }: PostValue): readonly string[] {
   if (isHidden) return []
   const types = sortedUnique(['', ...all.map(({ type = '' }) => type)])
   const dates = sortedUnique(all.flatMap(({ publishedAt }) => publishedAt ?? []))
-  return [...new Set(all.map(({ kind }) => kind))]
+  const groups = [...new Set(all.map(({ kind }) => kind))]
     .flatMap((kind) => types.map((type) => ({ kind, type })))
     .filter(({ kind, type }) => kind === 'page' || type !== '')
+  const dateTerms = groups
     .flatMap((group) => dateOrders.map((order) => ({ ...group, order })))
     .flatMap((range) => dates.map((date) => contentIndexTerm(range, Date.parse(date), id)))
+  // No head describes a merge, so its row is empty, and a query reads the post.
+  const only = heads.length === 1 ? all[0] : undefined
+  const encodeRow = (): string => (only === undefined ? '' : encodeFieldRow(toFieldRow(only)))
+  const fieldTerms = groups
+    .filter(({ type }) => type !== '')
+    .map((group) => `${contentIndexPrefix({ ...group, order: 'fields' })}/${encodeRow()}`)
+  return [...dateTerms, ...fieldTerms]
 }

@@ -2,7 +2,7 @@
  * Derives the sizes of a process's caches and buffers from one number, RINGPOST_MEMORY_MB.
  *
  * A fixed amount is set aside for code, threads and requests in progress. Each cache gets a share of the rest. The shares
- * of the caches add up to about 60%, because values take more memory than they are counted for, and garbage stays until
+ * of the caches add up to about two thirds, because values take more memory than they are counted for, and garbage stays until
  * the next collection.
  */
 
@@ -24,7 +24,7 @@ export interface MemoryBudget {
   /** Markdown rendered to HTML, including highlighted code. */
   readonly renderedPosts: number
   readonly renderedComments: number
-  /** Posts, listings and other objects that were read from the store, by their stored size. */
+  /** Posts, listings and other objects that were read from the store, by their stored size. The rows of field queries get as much again. */
   readonly parsedValues: number
   /** Not a cache: beyond this limit, the oldest posts are indexed without their text. */
   readonly searchIndex: number

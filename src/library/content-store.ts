@@ -12,6 +12,7 @@ import type {
   Post,
   PostChange,
   PostPage,
+  PostQuery,
   Store,
   WriteOptions,
 } from './store.ts'
@@ -72,6 +73,9 @@ export interface ContentStore extends Store {
 }
 
 export interface SiteStore extends ContentStore {
+  readonly posts: Omit<ContentStore['posts'], 'list'> & {
+    list(query?: FieldQuery): Promise<PostPage>
+  }
   readonly contentTypes: {
     list(): Promise<{ readonly contentTypes: readonly ContentType[] }>
     /** Adds or replaces one content type. A null schema removes it. */
@@ -80,6 +84,18 @@ export interface SiteStore extends ContentStore {
       options?: Pick<WriteOptions, 'by'>,
     ): Promise<void>
   }
+}
+
+/** The bounds of a number or date field. Dates are in ISO 8601. */
+type FieldRange = { readonly [Bound in 'gt' | 'gte' | 'lt' | 'lte']?: string | number | undefined }
+
+/** Ranges and the order by a field require a declared `type`. */
+export interface FieldQuery extends Omit<PostQuery, 'data' | 'order'> {
+  readonly data?:
+    | Readonly<Record<string, string | number | boolean | FieldRange | undefined>>
+    | undefined
+  /** `data.NAME` sorts by a number or date field, and `-data.NAME` in descending order. */
+  readonly order?: PostQuery['order'] | `data.${string}` | `-data.${string}`
 }
 
 export interface ContentType {

@@ -53,7 +53,7 @@ export function createStore(blog: Blog, ports: StorePorts): SiteStore {
   }
 
   return {
-    posts: trackAll<ContentStore['posts']>({
+    posts: trackAll<SiteStore['posts']>({
       ...createPostMethods(blog, clock),
       render: async (post) => (await loadRenderer()).renderPost(post),
     }),

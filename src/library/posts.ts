@@ -29,7 +29,7 @@ import {
   parseId,
   parseWriteOptions,
 } from './arguments.ts'
-import type { ContentStore } from './content-store.ts'
+import type { SiteStore } from './content-store.ts'
 import type { Post, PostChange, Store } from './store.ts'
 
 const anything = z.unknown()
@@ -79,14 +79,31 @@ const textFilter = z
   .string()
   .min(1, 'must not be empty; omit it or pass undefined to match any value')
 
+/** Unlike an object schema, a record rejects a `Date`, which would be a range without bounds. */
+const range = z.partialRecord(
+  z.enum(['gt', 'gte', 'lt', 'lte']),
+  z.union([textFilter, z.number()]).optional(),
+)
+
 const dataFilters = z
   .record(
     z.string(),
     z
-      .union([textFilter, z.number(), z.boolean()], 'must be a string, number or boolean')
+      .union(
+        [textFilter, z.number(), z.boolean(), range],
+        'must be a string, number or boolean, or a range such as { gte: 5 }',
+      )
       .optional(),
   )
-  .transform((data) => Object.entries(data).filter(([, value]) => value !== undefined))
+  .transform((data) =>
+    Object.entries(data)
+      .flatMap(([name, value]): (readonly [string, string | number | boolean | undefined])[] =>
+        typeof value === 'object'
+          ? Object.entries(value).map(([operator, each]) => [`${name}[${operator}]`, each])
+          : [[name, value]],
+      )
+      .filter(([, value]) => value !== undefined),
+  )
   .refine(
     ({ length }) => length <= limits.dataFiltersMax,
     `at most ${limits.dataFiltersMax} fields`,
@@ -104,7 +121,10 @@ const querySchema = z
     total: z.boolean(),
     from: time,
     before: time,
-    order: z.enum(['newest', 'oldest']),
+    order: z.union(
+      [z.enum(['newest', 'oldest']), z.templateLiteral([z.enum(['data.', '-data.']), z.string()])],
+      'must be newest, oldest, data.NAME or -data.NAME',
+    ),
   })
   .partial()
   // An undefined slug would return an unrelated post as the first result.
@@ -171,7 +191,7 @@ export function toPost(post: PostView, clock: Clock): Post {
   }
 }
 
-export function createPostMethods(blog: Blog, clock: Clock): Omit<ContentStore['posts'], 'render'> {
+export function createPostMethods(blog: Blog, clock: Clock): Omit<SiteStore['posts'], 'render'> {
   const validate = (fields: PostChange, id?: string) =>
     withValidatedData({ posts: blog.posts, readSettings: () => blog.settings() }, fields, id)
 
@@ -221,7 +241,16 @@ export function createPostMethods(blog: Blog, clock: Clock): Omit<ContentStore['
 
     async list(query = {}) {
       const { from, before, ...filters } = parseArgument('query', querySchema, query)
-      const page = await blog.listings.query({ ...filters, fromMs: from, beforeMs: before })
+      // Only ranges and field order may lag behind the writes of other processes.
+      const isCacheable =
+        filters.order?.includes('.') === true ||
+        Object.values(query.data ?? {}).some((value) => typeof value === 'object')
+      const page = await blog.listings.query({
+        ...filters,
+        fromMs: from,
+        beforeMs: before,
+        isCacheable,
+      })
       const ids = page.posts.filter((post) => !('body' in post)).map(({ id }) => id)
       const read = await blog.postScan.readMany(ids, { isBulk: true })
       const posts = page.posts.flatMap((entry) => {

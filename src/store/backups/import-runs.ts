@@ -15,7 +15,12 @@
 import { limits } from '../../common/limits.ts'
 import type { ImportRuns } from '../blog/blog.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { contentIndexedKey, importEndedKey, Watermark } from '../objects/watermark.ts'
+import {
+  contentIndexedKey,
+  fieldsIndexedKey,
+  importEndedKey,
+  Watermark,
+} from '../objects/watermark.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -56,7 +61,7 @@ export function openImportRuns({
     return { begunMs, endedMs }
   }
   const fullyDerived = new Watermark(objects, fullyDerivedKey)
-  const backfills = [listingBackfillKey, contentIndexedKey].map(
+  const backfills = [listingBackfillKey, contentIndexedKey, fieldsIndexedKey].map(
     (key) => new Watermark(objects, key),
   )
   let wasFullyDerived = false

@@ -19,15 +19,17 @@ export interface PostQuery {
   /** Defaults to `post`, unless `slug` or `status` is set. */
   readonly kind?: PostKind | undefined
   readonly type?: string | undefined
-  /** @internal The values that custom fields must have, as text. Requires `type`. */
+  /** @internal The values that custom fields must have, as text. A key such as `price[gte]` sets a bound. Requires `type`. */
   readonly data?: Readonly<Record<string, string>> | undefined
   /** @internal Whether to return `total`, if it is known. */
   readonly total?: boolean | undefined
+  /** @internal Whether posts may be selected by cached rows, which can lag behind other servers' writes. */
+  readonly isCacheable?: boolean
   /** The inclusive start and exclusive end of the publication date, in epoch ms. */
   readonly fromMs?: number | undefined
   readonly beforeMs?: number | undefined
-  /** Applies without `status`. Defaults to `newest`. */
-  readonly order?: DateOrder | undefined
+  /** Applies without `status`. Defaults to `newest`. `-data.NAME` sorts by a custom field, descending. */
+  readonly order?: DateOrder | `data.${string}` | `-data.${string}` | undefined
   /** These two apply with `status`, as in `AdminPostQuery`. */
   readonly find?: string | undefined
   readonly by?: string | undefined
@@ -55,7 +57,7 @@ export interface PostQueryPage {
 export interface PostQueries {
   /**
    * Reads one page with a bounded number of requests. Following `next` returns each post once, even if a save changes
-   * its position meanwhile.
+   * its position meanwhile, except in the order of a custom field.
    *
    * @throws OperationError `BLOG_BAD_REQUEST` for an invalid cursor; `BLOG_UNSETTLED` if an empty result is unreliable.
    */

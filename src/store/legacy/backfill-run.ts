@@ -5,7 +5,7 @@ import { readFullyDerivedMs } from '../backups/import-runs.ts'
 import type { ChangeConsumer, ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-interface BackfillRun {
+export interface BackfillRun {
   /** Whether no run has stored a checkpoint yet. */
   readonly isFirst: boolean
   /**

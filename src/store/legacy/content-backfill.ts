@@ -4,6 +4,8 @@
  * The first run reads every post, and rewrites only pages and posts with a content type. Each later start checks the
  * posts saved since the previous run, which covers a rollback. While old and new servers run together, the sweeper
  * restores the entries that an old server drops.
+ *
+ * A second pass with its own checkpoint adds the `fields` terms, so that queries which need none do not wait for them.
  */
 
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
@@ -16,9 +18,9 @@ import type { ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
 import { isIndexed } from '../objects/merged-object.ts'
-import { contentIndexedKey, Watermark } from '../objects/watermark.ts'
+import { contentIndexedKey, fieldsIndexedKey, Watermark } from '../objects/watermark.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
-import { openBackfillRun } from './backfill-run.ts'
+import { openBackfillRun, type BackfillRun } from './backfill-run.ts'
 
 /** How long a query waits for a run to finish. */
 const queryWaitMs = 5_000
@@ -35,14 +37,20 @@ export class ContentBackfill {
   #state: 'unknown' | 'usable' | 'complete' = 'unknown'
   /** Single-flight, because a query can start a run too. */
   #run: Promise<void> | undefined
+  #fieldsRun: Promise<void> | undefined
+  #hasFields = false
   #isServer = false
 
   constructor(options: BackfillOptions) {
     this.#options = options
     this.#job = options.jobRunner.define('backfill-content-index', {
-      isDue: () => this.#isDue(),
-      run: ({ pace }) =>
-        (this.#run ??= this.#backfill(pace).finally(() => (this.#run = undefined))),
+      isDue: () => this.#isDue() || (!this.#hasFields && options.cluster.isSteady()),
+      run: async ({ pace }) => {
+        if (this.#isDue())
+          await (this.#run ??= this.#addDates(pace).finally(() => (this.#run = undefined)))
+        this.#fieldsRun ??= this.#addFields(pace).finally(() => (this.#fieldsRun = undefined))
+        await this.#fieldsRun
+      },
       onError: (error) =>
         logStoreError(
           options.log,
@@ -87,9 +95,19 @@ export class ContentBackfill {
     )
   }
 
-  async #backfill(pace: Pace): Promise<void> {
+  async #addDates(pace: Pace): Promise<void> {
     const run = await openBackfillRun(this.#options, contentIndexedKey, pace)
     if (!run.isFirst) this.#state = 'usable'
+    this.#state = (await this.#scan(run, contentIndexedKey, pace)) ? 'complete' : 'usable'
+  }
+
+  async #addFields(pace: Pace): Promise<void> {
+    const run = await openBackfillRun(this.#options, fieldsIndexedKey, pace)
+    this.#hasFields = await this.#scan(run, fieldsIndexedKey, pace)
+  }
+
+  /** @returns whether the run is complete. */
+  async #scan(run: BackfillRun, checkpointKey: string, pace: Pace): Promise<boolean> {
     const isComplete = await run.scan(
       {
         types: ['posts'],
@@ -102,11 +120,11 @@ export class ContentBackfill {
       },
       { skipsOverlap: !this.#isServer },
     )
-    this.#state = isComplete ? 'complete' : 'usable'
     // The follower stores no checkpoint for an empty blog, so other processes could not tell that a run has completed.
     const { cluster, objects } = this.#options
     if (run.isFirst && isComplete && cluster.policy().scans === 'checkpoint')
-      await new Watermark(objects, contentIndexedKey).raise(1)
+      await new Watermark(objects, checkpointKey).raise(1)
+    return isComplete
   }
 
   async #index(id: string): Promise<void> {

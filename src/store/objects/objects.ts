@@ -72,6 +72,8 @@ export interface ObjectsOptions {
 }
 
 export class Objects {
+  /** The size of the parsed value cache. */
+  readonly cacheBytes: number
   readonly #riak: RiakKv
   readonly #site: string
   readonly #clock: Clock
@@ -91,7 +93,8 @@ export class Objects {
     this.#replicas = new ReplicaReader(options)
     this.#siblings = new SiblingStats(options.log)
     this.#retryLog = new RetryLog(options.clock, options.log)
-    this.#parsed = new ParsedValueCache(options.parsedBytes ?? defaultMemory.parsedValues)
+    this.cacheBytes = options.parsedBytes ?? defaultMemory.parsedValues
+    this.#parsed = new ParsedValueCache(this.cacheBytes)
   }
 
   siblings(): SiblingState {

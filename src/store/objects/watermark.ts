@@ -19,6 +19,8 @@ export const restoredAtKey = 'import/restored'
 export const importEndedKey = 'import/ended'
 /** Key of the time up to which all saved posts are in the content index. */
 export const contentIndexedKey = 'sweep/content-index'
+/** The same for the index's `fields` terms. */
+export const fieldsIndexedKey = 'sweep/field-index'
 /** Key of the time of the last cache reset (`../site/local-state.ts`). */
 export const cacheResetKey = 'cache/reset'
 

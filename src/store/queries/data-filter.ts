@@ -1,51 +1,118 @@
-/** Equality filters on custom fields. A filter's value is text, and is compared according to the stored value's type. */
+/** Filters and orders by custom fields. A filter's value is text, and is compared according to the stored value's type. */
 
-import type { DataValue, PostData } from '../../../buckets/posts/fields/post-fields.ts'
+import type { RowData } from '../../../buckets/posts/field-row.ts'
+import type { DataValue } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../buckets/sites/content-types.ts'
+import { InvalidInputError } from '../../common/errors.ts'
 import { Issues, parseTime } from '../../common/input-issues.ts'
 import { normaliseWebUrl } from '../../common/text.ts'
 import { getInputType, isDate } from '../blog/custom-fields.ts'
 
-export type DataFilter = (data: PostData) => boolean
+/** @returns `maybe` if that depends on an omitted value. */
+export type DataFilter = (data: RowData) => boolean | 'maybe'
 
-/** @throws InvalidInputError if a filter has an operator, or a value that does not fit the field's declared type. */
+export interface FieldSort {
+  /** Such as `-data.price`. */
+  readonly order: string
+  /** Ascending in this order, and Infinity without a value. */
+  readonly toKey: (data: RowData) => number
+}
+
+type Fields = ReadonlyMap<string, ContentTypeField>
+
+const operators: Readonly<Record<string, (value: number, bound: number) => boolean>> = {
+  gt: (value, bound) => value > bound,
+  gte: (value, bound) => value >= bound,
+  lt: (value, bound) => value < bound,
+  lte: (value, bound) => value <= bound,
+}
+
+const listFields = (contentType: ContentType | undefined): Fields =>
+  new Map(Object.entries(contentType?.schema.properties ?? {}))
+
+const isOrdered = (field: ContentTypeField | undefined): field is ContentTypeField =>
+  field !== undefined && ['number', 'date', 'time'].includes(getInputType(field))
+
+const storedDate = /^\d{4}(?:-\d\d){0,2}(?:T[\d:.]+(?:Z|[+-][\d:]+))?$/
+
+/** A date counts as its time in epoch ms. NaN for a missing value, or one that predates the field's type. */
+function toNumber(field: ContentTypeField, value: RowData[string] | undefined): number {
+  if (field.type !== 'string') return typeof value === 'number' ? value : NaN
+  return typeof value === 'string' && storedDate.test(value) ? Date.parse(value) : NaN
+}
+
+/** @throws InvalidInputError unless the order names a number or date field. */
+export function createFieldSort(order: string, contentType: ContentType | undefined): FieldSort {
+  const name = order.slice(order.indexOf('.') + 1)
+  const field = listFields(contentType).get(name)
+  if (!isOrdered(field)) {
+    const message = `cannot sort by data.${name}, which is not a number or date field of a declared type`
+    throw new InvalidInputError([{ field: 'order', message }])
+  }
+  const sign = order.startsWith('-') ? -1 : 1
+  return {
+    order,
+    toKey(data) {
+      const value = toNumber(field, data[name])
+      return Number.isNaN(value) ? Infinity : sign * value
+    },
+  }
+}
+
+/** @throws InvalidInputError if an operator or a value does not fit the field's declared type. */
 export function createDataFilter(
   values: Readonly<Record<string, string>>,
   contentType: ContentType | undefined,
 ): DataFilter {
-  const fields = new Map(Object.entries(contentType?.schema.properties ?? {}))
+  const fields = listFields(contentType)
   validateFilters(values, fields)
   const filters = Object.entries(values).map(([name, text]): DataFilter => {
+    const range = parseRange(name, fields)
+    if (range !== undefined) {
+      const bound = range.field.type === 'string' ? (parseTime(text) ?? NaN) : Number(text)
+      return (data) => range.compare(toNumber(range.field, data[range.name]), bound)
+    }
     const field = fields.get(name)
     // A post may predate the field's format.
     const texts = [text, toStoredText(field, text)].map((each) => each.normalize('NFC'))
     return (data) => {
       const value = Object.hasOwn(data, name) ? data[name] : undefined
+      if (value === null) return 'maybe'
       // The editor stores nothing for an unchecked checkbox.
       if (value === undefined)
         return (!contentType || field?.type === 'boolean') && text === 'false'
       return texts.some((each) => matchesValue(value, each))
     }
   })
-  return (data) => filters.every((matches) => matches(data))
+  return (data) => {
+    const results = filters.map((matches) => matches(data))
+    return !results.includes(false) && (results.includes('maybe') ? 'maybe' : true)
+  }
 }
 
-function validateFilters(
-  values: Readonly<Record<string, string>>,
-  fields: ReadonlyMap<string, ContentTypeField>,
-): void {
+/** Parses `price[gte]`, or the `price][gte` of `data[price][gte]`, for a number or date field. */
+function parseRange(key: string, fields: Fields) {
+  const [, name = '', operator = ''] = /^(\w+)\]?\[([gl]te?)\]?$/.exec(key) ?? []
+  const [field, compare] = [fields.get(name), operators[operator]]
+  return isOrdered(field) && compare !== undefined ? { name, field, compare } : undefined
+}
+
+function validateFilters(values: Readonly<Record<string, string>>, fields: Fields): void {
   const issues = new Issues()
-  for (const [name, text] of Object.entries(values)) {
+  for (const [key, text] of Object.entries(values)) {
+    const range = parseRange(key, fields)
+    const name = range?.name ?? key
     const field = fields.get(name)
-    const expected = field && findTypeMismatch(field, text)
+    const expected = field && findTypeMismatch(field, text, range !== undefined)
     if (expected !== undefined) issues.add(`data.${name}`, `must be ${expected}`)
-    // Such as `price[gte]`, `price>` or `price.gte`.
+    // Such as `price[ne]`, `price>` or `price.gte`.
     const [, base, separator] = /^(.+?)([[\]<>!.])/.exec(name) ?? []
-    if (field === undefined && base !== undefined && (separator !== '.' || fields.has(base)))
-      issues.add(
-        `data.${base}`,
-        `supports no operators; filter by one value, as data.${base}=VALUE`,
-      )
+    if (field !== undefined || base === undefined || (separator === '.' && !fields.has(base)))
+      continue
+    const problem = isOrdered(fields.get(base))
+      ? `supports only the operators gt, gte, lt and lte, as data.${base}[gte]=VALUE`
+      : `supports no operators, because it is not a number or date field of a declared type; filter by one value, as data.${base}=VALUE`
+    issues.add(`data.${base}`, problem)
   }
   issues.throwIfAny()
 }
@@ -55,12 +122,18 @@ function validateFilters(
  *
  * @returns a description of the expected value, or undefined if the text fits.
  */
-function findTypeMismatch(field: ContentTypeField, text: string): string | undefined {
+function findTypeMismatch(
+  field: ContentTypeField,
+  text: string,
+  isBound: boolean,
+): string | undefined {
   const inputType = getInputType(field)
   if (inputType === 'number' && (text.trim() === '' || !Number.isFinite(Number(text))))
     return 'a number, such as 20 or 4.5'
   if (inputType === 'tick' && text !== 'true' && text !== 'false') return 'true or false'
-  if (inputType === 'date' && !isDate(text)) return 'a date, such as 2024-05-01'
+  // `isDate` also accepts a year or a month, which is ambiguous as a bound.
+  if (inputType === 'date' && (!isDate(text) || (isBound && parseTime(text) === undefined)))
+    return 'a date, such as 2024-05-01'
   if (inputType === 'time' && parseTime(text) === undefined)
     return 'a date and time, such as 2024-05-01T08:00:00Z; in a URL, encode + as %2B'
   if (inputType === 'address' && normaliseWebUrl(text) === undefined)

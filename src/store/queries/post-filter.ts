@@ -1,16 +1,20 @@
 /** Checks posts against a query. Indexes only supply candidates. */
 
 import { authorKey, authorKeys } from '../../../buckets/names.ts'
+import type { DateOrder } from '../../../buckets/posts/content-index.ts'
 import { isListed, isPublic } from '../../../buckets/posts/fields/post-fields.ts'
 import { writerKey } from '../../../buckets/posts/bucket.ts'
 import { parseSearchTerms } from '../../common/text.ts'
-import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
+import type { PostQuery, PostView } from '../blog/blog.ts'
 import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
-import type { DataFilter } from './data-filter.ts'
+import type { DataFilter, FieldSort } from './data-filter.ts'
 import type { TagFilter } from './tag-filter.ts'
 
-export interface ResolvedQuery extends Omit<PostQuery, 'tag' | 'data'> {
+export interface ResolvedQuery extends Omit<PostQuery, 'tag' | 'data' | 'order'> {
+  readonly order: DateOrder
+  /** Replaces `order`. `data` is then set too. */
+  readonly sort?: FieldSort | undefined
   readonly data: DataFilter | undefined
   readonly tag: TagFilter | undefined
 }
@@ -18,11 +22,14 @@ export interface ResolvedQuery extends Omit<PostQuery, 'tag' | 'data'> {
 export const toAuthorKey = (name: string): string => authorKey(name.toWellFormed().normalize('NFC'))
 
 /** NaN for a draft without a date, which is in no date range. */
-export const getPublishedMs = (post: PostEntry | PostView): number =>
+export const getPublishedMs = (post: Pick<PostView, 'publishedAt'>): number =>
   Date.parse(post.publishedAt ?? '')
 
 /** Checks the filters for which a listing entry has the fields. */
-export function matchesEntry(query: ResolvedQuery, post: PostEntry | PostView): boolean {
+export function matchesEntry(
+  query: ResolvedQuery,
+  post: Pick<PostView, 'tags' | 'author' | 'kind' | 'publishedAt'>,
+): boolean {
   const { tag, author, kind, fromMs, beforeMs } = query
   return (
     (tag === undefined || tag.keys.some((key) => post.tags.includes(key))) &&
@@ -37,7 +44,8 @@ export function matchesPost(query: ResolvedQuery, post: PostView, nowMs: number)
   const { status, slug, type, data, by, find = '' } = query
   if (!matchesEntry(query, post) || (type !== undefined && post.type !== type)) return false
   // Readers may be shown the custom fields of a crosspost's original instead of its own.
-  if (data !== undefined && (post.carries !== undefined || !data(post.data ?? {}))) return false
+  if (data !== undefined && (post.carries !== undefined || data(post.data ?? {}) !== true))
+    return false
   // A client that knows the slug of an unlisted post knows its URL.
   if (status === undefined) return (slug === undefined ? isListed : isPublic)(post, nowMs)
   const writers = [post.startedBy ?? '', post.author].map(writerKey)

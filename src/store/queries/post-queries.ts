@@ -1,13 +1,16 @@
 /** Chooses the index that serves a query. Its other filters are checked on the posts that the index yields. */
 
 import { isSlug } from '../../../buckets/names.ts'
+import { ignoreStoreError, InvalidInputError, OperationError } from '../../common/errors.ts'
 import type { PostQueries, PostQuery, PostQueryPage, PostView, SiteSettings } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { isDraftOnlySlug } from '../posts/former-slugs.ts'
 import { findOwner } from '../posts/post-reads.ts'
 import type { Slugs } from '../posts/slugs.ts'
-import { createDataFilter } from './data-filter.ts'
+import { createDataFilter, createFieldSort } from './data-filter.ts'
+import { fieldRowsMax, type FieldRowReader } from './field-rows.ts'
+import { readSortedPage, scanFieldRows } from './field-scan.ts'
 import { matchesPost, selectView, type ResolvedQuery } from './post-filter.ts'
 import { scanContentIndex, scanListing, scanStatusIndex, type QueryContext } from './scans.ts'
 import { readStablePage } from './stable-paging.ts'
@@ -20,6 +23,7 @@ interface PostQueryOptions extends Omit<QueryContext, 'query' | 'tuning'> {
    * @throws OperationError `BLOG_UNSETTLED` until it is usable.
    */
   readonly waitForContentIndex: () => Promise<boolean>
+  readonly readFieldRows: FieldRowReader
   readonly tagSources: TagSources
   readonly readSettings: () => Promise<SiteSettings>
 }
@@ -36,12 +40,16 @@ export function openPostQueries(options: PostQueryOptions): PostQueries {
 }
 
 async function resolveQuery(options: PostQueryOptions, query: PostQuery): Promise<ResolvedQuery> {
-  const { type, data = {} } = query
+  const { type, status, data = {} } = query
   const tag =
     query.tag === undefined ? undefined : await resolveTagFilter(options.tagSources, query.tag)
-  if (Object.keys(data).length === 0) return { ...query, tag, data: undefined }
+  const order = query.order === 'oldest' ? 'oldest' : 'newest'
+  const fieldOrder = status === undefined && query.order !== order ? query.order : undefined
+  if (Object.keys(data).length === 0 && fieldOrder === undefined)
+    return { ...query, tag, order, data: undefined }
   const contentType = (await options.readSettings()).kinds.find(({ name }) => name === type)
-  return { ...query, tag, data: createDataFilter(data, contentType) }
+  const sort = fieldOrder && createFieldSort(fieldOrder, contentType)
+  return { ...query, tag, order, sort, data: createDataFilter(data, contentType) }
 }
 
 type PageContext = PostQueryOptions & QueryContext
@@ -53,11 +61,42 @@ async function readPage(context: PageContext): Promise<PostQueryPage> {
   const ofKind = { ...context, query: { ...context.query, kind } }
   if (kind === 'post' && type === undefined) return readStablePage(ofKind, scanListing(ofKind))
   const isComplete = await context.waitForContentIndex()
-  const page = await readStablePage(ofKind, scanContentIndex(ofKind))
+  const page = await readContentPage(ofKind)
   return isComplete ? page : { ...page, isIncomplete: true }
 }
 
-/** Only listings store counts, but any query knows its total if it has a single page. */
+/** Filters use the type's rows if they are available, and otherwise check one post after another. */
+async function readContentPage(context: PageContext): Promise<PostQueryPage> {
+  const { kind = 'post', type, data, tag, author, sort, total, isCacheable, limit } = context.query
+  const scanPosts = () => readStablePage(context, scanContentIndex(context))
+  const isFiltered = (data ?? tag ?? author) !== undefined
+  if (type === undefined || (!isFiltered && total !== true)) return scanPosts()
+  const group = { kind, type }
+  if (sort !== undefined) {
+    const rows = await context.readFieldRows(context, group)
+    if (typeof rows === 'string') throw explainUnsortable(rows)
+    return readSortedPage(context, sort, rows)
+  }
+  // Without the cache, loading all rows for each page would make the cost of paging quadratic.
+  const scanned = isCacheable === true || total === true ? undefined : await scanPosts()
+  if (scanned && (scanned.next === null || scanned.posts.length === limit)) return scanned
+  const rows = await context.readFieldRows(context, group).catch(ignoreStoreError)
+  if (typeof rows !== 'object') return scanned ?? scanPosts()
+  return readStablePage(context, scanFieldRows(context, group, rows))
+}
+
+function explainUnsortable(cause: 'too-large' | 'unindexed'): Error {
+  if (cause === 'too-large') {
+    const message = `cannot sort by a field, because this type has more than ${fieldRowsMax} published posts; sort by date instead`
+    return new InvalidInputError([{ field: 'order', message }])
+  }
+  return new OperationError(
+    'BLOG_UNSETTLED',
+    'This type cannot be sorted by a field until more of its posts are indexed, as after an upgrade. Try again shortly.',
+  )
+}
+
+/** Listings and rows give counts, but any query knows its total if it has a single page. */
 function withTotal({ query, cluster }: QueryContext, page: PostQueryPage): PostQueryPage {
   if (page.isIncomplete || !cluster.isSteady()) return { ...page, total: undefined }
   const isOnlyPage = query.cursor === undefined && page.next === null

@@ -78,7 +78,7 @@ export interface Scan {
 }
 
 /** A page of an index scan ends early after reading about this many posts. */
-const scannedPostsMax = 128
+export const scannedPostsMax = 128
 
 function chooseListing({ tag, author }: ResolvedQuery): AnyListing {
   if (tag?.listing !== undefined) return { kind: 'tag', tag: tag.listing }
@@ -157,7 +157,7 @@ function countListing(
 }
 
 export function scanContentIndex(context: QueryContext): Scan {
-  const { kind = 'post', type = '', order = 'newest', fromMs, beforeMs = Infinity } = context.query
+  const { kind = 'post', type = '', order, fromMs, beforeMs = Infinity } = context.query
   const range = { kind, type, order }
   const locate = (post: PostView): string => contentIndexTerm(range, getPublishedMs(post), post.id)
   const lastMs = Math.min(context.clock.nowMs(), beforeMs - 1)

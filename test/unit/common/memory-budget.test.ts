@@ -16,7 +16,8 @@ test.each([memoryMbMin, 384, 768, 4_096, 999_999])('the caches fit in %i MiB', (
   const { pages, renderMemo, renderedPosts, renderedComments, replicas, diskCache } = budget
   const counted = pages + renderMemo + renderedPosts + renderedComments + replicas + diskCache
   const doubled = budget.parsedValues + 2 * budget.searchTextChars + budget.diskWriteBuffer
-  expect((counted + 2 * doubled) / mebibyte).toBeLessThan(totalMb - 256)
+  const fieldRows = budget.parsedValues
+  expect((counted + fieldRows + 2 * doubled) / mebibyte).toBeLessThan(totalMb - 256)
   for (const size of Object.values(budget)) expect(Number.isInteger(size) && size > 0).toBe(true)
 })
 

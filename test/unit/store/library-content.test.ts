@@ -69,6 +69,30 @@ test('posts.list filters by custom fields, and returns a total on request', asyn
   expect(await store.posts.list()).not.toHaveProperty('total')
 })
 
+test('posts.list filters by a range and sorts by a field of a declared type', async () => {
+  const properties = {
+    masts: { type: 'number' },
+    built: { type: 'string', format: 'date' },
+  } as const
+  await store.contentTypes.set({
+    name: 'boat',
+    schema: { type: 'object', title: 'Boat', properties },
+  })
+  for (const masts of [2, 0, 3, 1])
+    await publish({ title: `${masts}`, type: 'boat', data: { masts, built: `190${masts}-01-01` } })
+  const data = { masts: { gt: 0, lt: undefined }, built: { lte: '1903-01-01' } }
+  const query = { type: 'boat', data, order: '-data.masts', limit: 2, total: true } as const
+  const first = await store.posts.list(query)
+  expect(first).toMatchObject({ posts: [{ title: '3' }, { title: '2' }], total: 3 })
+  const second = await store.posts.list({ ...query, cursor: first.next })
+  expect(second).toMatchObject({ posts: [{ title: '1' }], next: null, total: 3 })
+  for (const built of [new Date(), { gte: new Date() }, { after: '1900-01-01' }, { gte: 1900 }])
+    await expect(store.posts.list({ type: 'boat', data: { built } } as never)).rejects.toThrow(
+      'built',
+    )
+  await expect(store.posts.list({ order: 'data.masts' })).rejects.toThrow('declared type')
+})
+
 test('queries treat undefined as omitted', async () => {
   await publish()
   const paging = { limit: undefined, cursor: undefined }

@@ -4,6 +4,7 @@ import { isListed, isPublic } from '../../../../buckets/posts/fields/post-fields
 import { InvalidInputError } from '../../../common/errors.ts'
 import type { PostEntry, PostQueryPage, PostView } from '../../../store/blog/blog.ts'
 import { anyPost } from '../cache/cached-page.ts'
+import { wantsFreshRead } from '../cache/serve-page.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { mayHaveCrossposts } from '../page-data/crossposts.ts'
 import { readEntries } from '../queries/read-entries.ts'
@@ -41,6 +42,7 @@ function rejectInvalidFilter(error: unknown): never {
 export async function listPosts(
   web: AppContext,
   query: PostListQuery,
+  headers: Headers,
 ): Promise<{ readonly value: PostPageJson; readonly validity: Validity | undefined }> {
   const { fields, include, view, status } = query
   const selected = fields === undefined ? viewFields[view] : splitFieldNames(fields)
@@ -48,12 +50,16 @@ export async function listPosts(
   const needsBodies = viewFields.whole.some((name) => names.has(name) && !(name in entryFields))
   const needsHtml = renderedFieldNames.some((name) => names.has(name))
   const tuning = readTuning(query)
-  const page = await web.blog.listings.query(toStoreQuery(query), tuning).catch(rejectInvalidFilter)
+  const isCacheable =
+    isCachedList(query) && !wantsFreshRead((name) => headers.get(name) ?? undefined)
+  const page = await web.blog.listings
+    .query({ ...toStoreQuery(query), isCacheable }, tuning)
+    .catch(rejectInvalidFilter)
   const { posts, unread } =
     status === undefined ? await resolvePublicPosts(web, page, query, needsBodies) : page
 
   const fitting = needsBodies ? countFitting(posts) : posts.length
-  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting })
+  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting }, headers)
 
   const ids = posts.map(({ id }) => id)
   const counts = names.has('commentCount') ? await web.blog.comments.counts(ids, tuning) : undefined
@@ -75,9 +81,9 @@ export async function listPosts(
     ...(page.isIncomplete && { incomplete: true }),
   }
   const { expiresAtMs } = page
-  const isCacheable = !page.isIncomplete && unread.length === 0 && expiresAtMs > web.clock.nowMs()
+  const isValid = !page.isIncomplete && unread.length === 0 && expiresAtMs > web.clock.nowMs()
   const dependsOn = listDependencies(query, ids, counts !== undefined)
-  return { value, validity: isCacheable ? { dependsOn, expiresAtMs } : undefined }
+  return { value, validity: isValid ? { dependsOn, expiresAtMs } : undefined }
 }
 
 /** The store's total includes posts that were dropped from this page, and crossposts whose original is hidden. */

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { dateOrders, type DateOrder } from '../../../../buckets/posts/content-index.ts'
+import { dateOrders } from '../../../../buckets/posts/content-index.ts'
 import { limits } from '../../../common/limits.ts'
 import type { PostQuery } from '../../../store/blog/blog.ts'
 import { paging, readQuorumParams, type Paging } from './endpoint.ts'
@@ -29,7 +29,7 @@ export interface PostListQuery extends PostReadQuery, Paging {
   readonly total?: boolean
   readonly from?: string
   readonly before?: string
-  readonly order?: DateOrder | 'desc' | 'asc'
+  readonly order?: NonNullable<PostQuery['order']> | 'desc' | 'asc'
   readonly status?: (typeof statusFilters)[number]
   readonly find?: string
   readonly by?: string
@@ -87,14 +87,22 @@ const listParams = {
   data: z
     .record(z.string(), z.string())
     .describe(
-      'With `type`: the values that custom fields must have, as `data.cuisine=Thai` or `data[cuisine]=Thai`. A list must contain the value.',
+      'With `type`: the values that custom fields must have, as `data.cuisine=Thai` or `data[cuisine]=Thai`. A list must contain the value. For a range of numbers or dates, append `[gt]`, `[gte]`, `[lt]` or `[lte]` to the key, as in `{ "price[gte]": "5" }`.',
     )
     .exactOptional(),
   from: dateFilter('from', 'Only posts published at or after this time.'),
   before: dateFilter('before', 'Only posts published before this time.'),
   order: z
-    .enum([...dateOrders, 'desc', 'asc'], { error: 'order must be newest (desc) or oldest (asc).' })
-    .describe('The order by publication date, `newest` by default. Not available with `status`.')
+    .union(
+      [
+        z.enum([...dateOrders, 'desc', 'asc']),
+        z.templateLiteral([z.enum(['data.', '-data.']), z.string().min(1).max(filterCharsMax)]),
+      ],
+      { error: 'order must be newest (desc), oldest (asc), data.NAME or -data.NAME.' },
+    )
+    .describe(
+      'The order by publication date, `newest` by default. With `type`, `data.NAME` sorts by a number or date field, and `-data.NAME` in descending order. Not available with `status`.',
+    )
     .exactOptional(),
   total: z
     .stringbool({
@@ -103,7 +111,7 @@ const listParams = {
       error: 'total must be true or false.',
     })
     .describe(
-      'Adds `total` if it is known: for all public posts, one tag or one author, with any dates, and for any result that has a single page.',
+      'Adds `total` if it is known: for all public posts, one tag or one author, with any dates, for one `type` with any public filters, and for any result that has a single page.',
     )
     .exactOptional(),
   view: z
@@ -121,11 +129,16 @@ const listParams = {
 export const lenientParams: readonly string[] = ['order', 'fields', 'include', 'urls', 'total']
 
 function checkDataFilters(
-  { data = {}, type, status }: PostListQuery,
+  { data = {}, type, status, order }: PostListQuery,
   context: z.RefinementCtx,
 ): void {
   const report = (path: readonly string[], message: string, isIgnorable: boolean): void => {
     context.addIssue({ code: 'custom', path: ['data', ...path], message, params: { isIgnorable } })
+  }
+  // `order` is lenient.
+  if (!type && order?.includes('.') === true) {
+    const message = `order=${order} requires type, such as type=recipe.`
+    context.addIssue({ code: 'custom', path: ['order'], message })
   }
   const filters = Object.entries(data)
   if (filters.length > limits.dataFiltersMax)

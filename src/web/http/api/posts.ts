@@ -149,9 +149,9 @@ export const postEndpoints: readonly Endpoint[] = [
     response: postsSchema,
     statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
     isCached: isCachedList,
-    async run({ web, caller, query }) {
+    async run({ web, c, caller, query }) {
       if (query.status !== undefined) requireScope(caller, 'read')
-      return listPosts(web, query)
+      return listPosts(web, query, c.req.raw.headers)
     },
   }),
   endpoint({

@@ -85,7 +85,7 @@ test('unusable filters and totals are reported as ignored, or rejected under str
   }
 })
 
-test('a custom field filter with an operator or a value of the wrong type gets 400 with advice', async () => {
+test('a custom field filter with an unsupported operator or a value of the wrong type gets 400 with advice', async () => {
   const { request } = await openRecipes()
   for (const [query, advice] of Object.entries({
     'data.price=abc': 'data.price: must be a number',
@@ -95,10 +95,10 @@ test('a custom field filter with an operator or a value of the wrong type gets 4
     'data.added=2020-02-30': 'must be a date',
     'data.served=2020-01-01T01:00:00+01:00': '%2B',
     'data.source=no url': 'must be a URL',
-    'data.price[gte]=5': 'data.price=VALUE',
+    'data.vegan[gte]=5': 'data.vegan=VALUE',
     'data[minutes][gte]=5': 'data.minutes=VALUE',
-    'data.price.gte=5': 'data.price=VALUE',
-    'data.price>=5': 'data.price=VALUE',
+    'data.price.gte=5': 'data.price[gte]=VALUE',
+    'data.price>=5': 'data.price[gte]=VALUE',
   })) {
     for (const path of ['/api/posts', '/api/tags/hot']) {
       const response = await request(`${path}?type=recipe&${query}`)

@@ -30,8 +30,9 @@ test.each([
   ['kind=page', 1, 1],
   ['type=rare', 1, 1],
   ['type=book&before=2020-06-01', 20, 2],
-  ['type=book&tag=none', 128, 3],
-  ['type=book&data.isbn=none&total=true', 128 + 1, 3],
+  // With a token, the rows are loaded only after a scan has left the page short.
+  ['type=book&tag=none', 128, 3 + 2],
+  ['type=book&data.isbn=none&total=true', 1, 2],
   ['tag=t&fields=title&total=true', 4, 0],
   ['status=published', 20, 2],
   ['status=published&tag=none', 128, 3],

@@ -40,7 +40,7 @@ test('total counts the visible posts of all pages, or is absent', async () => {
     'status=draft': 1,
     'tag=t,u': undefined,
     'tag=t&author=ann': undefined,
-    'type=book': undefined,
+    'type=book': 12,
     'status=published': undefined,
   }
   for (const [filter, total] of Object.entries(expected)) {

@@ -1,0 +1,154 @@
+/**
+ * Loads the rows of one content type from the content index, and caches them.
+ *
+ * Invariant: a post that has the type's date term is never skipped. It is read if no single term holds its row, as
+ * after a save by an earlier release, or while it has several heads or siblings.
+ */
+
+import { LRUCache } from 'lru-cache'
+
+import { termRange } from '../../../buckets/bucket.ts'
+import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
+import {
+  contentIndexField,
+  contentIndexPrefix,
+  type ContentGroup,
+} from '../../../buckets/posts/content-index.ts'
+import { decodeFieldRow, toFieldRow, type FieldRow } from '../../../buckets/posts/field-row.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
+import type { PostView } from '../blog/blog.ts'
+import { readIndexedObject } from '../objects/index-pagination.ts'
+import { getPublishedMs } from './post-filter.ts'
+import type { QueryContext } from './scans.ts'
+
+/** The rows of a larger type are not loaded. */
+export const fieldRowsMax = 20_000
+/** Siblings give a post several terms. */
+const termsMax = fieldRowsMax + 1_000
+/** If more posts have no row, none is read. */
+const missingRowsMax = 500
+/** The heap that a row takes is about this much, plus the length of its term. */
+const rowOverheadBytes = 400
+/** How long a type is assumed to stay too large. */
+const tooLargeMs = 30_000
+
+export interface IndexedRow extends FieldRow, Pick<PostView, 'id' | 'kind'> {
+  readonly publishedMs: number
+}
+
+export interface FieldRows {
+  readonly rows: readonly IndexedRow[]
+  readonly hasUnread: boolean
+  readonly wasSteady: boolean
+}
+
+type LoadedRows = FieldRows | 'too-large' | 'unindexed'
+
+export type FieldRowReader = (context: QueryContext, group: ContentGroup) => Promise<LoadedRows>
+
+interface CacheEntry {
+  readonly startedMs: number
+  readonly loading: Promise<LoadedRows>
+  readonly loaded?: LoadedRows
+}
+
+interface FieldRowOptions extends Pick<QueryContext, 'clock' | 'events' | 'objects'> {
+  /** As in `ChangeWatcher`. */
+  readonly unchangedSinceMs: (kind: 'post') => number
+}
+
+export function openFieldRows(options: FieldRowOptions): FieldRowReader {
+  const { clock, events, objects } = options
+  const cache = new LRUCache<string, CacheEntry>({ maxSize: objects.cacheBytes })
+  events.on('erased', () => cache.clear())
+  events.on('many', () => cache.clear())
+
+  function isUsable({ startedMs, loaded }: CacheEntry, isCacheable: boolean): boolean {
+    if (loaded === 'too-large') return clock.monotonicMs() < startedMs + tooLargeMs
+    // Nothing is cached just after a change, but concurrent queries still share a load that began after it.
+    const leewayMs = loaded === undefined ? limits.listingLagMs : 0
+    return isCacheable && startedMs + leewayMs >= options.unchangedSinceMs('post')
+  }
+
+  return (context, group) => {
+    const key = contentIndexPrefix({ ...group, order: 'fields' })
+    const cached = cache.get(key)
+    if (cached && isUsable(cached, context.query.isCacheable === true)) return cached.loading
+    const startedMs = clock.monotonicMs()
+    const loading: Promise<LoadedRows> = loadRows(context, group).then(
+      ({ loaded, bytes }) => {
+        if (cache.peek(key)?.loading === loading)
+          cache.set(key, { startedMs, loading, loaded }, { size: rowOverheadBytes + bytes })
+        return loaded
+      },
+      (error: unknown) => {
+        cache.delete(key)
+        throw error
+      },
+    )
+    cache.set(key, { startedMs, loading }, { size: rowOverheadBytes })
+    return loading
+  }
+}
+
+async function loadRows(
+  context: QueryContext,
+  group: ContentGroup,
+): Promise<{ readonly loaded: LoadedRows; readonly bytes: number }> {
+  const { riak, site, cluster } = context
+  const wasSteady = cluster.isSteady()
+  const listTerms = (order: 'oldest' | 'fields') =>
+    riak.queryIndex({
+      type: postBucket.type,
+      bucket: site,
+      field: contentIndexField,
+      ...termRange(contentIndexPrefix({ ...group, order })),
+      returnTerms: order === 'fields',
+      maxResults: termsMax,
+    })
+  const dated = (await listTerms('oldest')).entries
+  const ids = new Set(dated.map(({ key }) => key))
+  if (ids.size > fieldRowsMax || dated.length === termsMax) return { loaded: 'too-large', bytes: 0 }
+
+  const terms = new Map<string, string>()
+  // The merge of siblings may equal none of their rows.
+  for (const { key, term = '' } of (await listTerms('fields')).entries)
+    terms.set(key, (terms.get(key) ?? term) === term ? term : '')
+
+  const rows: IndexedRow[] = []
+  const add = (id: string, row: FieldRow): void => {
+    rows.push({ id, kind: group.kind, publishedMs: getPublishedMs(row), ...row })
+  }
+  const missing: string[] = []
+  let bytes = 0
+  for (const id of ids) {
+    const term = terms.get(id) ?? ''
+    const row = term === '' ? undefined : decodeFieldRow(term.slice(term.lastIndexOf('/') + 1))
+    if (row === undefined) missing.push(id)
+    else add(id, row)
+    bytes += rowOverheadBytes + term.length
+  }
+  if (missing.length > missingRowsMax) return { loaded: 'unindexed', bytes: 0 }
+
+  const posts = await readPosts(context, missing)
+  for (const post of posts) {
+    if (typeof post === 'string' || post.kind !== group.kind || post.type !== group.type) continue
+    if (post.status !== 'published' || post.unlisted === true) continue
+    const row = toFieldRow(post)
+    add(post.id, row)
+    bytes += JSON.stringify(row).length
+  }
+  return { loaded: { rows, hasUnread: posts.includes('unread'), wasSteady }, bytes }
+}
+
+export function readPosts(
+  { source, tuning }: QueryContext,
+  ids: readonly string[],
+): Promise<readonly (PostView | 'nothing' | 'unread')[]> {
+  return mapConcurrent(ids, limits.storeConcurrency, async (id) => {
+    const read = await readIndexedObject(() => source.find(id, 'edit', tuning))
+    const post = typeof read === 'string' ? read : (read.merged?.post ?? 'nothing')
+    return typeof post !== 'string' && post.isUnconfirmed === true ? 'unread' : post
+  })
+}
