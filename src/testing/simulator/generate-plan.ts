@@ -48,6 +48,7 @@ const extraWorkloads = [
   'previews',
   'replacements',
   'corrections',
+  'items',
 ]
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
@@ -158,7 +159,8 @@ function withFinalWorkloads(drawn: Plan): Plan {
   const choose = new Choices(drawn.seed ^ 0x11c5_0000)
   let plan = choose.oneIn(12) ? withWorkload(drawn, choose, 'previews', 3) : drawn
   if (choose.oneIn(6)) plan = withWorkload(plan, choose, 'replacements', 2)
-  return choose.oneIn(5) ? withWorkload(plan, choose, 'corrections', 4) : plan
+  if (choose.oneIn(5)) plan = withWorkload(plan, choose, 'corrections', 4)
+  return choose.oneIn(6) ? withWorkload(plan, choose, 'items', 3) : plan
 }
 
 function withRestoreChecks(plan: Plan): Plan {

@@ -14,6 +14,7 @@ import { faults } from './faults.ts'
 import { fields } from './fields.ts'
 import { firstEdits } from './first-edits.ts'
 import { heartbeats } from './heartbeats.ts'
+import { items } from './items.ts'
 import { maintenance } from './maintenance.ts'
 import { media } from './media.ts'
 import { merges } from './merges.ts'
@@ -65,6 +66,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     previews,
     replacements,
     corrections,
+    items,
     completeness,
     faults,
   }),
