@@ -9,6 +9,7 @@ import { resolve } from 'node:path'
 import { inspect, parseArgs } from 'node:util'
 import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './against.ts'
 import { apiSuite } from './api-suite.ts'
+import { fieldSuite } from './field-suite.ts'
 import { changesSuite } from './changes-suite.ts'
 import { clusterSuite } from './cluster-suite.ts'
 import { editorSuite } from './editor-suite.ts'
@@ -51,6 +52,7 @@ const suites: readonly Suite[] = [
   realMergeSuite,
   pagesSuite,
   apiSuite,
+  fieldSuite,
   librarySuite,
   wordpressSuite,
   mapReduceSuite,

@@ -100,8 +100,8 @@ async function measureBasePath(context: Context, data: string, path: string): Pr
 }
 
 /** @returns a token with write scope. */
-export async function createToken(data: string): Promise<string> {
-  const args = ['token', 'create', '--name', 'bench', '--scope', 'write']
+export async function createToken(data: string, scope = 'write'): Promise<string> {
+  const args = ['token', 'create', '--name', 'bench', '--scope', scope]
   const command = startProgram({ args, env: { RINGPOST_DATA: data } })
   await command.done()
   return command.output().trimEnd().split('\n').at(-1) ?? ''
