@@ -38,16 +38,17 @@ export class ContentBackfill {
   /** Single-flight, because a query can start a run too. */
   #run: Promise<void> | undefined
   #fieldsRun: Promise<void> | undefined
-  #hasFields = false
+  #mayLackFields = false
   #isServer = false
 
   constructor(options: BackfillOptions) {
     this.#options = options
     this.#job = options.jobRunner.define('backfill-content-index', {
-      isDue: () => this.#isDue() || (!this.#hasFields && options.cluster.isSteady()),
+      isDue: () => this.#isDue() || (this.#mayLackFields && options.cluster.isSteady()),
       run: async ({ pace }) => {
         if (this.#isDue())
           await (this.#run ??= this.#addDates(pace).finally(() => (this.#run = undefined)))
+        if (!this.#mayLackFields) return
         this.#fieldsRun ??= this.#addFields(pace).finally(() => (this.#fieldsRun = undefined))
         await this.#fieldsRun
       },
@@ -64,6 +65,7 @@ export class ContentBackfill {
   /** Only servers call this. In other processes, the first query starts a run. */
   start(): void {
     this.#isServer = true
+    this.#mayLackFields = true
     this.#job.start()
   }
 
@@ -88,6 +90,12 @@ export class ContentBackfill {
     )
   }
 
+  /** Starts the second pass in the background. Only a server runs it unasked, when it starts. */
+  requestFields(): void {
+    this.#mayLackFields = true
+    if (this.#fieldsRun === undefined) void this.#job.once()
+  }
+
   #isDue(): boolean {
     // No run can complete until the cluster is steady.
     return (
@@ -103,7 +111,7 @@ export class ContentBackfill {
 
   async #addFields(pace: Pace): Promise<void> {
     const run = await openBackfillRun(this.#options, fieldsIndexedKey, pace)
-    this.#hasFields = await this.#scan(run, fieldsIndexedKey, pace)
+    this.#mayLackFields = !(await this.#scan(run, fieldsIndexedKey, pace))
   }
 
   /** @returns whether the run is complete. */

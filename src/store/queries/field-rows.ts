@@ -56,6 +56,8 @@ interface CacheEntry {
 interface FieldRowOptions extends Pick<QueryContext, 'clock' | 'events' | 'objects'> {
   /** As in `ChangeWatcher`. */
   readonly unchangedSinceMs: (kind: 'post') => number
+  /** Called if too many posts have no row. */
+  readonly onUnindexed: () => void
 }
 
 export function openFieldRows(options: FieldRowOptions): FieldRowReader {
@@ -78,6 +80,7 @@ export function openFieldRows(options: FieldRowOptions): FieldRowReader {
     const startedMs = clock.monotonicMs()
     const loading: Promise<LoadedRows> = loadRows(context, group).then(
       ({ loaded, bytes }) => {
+        if (loaded === 'unindexed') options.onUnindexed()
         if (cache.peek(key)?.loading === loading)
           cache.set(key, { startedMs, loading, loaded }, { size: rowOverheadBytes + bytes })
         return loaded

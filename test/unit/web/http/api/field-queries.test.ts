@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
 import { limits } from '../../../../../src/common/limits.ts'
 import { fieldRowsMax } from '../../../../../src/store/queries/field-rows.ts'
@@ -192,7 +192,7 @@ test('an unusable bound, order or cursor gets 400 that names it', async () => {
     'type=other&data.price[gte]=1': 'declared type',
     'type=event&order=data.town': 'data.town',
     'type=event&order=-data.constructor': 'data.constructor',
-    'type=other&order=data.price': 'data.price',
+    'type=other&order=data.price': 'data.price, because type does not name',
     [`type=event&order=-data.price&cursor=${next}`]: 'cursor',
     [`type=event&total=true&cursor=${next}`]: 'cursor',
     'type=event&order=data.price&cursor=data.price/x/a/a': 'cursor',
@@ -323,18 +323,32 @@ describe('items without a row', () => {
     expect(await site.walk('type=event&data.price=2')).toEqual(['p2'])
   })
 
-  test('are backfilled, while other queries stay complete', async () => {
+  test.each<[string, (site: QueryBlog) => unknown]>([
+    [
+      'when a server starts',
+      ({ blog }) => {
+        blog.sweeper.start()
+      },
+    ],
+    [
+      'if a query finds too many',
+      (site) => {
+        addUnindexed(site, 501)
+      },
+    ],
+  ])('are backfilled %s, and no other query waits for that', async (_, prepare) => {
     const old = await openEvents(1, 2)
     for (const id of old.ids) await dropRow(old, id)
     const checkpoint = old.blog.follower.storedCheckpoint('sweep/content-index', 'site')
     await checkpoint.save({ throughMs: old.clock.nowMs() })
-    const failing = await openQueryBlog(old)
-    failing.hooks.get = (next, { key }) =>
-      key === 'sweep/field-index' ? Promise.reject(lost()) : next()
-    expect(await listSlugs(failing, '')).toEqual({ slugs: 'p2,p1', next: null, total: 2 })
-    expect(await countRows(old)).toBe(0)
-    await (await openQueryBlog(old)).walk('type=event')
-    expect(await countRows(old)).toBe(2)
+    const site = await openQueryBlog(old)
+    expect(await listSlugs(site, '')).toEqual({ slugs: 'p2,p1', next: null, total: 2 })
+    expect(await countRows(site)).toBe(0)
+    prepare(site)
+    await listSlugs(site, '', site.auth)
+    await vi.waitFor(async () => {
+      expect(await countRows(site)).toBe(2)
+    })
   })
 
   test.each([
