@@ -91,7 +91,7 @@ const dataFilters = z
     z
       .union(
         [textFilter, z.number(), z.boolean(), range],
-        'must be a string, number or boolean, or a range such as { gte: 5 }',
+        'must be a string, number or boolean, or a range such as { gte: 5 }; pass a date as an ISO 8601 string',
       )
       .optional(),
   )

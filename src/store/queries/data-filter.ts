@@ -46,7 +46,10 @@ export function createFieldSort(order: string, contentType: ContentType | undefi
   const name = order.slice(order.indexOf('.') + 1)
   const field = listFields(contentType).get(name)
   if (!isOrdered(field)) {
-    const message = `cannot sort by data.${name}, which is not a number or date field of a declared type`
+    const cause = contentType
+      ? 'it is not a number or date field'
+      : 'type does not name a declared content type'
+    const message = `cannot sort by data.${name}, because ${cause}`
     throw new InvalidInputError([{ field: 'order', message }])
   }
   const sign = order.startsWith('-') ? -1 : 1

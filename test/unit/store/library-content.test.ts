@@ -90,7 +90,7 @@ test('posts.list filters by a range and sorts by a field of a declared type', as
     await expect(store.posts.list({ type: 'boat', data: { built } } as never)).rejects.toThrow(
       'built',
     )
-  await expect(store.posts.list({ order: 'data.masts' })).rejects.toThrow('declared type')
+  await expect(store.posts.list({ order: 'data.masts' })).rejects.toThrow('declared content type')
 })
 
 test('queries treat undefined as omitted', async () => {
