@@ -63,8 +63,16 @@ interface FieldRowOptions extends Pick<QueryContext, 'clock' | 'events' | 'objec
 export function openFieldRows(options: FieldRowOptions): FieldRowReader {
   const { clock, events, objects } = options
   const cache = new LRUCache<string, CacheEntry>({ maxSize: objects.cacheBytes })
-  events.on('erased', () => cache.clear())
-  events.on('many', () => cache.clear())
+  const clear = (): void => cache.clear()
+  // `unchangedSinceMs` covers changed posts.
+  events.subscribe({
+    erased: clear,
+    many: clear,
+    post: null,
+    comment: null,
+    settings: null,
+    crosspost: null,
+  })
 
   function isUsable({ startedMs, loaded }: CacheEntry, isCacheable: boolean): boolean {
     if (loaded === 'too-large') return clock.monotonicMs() < startedMs + tooLargeMs
