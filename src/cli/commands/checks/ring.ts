@@ -3,6 +3,7 @@
 import { formatSettleTime } from '../../../common/unsettled.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
+import { formatRefillCommand } from '../../../store/blog/data-loss.ts'
 import {
   note,
   ok,
@@ -71,7 +72,7 @@ export function assessIncompleteNodes(nodes: readonly string[]): Findings {
   return [
     wrong(
       `${formatNames(nodes)} ${lacks} previously stored data: ${disks} restored from an old backup, or replaced; pages are read from the other replicas`,
-      'follow "A node with an old disk" in cluster/README.md now; do not stop or replace another node until that is complete',
+      `run \`${formatRefillCommand(nodes)}\` now (for a restored disk, follow "A node with an old disk" in cluster/README.md instead); do not stop or replace another node until that is complete`,
     ),
   ]
 }

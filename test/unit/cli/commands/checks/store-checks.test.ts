@@ -420,6 +420,9 @@ describe('doctor listing, export and ring checks', () => {
     expect(assessIncompleteNodes(['d2@h', 'd3@h'])).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('d2@h and d3@h lack') as string },
     ])
+    expect(assessIncompleteNodes(['d2@h'])[0]?.advice).toContain(
+      'cluster/refill-node.sh --apply d2@h',
+    )
   })
 
   test('report stalled replication and a missing RINGPOST_CENTRE', () => {
