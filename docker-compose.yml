@@ -6,11 +6,13 @@
 #   RIAK_ADMIN='docker compose exec -T riak1 riak admin' cluster/health.sh
 #
 # Ringpost does not require this setup (`npm start` runs an embedded node). All five nodes share one
-# disk, so this demonstrates failover but does not protect data. See cluster/README.md.
+# disk, so this demonstrates failover but does not protect data. docs/compose.md explains
+# how to scale, back up and upgrade it.
 #
 # The image is TI Tokyo's build of OpenRiak for amd64 and arm64 (OpenRiak publishes none). RIAK_IMAGE selects
 # another image of 3.2.4 or later that supports the same variables.
 
+# `up` recreates all nodes at once if their definitions change, which takes the blog offline. Avoid changing them.
 x-riak: &riak
   image: &riak-image ${RIAK_IMAGE:-tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26}
   # Riak recommends 100,000 open files. The limit cannot exceed the container engine's own hard limit.
@@ -58,6 +60,9 @@ x-riak-environment: &riak-environment
 # configuration wait for each other forever.
 x-control: &control control:/var/lib/openriak-cluster-control
 x-limits: &limits ./cluster/compose-limits.conf:/etc/security/limits.d/zz-ringpost.conf:ro
+
+# The cluster's members. The host's own RIAK_NODES is not used, because its addresses are not valid in a container.
+x-nodes: &nodes ${RINGPOST_RIAK_NODES:-riak1:8087,riak2:8087,riak3:8087,riak4:8087,riak5:8087}
 
 services:
   # Nodes are named openriak-kv@HOST. Erlang requires a host name with a dot that the other nodes can resolve.
@@ -131,12 +136,14 @@ services:
     environment:
       RIAK_ADMIN: riak admin
       RIAK_JOIN_WAIT_S: ${RIAK_JOIN_WAIT_S:-900}
+      RIAK_NODES: *nodes
       USE_NODETOOL: 'true'
     entrypoint: [sh, -euc]
     command:
       - |
         trap '[ ! -e /data/setup-pending ] || echo failed > /data/setup-pending' EXIT
-        ./compose-join.sh 5
+        node_count=$$(echo "$$RIAK_NODES" | tr , ' ' | wc -w)
+        ./compose-join.sh $$node_count
         ./wait-settled.sh
         ./bucket-types.sh < /data/bucket-types
         ./install-module.sh
@@ -165,7 +172,7 @@ services:
     depends_on:
       wait-for-setup: { condition: service_completed_successfully }
     environment: &blog-environment
-      RIAK_NODES: riak1:8087,riak2:8087,riak3:8087,riak4:8087,riak5:8087
+      RIAK_NODES: *nodes
       SESSION_SECRET: ${SESSION_SECRET:-}
       SESSION_SECRET_FILE: /data/session-secret
       RINGPOST_URL: ${RINGPOST_URL:-http://127.0.0.1:3000}

@@ -1,20 +1,20 @@
 #!/bin/sh
 # Injects a fault into the cluster of docker-compose.yml, for `ringpost chaos` or by hand.
 #
-#   cluster/compose-fault.sh stop|start|partition|heal NODE      # NODE is 1 to 5
+#   cluster/compose-fault.sh stop|start|partition|heal NODE      # NODE is 2 for riak2
 #
-# A partition adds blackhole routes to the other nodes, from a temporary container that shares the node's
+# A partition adds blackhole routes to the other running nodes, from a temporary container that shares the node's
 # network namespace. Clients can still reach the node. `start` and `heal` are safe to repeat.
 #
 # Exit code: 0 on success, 2 for invalid arguments, otherwise Docker's.
 set -eu
 
 usage() {
-  echo "usage: $0 stop|start|partition|heal NODE (1 to 5)" >&2
+  echo "usage: $0 stop|start|partition|heal NODE (2 for riak2)" >&2
   exit 2
 }
 
-case ${2:-} in [1-5]) node=riak$2 ;; *) usage ;; esac
+case ${2:-} in [1-9] | [1-9][0-9]) node=riak$2 ;; *) usage ;; esac
 cd "$(dirname "$0")/.."
 
 in_namespace() {
@@ -27,7 +27,7 @@ case $1 in
   start) docker compose start "$node" ;;
   partition)
     routes=
-    for peer in riak1 riak2 riak3 riak4 riak5; do
+    for peer in $(docker compose ps --services | grep '^riak[0-9]'); do
       [ "$peer" != "$node" ] || continue
       address=$(docker inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$(docker compose ps -q "$peer")")
       routes="$routes ip route replace blackhole $address;"

@@ -215,7 +215,7 @@ describe('configuration', () => {
       )
     }
     expect(services['blog']?.environment['RIAK_NODES']).toBe(
-      nodes.map((name) => `${name}:8087`).join(','),
+      `\${RINGPOST_RIAK_NODES:-${nodes.map((name) => `${name}:8087`).join(',')}}`,
     )
     const mentioned = [...text.matchAll(/cluster\/([a-z-]+\.sh)/g)].map((found) => found[1])
     expect(scripts).toEqual(expect.arrayContaining(mentioned))

@@ -1,6 +1,7 @@
 /** Checks `docker-compose.yml` and `Dockerfile` against the repository and the environment schema. */
 
 import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -48,6 +49,11 @@ function interpolate(text: string, variables: Readonly<Record<string, string>>):
   return text.replaceAll(/\$\{(\w+):-([^}]*)\}/g, (_, name: string, otherwise: string) =>
     variables[name] === undefined || variables[name] === '' ? otherwise : variables[name],
   )
+}
+
+/** A service's shell script, after Compose has unescaped `$$`. */
+function serviceScript(name: string): string {
+  return services[name]!.command!.join('').replaceAll('$$', '$')
 }
 
 function blogEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
@@ -183,9 +189,30 @@ test('each Compose Riak node has a data volume and an initially empty configurat
   }
 })
 
-test('the Compose setup service waits for all nodes and runs existing scripts', () => {
-  const lines = services['setup']?.command?.join('\n') ?? ''
-  expect(lines).toContain(`./compose-join.sh ${riakServices.length}\n`)
+// If this must change, docs/compose.md has to tell operators to recreate the nodes one at a time before they upgrade.
+test('the Compose Riak nodes are defined as in 0.5.0, so that an upgrade does not recreate them', () => {
+  const definitions = JSON.stringify(riakServices.map((name) => services[name]))
+  expect(createHash('sha256').update(definitions).digest('hex')).toBe(
+    '3c2f396a1c687e07d26e7932e9116b4dcfc8ec33a0b1c3b98390d9fa88136f31',
+  )
+})
+
+test.each([
+  [5, {}],
+  [5, { RIAK_NODES: '127.0.0.1:10017' }],
+  [4, { RINGPOST_RIAK_NODES: 'riak1:8087,riak2:8087, riak4:8087,riak6:8087' }],
+])('the Compose blog and setup service both use %i nodes with %j', async (count, variables) => {
+  expect(readEnvironment(blogEnvironment(variables)).riakNodes).toHaveLength(count)
+  const script = serviceScript('setup').replaceAll(/^(?:trap|rm|\.\/(?!compose-join)).*$/gm, '')
+  const RIAK_NODES = interpolate(services['setup']!.environment!['RIAK_NODES']!, variables)
+  const { stdout } = await promisify(execFile)('sh', ['-euc', script.replace('./', 'echo ')], {
+    env: { ...process.env, RIAK_NODES },
+  })
+  expect(stdout).toBe(`compose-join.sh ${count}\n`)
+})
+
+test('the Compose setup service runs existing scripts', () => {
+  const lines = serviceScript('setup')
   const scripts = [...lines.matchAll(/^\.\/(\S+\.sh)/gm)].map(([, script = '']) => script)
   expect(scripts).toEqual(expect.arrayContaining(['bucket-types.sh', 'install-module.sh']))
   for (const script of scripts)
@@ -198,10 +225,11 @@ describe('the Compose blog’s wait for setup', () => {
     const folder = mkdtempSync(join(tmpdir(), 'ringpost-compose-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     return (service: string, scriptCommand = 'true') => {
-      const script = services[service]!.command!.join('')
+      const script = serviceScript(service)
         .replaceAll('/data/', `${folder}/`)
         .replaceAll(/^\.\/\S+/gm, scriptCommand)
-      const stubs = 'node() { echo output; }; sleep() { echo waiting >&2; exit 1; }'
+      const stubs =
+        'RIAK_NODES=riak1; node() { echo output; }; sleep() { echo waiting >&2; exit 1; }'
       return promisify(execFile)('sh', ['-euc', `${stubs}\n${script}`]).then(
         () => 'succeeded',
         (error: unknown) => (error as { stderr: string }).stderr.trim() || 'failed',
