@@ -40,7 +40,7 @@ check_member() {
       # In docker-compose.yml, the service riak2 runs openriak-kv@riak2.internal.
       host=${1#*@}
       start="${RIAK_ADMIN%% exec *} start ${host%%.*}"
-      replace='replace it ("Replace a lost disk" in docs/cluster.md)'
+      replace='replace it ("Replace a lost disk" in docs/compose.md)'
       ;;
     *) start='systemctl start riak' replace='replace it (cluster/README.md)' ;;
   esac
