@@ -241,7 +241,8 @@ export function createPostMethods(blog: Blog, clock: Clock): Omit<SiteStore['pos
 
     async list(query = {}) {
       const { from, before, ...filters } = parseArgument('query', querySchema, query)
-      // Only ranges and field order may lag behind the writes of other processes.
+      // Cached index rows can miss another process's latest writes. Queries that earlier releases supported must still
+      // see those, so only a range or an order by a field uses the cache.
       const isCacheable =
         filters.order?.includes('.') === true ||
         Object.values(query.data ?? {}).some((value) => typeof value === 'object')

@@ -19,7 +19,7 @@ const unfiltered = '/api/posts?type=event'
 /** Half of the items match. */
 const range = `${unfiltered}&data.starts[gte]=2027-01-01&order=data.starts&total=true`
 
-/** `Prefer` bypasses the response cache, and `no-cache` also the cached rows. */
+/** Both bypass the response cache with `Prefer`. With `no-cache`, each query also reloads the type's index rows. */
 const repeated = { prefer: 'handling=strict' }
 const benchmarks = [
   ['api.range.repeated', repeated],

@@ -23,7 +23,7 @@ export interface PostQuery {
   readonly data?: Readonly<Record<string, string>> | undefined
   /** @internal Whether to return `total`, if it is known. */
   readonly total?: boolean | undefined
-  /** @internal Whether posts may be selected by cached rows, which can lag behind other servers' writes. */
+  /** @internal Whether the query may use cached index rows (`queries/field-rows.ts`), which can miss other servers' latest writes. */
   readonly isCacheable?: boolean
   /** The inclusive start and exclusive end of the publication date, in epoch ms. */
   readonly fromMs?: number | undefined

@@ -24,7 +24,7 @@ import type { QueryContext } from './scans.ts'
 
 /** The rows of a larger type are not loaded. */
 export const fieldRowsMax = 20_000
-/** Siblings give a post several terms. */
+/** The limit of each index query. It exceeds `fieldRowsMax`, because a post with siblings can have several terms. */
 const termsMax = fieldRowsMax + 1_000
 /** If more posts have no row, none is read. */
 const missingRowsMax = 500

@@ -22,7 +22,7 @@ import { readPosts, type FieldRows } from './field-rows.ts'
 import { getPublishedMs, matchesEntry, matchesPost } from './post-filter.ts'
 import { scannedPostsMax, type QueryContext, type Scan } from './scans.ts'
 
-/** Candidates are in ascending order of their key, and then of their id. */
+/** A post whose row matches the query. `key` is its date or field value, negated for a descending order. */
 interface Candidate {
   readonly id: string
   readonly key: number
