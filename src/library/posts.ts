@@ -20,8 +20,8 @@ import { limits } from '../common/limits.ts'
 import type { Clock } from '../common/ports.ts'
 import { systemActors } from '../common/reserved-names.ts'
 import type { Blog, PostView } from '../store/blog/blog.ts'
-import { withValidatedData } from '../store/blog/post-data.ts'
-import { resolutionsSchema, resolveConflicts } from '../store/blog/resolve-conflicts.ts'
+import { withValidatedData } from '../store/blog/input/post-data.ts'
+import { resolutionsSchema, resolveConflicts } from '../store/blog/conflicts/resolve-conflicts.ts'
 import {
   encodeCursor,
   pagingShape,

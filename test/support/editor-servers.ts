@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../src/common/ports.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
-import { emptyFormValues, toPostInput } from '../../src/store/blog/form-values.ts'
+import { emptyFormValues, toPostInput } from '../../src/store/blog/input/form-values.ts'
 import { SyncClient } from '../../src/common/collaboration/client.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 import { realClock } from './real-clock.ts'

@@ -1,6 +1,6 @@
 /** Creates and saves posts through the store, and resolves their conflicts as the admin does. */
 
-import { applyResolutions } from '../../src/store/blog/resolution.ts'
+import { applyResolutions } from '../../src/store/blog/conflicts/resolution.ts'
 import type { Blog, PostInput, PostView, SaveOptions } from '../../src/store/blog/blog.ts'
 
 const by = 'ana'

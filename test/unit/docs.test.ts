@@ -6,7 +6,7 @@ import GithubSlugger from 'github-slugger'
 import { describe, expect, test } from 'vitest'
 import { readEnvironment } from '../../src/assembly/startup/environment.ts'
 import { createProgram } from '../../src/cli/commands/program.ts'
-import { settingNames } from '../../src/store/blog/settings-text.ts'
+import { settingNames } from '../../src/store/blog/input/settings-text.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
 const pages = [

@@ -130,7 +130,7 @@ export interface PostFields extends Omit<OptionalFields, AddedFieldName> {
   readonly isDoubtful?: boolean
   /**
    * Whether a draft's slug follows its `title` in the editor, or a `user` has typed it. Stored only if the other fields
-   * suggest the opposite (`src/store/blog/draft-slug.ts`), and removed on publication.
+   * suggest the opposite (`src/store/blog/input/draft-slug.ts`), and removed on publication.
    */
   readonly slugSource?: string
   /** The name of its custom content type, such as `recipe` (`../../sites/content-types.ts`). */

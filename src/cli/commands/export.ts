@@ -23,7 +23,7 @@ import {
 } from '../../assembly/store/open-store.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
-import { describeDataLoss } from '../../store/blog/data-loss.ts'
+import { describeDataLoss } from '../../store/blog/actions/data-loss.ts'
 
 export interface ExportFlags {
   readonly format: Layout

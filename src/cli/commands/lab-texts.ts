@@ -12,8 +12,8 @@ import {
   type LabTexts,
   type LabCollaboration,
 } from '../../embedded/index.ts'
-import { isInPlace, offersBoth } from '../../store/blog/resolution.ts'
-import { isAlreadyResolved, planResolutions } from '../../store/blog/resolve-conflicts.ts'
+import { isInPlace, offersBoth } from '../../store/blog/conflicts/resolution.ts'
+import { isAlreadyResolved, planResolutions } from '../../store/blog/conflicts/resolve-conflicts.ts'
 import { limitConcurrency } from '../../common/async.ts'
 import { getHeads, parseHeads } from '../../common/heads.ts'
 import { utf8 } from '../../common/bytes.ts'

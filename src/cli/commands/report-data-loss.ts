@@ -3,7 +3,7 @@
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { Blog } from '../../store/blog/blog.ts'
-import { describeDataLoss, findIncompleteNodes } from '../../store/blog/data-loss.ts'
+import { describeDataLoss, findIncompleteNodes } from '../../store/blog/actions/data-loss.ts'
 
 /**
  * @param failure - begins the message.

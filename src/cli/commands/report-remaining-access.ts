@@ -8,7 +8,7 @@ import {
   findRemainingPreviews,
   findRemainingTokens,
   getLostPreviewScope,
-} from '../../store/blog/remaining-access.ts'
+} from '../../store/blog/actions/remaining-access.ts'
 import { formatToken } from './token.ts'
 import { warnOfDataLoss } from './report-data-loss.ts'
 

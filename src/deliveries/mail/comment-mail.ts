@@ -18,7 +18,7 @@ import {
 import { createReviewMail } from './review-mail.ts'
 import { warnOnError, type JobGroup, type JobRun } from '../../common/job-runner.ts'
 import { sendConcurrently } from './concurrent-send.ts'
-import { hasFullCoverage } from '../../store/blog/data-loss.ts'
+import { hasFullCoverage } from '../../store/blog/actions/data-loss.ts'
 
 /** The minimum interval between emails about comments. */
 export const moderatorEmailIntervalMs = 900_000

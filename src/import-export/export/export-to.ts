@@ -31,7 +31,7 @@ import type {
   ExportScanStep,
   PostView,
 } from '../../store/blog/blog.ts'
-import { withWorkingCopy } from '../../store/blog/current-draft.ts'
+import { withWorkingCopy } from '../../store/blog/actions/current-draft.ts'
 import { createZipWriter, createFolderWriter, type ArchiveWriter } from './archive-writer.ts'
 import {
   exportFormat,
@@ -50,7 +50,7 @@ import { encodeLines, hashChunks } from './lines.ts'
 import { OutageWatch, type Outage } from './outage-watch.ts'
 import { formatPostFile, type ExportedPost } from './post-file.ts'
 import { openWorkspace, type KeptExport } from './workspace.ts'
-import { describeDataLoss } from '../../store/blog/data-loss.ts'
+import { describeDataLoss } from '../../store/blog/actions/data-loss.ts'
 
 /** A file is exported under every URL that posts use for it, up to this limit. */
 const namesPerFileMax = 4

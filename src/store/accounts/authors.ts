@@ -44,7 +44,7 @@ import {
   checkPasswordLength,
   checkProfile,
   normalisePassword,
-} from '../blog/account-input.ts'
+} from '../blog/input/account-input.ts'
 import { Objects } from '../objects/objects.ts'
 import { AccountSource } from './account-source.ts'
 import type { CredentialOptions } from './credentials.ts'

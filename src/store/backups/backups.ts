@@ -51,7 +51,7 @@ import type {
   ExportRecord,
   RecordImportSteps,
 } from '../blog/backup-operations.ts'
-import type { Difference } from '../blog/differences.ts'
+import type { Difference } from '../blog/actions/differences.ts'
 import type { PostView } from '../blog/post-view.ts'
 import { commentSteps, withImported } from '../comments/import-comments.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'

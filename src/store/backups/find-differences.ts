@@ -16,7 +16,7 @@ import {
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled } from '../../common/errors.ts'
-import { compareComments, comparePosts, type Difference } from '../blog/differences.ts'
+import { compareComments, comparePosts, type Difference } from '../blog/actions/differences.ts'
 import { withImported } from '../comments/import-comments.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'

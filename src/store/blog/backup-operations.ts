@@ -4,7 +4,7 @@ import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ImportStep, PostStep } from '../../../buckets/imports/bucket.ts'
 import type { ExportedType } from '../../../buckets/registry/record-kind.ts'
-import type { Difference } from './differences.ts'
+import type { Difference } from './actions/differences.ts'
 import type { PostView } from './post-view.ts'
 
 export type { ImportStep, PostStep }

@@ -9,7 +9,7 @@
 import type { ContentType, ContentTypeChange } from '../../../buckets/sites/content-types.ts'
 import type { ThemeSettings } from '../../../buckets/sites/theme.ts'
 import type { PostFields, PostKind, CollaborationInfo } from '../../../buckets/posts/schema.ts'
-import type { SlugRequest } from './draft-slug.ts'
+import type { SlugRequest } from './input/draft-slug.ts'
 import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-operations.ts'
 import type {
   Comments,

@@ -12,7 +12,7 @@ import type {
   ModeratorTopic,
 } from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
-import type { Difference } from './differences.ts'
+import type { Difference } from './actions/differences.ts'
 import type { PostView } from './post-view.ts'
 import type { ReadTuning, DisplayedVersion, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'

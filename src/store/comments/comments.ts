@@ -39,8 +39,12 @@ import type {
   Comments,
   WriteTuning,
 } from '../blog/blog.ts'
-import { checkCommentBody, checkCommentInput, type CheckedComment } from '../blog/comment-input.ts'
-import { classifyCommentTarget, holdUnlessOpen } from '../blog/comment-target.ts'
+import {
+  checkCommentBody,
+  checkCommentInput,
+  type CheckedComment,
+} from '../blog/input/comment-input.ts'
+import { classifyCommentTarget, holdUnlessOpen } from '../blog/input/comment-target.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { PostAbsence } from '../posts/post-absence.ts'

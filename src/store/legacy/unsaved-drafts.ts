@@ -6,7 +6,7 @@
 import { limits } from '../../common/limits.ts'
 import { parseSearchTerms } from '../../common/text.ts'
 import type { AdminPostList, AdminPostQuery, PostView, WorkingCopies } from '../blog/blog.ts'
-import { withWorkingCopy } from '../blog/current-draft.ts'
+import { withWorkingCopy } from '../blog/actions/current-draft.ts'
 import { matchesSearch, withoutBody } from '../posts/admin-post-list.ts'
 
 export function includeUnsavedDrafts(

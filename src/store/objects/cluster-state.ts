@@ -29,7 +29,7 @@ import {
   type KeyOwners,
 } from './cluster-trust.ts'
 import type { ConfirmingPurpose } from './quorums.ts'
-import { describeDataLoss } from '../blog/data-loss.ts'
+import { describeDataLoss } from '../blog/actions/data-loss.ts'
 
 /** The checks that the ring monitor makes on demand. Each gives up after a short wait. */
 export interface RingChecks {

@@ -19,7 +19,7 @@ import type {
   PostView,
   WorkingCopyView,
 } from '../blog/blog.ts'
-import { withWorkingCopy } from '../blog/current-draft.ts'
+import { withWorkingCopy } from '../blog/actions/current-draft.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { containsAll, parseSearchTerms } from '../../common/text.ts'

@@ -37,7 +37,7 @@ import type {
   ReadTuning,
   WriteTuning,
 } from '../blog/blog.ts'
-import { checkAutosave } from '../blog/post-input.ts'
+import { checkAutosave } from '../blog/input/post-input.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'

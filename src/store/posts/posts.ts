@@ -37,7 +37,7 @@ import type {
   SaveOptions,
   SaveResult,
 } from '../blog/blog.ts'
-import { checkEmptyDraft, checkPostInput, type CheckedPost } from '../blog/post-input.ts'
+import { checkEmptyDraft, checkPostInput, type CheckedPost } from '../blog/input/post-input.ts'
 import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { findRequestedSlug } from './former-slugs.ts'

@@ -15,7 +15,7 @@ import type { Edit, Revision, PostValue } from '../../../buckets/posts/schema.ts
 import type { View } from '../../../buckets/posts/view.ts'
 import type { Random } from '../../common/ports.ts'
 import type { SaveOptions } from '../blog/blog.ts'
-import type { CheckedPost } from '../blog/post-input.ts'
+import type { CheckedPost } from '../blog/input/post-input.ts'
 
 export interface RequestIdentity extends Pick<Revision, 'key'> {
   readonly request: string

@@ -1,7 +1,7 @@
 /** Predicts the slug that publishing gives a post, by the rules that `deriver.ts` applies after the save. */
 
 import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
-import type { SlugRequest } from '../blog/draft-slug.ts'
+import type { SlugRequest } from '../blog/input/draft-slug.ts'
 import { findRequestedSlug } from './former-slugs.ts'
 import type { PostReadsOptions } from './post-reads.ts'
 

@@ -6,7 +6,7 @@ import type { ContentType, ContentTypeField } from '../../../buckets/sites/conte
 import { InvalidInputError } from '../../common/errors.ts'
 import { Issues, parseTime } from '../../common/input-issues.ts'
 import { normaliseWebUrl } from '../../common/text.ts'
-import { getInputType, isDate } from '../blog/custom-fields.ts'
+import { getInputType, isDate } from '../blog/input/custom-fields.ts'
 
 /** @returns `maybe` if that depends on an omitted value. */
 export type DataFilter = (data: RowData) => boolean | 'maybe'

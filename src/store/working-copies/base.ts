@@ -27,7 +27,7 @@ import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import type { Heads } from '../../common/heads.ts'
 import { sha256 } from '../../common/ids.ts'
 import { getBases, getSteps, textNames } from '../../common/collaboration/document.ts'
-import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
+import { toFormValues, type PostFormValues } from '../blog/input/form-values.ts'
 import type { Vector } from './versions.ts'
 import { isDeletedEntry, revertInsertions } from './yjs-items.ts'
 

@@ -16,7 +16,7 @@ import {
   type FieldEntry,
 } from '../../common/collaboration/document.ts'
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
-import { applyFormValues, emptyFormValues, toFormValues } from '../blog/form-values.ts'
+import { applyFormValues, emptyFormValues, toFormValues } from '../blog/input/form-values.ts'
 import { formatBase, type Base } from './base.ts'
 import { findExceededLimit, isListField } from './field-limits.ts'
 

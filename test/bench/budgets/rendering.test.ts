@@ -13,7 +13,7 @@ import {
   passwordCharsChecked,
   findPasswordWeakness,
 } from '../../../src/common/adapters/password-strength.ts'
-import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
+import { passwordCharsMax } from '../../../src/store/blog/input/account-input.ts'
 
 const userInputs = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']
 

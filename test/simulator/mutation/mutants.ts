@@ -161,7 +161,7 @@ const regressions = {
   },
   'comment-on-unreadable-post': {
     workloads: ['archive'],
-    file: 'src/store/blog/comment-target.ts',
+    file: 'src/store/blog/input/comment-target.ts',
     find: '!isOpen',
     replace: 'false',
   },

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 
-import { checkProfile } from '../../../src/store/blog/account-input.ts'
-import { checkCommentInput } from '../../../src/store/blog/comment-input.ts'
+import { checkProfile } from '../../../src/store/blog/input/account-input.ts'
+import { checkCommentInput } from '../../../src/store/blog/input/comment-input.ts'
 import { Issues } from '../../../src/common/input-issues.ts'
 import { checkSettings } from '../../../src/store/site/site-input.ts'
 import { commentAuthor } from '../../../src/import-export/import/html/post-html.ts'

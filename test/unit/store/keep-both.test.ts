@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { keepBoth } from '../../../src/store/blog/keep-both.ts'
-import { applyResolutions, offersBoth } from '../../../src/store/blog/resolution.ts'
+import { keepBoth } from '../../../src/store/blog/conflicts/keep-both.ts'
+import { applyResolutions, offersBoth } from '../../../src/store/blog/conflicts/resolution.ts'
 import { EditorServers, postId } from '../../support/editor-servers.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createPost, savePost } from '../../support/save-post.ts'

@@ -2,7 +2,11 @@ import { describe, expect, test } from 'vitest'
 
 import { InvalidInputError } from '../../../src/common/errors.ts'
 import type { SiteSettings, StoreChange } from '../../../src/store/blog/blog.ts'
-import { parseSetting, settingNames, formatSetting } from '../../../src/store/blog/settings-text.ts'
+import {
+  parseSetting,
+  settingNames,
+  formatSetting,
+} from '../../../src/store/blog/input/settings-text.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 

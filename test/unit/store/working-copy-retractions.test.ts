@@ -3,7 +3,7 @@
 import { afterEach, expect, test } from 'vitest'
 
 import type { CapturedSave, PostInput } from '../../../src/store/blog/blog.ts'
-import { toFormValues } from '../../../src/store/blog/form-values.ts'
+import { toFormValues } from '../../../src/store/blog/input/form-values.ts'
 import { EditorServers, postId } from '../../support/editor-servers.ts'
 
 const servers = new EditorServers()

@@ -3,7 +3,7 @@
 import { formatSettleTime } from '../../../common/unsettled.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
-import { formatRefillCommand } from '../../../store/blog/data-loss.ts'
+import { formatRefillCommand } from '../../../store/blog/actions/data-loss.ts'
 import {
   note,
   ok,

@@ -1,6 +1,6 @@
 /** Notes on items that an import leaves different from their source, with the way to restore each. */
 
-import type { Difference } from '../../../store/blog/differences.ts'
+import type { Difference } from '../../../store/blog/actions/differences.ts'
 import { doubtfulPosts, type Note } from '../text/notes.ts'
 
 const notes: Readonly<Record<Difference['kind'], readonly [kind: string, advice: string]>> = {

@@ -18,7 +18,7 @@ import type { Clock } from '../../../common/ports.ts'
 import type { Rendering } from '../../../content/syntax/render-result.ts'
 import { zoneName } from '../../../common/time-zone.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
-import type { Difference } from '../../../store/blog/differences.ts'
+import type { Difference } from '../../../store/blog/actions/differences.ts'
 import { checkContent } from '../check/content-check.ts'
 import { LinkCheck, type IsServed } from '../check/link-check.ts'
 import {

@@ -24,7 +24,7 @@ import type {
   PostView,
   SaveResult,
 } from '../../../store/blog/blog.ts'
-import { comparePosts, type Difference } from '../../../store/blog/differences.ts'
+import { comparePosts, type Difference } from '../../../store/blog/actions/differences.ts'
 import {
   SourceError,
   type ImportedFile,

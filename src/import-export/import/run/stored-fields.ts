@@ -8,7 +8,7 @@ import {
   type PostFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import { containsTex } from '../../../content/syntax/tex.ts'
-import { checkPostInput } from '../../../store/blog/post-input.ts'
+import { checkPostInput } from '../../../store/blog/input/post-input.ts'
 import type { SourcePost } from '../source/import-source.ts'
 import { findDoubt } from '../text/notes.ts'
 

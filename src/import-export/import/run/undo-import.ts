@@ -31,7 +31,7 @@ import type {
 } from '../../../store/blog/blog.ts'
 import type { RevisionSummary, ImportUndoCounts } from '../../../store/blog/blog.ts'
 import { listRevisions } from './imported-revisions.ts'
-import { findIncompleteNodes, hasFullCoverage } from '../../../store/blog/data-loss.ts'
+import { findIncompleteNodes, hasFullCoverage } from '../../../store/blog/actions/data-loss.ts'
 
 /** The outcome for one post. `changed` and `commented` are reasons for keeping it. */
 export type UndoOutcome = 'deleted' | 'restored' | 'changed' | 'commented'

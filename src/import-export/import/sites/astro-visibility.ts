@@ -2,8 +2,8 @@
 
 import { posix } from 'node:path'
 import { isDoubt, preferCertain } from '../front-matter/publication.ts'
-import { readScript, type Script } from './script-modules.ts'
-import { Resolver } from './script-resolver.ts'
+import { readScript, type Script } from './scripts/script-modules.ts'
+import { Resolver } from './scripts/script-resolver.ts'
 import {
   checkInclusions,
   checkSyntax,
@@ -12,8 +12,8 @@ import {
   listUnknown,
   resolveAll,
   resolveDefault,
-} from './script-settings.ts'
-import { findAncestor, getName } from './script-syntax.ts'
+} from './scripts/script-settings.ts'
+import { findAncestor, getName } from './scripts/script-syntax.ts'
 import {
   asString,
   fromItems,
@@ -26,7 +26,7 @@ import {
   simplify,
   unknown,
   type Values,
-} from './script-values.ts'
+} from './scripts/script-values.ts'
 import {
   describeUnknown,
   findBuildTimes,

@@ -14,8 +14,8 @@ import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { markUnpublished, preferCertain } from '../front-matter/publication.ts'
 import { createEntryCheck, type AstroEntry } from './astro-visibility.ts'
 import { readListedStrings } from './patterns.ts'
-import { parseScript, readScript } from './script-modules.ts'
-import { Resolver } from './script-resolver.ts'
+import { parseScript, readScript } from './scripts/script-modules.ts'
+import { Resolver } from './scripts/script-resolver.ts'
 import {
   checkSyntax,
   findCalls,
@@ -25,9 +25,9 @@ import {
   listStrings,
   readExported,
   resolveDefault,
-} from './script-settings.ts'
-import { findAncestor, getName, getParent } from './script-syntax.ts'
-import { asString, getProperty } from './script-values.ts'
+} from './scripts/script-settings.ts'
+import { findAncestor, getName, getParent } from './scripts/script-syntax.ts'
+import { asString, getProperty } from './scripts/script-values.ts'
 import {
   describeUnknown,
   inferContentType,

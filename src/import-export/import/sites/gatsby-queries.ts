@@ -4,8 +4,8 @@
  */
 
 import { matchesGlob } from './patterns.ts'
-import { applyMethod, applyOperator } from './script-operations.ts'
-import { readDeclarations } from './script-settings.ts'
+import { applyMethod, applyOperator } from './scripts/script-operations.ts'
+import { readDeclarations } from './scripts/script-settings.ts'
 import {
   asString,
   fromMetadata,
@@ -21,7 +21,7 @@ import {
   unset,
   type Truth,
   type Values,
-} from './script-values.ts'
+} from './scripts/script-values.ts'
 
 const token = /"(?:[^"\\\n]|\\.)*"|#.*|[\w$.-]+|[^\s,]/g
 

@@ -2,11 +2,11 @@
 
 import type { AnyNode } from 'acorn'
 import { matchesFilter, parseFilters } from './gatsby-queries.ts'
-import { isLoop, isReached } from './script-branches.ts'
-import { readScript } from './script-modules.ts'
-import { Resolver } from './script-resolver.ts'
-import { checkSyntax, findCalls, getSource, resolveAll } from './script-settings.ts'
-import { findAncestor, getName } from './script-syntax.ts'
+import { isLoop, isReached } from './scripts/script-branches.ts'
+import { readScript } from './scripts/script-modules.ts'
+import { Resolver } from './scripts/script-resolver.ts'
+import { checkSyntax, findCalls, getSource, resolveAll } from './scripts/script-settings.ts'
+import { findAncestor, getName } from './scripts/script-syntax.ts'
 import {
   createObject,
   fromItems,
@@ -22,7 +22,7 @@ import {
   unset,
   type Truth,
   type Values,
-} from './script-values.ts'
+} from './scripts/script-values.ts'
 import {
   describeUnknown,
   findBuildTimes,

@@ -16,8 +16,8 @@ import { createGatsbyCheck } from './gatsby-visibility.ts'
 import { defaultsFor } from './jekyll.ts'
 import { checkPublishFlag } from './obsidian.ts'
 import { findExclusion, matchesGlob, matchesWildcard } from './patterns.ts'
-import { readScript, type Script } from './script-modules.ts'
-import { Resolver } from './script-resolver.ts'
+import { readScript, type Script } from './scripts/script-modules.ts'
+import { Resolver } from './scripts/script-resolver.ts'
 import {
   checkExclusions,
   checkInclusions,
@@ -28,7 +28,7 @@ import {
   listStrings,
   readExported,
   resolveAll,
-} from './script-settings.ts'
+} from './scripts/script-settings.ts'
 import {
   asString,
   fromPrimitive,
@@ -38,7 +38,7 @@ import {
   isNullish,
   listItems,
   type Values,
-} from './script-values.ts'
+} from './scripts/script-values.ts'
 import {
   describeUnknown,
   describeUnreadable,

@@ -6,7 +6,7 @@
  */
 
 import { openAstro } from './astro.ts'
-import { openEleventy } from './eleventy.ts'
+import { openEleventy } from './eleventy/eleventy.ts'
 import { openHugo } from './hugo.ts'
 import { openJekyll } from './jekyll.ts'
 import { openVault, openPartOfVault } from './obsidian.ts'

@@ -10,9 +10,9 @@ import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { stripExtension } from '../source/file-names.ts'
 import { feedAt, findFeedTemplates, type OldFeed } from './feeds.ts'
-import { parseScript, readScript } from './script-modules.ts'
-import { findProperties, findString, resolveDefault } from './script-settings.ts'
-import { asString, getProperty, listItems } from './script-values.ts'
+import { parseScript, readScript } from './scripts/script-modules.ts'
+import { findProperties, findString, resolveDefault } from './scripts/script-settings.ts'
+import { asString, getProperty, listItems } from './scripts/script-values.ts'
 import { relativeTo, type DataFile, type SiteFolder } from './site.ts'
 
 type Feeds = readonly OldFeed[]

@@ -10,7 +10,7 @@ import { posix } from 'node:path'
 import { slugify } from '../../../../buckets/names.ts'
 import { stripExtension } from '../source/file-names.ts'
 import { matchesGlob } from './patterns.ts'
-import { readScript } from './script-modules.ts'
+import { readScript } from './scripts/script-modules.ts'
 import {
   findProperties,
   findString,
@@ -18,8 +18,8 @@ import {
   listUnknown,
   resolveAll,
   resolveDefault,
-} from './script-settings.ts'
-import { asString, getProperty } from './script-values.ts'
+} from './scripts/script-settings.ts'
+import { asString, getProperty } from './scripts/script-values.ts'
 import {
   checkLanguage,
   describeUnknown,

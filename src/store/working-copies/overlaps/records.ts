@@ -13,7 +13,7 @@ import {
 } from '../../../common/collaboration/document.ts'
 import { sha256 } from '../../../common/ids.ts'
 import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
-import { keepBoth } from '../../blog/keep-both.ts'
+import { keepBoth } from '../../blog/conflicts/keep-both.ts'
 import { unknownText } from './align-sides.ts'
 import { findPassage } from './find-passage.ts'
 import { isSameText, mapSides, mergeCleanly, type Pair, type JoinedPassage } from './passages.ts'

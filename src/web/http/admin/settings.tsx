@@ -9,7 +9,7 @@ import {
   settingNames as allNames,
   formatSetting,
   type SettingName as AnyName,
-} from '../../../store/blog/settings-text.ts'
+} from '../../../store/blog/input/settings-text.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
 import { ignoreStoreError, UnseenRetractionError } from '../../../common/errors.ts'
 import { fillWith } from '../i18n/messages.ts'

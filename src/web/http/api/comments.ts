@@ -11,7 +11,7 @@ import type {
   PostView,
   QueuedComment,
 } from '../../../store/blog/blog.ts'
-import { classifyCommentTarget, holdUnlessOpen } from '../../../store/blog/comment-target.ts'
+import { classifyCommentTarget, holdUnlessOpen } from '../../../store/blog/input/comment-target.ts'
 import { buildCommentPreview } from '../comments/comment-draft.ts'
 import { requireCommentsOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'

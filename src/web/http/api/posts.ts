@@ -5,8 +5,11 @@ import { z } from 'zod'
 import { isPublic } from '../../../../buckets/posts/fields/post-fields.ts'
 import { OperationError, StoreError } from '../../../common/errors.ts'
 import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
-import { withValidatedData } from '../../../store/blog/post-data.ts'
-import { resolutionsSchema, resolveConflicts } from '../../../store/blog/resolve-conflicts.ts'
+import { withValidatedData } from '../../../store/blog/input/post-data.ts'
+import {
+  resolutionsSchema,
+  resolveConflicts,
+} from '../../../store/blog/conflicts/resolve-conflicts.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'

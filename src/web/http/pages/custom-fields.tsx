@@ -14,7 +14,7 @@ import {
 } from '../../../../buckets/sites/content-types.ts'
 import { normaliseWebUrl } from '../../../common/text.ts'
 import type { PostView, SiteSettings } from '../../../store/blog/blog.ts'
-import { getInputType } from '../../../store/blog/custom-fields.ts'
+import { getInputType } from '../../../store/blog/input/custom-fields.ts'
 import { localiseHtml } from '../rendering/localize-html.ts'
 import { renderPostMarkdown } from '../../../content/markdown/markdown.ts'
 import { type Locale, useLocale } from '../i18n/locale.ts'

@@ -6,8 +6,8 @@ import {
   type PostFields,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { PostView, WorkingCopyView } from '../../../store/blog/blog.ts'
-import { getShownValues, withWorkingCopy } from '../../../store/blog/current-draft.ts'
-import { applyFormValues, type PostFormValues } from '../../../store/blog/form-values.ts'
+import { getShownValues, withWorkingCopy } from '../../../store/blog/actions/current-draft.ts'
+import { applyFormValues, type PostFormValues } from '../../../store/blog/input/form-values.ts'
 import type { AppContext } from '../context/app-context.ts'
 
 export const getTimeZone = (web: AppContext): string => web.layoutCache.cached().settings.timeZone

@@ -11,7 +11,7 @@ import {
 } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { CommentView, PostView, ReadTuning } from '../../../store/blog/blog.ts'
-import { holdUnlessOpen } from '../../../store/blog/comment-target.ts'
+import { holdUnlessOpen } from '../../../store/blog/input/comment-target.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import {
   deriveIdempotencyKey,

@@ -2,7 +2,7 @@
 
 import type { AdminContext } from './admin-page.tsx'
 import { fill } from '../../i18n/messages.ts'
-import { formatRefillCommand } from '../../../../store/blog/data-loss.ts'
+import { formatRefillCommand } from '../../../../store/blog/actions/data-loss.ts'
 
 /**
  * For administrators.

@@ -17,7 +17,7 @@ import {
   type PreviewScope,
   type RemainingPreviews,
   type RemainingTokens,
-} from '../../../../store/blog/remaining-access.ts'
+} from '../../../../store/blog/actions/remaining-access.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fillWith } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'

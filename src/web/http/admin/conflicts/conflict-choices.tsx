@@ -18,7 +18,7 @@ import {
   type ComparedPassage,
   type PassageHtml,
 } from './passages.ts'
-import { isInPlace } from '../../../../store/blog/resolution.ts'
+import { isInPlace } from '../../../../store/blog/conflicts/resolution.ts'
 
 /** The length of the quotation in a row's label. The row shows the rest. */
 const quotationCharsMax = 30

@@ -17,8 +17,12 @@ import { Form } from '../../pages/form.tsx'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { linkTo, Notice, NoticeLine } from '../common/components.tsx'
-import { allowsCustomText, isInPlace, trimBlankLines } from '../../../../store/blog/resolution.ts'
-import { getShownValues } from '../../../../store/blog/current-draft.ts'
+import {
+  allowsCustomText,
+  isInPlace,
+  trimBlankLines,
+} from '../../../../store/blog/conflicts/resolution.ts'
+import { getShownValues } from '../../../../store/blog/actions/current-draft.ts'
 import { Button, Hidden, textAreaContent } from '../common/field.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { requireEditablePost } from '../common/post-access.ts'

@@ -12,8 +12,12 @@ import type {
   PostView,
   WorkingCopyView,
 } from '../../../../store/blog/blog.ts'
-import { findMoves } from '../../../../store/blog/find-moves.ts'
-import { isInPlace, trimBlankLines, type Choice } from '../../../../store/blog/resolution.ts'
+import { findMoves } from '../../../../store/blog/conflicts/find-moves.ts'
+import {
+  isInPlace,
+  trimBlankLines,
+  type Choice,
+} from '../../../../store/blog/conflicts/resolution.ts'
 
 /** One conflict, or the ends of a move. They are stored separately if a merged edit lies between them. */
 export type ConflictGroup = readonly [ConflictView, ...ConflictView[]]

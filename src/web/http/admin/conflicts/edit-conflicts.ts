@@ -22,7 +22,7 @@ import {
   offersBoth,
   trimBlankLines,
   withLaterText,
-} from '../../../../store/blog/resolution.ts'
+} from '../../../../store/blog/conflicts/resolution.ts'
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'

@@ -4,7 +4,11 @@ import { z } from 'zod'
 
 import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { tryParseJson } from '../../../../common/json.ts'
-import { resolutions, type Choice, type Resolution } from '../../../../store/blog/resolution.ts'
+import {
+  resolutions,
+  type Choice,
+  type Resolution,
+} from '../../../../store/blog/conflicts/resolution.ts'
 
 const resolveActionSchema = z.union([
   z.strictObject({

@@ -8,8 +8,11 @@
 import { ignoreStoreError, ignoreUnsettled } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
-import type { Choice } from '../../../../store/blog/resolution.ts'
-import { isAlreadyResolved, planResolutions } from '../../../../store/blog/resolve-conflicts.ts'
+import type { Choice } from '../../../../store/blog/conflicts/resolution.ts'
+import {
+  isAlreadyResolved,
+  planResolutions,
+} from '../../../../store/blog/conflicts/resolve-conflicts.ts'
 import { requireFound } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 import { getPostId, recordKnownRevision } from '../common/post-access.ts'

@@ -33,7 +33,7 @@ import {
 import { Notice } from '../common/components.tsx'
 import { buildStarterTypes } from './starters.ts'
 import { limits } from '../../../../common/limits.ts'
-import { getInputType, type FieldInputType } from '../../../../store/blog/custom-fields.ts'
+import { getInputType, type FieldInputType } from '../../../../store/blog/input/custom-fields.ts'
 import { tryParseJson } from '../../../../common/json.ts'
 import { upperFirst } from '../../../../common/text.ts'
 import { Form } from '../../pages/form.tsx'

@@ -2,8 +2,8 @@
 
 import { hasRole } from '../../../../common/roles.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
-import { chooseSlug } from '../../../../store/blog/draft-slug.ts'
-import { validateCustomFields } from '../../../../store/blog/post-data.ts'
+import { chooseSlug } from '../../../../store/blog/input/draft-slug.ts'
+import { validateCustomFields } from '../../../../store/blog/input/post-data.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { toPostInput, type PostFormValues } from './post-form.ts'
 import { followScheduledTitle } from './scheduled-slug.ts'

@@ -37,8 +37,8 @@ import {
   type RetagResult,
   type TagChange,
   type TaggedPost,
-} from '../../../../store/blog/retag.ts'
-import { checkPostInput } from '../../../../store/blog/post-input.ts'
+} from '../../../../store/blog/actions/retag.ts'
+import { checkPostInput } from '../../../../store/blog/input/post-input.ts'
 import { Form } from '../../pages/form.tsx'
 import {
   readDisplayedVersion,

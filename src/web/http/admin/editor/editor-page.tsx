@@ -10,7 +10,7 @@ import {
 } from '../../../../../buckets/posts/fields/optional-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../../buckets/sites/content-types.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../../store/blog/blog.ts'
-import { getInputType } from '../../../../store/blog/custom-fields.ts'
+import { getInputType } from '../../../../store/blog/input/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
 import { resolveFontPair } from '../../themes/themes.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'

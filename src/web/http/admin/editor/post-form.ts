@@ -19,11 +19,11 @@ import {
   formFieldNames,
   type FormFieldName,
   type PostFormValues,
-} from '../../../../store/blog/form-values.ts'
+} from '../../../../store/blog/input/form-values.ts'
 import { WebError } from '../../request/problem.ts'
 import { limits } from '../../../../common/limits.ts'
 
-export * from '../../../../store/blog/form-values.ts'
+export * from '../../../../store/blog/input/form-values.ts'
 
 /** The maximum length of a collaboration snapshot in a form. */
 const snapshotCharsMax = 48_000

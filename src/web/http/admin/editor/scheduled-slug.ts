@@ -5,7 +5,7 @@ import { isPublic } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
-import { matchesTitle } from '../../../../store/blog/draft-slug.ts'
+import { matchesTitle } from '../../../../store/blog/input/draft-slug.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
 

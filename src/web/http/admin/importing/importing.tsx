@@ -25,7 +25,7 @@ import { Confirm, EarlierImports, UndoResult } from './undoing.tsx'
 import type { Reason } from '../../../../common/faults.ts'
 import { Form } from '../../pages/form.tsx'
 import { explainDataLoss } from '../common/cluster-notice.ts'
-import { findIncompleteNodes } from '../../../../store/blog/data-loss.ts'
+import { findIncompleteNodes } from '../../../../store/blog/actions/data-loss.ts'
 
 /** The platforms for which the page explains how to export. */
 const sources = {

@@ -13,7 +13,7 @@ import {
   checkName,
   checkPasswordLength,
   checkProfile,
-} from '../../../../store/blog/account-input.ts'
+} from '../../../../store/blog/input/account-input.ts'
 import {
   emptySettings,
   defaultTagline,

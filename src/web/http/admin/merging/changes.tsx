@@ -9,7 +9,7 @@ import { defaultFields, type PostFields } from '../../../../../buckets/posts/fie
 import { mapConcurrent } from '../../../../common/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { WorkingCopyView } from '../../../../store/blog/blog.ts'
-import { getShownValues } from '../../../../store/blog/current-draft.ts'
+import { getShownValues } from '../../../../store/blog/actions/current-draft.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { hasNoSavedText, previewFields } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'

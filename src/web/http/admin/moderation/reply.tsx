@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { CommentSelection, CommentStatus } from '../../../../store/blog/blog.ts'
-import { holdUnlessOpen } from '../../../../store/blog/comment-target.ts'
+import { holdUnlessOpen } from '../../../../store/blog/input/comment-target.ts'
 import { readCommentTarget, requireCommentsOpen } from '../../comments/admission.ts'
 import { validateComment } from '../../comments/comment-draft.ts'
 import { useAdminMessages, useMessages, formatPlural } from '../../i18n/locale.ts'

@@ -18,7 +18,7 @@ import type {
   PostView,
   SaveOptions,
 } from '../../../../store/blog/blog.ts'
-import { checkPostInput } from '../../../../store/blog/post-input.ts'
+import { checkPostInput } from '../../../../store/blog/input/post-input.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
 import type { Baseline } from './later-edits.ts'

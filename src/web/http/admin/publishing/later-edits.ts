@@ -14,7 +14,7 @@ import {
   collectFieldNames,
   toFormValues,
   type PostFormValues,
-} from '../../../../store/blog/form-values.ts'
+} from '../../../../store/blog/input/form-values.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 const textNames = ['title', 'body'] as const

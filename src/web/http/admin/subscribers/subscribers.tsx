@@ -30,7 +30,7 @@ import { Deliveries, describePause, readDeliveries, restoreOrResend } from './de
 import { ImportSummary } from './import-summary.tsx'
 import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
 import { explainDataLoss } from '../common/cluster-notice.ts'
-import { findIncompleteNodes } from '../../../../store/blog/data-loss.ts'
+import { findIncompleteNodes } from '../../../../store/blog/actions/data-loss.ts'
 
 export const path = '/admin/subscribers'
 export const filePath = '/admin/subscribers/csv'

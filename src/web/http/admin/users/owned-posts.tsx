@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { AuthorView } from '../../../../store/blog/blog.ts'
-import { countOwnedPosts } from '../../../../store/blog/owned-posts.ts'
+import { countOwnedPosts } from '../../../../store/blog/actions/owned-posts.ts'
 import { formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'

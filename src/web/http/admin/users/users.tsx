@@ -16,7 +16,7 @@ import {
   isTokenOf,
   previewScopes,
   type RemainingTokens,
-} from '../../../../store/blog/remaining-access.ts'
+} from '../../../../store/blog/actions/remaining-access.ts'
 import { formatPlural, useDates, useAdminMessages } from '../../i18n/locale.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'

@@ -15,7 +15,7 @@ import { ignoreStoreError } from '../../../../common/errors.ts'
 import { formatHeads } from '../../../../common/heads.ts'
 import { isSameData } from '../../../../common/json.ts'
 import type { PostInput, PostView, SaveResult } from '../../../../store/blog/blog.ts'
-import { checkPostInput } from '../../../../store/blog/post-input.ts'
+import { checkPostInput } from '../../../../store/blog/input/post-input.ts'
 import {
   isServed,
   listAccesses,

@@ -8,7 +8,7 @@ import { uniqueSlugs } from '../../../../../src/import-export/import/text/slugs.
 import { slugFromImportedName } from '../../../../../buckets/names.ts'
 import type { MetadataValue } from '../../../../../src/import-export/import/front-matter/parse-metadata.ts'
 import { idFromPath } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
-import { checkSlug } from '../../../../../src/store/blog/post-input.ts'
+import { checkSlug } from '../../../../../src/store/blog/input/post-input.ts'
 import { Issues } from '../../../../../src/common/input-issues.ts'
 
 const metadata = (entries: Record<string, MetadataValue>): ReadonlyMap<string, MetadataValue> =>

@@ -2,14 +2,17 @@ import { runInThisContext } from 'node:vm'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { parseScript } from '../../../../../src/import-export/import/sites/script-modules.ts'
-import { translatePermalink } from '../../../../../src/import-export/import/sites/script-permalinks.ts'
-import { Resolver } from '../../../../../src/import-export/import/sites/script-resolver.ts'
+import { parseScript } from '../../../../../src/import-export/import/sites/scripts/script-modules.ts'
+import { translatePermalink } from '../../../../../src/import-export/import/sites/scripts/script-permalinks.ts'
+import { Resolver } from '../../../../../src/import-export/import/sites/scripts/script-resolver.ts'
 import {
   readExported,
   toMetadata,
-} from '../../../../../src/import-export/import/sites/script-settings.ts'
-import { isExactly, isTruthy } from '../../../../../src/import-export/import/sites/script-values.ts'
+} from '../../../../../src/import-export/import/sites/scripts/script-settings.ts'
+import {
+  isExactly,
+  isTruthy,
+} from '../../../../../src/import-export/import/sites/scripts/script-values.ts'
 
 const runs = { seed: 1, numRuns: 400 }
 const parseBody = (body: string) =>

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
 import { readChoices } from '../../../../../../src/web/http/admin/conflicts/resolution-form.ts'
-import { applyResolutions } from '../../../../../../src/store/blog/resolution.ts'
-import type { Resolution, Choice } from '../../../../../../src/store/blog/resolution.ts'
+import { applyResolutions } from '../../../../../../src/store/blog/conflicts/resolution.ts'
+import type { Resolution, Choice } from '../../../../../../src/store/blog/conflicts/resolution.ts'
 import type { ConflictSide, ConflictView } from '../../../../../../src/store/blog/blog.ts'
 
 const side = (text: string): ConflictSide => ({

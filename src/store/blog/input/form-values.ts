@@ -1,0 +1,263 @@
+/** A post as the fields of the editor's form. A working copy stores changes in this form, because they may be incomplete. */
+
+import {
+  addedFieldNames,
+  mapAddedFields,
+  type AddedFieldName,
+  type AddedFields,
+} from '../../../../buckets/posts/fields/optional-fields.ts'
+import { tagDisplayNames } from '../../../../buckets/names.ts'
+import {
+  defaultFields,
+  isFlag,
+  normaliseFields,
+  type EditableFields,
+  type PostFields,
+  type PostKind,
+} from '../../../../buckets/posts/fields/post-fields.ts'
+import { formatRelation, parseRelation } from '../../../../buckets/posts/fields/relations.ts'
+import type { ContentType } from '../../../../buckets/sites/content-types.ts'
+import { trimmedParts } from '../../../common/text.ts'
+import { formatTagList, parseTagList } from '../../../common/tag-list.ts'
+import { containsTex } from '../../../content/syntax/tex.ts'
+import { localTimeToUtc, wallMs } from '../../../common/time-zone.ts'
+import { formatFieldValue, parseFieldValue } from './custom-fields.ts'
+import { followsTitle } from './draft-slug.ts'
+import type { PostInput } from '../post-view.ts'
+
+const basicNames = [
+  'title',
+  'body',
+  'tags',
+  /** Empty while it follows the title (`draft-slug.ts`). */
+  'slug',
+  'kind',
+  'author',
+  'aliases',
+  /** A language tag, or empty for the site's language. */
+  'language',
+  /** `yes`, `no`, or empty to enable math if the body contains TeX. */
+  'math',
+  /** `closed`, or empty. */
+  'comments',
+  /** One relation per line (`formatRelation`). */
+  'relations',
+  /** Publication date to the minute, in the time zone `zone`, for an `<input type=datetime-local>`; may be empty. */
+  'at',
+  /** The publication date as it is stored, with seconds. */
+  'exact',
+  /** The site's time zone when the form was shown, an IANA name. */
+  'zone',
+  'summary',
+] as const
+
+/** Their value is `yes` or empty. */
+const checkboxNames = ['pinned', 'unlisted'] as const
+type CheckboxName = (typeof checkboxNames)[number]
+
+export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<CheckboxName, T> {
+  return Object.fromEntries(checkboxNames.map((name) => [name, make(name)])) as Record<
+    CheckboxName,
+    T
+  >
+}
+
+/** Fields that every form has. */
+export type FormFieldName = CheckboxName | (typeof basicNames)[number]
+export const formFieldNames: readonly (FormFieldName | AddedFieldName)[] = [
+  ...basicNames,
+  ...checkboxNames,
+  ...addedFieldNames,
+]
+
+/** The name of a custom field, such as `data.recipe.cookTime`. Empty fields are omitted. */
+type DataName = `data.${string}`
+
+/** A missing added field is unchanged. `keyof PostFields` keeps those fields out of the public declarations. */
+export type PostFormValues = Readonly<Record<FormFieldName, string>> & {
+  readonly [Name in keyof PostFields & AddedFieldName]?: string
+} & { readonly [name: DataName]: string }
+
+export const dataName = (kind: string, field: string): DataName => `data.${kind}.${field}`
+
+/** The union of the forms' field names. */
+export function collectFieldNames(
+  ...forms: readonly PostFormValues[]
+): readonly (keyof PostFormValues)[] {
+  return [
+    ...new Set([...formFieldNames, ...forms.flatMap(Object.keys)]),
+  ] as (keyof PostFormValues)[]
+}
+
+type FormPost = Omit<PostFields, 'status'>
+
+/** @param zone - the time zone in which dates are displayed. */
+export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValues {
+  return {
+    title: post.title,
+    body: post.body,
+    summary: post.summary,
+    tags: formatTagList(tagDisplayNames(post)),
+    slug: followsTitle(post) ? '' : post.slug,
+    kind: post.type ?? post.kind,
+    author: post.author,
+    language: post.language ?? '',
+    math: formatMathSetting(post),
+    aliases: post.aliases.map((path) => `/${path}`).join('\n'),
+    relations: (post.relations ?? []).map(formatRelation).join('\n'),
+    comments: post.commentsClosed === true ? 'closed' : '',
+    ...mapCheckboxes((name) => formatValue(post[name])),
+    ...mapAddedFields((_, name) => formatValue(post[name])),
+    at: toLocalMinute(post.publishedAt, zone),
+    exact: post.publishedAt ?? '',
+    zone,
+    ...formatCustomFields(post, zone),
+  }
+}
+
+function formatValue(value: string | boolean = ''): string {
+  if (typeof value === 'string') return value
+  return value ? 'yes' : ''
+}
+
+/** A post that was saved with TeX but without math stays that way until an author enables it. */
+function formatMathSetting({ math, body }: FormPost): string {
+  if (math === true) return 'yes'
+  return containsTex(body) ? 'no' : ''
+}
+
+function formatCustomFields(
+  { type = '', data = {} }: FormPost,
+  zone: string,
+): Record<DataName, string> {
+  const texts = Object.entries(data).map(([field, value]) => [
+    dataName(type, field),
+    formatFieldValue(value, zone),
+  ])
+  return Object.fromEntries(texts) as Record<DataName, string>
+}
+
+export const emptyFormValues: PostFormValues = toFormValues(defaultFields)
+
+function toLocalMinute(time: string | null, zone: string): string {
+  const ms = Date.parse(time ?? '')
+  return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
+}
+
+export { formatTagList, parseTagList }
+
+/** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
+export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>): string | null {
+  return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
+}
+
+type SavedFields = Partial<Pick<PostFields, 'kind' | 'type' | 'data' | 'author'>>
+
+/** An item stays a post or a page for as long as it keeps its content type. */
+export function chooseKind(
+  type: string,
+  kinds: readonly ContentType[],
+  before: SavedFields = {},
+): PostKind {
+  const kept = before.type === type ? before.kind : undefined
+  return kept ?? kinds.find(({ name }) => name === type)?.schema['x-kind'] ?? 'post'
+}
+
+/** Reads the selected content type and its custom fields. */
+function readContentType(
+  values: PostFormValues,
+  kinds: readonly ContentType[],
+  before: SavedFields,
+): Pick<PostInput, 'kind' | 'type' | 'data'> {
+  if (values.kind === 'page' || values.kind === 'post')
+    return { kind: values.kind, type: '', data: {} }
+  const kind = kinds.find(({ name }) => name === values.kind)
+  const typed = { kind: chooseKind(values.kind, kinds, before), type: values.kind }
+  // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
+  if (kind === undefined) return typed
+  const { properties } = kind.schema
+  const data = Object.entries(properties).flatMap(([field, schema]) => {
+    const value = parseFieldValue(schema, values[dataName(kind.name, field)] ?? '', values.zone)
+    return value === undefined ? [] : [[field, value] as const]
+  })
+  // Preserve the values of fields that were removed from the content type.
+  const others = Object.entries(before.type === kind.name ? (before.data ?? {}) : {}).filter(
+    ([field]) => !(field in properties),
+  )
+  return { ...typed, data: Object.fromEntries([...others, ...data]) }
+}
+
+/** Fields whose value needs more than the text of one input. */
+type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
+
+/**
+ * Converts form values to the fields to save. The store validates them.
+ *
+ * @param kinds - the blog's content types.
+ * @param before - the stored post, unless it is new.
+ */
+export function toPostInput(
+  values: PostFormValues,
+  kinds: readonly ContentType[],
+  before: SavedFields = {},
+): PostInput {
+  const { title, body, summary, slug, author } = values
+  const tags = parseTagList(values.tags)
+  const fields: Required<Omit<EditableFields, Composed | AddedFieldName>> = {
+    title,
+    body,
+    summary,
+    slug,
+    author: author === before.author ? author : straightenQuotes(author),
+    tags,
+    // Send all names, so that respelling a tag to equal its key also takes effect.
+    tagNames: tags,
+    aliases: trimmedParts(values.aliases, /\n/),
+    relations: trimmedParts(values.relations, /\n/).map(parseRelation),
+    language: values.language,
+    math: values.math === '' ? containsTex(body) : values.math !== 'no',
+    commentsClosed: values.comments === 'closed',
+    ...mapCheckboxes((name) => values[name] !== ''),
+  }
+  return {
+    ...fields,
+    ...readAddedFields(values),
+    ...readContentType(values, kinds, before),
+    ...readChangedDate(values),
+  }
+}
+
+function readAddedFields(values: PostFormValues): AddedFields {
+  const present = addedFieldNames.filter((name) => name in values)
+  return Object.fromEntries(
+    present.map((name) => [name, isFlag(name) ? values[name] !== '' : values[name]]),
+  )
+}
+
+/** Phone keyboards type typographic quotes, but only straight ones keep a byline whole (`unquoteByline`). */
+function straightenQuotes(byline: string): string {
+  const name = /^["“”„«»]([^"“”„«»]+)["“”„«»]$/.exec(byline.trim())?.[1]
+  return name === undefined ? byline : `"${name.trim()}"`
+}
+
+/** Omits an unchanged date, so that the store can set it on first publication. */
+function readChangedDate(values: PostFormValues): Pick<PostInput, 'publishedAt'> {
+  if (values.at === toLocalMinute(values.exact, values.zone)) return {}
+  return { publishedAt: parseFormDate(values) }
+}
+
+/** Applies the form's values to their base revision. */
+export function applyFormValues(
+  values: PostFormValues,
+  base: PostFields,
+  kinds: readonly ContentType[],
+): PostFields {
+  const { publishedAt, ...input } = toPostInput(values, kinds, base)
+  const date = publishedAt === undefined ? {} : { publishedAt: validDateOrBase(publishedAt, base) }
+  return normaliseFields({ ...input, ...date }, base)
+}
+
+/** An incomplete date is ignored. */
+function validDateOrBase(time: string | null, base: PostFields): string | null {
+  return time === null || !Number.isNaN(Date.parse(time)) ? time : base.publishedAt
+}
