@@ -12,6 +12,7 @@ import { ListingReader } from '../../../src/store/listings/listing-reader.ts'
 import { ListingWriter } from '../../../src/store/listings/listing-writer.ts'
 import { Objects } from '../../../src/store/objects/objects.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -133,6 +134,22 @@ describe('ListingWriter', () => {
     await second
     expect(pauses).toEqual([pauseMs])
     expect(await idsIn(one)).toHaveLength(2)
+  })
+
+  test('does not pause after a check that wrote nothing', async () => {
+    const riak = memoryRiak()
+    await openServer(riak).writer.put('all', buildEntry(1), 'fresh')
+    let second: Promise<unknown> | undefined
+    const intercepted = interceptRiak(riak, {
+      get: (next) => {
+        second ??= one.writer.put('all', buildEntry(2), 'fresh')
+        return next()
+      },
+    })
+    // This clock stands still, so a pause would never end.
+    const one = openServer(intercepted, fakeClock())
+    expect(await one.writer.put('all', buildEntry(1), 'fresh')).toEqual({ isWritten: false })
+    expect(await second).toEqual({ isWritten: true })
   })
 
   test('defers batched entries until flush and writes them in one put', async () => {
