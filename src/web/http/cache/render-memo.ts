@@ -8,7 +8,6 @@
 import { LRUCache } from 'lru-cache'
 
 import { shortHash } from '../../../common/ids.ts'
-import type { Clock } from '../../../common/ports.ts'
 import { PageBody, type MemoEntry, type Page } from './cached-page.ts'
 
 export interface RenderMemo {
@@ -26,15 +25,11 @@ export interface RenderMemo {
 }
 
 interface RenderMemoOptions {
-  readonly clock: Clock
   /** Finds the entry of a page in the page cache, at any age. */
   readonly findCached: (key: string) => MemoEntry | undefined
   /** For the latest pages, which the page cache may lack. It counts their uncompressed size. */
   readonly bytesMax: number
 }
-
-/** Pages are re-rendered this close to a scheduled publication, because their `Cache-Control` header changes. */
-const publicationNearMs = 120_000
 
 const partNumbers = new WeakMap<object, number>()
 let lastPartNumber = 0
@@ -47,7 +42,7 @@ function numberPart(part: object | undefined): number {
   return number
 }
 
-export function createRenderMemo({ clock, findCached, bytesMax }: RenderMemoOptions): RenderMemo {
+export function createRenderMemo({ findCached, bytesMax }: RenderMemoOptions): RenderMemo {
   const latest = new LRUCache<string, MemoEntry>({ maxSize: bytesMax })
   return {
     async page(key, parts, data, render) {
@@ -55,10 +50,7 @@ export function createRenderMemo({ clock, findCached, bytesMax }: RenderMemoOpti
       const previous = [latest.get(key), findCached(key)].find(
         (entry) => entry?.fingerprint === fingerprint,
       )
-      const expiresAtMs = previous?.page.expiresAtMs ?? Infinity
-      if (previous && expiresAtMs - clock.nowMs() > publicationNearMs) {
-        return { ...previous.page, memo: previous }
-      }
+      if (previous) return { ...previous.page, memo: previous }
       const rendered = await render()
       const { body, freshMs, isMissing, isProvisional } = rendered
       const isPartial = freshMs !== undefined || isMissing === true || isProvisional === true

@@ -39,9 +39,9 @@ export interface LayoutData {
   readonly tags: readonly TagCount[]
   /** The newest posts, for error pages. */
   readonly newest: readonly PostEntry[]
-  /** Epoch ms of the next scheduled publication, which changes the tags, the archive and thus every page. */
+  /** Epoch ms of the next scheduled publication, which may change the sidebar and links of any page. */
   readonly nextPublicationMs: number | undefined
-  /** The number of blocked spam comments, including those before migration. Undefined until it has been read. */
+  /** A lower bound of the blocked spam comments, including those before migration. Undefined until it has been read. */
   readonly spamKilled: number | undefined
   readonly hasSpamCheck: boolean
   /** Whether readers can subscribe by email. */
@@ -213,7 +213,7 @@ export function createLayoutCache(deps: {
       refreshNewsletter(),
     ])
     // The counter only grows, so a smaller value comes from a stale replica.
-    if (spam !== undefined) localSpamCount = Math.max(localSpamCount ?? 0, spam.killed)
+    if (spam !== undefined) localSpamCount = Math.max(localSpamCount ?? 0, roundDown(spam.killed))
     const [locale, menu, hasAbout, logoSize] = await Promise.all([
       resolveLocale(settings),
       resolveMenu(blog, settings.menu),
@@ -301,6 +301,11 @@ export function createLayoutCache(deps: {
       inFlight = undefined
     },
   }
+}
+
+/** Keeps two significant digits, so that a spam comment rarely changes the sidebar of every page. */
+function roundDown(count: number): number {
+  return count - (count % 10 ** Math.max(0, String(count).length - 2))
 }
 
 function hasLostLink(before: LayoutData, after: LayoutData): boolean {

@@ -26,7 +26,7 @@ import { fill, fillWith } from '../i18n/messages.ts'
 import { imageElementPattern, findCoverImage, readPost, type ReadPost } from './covers.ts'
 import { Entry, EntryList, type EntryProps, Pager } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
-import { htmlPage } from './layout.tsx'
+import { htmlPage, withLifetime } from './layout.tsx'
 import { codeScript } from './post.tsx'
 import { SignupBox } from './subscription.tsx'
 
@@ -302,10 +302,7 @@ export async function homePage(web: AppContext, page: number): Promise<Page> {
         ...(isComplete ? {} : { freshMs: limits.missingPageFreshMs }),
       },
     )
-  return web.renderMemo.page(
-    pagePath('/', page),
-    parts,
-    [listing, pinned, [...(counts ?? [])]],
-    render,
-  )
+  const data = [listing, pinned, [...(counts ?? [])]]
+  const memoised = await web.renderMemo.page(pagePath('/', page), parts, data, render)
+  return withLifetime(web, layout, memoised)
 }

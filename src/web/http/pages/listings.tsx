@@ -94,7 +94,7 @@ export async function tagsPage(web: AppContext): Promise<Page> {
       <h1 class="listing-title">{messages.layout.tags}</h1>
       {sorted.length === 0 ? <p>{messages.tags.empty}</p> : null}
       {/* With many tags, highlight the most used ones. */}
-      {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} /> : null}
+      {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} hasCounts /> : null}
       {sorted.length === 0 ? null : (
         <ul class="all-tags">
           {sorted.map(({ tag, name, count }) => (

@@ -50,7 +50,13 @@ function tagCloud(
     .sort((a, b) => compare(a.name, b.name))
 }
 
-export function TagCloud({ tags, max }: { tags: LayoutData['tags']; max: number }): Child {
+export function TagCloud(props: {
+  readonly tags: LayoutData['tags']
+  readonly max: number
+  /** Not in the sidebar, where each publication would then change every page. */
+  readonly hasCounts?: boolean
+}): Child {
+  const { tags, max, hasCounts = false } = props
   const locale = useLocale()
   return (
     <ul class="cloud">
@@ -59,7 +65,7 @@ export function TagCloud({ tags, max }: { tags: LayoutData['tags']; max: number 
           <a
             class={`t${step}`}
             href={tagPath(tag)}
-            title={formatPlural(locale, locale.messages.list.posts, count)}
+            title={hasCounts ? formatPlural(locale, locale.messages.list.posts, count) : undefined}
           >
             {name}
           </a>
@@ -126,9 +132,7 @@ function renderBlocks(layout: LayoutData): Readonly<Record<BlockName, Child>> {
           <TagCloud tags={layout.tags} max={tagsShown} />
           {layout.tags.length > tagsShown ? (
             <p>
-              <a href="/tags">
-                {formatPlural(locale, locale.messages.sidebar.allTags, layout.tags.length)}
-              </a>
+              <a href="/tags">{locale.messages.tags.all}</a>
             </p>
           ) : null}
         </>

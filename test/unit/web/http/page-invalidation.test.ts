@@ -86,6 +86,47 @@ describe('the page of a post', () => {
     expect(renders).not.toHaveBeenCalled()
   })
 
+  test.each(['published', 'scheduled'])(
+    'is not rendered again when another author has %s an unrelated post',
+    async (how) => {
+      const { read, publish, warm, advance, renders, clock } = await openArchive()
+      await publish('first', 250, { tags: ['sea'] })
+      const before = await warm(['/posts/b'])
+      const publishedAt =
+        how === 'scheduled' ? new Date(clock.nowMs() + 200_000).toISOString() : day(350)
+      await publish('second', 0, { tags: ['sea'], author: 'guest', publishedAt })
+      renders.mockClear()
+      for (let round = 0; round < 3; round++) {
+        await advance(120_000)
+        expect(await read('/posts/b')).toBe(before)
+      }
+      expect(renders).not.toHaveBeenCalled()
+    },
+  )
+
+  test('loses the portrait when a second author publishes', async () => {
+    const { read, publish, warm, blog } = await openArchive()
+    await blog.changeSettings({ aboutPicture: '/media/me.png' }, 'ann')
+    const bylinePortrait = /class="meta byline"><img class="portrait"/
+    expect(await warm(['/posts/b'])).toMatch(bylinePortrait)
+    await publish('guest', 350, { author: 'guest' })
+    await read('/posts/e')
+    expect(await read('/posts/b')).not.toMatch(bylinePortrait)
+  })
+
+  test('immediately loses the links to a post whose retraction leaves the sidebar unchanged', async () => {
+    const { read, publish, warm, other, advance } = await openArchive()
+    await publish('subject', 70, { tags: ['sea'] })
+    const related = await publish('similar', 250, { tags: ['sea'] })
+    const linking = await publish('linking', 260, { body: '[See](/posts/subject)' })
+    for (const { id, slug } of [related, linking]) {
+      expect(await warm(['/posts/subject'])).toContain(`/posts/${slug}`)
+      await other.edit(id, { status: 'draft' })
+      await advance(0)
+      expect(await read('/posts/subject')).not.toContain(`/posts/${slug}`)
+    }
+  })
+
   test('shows a change whose event was lost within two minutes', async () => {
     const { read, advance, other, ids, hooks } = await openArchive()
     hooks.queryIndex = (next, { field }) =>
@@ -128,6 +169,21 @@ describe('the page of a post', () => {
     await advance(21_000)
     expect(await read('/posts/b')).toContain('/tags/sea')
   })
+
+  test.each(['/', '/posts/b'])(
+    'stops proxies from serving %s stale shortly before a scheduled publication',
+    async (path) => {
+      const { request, publish, clock, advance, warm } = await openArchive()
+      const readHeader = async () => (await request(path)).headers.get('cache-control')
+      await publish('later', 0, { publishedAt: new Date(clock.nowMs() + 200_000).toISOString() })
+      await warm([path])
+      expect(await readHeader()).toContain('stale-while-revalidate=30')
+      await advance(120_000)
+      expect(await readHeader()).toContain('stale-while-revalidate=0')
+      await advance(120_000)
+      expect(await readHeader()).toContain('stale-while-revalidate=30')
+    },
+  )
 
   test('is rendered again if an image size could not be read', async () => {
     const { read, publish, blog, warm, advance, renders } = await openArchive()

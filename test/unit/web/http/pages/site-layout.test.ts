@@ -119,11 +119,23 @@ describe('the sidebar', () => {
     const page = await read('/')
     const titles = [...page.matchAll(/<h2 id="side-\w+">([^<]*)</g)].map((match) => match[1])
     expect(titles).toEqual(['About me', 'Pile o’Tags', 'Stuff I use', 'Spam report', 'Colophon'])
-    expect(page).toContain('At least 1,234,567 comment spams killed since 2004.')
+    expect(page).toContain('At least 1,234,000 comment spams killed since 2004.')
     expect(page).toContain(
       '<img class="portrait" src="/media/me.png?a=&quot;b" alt="" width="96" height="96"',
     )
     expect(page.indexOf('>Riak</a>')).toBeLessThan(page.indexOf('>vim</a>'))
+  })
+
+  test.each([
+    [7, 0, '7'],
+    [99, 0, '99'],
+    [109, 0, '100'],
+    [1_999, 0, '1,900'],
+    [345, 1_234, '1,574'],
+  ])('rounds %d spam comments down before adding %d', async (killed, spamBefore, shown) => {
+    app.blog.site_settings = { ...app.blog.site_settings, spamSince: 2004, spamBefore }
+    app.blog.spam_report = { killed }
+    expect(await read('/')).toContain(`At least ${shown} comment spams`)
   })
 
   const ticked = { look: { blocks: [{ id: 'spam' }] } }
@@ -131,10 +143,10 @@ describe('the sidebar', () => {
   test('hides the spam report unless it is enabled or configured', async () => {
     app.blog.spam_report = { killed: 5_000 }
     expect(await read('/')).not.toContain('Spam report')
-    app.blog.spam_report = { killed: 5_001 }
+    app.blog.spam_report = { killed: 5_100 }
     app.blog.site_settings = { ...app.blog.site_settings, spamSince: 2026 }
     app.blog.change({ kind: 'settings' })
-    expect(await read('/')).toContain('At least 5,001 comment spams killed since 2026.')
+    expect(await read('/')).toContain('At least 5,100 comment spams killed since 2026.')
   })
 
   test('credits Akismet only if it is configured', async () => {
