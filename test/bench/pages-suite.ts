@@ -11,6 +11,7 @@ import { makePosts, makeText, seeded, writePosts } from './blog-data.ts'
 import type { HonoFloor } from './hono-floor.ts'
 import type { HttpLoad } from './http-load.ts'
 import { measureImport } from './import-posts.ts'
+import { measureLoops } from './loops.ts'
 import { measureWithBaseline } from './measure.ts'
 import { freePort } from './peer-process.ts'
 import type { Context, Suite } from './suite.ts'
@@ -23,6 +24,8 @@ const postCount = 400
 const commentsMax = 6
 /** Uncached reads cycle through this many posts, so that per-post caches do not dominate. */
 const uncachedPostCount = 100
+/** With the smallest memory budget, the pages of this many posts fit, but their rendered Markdown does not. */
+const revalidatedPostCount = 100
 const connections = 16
 
 const browserHeaders = {
@@ -40,9 +43,10 @@ const pageNames = [
 ] as const
 
 const basePathName = 'page.base-path'
+const publicationName = 'page.publication'
 
 export const pagesSuite: Suite = {
-  names: [...pageNames, basePathName, 'import.posts'],
+  names: [...pageNames, basePathName, publicationName, 'import.posts'],
 
   async run(context) {
     const { cleanUp } = context
@@ -59,6 +63,10 @@ export const pagesSuite: Suite = {
     })
     if (context.wants(basePathName))
       await measureBasePath(context, data, `/posts/${posts[0]?.slug ?? ''}`)
+    if (context.wants(publicationName)) {
+      const paths = posts.slice(0, revalidatedPostCount).map(({ slug }) => `/posts/${slug}`)
+      await measurePublication(context, data, paths)
+    }
     if (!pageNames.some(context.wants)) return
     const token = await createToken(data)
     const server = await startServe(data, context)
@@ -97,6 +105,51 @@ async function measureBasePath(context: Context, data: string, path: string): Pr
     floor: root.round,
   })
   await Promise.all([root.stop(), prefixed.stop()])
+}
+
+/** Compares revalidating old posts after a publication with the same on a server where nothing is published. */
+async function measurePublication(
+  context: Context,
+  data: string,
+  paths: readonly string[],
+): Promise<void> {
+  const start = async (name: string) => {
+    cpSync(data, `${data}-${name}`, { recursive: true })
+    const token = await createToken(`${data}-${name}`)
+    const server = await startServe(`${data}-${name}`, { env: { RINGPOST_MEMORY_MB: '288' } })
+    context.cleanUp(server.stop)
+    const send = async (path: string, init: RequestInit): Promise<void> => {
+      const response = await fetch(server.url + path, init)
+      const text = await response.text()
+      if (!response.ok) throw new Error(`${path}: ${text}`)
+    }
+    const publish = (tag: string) =>
+      send('/api/posts', {
+        method: 'POST',
+        headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
+        body: JSON.stringify({ title: 'News', body: 'Text', tags: [tag], status: 'published' }),
+      })
+    const readAll = (headers: Record<string, string>) =>
+      measureLoops((n) => send(paths[n] ?? '', { headers }), {
+        concurrency: 1,
+        seconds: 0,
+        batch: paths.length,
+      })
+    // The generated tags are about equally frequent. Without a rare one, any post could resize the tag cloud.
+    await publish('rare')
+    await readAll(browserHeaders)
+    // Bypassing the cache does the work of a revalidation, without waiting for the page to expire.
+    return { ...server, publish, revalidate: () => readAll(uncachedHeaders) }
+  }
+  const [idle, publishing] = [await start('idle'), await start('publishing')]
+  await measureWithBaseline(context, {
+    name: publicationName,
+    unit: 'requests/s',
+    pid: publishing.pid,
+    program: () => publishing.publish('notes').then(publishing.revalidate),
+    floor: idle.revalidate,
+  })
+  await Promise.all([idle.stop(), publishing.stop()])
 }
 
 /** @returns a token with write scope. */
