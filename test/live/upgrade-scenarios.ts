@@ -58,7 +58,6 @@ async function* posts({ first, second }: Upgrade) {
   )
 }
 
-/** The old release indexes these posts differently. */
 async function* indexes({ first, second, admin }: Upgrade) {
   async function publish(title: string): Promise<void> {
     const path = `/admin/posts/${(await second.publish(title)).id}`
@@ -75,6 +74,31 @@ async function* indexes({ first, second, admin }: Upgrade) {
   await eventually(async () => expect(await first.page('/api/posts?kind=page')).toContain(page.id))
   await eventually(async () =>
     expect(await first.page('/authors/omar')).toMatch(/Later duet.*Earlier duet/s),
+  )
+}
+
+/** The old release writes no index rows for field queries, and does not know canonical URLs. */
+async function* typedPosts({ first, second }: Upgrade) {
+  const schema = { type: 'object', title: 'Boat', properties: { price: { type: 'number' } } }
+  await second.api('PATCH /settings', { kinds: [{ name: 'boat', schema }] })
+  const publish = (server: Server, title: string, price: number, more = {}) =>
+    server.publish(title, { type: 'boat', data: { price }, ...more })
+  await publish(second, 'Barge', 30)
+  yield
+  const canonicalUrl = 'https://boats.example/skiff'
+  const repriced = await publish(first, 'Skiff', 5, { canonicalUrl })
+  const sold = await publish(first, 'Yawl', 40)
+  await publish(first, 'Raft', 1)
+  await publish(second, 'Ketch', 50)
+  await second.api(`PATCH /posts/${repriced.id}`, { data: { price: 20 } })
+  await second.api(`PATCH /posts/${sold.id}`, { status: 'draft' })
+  yield
+  const query = '/api/posts?type=boat&data.price[gte]=10&order=data.price&total=true'
+  await eventually(async () =>
+    expect(JSON.parse(await first.page(query))).toMatchObject({
+      posts: [{ title: 'Skiff', canonicalUrl }, { title: 'Barge' }, { title: 'Ketch' }],
+      total: 3,
+    }),
   )
 }
 
@@ -292,6 +316,7 @@ async function* settings({ first, second }: Upgrade) {
 export const scenarios: readonly ((upgrade: Upgrade) => AsyncGenerator)[] = [
   posts,
   indexes,
+  typedPosts,
   comments,
   subscribers,
   erasure,
