@@ -51,7 +51,8 @@ export function readImageSize(bytes: Uint8Array): ImageDimensions | undefined {
   }
 }
 
-const imagePattern = /<img src="(https?:\/\/[^"?#]+)?(\/media\/[^"]+)"[^>]*>/g
+/** Allows a base path, but not an image proxy's, which contains a host name or options. A proxy may resize the image. */
+const imagePattern = /<img src="(https?:\/\/[^"/]+(?:\/[\w~-]+)*)?(\/media\/[^"]+)"[^>]*>/g
 const hasSize = /\s(?:width|height)="/
 const hasSrcset = /\ssrcset="/
 

@@ -60,6 +60,15 @@ describe('image dimensions', () => {
     expect(reads()).toBe(0)
   })
 
+  test.each([
+    'https://cdn.example/cdn-cgi/image/width=200',
+    'https://web.archive.org/web/2020/https://blog.example',
+    'https://i0.wp.com/blog.example',
+  ])('are not added to an upload that is served through %s', async (proxy) => {
+    const html = uploadedImage.replace('/media/', `${proxy}/media/`)
+    expect((await sizes(png).put(html)).html).toBe(html)
+  })
+
   test('are looked up for at most 100 images per post', async () => {
     const { put, reads } = sizes(png)
     const many = Array.from({ length: 1_000 }, (_, n) =>
