@@ -58,7 +58,7 @@ export function AddedField({
         ['', no],
         ['yes', yes],
       ]}
-      chosen={props.value}
+      chosen={props.value && 'yes'}
     />
   )
 }

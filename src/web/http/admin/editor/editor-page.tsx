@@ -40,7 +40,6 @@ import {
   type PostFormValues,
   type FormFieldName,
   formFieldNames,
-  toFormValues,
 } from './post-form.ts'
 import { formatHeads, type Heads } from '../../../../common/heads.ts'
 import { formatSource, type Source } from './save-request.ts'
@@ -259,11 +258,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
   const bar = toolbarProps(context, post)
   const form = { typed, errors, settings, lang: contentLanguage(context) }
   const { lang, dir = 'ltr' } = documentLanguage(settings.language)
-  const fieldProps = createFieldProps<FormFieldName | AddedFieldName>(
-    // The form submits every input, so a missing value must not appear as an empty one.
-    { ...(post && toFormValues(post)), ...typed },
-    errors,
-  )
+  const fieldProps = createFieldProps<FormFieldName | AddedFieldName>(typed, errors)
   const admin = useAdminMessages()
   const messages = admin.editor
   /** The post settings, in display order. */
@@ -292,7 +287,9 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
     language: <LanguageField {...form} />,
     ...mapAddedFields(({ kind }, name) => {
       const { label, hint } = admin.textFields[name as 'summary' | AddedFieldName]
-      return <AddedField kind={kind} {...fieldProps(name)} label={label} hint={hint} />
+      // The form submits every input, so a missing value must not appear as an empty one.
+      const value = typed[name] ?? post?.[name]?.toString() ?? ''
+      return <AddedField {...fieldProps(name)} {...{ kind, label, hint, value }} />
     }),
     math: <MathField {...form} />,
     kind: <ContentType {...form} post={post} />,
