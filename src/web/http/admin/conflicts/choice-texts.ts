@@ -12,40 +12,35 @@ interface Dispute {
   readonly versions: readonly { readonly text: string }[]
 }
 
-/** @returns a text for each version. */
-function listChoiceTexts({ field, base, versions }: Dispute): readonly string[] {
-  const texts = versions.map(({ text }) => text)
-  if (field !== 'body' || base === undefined || texts.length !== 2) return texts
-  if ([base, ...texts].some(({ length }) => length > passageCharsMax)) return texts
-  const [earlier = '', later = ''] = texts
+/** A text for each version. Undefined if each choice gives only what its author wrote. */
+type ChoiceTexts = readonly string[] | undefined
+
+function listChoiceTexts({ field, base, versions }: Dispute): ChoiceTexts {
+  if (field !== 'body' || base === undefined || versions.length !== 2) return undefined
+  const [earlier = '', later = ''] = versions.map(({ text }) => text)
+  if ([base, earlier, later].some(({ length }) => length > passageCharsMax)) return undefined
   const choices = mergeChoices({ base, earlier, later })
-  return [choices.earlier, choices.later]
+  const isWhole = choices.earlier === earlier && choices.later === later
+  return isWhole ? undefined : [choices.earlier, choices.later]
 }
 
 /** Later typing can collide with a whole side, but still fit into the result of each choice. */
 export function listTypedChoiceTexts(overlap: Overlap): {
-  readonly texts: readonly string[]
-  readonly lacksLaterTyping: boolean
+  readonly choices: ChoiceTexts
+  readonly hasLaterTyping: boolean
 } {
-  const { versions, joined, text: current, isEdited = false } = overlap
-  const texts = listChoiceTexts(overlap)
-  const isWhole = versions.every(({ text }, at) => text === texts[at])
-  if (isWhole || joined === undefined) return { texts, lacksLaterTyping: isEdited }
-  const merged = texts.map((text) => mergeText(joined, text, current))
-  return merged.some(({ conflicts }) => conflicts.length > 0)
-    ? { texts, lacksLaterTyping: isEdited }
-    : { texts: merged.map(({ text }) => text), lacksLaterTyping: false }
+  const { joined, text: current, isEdited = false } = overlap
+  const choices = listChoiceTexts(overlap)
+  const merged = joined !== undefined && choices?.map((text) => mergeText(joined, text, current))
+  return merged && merged.every(({ conflicts }) => conflicts.length === 0)
+    ? { choices: merged.map(({ text }) => text), hasLaterTyping: false }
+    : { choices, hasLaterTyping: isEdited }
 }
 
 /** @returns the texts for the hidden and the shown side. */
-export function listSavedChoiceTexts(conflict: ConflictView): readonly string[] {
-  const { field, base, hidden, shown } = conflict
-  const isKnown = [base, hidden, shown].every((side) => side?.isUnreadable === false)
-  return listChoiceTexts({
-    field,
-    base: isKnown ? base?.text : undefined,
-    versions: [hidden, shown],
-  })
+export function listSavedChoiceTexts({ field, base, hidden, shown }: ConflictView): ChoiceTexts {
+  if ([base, hidden, shown].some((side) => side?.isUnreadable)) return undefined
+  return listChoiceTexts({ field, base: base?.text, versions: [hidden, shown] })
 }
 
 /** Whether a working copy that has joined both sides of a saved conflict now has the result of a choice. */
@@ -56,13 +51,14 @@ export function isChosen(
 ): boolean {
   const { field, at, hidden, shown } = conflict
   if (field !== 'body' && field !== 'title') return true
-  const isRemoved = (): boolean => {
+  const isPresent = (text: string): boolean => {
+    if (!isBlank(text))
+      return `\n${typed[field]}\n`.includes(`\n${text.replace(/^\n+|(?<!\n)\n+$/g, '')}\n`)
     const lines = at && lineMap(savedBody, typed.body)?.(at)
     return lines !== undefined && isBlank(sliceLines(typed.body, lines))
   }
-  return [hidden.text, shown.text, ...listSavedChoiceTexts(conflict)].some((text) =>
-    isBlank(text)
-      ? isRemoved()
-      : `\n${typed[field]}\n`.includes(`\n${text.replace(/^\n+|(?<!\n)\n+$/g, '')}\n`),
+  return (
+    [hidden.text, shown.text].some(isPresent) ||
+    (listSavedChoiceTexts(conflict) ?? []).some(isPresent)
   )
 }

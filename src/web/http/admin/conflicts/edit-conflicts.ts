@@ -114,16 +114,6 @@ async function renderPassage(
   return parsePassage(body, html)
 }
 
-async function renderSides(
-  context: AdminContext,
-  copy: WorkingCopyView,
-  sides: readonly { readonly text: string }[],
-  choiceTexts: readonly string[],
-): Promise<EditConflict['sides']> {
-  if (sides.every(({ text }, at) => text === choiceTexts[at])) return undefined
-  return Promise.all(sides.map(({ text }) => renderPassage(context, copy, 'body', text)))
-}
-
 function formatHeading({ locale }: AdminContext, names: readonly string[], field: string): string {
   const { changedBy, changedTwice } = locale.admin.conflicts
   const [name = locale.admin.actors.somebody, ...others] = new Set(names.toSorted(compareText))
@@ -152,21 +142,24 @@ export async function describeOverlap(
   const names = await Promise.all(
     versions.map((version) => readAuthorNames(context, copy.postId, overlap, version)),
   )
+  const render = (text: string) => renderPassage(context, copy, field, text)
   const offer = async (title: string, label: string, to?: string): Promise<ConflictOption> => ({
     title,
     label,
-    passage: await renderPassage(context, copy, field, to ?? from),
+    passage: await render(to ?? from),
     action: to === undefined ? { id } : { id, edit: { from, to } },
   })
   const useVersion = new Set(names).size < names.length ? messages.useThis : messages.useVersionBy
   const subject = field === 'body' ? messages.samePassage : diff.fields.title
-  const { texts, lacksLaterTyping } = listTypedChoiceTexts(overlap)
+  const { choices, hasLaterTyping } = listTypedChoiceTexts(overlap)
+  const written = versions.map(({ text }) => text)
+  const texts = choices ?? written
   return omitRepeatingOption({
     id,
-    hasLaterTyping: lacksLaterTyping,
-    sides: await renderSides(context, copy, versions, texts),
+    hasLaterTyping,
+    sides: choices && (await Promise.all(written.map(render))),
     heading: versions.length < 2 ? diff.titles[field] : formatHeading(context, names, subject),
-    original: base === undefined ? undefined : await renderPassage(context, copy, field, base),
+    original: base === undefined ? undefined : await render(base),
     versions: await Promise.all(
       names.map((name, at) => offer(name, fill(useVersion, { name }), texts[at])),
     ),
@@ -180,6 +173,29 @@ export async function describeOverlap(
   })
 }
 
+/** Whether the shown side is no longer the text that its author saved. */
+function isEditedSince(saved: ConflictView, { values }: WorkingCopyView): boolean {
+  const { field, shown } = saved
+  if (!isInPlace(saved) || (shown.by === '' && !shown.isUnreadable)) return true
+  return (field === 'body' || field === 'title') && !values[field].includes(shown.text.trim())
+}
+
+/** @returns undefined if the user cannot make this choice. */
+function createAction(
+  { signedIn }: AdminContext,
+  post: PostView,
+  saved: ConflictView,
+  resolution: 'hidden' | 'shown' | 'both',
+  text?: string,
+): ResolveAction | undefined {
+  const { id, hidden } = saved
+  const isLive = post.status === 'published'
+  if (id !== getStoredId(saved) || (isLive && !hasRole(signedIn.role, 'author'))) return undefined
+  if (resolution !== 'shown' && (!isInPlace(saved) || hidden.isUnreadable)) return undefined
+  const action = { id, was: post.revision, isLive, resolution }
+  return text === undefined ? action : { ...action, resolution: 'own', text }
+}
+
 /** @param isShared - another conflict is about the same lines, and could not be resolved after they have changed. */
 async function describeSavedConflict(
   context: AdminContext,
@@ -190,80 +206,70 @@ async function describeSavedConflict(
 ): Promise<EditConflict> {
   const saved = joinEnds(ends, post.body)
   const isSplitMove = ends.length > 1
-  const { web, signedIn, locale } = context
-  const messages = locale.admin.conflicts
   const { id, field, base, hidden, shown } = saved
+  const { admin } = context.locale
+  const messages = admin.conflicts
   const displayNameOf = await loadDisplayNames(context, [hidden, shown])
   const name = displayNameOf(hidden.by)
   const other = displayNameOf(shown.by)
-  const isLive = post.status === 'published'
-  const mayResolve = id === getStoredId(saved) && (!isLive || hasRole(signedIn.role, 'author'))
-  const mayReplace = mayResolve && isInPlace(saved) && !hidden.isUnreadable
-  const isEdited =
-    !isInPlace(saved) ||
-    (shown.by === '' && !shown.isUnreadable) ||
-    ((field === 'body' || field === 'title') && !copy.values[field].includes(shown.text.trim()))
-  const [hiddenText = hidden.text, shownText = shown.text] =
-    isEdited || isSplitMove || isShared ? [] : listSavedChoiceTexts(saved)
+  const isEdited = isEditedSince(saved, copy)
+  const choices = isEdited || isSplitMove || isShared ? undefined : listSavedChoiceTexts(saved)
+  const [hiddenText = hidden.text, shownText = shown.text] = choices ?? []
   const isShownCurrent = shownText === shown.text
-  const seen = { id, was: post.revision, isLive }
-  const describeSide = async (side: 'hidden' | 'shown', text: string, role: string) => {
-    const { by, savedAt, isUnreadable } = saved[side]
-    const action: ResolveAction =
-      text === saved[side].text
-        ? { ...seen, resolution: side }
-        : { ...seen, resolution: 'own', text }
+  const render = (text: string) => renderPassage(context, copy, field, text)
+  const choose = createAction.bind(undefined, context, post, saved)
+  const describeSide = async (side: 'hidden' | 'shown', text: string, label: string) => {
+    const { by, savedAt, isUnreadable, text: written } = saved[side]
+    const role = side === 'shown' ? messages.currentVersion : messages.otherVersion
     return {
       title: name === other && isShownCurrent ? role : displayNameOf(by),
+      label: fill(label, { name: displayNameOf(by) }),
       savedAt,
-      passage: isUnreadable ? undefined : await renderPassage(context, copy, field, text),
-      action: (side === 'shown' ? mayResolve : mayReplace) ? action : undefined,
+      passage: isUnreadable ? undefined : await render(text),
+      action: choose(side, text === written ? undefined : text),
     }
   }
-  const describeBoth = async (): Promise<ConflictOption> => ({
-    title: messages.bothVersions,
-    passage: await renderPassage(context, copy, field, combineSides(saved, post.body).text),
-    label: messages.keepBoth,
-    action: { ...seen, resolution: 'both' },
-  })
-  const describeCurrent = async (): Promise<ConflictOption> => ({
-    title: messages.currentText,
-    passage: await renderPassage(context, copy, field, shown.text),
-    label: messages.keepCurrent,
-    action: mayResolve ? { ...seen, resolution: 'shown' } : undefined,
+  const offer = async (choice: 'shown' | 'both', title: string, label: string, text: string) => ({
+    title,
+    label,
+    passage: await render(text),
+    action: choose(choice),
   })
   const isDeletion = field === 'status' && hidden.text === 'deleted'
-  const keep = isEdited || name === other ? messages.keepCurrent : messages.keepVersionBy
   const replace = name === other ? messages.useThis : messages.useVersionBy
-  const kind = (await web.layoutCache.settings()).kinds.find((each) => each.name === post.type)
-  const subject = field === 'body' ? messages.samePassage : conflictName(saved, kind, locale.admin)
+  const keep = isEdited || name === other ? messages.keepCurrent : messages.keepVersionBy
+  const { kinds } = await context.web.layoutCache.settings()
+  const kind = kinds.find((each) => each.name === post.type)
+  const subject = field === 'body' ? messages.samePassage : conflictName(saved, kind, admin)
   return omitRepeatingOption({
     id,
     saved,
     isSplitMove,
-    sides: await renderSides(context, copy, [hidden, shown], [hiddenText, shownText]),
+    sides: choices && (await Promise.all([hidden.text, shown.text].map(render))),
     heading: isDeletion
       ? fill(messages.deletedBy, { name, other })
       : formatHeading(context, [name, other], subject),
-    original:
-      base?.isUnreadable === false
-        ? await renderPassage(context, copy, field, base.text)
-        : undefined,
+    original: base?.isUnreadable === false ? await render(base.text) : undefined,
     versions: [
-      {
-        ...(await describeSide('hidden', hiddenText, messages.otherVersion)),
-        label: fill(isDeletion ? messages.deletePost : replace, { name }),
-      },
-      {
-        ...(await describeSide('shown', shownText, messages.currentVersion)),
-        label: fill(isDeletion ? messages.keepPost : isShownCurrent ? keep : replace, {
-          name: other,
-        }),
-      },
+      await describeSide('hidden', hiddenText, isDeletion ? messages.deletePost : replace),
+      await describeSide(
+        'shown',
+        shownText,
+        isDeletion ? messages.keepPost : isShownCurrent ? keep : replace,
+      ),
     ],
-    current: isShownCurrent ? undefined : await describeCurrent(),
+    current: isShownCurrent
+      ? undefined
+      : await offer('shown', messages.currentText, messages.keepCurrent, shown.text),
     both:
-      mayReplace && !isSplitMove && offersBoth(saved, post.body) ? await describeBoth() : undefined,
+      choose('both') && !isSplitMove && offersBoth(saved, post.body)
+        ? await offer(
+            'both',
+            messages.bothVersions,
+            messages.keepBoth,
+            combineSides(saved, post.body).text,
+          )
+        : undefined,
   })
 }
 

@@ -33,7 +33,7 @@ interface Renderer {
 }
 
 /** The characters that are rendered for each version. Later changes are shown as Markdown. */
-export const renderedCharsMax = 120_000
+const renderedCharsMax = 120_000
 /** The least that a block counts for, on the main thread and in the worker. */
 const blockCostMin = { light: 400, heavy: 20_000 }
 /** A longer unchanged block is not shown as context. */
