@@ -6,7 +6,7 @@
 
 import { slug } from 'github-slugger'
 import { LRUCache } from 'lru-cache'
-import { Lexer, Marked, type Token } from 'marked'
+import { Marked } from 'marked'
 
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
@@ -108,11 +108,6 @@ export function renderPost(
   for (const error of formulas.errors)
     warn({ kind: 'formula', source: error.source, reason: error.message })
   return { html: complete, warnings: [...warnings.values()] }
-}
-
-/** Tokenises the content of one paragraph of a post. Check `isHeavy` first. */
-export function lexInline(source: string): readonly Token[] {
-  return Lexer.lexInline(source, new Marked(...postSyntax(source, createFootnotes())).defaults)
 }
 
 /** As `isHeavy`. With TeX macros, even a short post can use up the whole math budget. */

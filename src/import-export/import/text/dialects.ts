@@ -15,10 +15,8 @@
  */
 
 import { nameToEmoji } from 'gemoji'
-import type { MarkedToken, Token } from 'marked'
-import { isHeavy, lexInline } from '../../../content/markdown/markdown.ts'
 import { applyEdits, replaceMatches, type Edit } from '../../../content/syntax/fences.ts'
-import { splitMarkdownBlocks } from '../../../content/syntax/markdown-blocks.ts'
+import { htmlTagSource, splitMarkdownBlocks } from '../../../content/syntax/markdown-blocks.ts'
 import { placeholderSource, rewriteProse, type Literals } from './literals.ts'
 import { fromKramdown, keepCodeInCells, unwrapAttributeLists } from './kramdown.ts'
 import { convertGists } from './links.ts'
@@ -174,9 +172,15 @@ function rewriteInline(text: string, marker: string, rewrite: (inline: string) =
 const withHighlights = (text: string): string =>
   rewriteInline(text, '==', (inline) => inline.replace(highlight, '<mark>$1</mark>'))
 
-const strong = /(?<![*\\])\*\*(?=[^\s*])([^*]*[^\s*])(\s*)\*\*(?!\*)/g
-/** Stands for an asterisk that is not literal text. A Unicode noncharacter. */
-const usedAsterisk = '\ufdd0'
+/**
+ * Pairs asterisks from left to right, as kramdown does, and skips those in link targets and tags. Wrapped and nested
+ * phrases must match too, or their end would open the next pair. Only a plain phrase may end in whitespace.
+ */
+const strong = new RegExp(
+  String.raw`\]\([^()\s]*|${htmlTagSource}|(?<!\\)(\*{2,4})(?=[^\s*])` +
+    String.raw`([^*\n]*[^\s*][ \t\u00a0]+|(?:\*?[^*])+(?<=\S))(?:\1|\*{2,})`,
+  'gi',
+)
 
 /**
  * Converts bold text that the renderer would ignore: `**` between inner punctuation and a letter, or a closing `**`
@@ -187,28 +191,20 @@ const usedAsterisk = '\ufdd0'
  */
 function withBold(text: string, isLoose: boolean): string {
   const convertPair = (found: RegExpExecArray): string | undefined => {
-    const { 0: pair, 1: label = '', 2: blank = '', index, input } = found
-    if (pair.includes('\n')) return undefined
+    const { 0: pair, 1: marker, 2: content = '', index, input } = found
+    const next = input.charAt(index + pair.length)
+    if (marker !== '**' || next === '*' || pair.includes('\n')) return undefined
+    const label = content.trimEnd()
+    const blank = content.slice(label.length)
     if (!isLoose && !(blank.endsWith('\u00a0') && isLetter(label.charAt(0)))) return undefined
     const isIgnored =
       blank !== '' ||
       (/^[\p{P}\p{S}]/u.test(label) && isLetter(input.charAt(index - 1))) ||
-      (/[\p{P}\p{S}]$/u.test(label) && isLetter(input.charAt(index + pair.length)))
+      (/[\p{P}\p{S}]$/u.test(label) && isLetter(next))
     return isIgnored ? `<strong>${label}</strong>${blank}` : undefined
   }
-  const convertTokens = (source: string, tokens: readonly Token[]): string => {
-    const parts = (tokens as readonly MarkedToken[]).map((token) => {
-      if (token.type === 'text') return token.raw
-      const raw = 'tokens' in token ? convertTokens(token.raw, token.tokens) : token.raw
-      return raw.replaceAll('*', usedAsterisk)
-    })
-    const converted = replaceMatches(parts.join(''), strong, convertPair)
-    return source.replace(tokens.map(({ raw }) => raw).join(''), () => converted)
-  }
   return rewriteInline(text, isLoose ? '**' : '\u00a0**', (inline) =>
-    isHeavy(inline) || inline.includes(usedAsterisk)
-      ? inline
-      : convertTokens(inline, lexInline(inline)).replaceAll(usedAsterisk, '*'),
+    replaceMatches(inline, strong, convertPair),
   )
 }
 

@@ -81,6 +81,8 @@ test.each([
   '[Flour](/a**b:**c) <a title="**b:**c">d</a>',
   '| A | B |\n| - | - |\n| **a | b **c |',
   '**Rye\nbread:**bake, then **cool',
+  '**Rye****bread**, or ****wheat****, or **oats**',
+  'Copy src/**/*.js and **rye**, or **wheat**',
 ])('leaves valid bold text and unrelated asterisks unchanged: %j', (text) => {
   expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(text)
   expect(convertDialect(text)).toBe(text)
@@ -96,6 +98,12 @@ test.each([
   ['- a **b\n- **[C](/c):**d', '- a **b\n- <strong>[C](/c):</strong>d'],
   ['| **A:**b |\n| - |', '| <strong>A:</strong>b |\n| - |'],
   ['<div>**A:**b</div>', '<div><strong>A:</strong>b</div>'],
+  ['**Note:**see **this**, or foo**bar**', '<strong>Note:</strong>see **this**, or foo**bar**'],
+  ['**黑麦 **和**小麦 **和**盐**', '<strong>黑麦</strong> 和<strong>小麦</strong> 和**盐**'],
+  ['a**"b"**c, d**"e"**f', 'a<strong>"b"</strong>c, d<strong>"e"</strong>f'],
+  ['*a **b:**c d*', '*a <strong>b:</strong>c d*'],
+  ['**https://a.example/b:**c', '<strong>https://a.example/b:</strong>c'],
+  ['2**3\n**A:**b', '2**3\n<strong>A:</strong>b'],
 ])('converts only the bold text that would show its asterisks: %j', (text, expected) => {
   expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(expected)
 })
