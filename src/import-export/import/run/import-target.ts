@@ -450,7 +450,9 @@ export class ImportTarget {
     const isPublic = existing?.status === 'published'
     const withheld = this.#withhold(source, last)
     if (doubt === 'item' && (isPublic || last.status === 'published')) return withheld
-    if (doubt === undefined || !isPublic || isSame(source, last)) return source
+    if (doubt === undefined || !isPublic) return source
+    // Drafts from releases up to 0.5.0 lack `isDoubtful`.
+    if (isSame(source, { ...last, isDoubtful: source.isDoubtful === true })) return last
     if (!(await this.#readHistory(existing.id)).some(isStatusChoice)) return withheld
     const publishedAt = source.publishedAt ?? existing.publishedAt
     return { ...source, status: 'published', publishedAt, isDoubtful: false }

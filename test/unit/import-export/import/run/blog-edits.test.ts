@@ -47,9 +47,9 @@ function importFile(fields: object = {}, text = body, isDryRun = false): Promise
 }
 
 /** Stores the post without a log entry of this release. */
-async function importWithEarlierRelease(status: PostInput['status'] = 'published'): Promise<void> {
+async function importWithEarlierRelease(input: PostInput = {}): Promise<void> {
   const fields = { title: 'Swarms', body, author: '', publishedAt: '2020-01-01T00:00:00Z' }
-  await blog.posts.create({ ...fields, status }, { id, by: 'import' })
+  await blog.posts.create({ ...fields, status: 'published', ...input }, { id, by: 'import' })
 }
 
 describe('after an import by an earlier release', () => {
@@ -340,6 +340,15 @@ describe('a source that may be hidden', () => {
     expect(await read()).toMatchObject({ status: 'published', summary: 'Mine', body: corrected })
   })
 
+  test('does not update an earlier release’s draft that an author has edited and published', async () => {
+    await importWithEarlierRelease({ status: 'draft', aliases: ['swarms'] })
+    const { revision } = await edit({ status: 'published', publishedAt: '2021-01-01T00:00:00Z' })
+    addDoubt()
+    const notes = await importFile()
+    expect(await read()).toMatchObject({ revision, publishedAt: '2021-01-01T00:00:00.000Z' })
+    expect(notes).toMatch(stillPublic)
+  })
+
   test('leaves a post public that an author published after its source became hidden', async () => {
     addDoubt()
     await importFile()
@@ -383,7 +392,7 @@ test('a conflict shows the changed source if this release imported the post', as
 
 test.each([
   ['this', () => importFile({ draft: true })],
-  ['an earlier', () => importWithEarlierRelease('draft')],
+  ['an earlier', () => importWithEarlierRelease({ status: 'draft' })],
 ])('a hidden source does not update a published draft from %s release', async (_, importDraft) => {
   await importDraft()
   const { revision } = await edit({ status: 'published' })
