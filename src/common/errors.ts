@@ -245,6 +245,14 @@ export function ignoreProvisionalAbsence(error: unknown): undefined {
   if (!(error instanceof ProvisionalAbsenceError)) throw error
 }
 
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
+
+export function asError(error: unknown): Error {
+  return error instanceof Error ? error : new Error(String(error))
+}
+
 /** The error's system code, such as `ENOENT`, if it has one. */
 export function systemCode(error: unknown): string | undefined {
   const code = error instanceof Error && 'code' in error ? error.code : undefined

@@ -5,7 +5,7 @@
  * it again.
  */
 
-import { isSingleObjectError, type StoreErrorCode } from './errors.ts'
+import { errorMessage, isSingleObjectError, type StoreErrorCode } from './errors.ts'
 import type { JobName } from './job-table.ts'
 import type { Clock, Log } from './ports.ts'
 import { chooseLogLevel } from './unsettled.ts'
@@ -56,7 +56,7 @@ export class FailedItems {
   }
 
   add(key: string, cause: unknown): void {
-    const error = cause instanceof Error ? cause.message : String(cause)
+    const error = errorMessage(cause)
     if (!this.#items.has(key)) {
       const count = this.list().length
       if (count >= failedItemsMax) return

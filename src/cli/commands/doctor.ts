@@ -1,7 +1,7 @@
 /** `ringpost doctor`: checks the configuration, the cluster and the stored data, and suggests fixes. */
 
 import { pluralise } from '../../common/text.ts'
-import { StoreError } from '../../common/errors.ts'
+import { errorMessage, StoreError } from '../../common/errors.ts'
 import type { KeyVerification } from '../../web/spam/spam-check.ts'
 import {
   assessAkismetKey,
@@ -109,7 +109,7 @@ async function checkMail(account: MailAccount | undefined): Promise<Finding> {
     await openMailer(account).verify()
     return ok(`the mail server accepts the credentials in SMTP_URL; the sender is ${account.from}`)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     return wrong(
       `cannot send email: ${reason}`,
       /certificate/i.test(reason)

@@ -20,7 +20,7 @@ import { openCommandStore, type StoreRequest } from '../../assembly/store/open-s
 import { formatImportCounts, showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { ImportUpdate } from '../../assembly/server/imports.ts'
-import { systemCode } from '../../common/errors.ts'
+import { errorMessage, systemCode } from '../../common/errors.ts'
 
 export interface ImportRun {
   /** The name shown in the list of imports. */
@@ -85,7 +85,7 @@ async function openPath(path: string): Promise<ExportArchive> {
     if (archive !== undefined) return archive
     throw new ArchiveError('no export manifest.json found; the archive may be incomplete')
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error)
+    const message = errorMessage(error)
     const reason = systemCode(error) === 'ENOENT' ? 'there is no such file or folder' : message
     throw new CommandError(`cannot import ${path}: ${reason}`, 2, { cause: error })
   }

@@ -13,7 +13,7 @@
  * attempts that.
  */
 
-import { DiskRefusalError } from '../errors.ts'
+import { asError, DiskRefusalError } from '../errors.ts'
 import type { Disk, DiskChange, DiskRange, Log } from '../ports.ts'
 import {
   assertWritable,
@@ -259,10 +259,6 @@ class LevelDisk implements CompactableDisk {
 function concurrentWriterError(folder: string): DiskRefusalError {
   const message = `another process wrote to ${folder} while it was not writable: restart this process`
   return new DiskRefusalError(message)
-}
-
-function asError(error: unknown): Error {
-  return error instanceof Error ? error : new Error(String(error))
 }
 
 /*

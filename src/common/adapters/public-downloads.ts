@@ -16,7 +16,7 @@ import { isIP, type LookupFunction, BlockList } from 'node:net'
 import { promisify } from 'node:util'
 import { brotliDecompress, inflateRaw, unzip } from 'node:zlib'
 
-import { systemCode } from '../errors.ts'
+import { asError, errorMessage, systemCode } from '../errors.ts'
 import { limits } from '../limits.ts'
 import type { FetchOptions, FetchFailure, PostContent, PublicWeb } from '../ports.ts'
 import { parseUrl } from '../text.ts'
@@ -124,7 +124,7 @@ function toFetchFailure(error: unknown, signal: AbortSignal): FetchFailure {
     ECONNREFUSED: 'the connection was refused',
     ECONNRESET: 'the connection was reset',
   }
-  const message = error instanceof Error ? error.message : String(error)
+  const message = errorMessage(error)
   return {
     reason: reasons[code ?? ''] ?? `the request failed (${code ?? message})`,
     isUnreachable: true,
@@ -194,7 +194,7 @@ function createGuardedLookup(options: DownloadOptions): LookupFunction {
     checked(host).then(
       (found) =>
         all === true ? callback(null, found) : callback(null, found[0].address, found[0].family),
-      (error: unknown) => callback(error instanceof Error ? error : new Error(String(error)), []),
+      (error: unknown) => callback(asError(error), []),
     )
   }
 }

@@ -2,6 +2,7 @@
 
 import { Worker } from 'node:worker_threads'
 
+import { errorMessage } from '../errors.ts'
 import type { Thread, Threads } from '../ports.ts'
 
 /**
@@ -46,7 +47,7 @@ export function workerThreads(youngHeapMb?: number): Threads {
         notify?.(reason)
       }
       worker.on('message', (message: unknown) => receive?.(message))
-      worker.on('error', (error) => end(error instanceof Error ? error.message : String(error)))
+      worker.on('error', (error) => end(errorMessage(error)))
       worker.on('exit', (code) => end(`the thread ended with ${code}`))
       // Last, because `on('message')` keeps the process alive again.
       worker.unref()

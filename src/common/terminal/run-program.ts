@@ -2,7 +2,7 @@
 
 import { CommanderError, type Command } from 'commander'
 import { packageVersion } from '../package-version.ts'
-import { StoreError } from '../errors.ts'
+import { errorMessage, StoreError } from '../errors.ts'
 import { keepAlive } from '../keep-alive.ts'
 import { CommandError } from './command-error.ts'
 import { isLongRunning } from './shutdown.ts'
@@ -86,7 +86,7 @@ function formatError(error: unknown, doctor: string | undefined): string {
       doctor !== undefined && knownToDoctor.has(error.code) ? `; for advice, run ${doctor}` : ''
     return `ringpost: ${error.message} (${error.code})${advice}`
   }
-  const message = error instanceof Error ? error.message : String(error)
+  const message = errorMessage(error)
   const hint = 'set LOG_LEVEL=debug for a stack trace'
   return `ringpost: unexpected error: ${message.split('\n', 1)[0] ?? ''} (${hint})`
 }

@@ -9,6 +9,7 @@
 
 import { open, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { errorMessage } from '../../common/errors.ts'
 import { backupRecords, restoreRecords } from '../node/backup.ts'
 import { failed, plain, type ConsoleResult } from '../console/result.ts'
 import { nodeList } from '../console/ring-reports.ts'
@@ -39,7 +40,7 @@ export function createBackupCommands(
         try {
           return await work(file, scope === 'node' ? node.name : undefined)
         } catch (error) {
-          const reason = error instanceof Error ? error.message : String(error)
+          const reason = errorMessage(error)
           return failed([`The ${verb} failed: ${reason}`])
         }
       })

@@ -29,7 +29,7 @@ import { levelFolder, readNodeFile } from './node-file.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { sendNodeCommand } from './riak-admin.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
-import { ignoreMissing } from '../../common/errors.ts'
+import { errorMessage, ignoreMissing } from '../../common/errors.ts'
 
 interface CheckpointSource {
   readonly disk: Disk
@@ -181,6 +181,6 @@ function describeCheckpoint(
 }
 
 function describeFailure(targetPath: string, error: unknown): string {
-  const reason = error instanceof Error ? error.message : String(error)
+  const reason = errorMessage(error)
   return `the checkpoint ${targetPath} could not be written, and the partial copy was removed: ${reason}`
 }

@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import type { CompactableDisk } from '../../common/adapters/level-disk.ts'
+import { errorMessage } from '../../common/errors.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { ControlCommand, LongRunningCommands } from '../console/control-listener.ts'
@@ -22,7 +23,7 @@ export function createCompactCommand(
         const { bytesBefore, bytesAfter } = await disk.compact()
         return plain(`from ${formatSize(bytesBefore)} to ${formatSize(bytesAfter)}`)
       } catch (error) {
-        return failed([error instanceof Error ? error.message : String(error)])
+        return failed([errorMessage(error)])
       }
     })
 }

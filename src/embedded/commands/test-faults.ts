@@ -9,6 +9,7 @@
 import { resolve } from 'node:path'
 import { z } from 'zod'
 import { limitConcurrency } from '../../common/async.ts'
+import { errorMessage } from '../../common/errors.ts'
 import { tryParseJson } from '../../common/json.ts'
 import { CommandError, type ExitCode } from '../../common/terminal/command-error.ts'
 import {
@@ -72,7 +73,7 @@ export function createTestCommands(
       return { output: lines.join('\n'), exitCode: 0 }
     } catch (error) {
       return {
-        output: error instanceof Error ? error.message : String(error),
+        output: errorMessage(error),
         exitCode: error instanceof CommandError ? error.exitCode : 1,
       }
     }

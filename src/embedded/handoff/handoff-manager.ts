@@ -11,6 +11,7 @@
  * Source: basho/riak_core src/riak_core_vnode_manager.erl, riak_core_handoff_manager.erl.
  */
 
+import { errorMessage } from '../../common/errors.ts'
 import type { Clock, Log, Timer } from '../../common/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import { bkeyName, type Bkey } from '../objects/disk-keys.ts'
@@ -188,7 +189,7 @@ export class HandoffManager {
     } catch (error) {
       log.write('info', 'handoff failed and will be retried', {
         ...job,
-        reason: error instanceof Error ? error.message : String(error),
+        reason: errorMessage(error),
       })
       return false
     } finally {

@@ -25,7 +25,7 @@ import {
   type QuickJSContext,
   type QuickJSHandle,
 } from 'quickjs-emscripten-core'
-import { assert } from '../../common/errors.ts'
+import { assert, errorMessage } from '../../common/errors.ts'
 import { riakBuiltinNames, riakBuiltins } from './riak-builtins.ts'
 import { sandboxPrelude } from './sandbox-prelude.ts'
 import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
@@ -103,7 +103,7 @@ export async function openSandboxPool(): Promise<SandboxPool> {
         }
       } catch (error) {
         // A trap inside the engine, or a sandbox that cannot be closed: the engine is damaged.
-        const reason = error instanceof Error ? error.message : String(error)
+        const reason = errorMessage(error)
         return { lines: '', end: interrupt.stop ? 'stopped' : 'broken', reason, isReusable: false }
       }
     },

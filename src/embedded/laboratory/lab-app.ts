@@ -14,7 +14,7 @@
 import { readFile } from 'node:fs/promises'
 import { z } from 'zod'
 import { utf8 } from '../../common/bytes.ts'
-import { StoreError } from '../../common/errors.ts'
+import { errorMessage, StoreError } from '../../common/errors.ts'
 import { jsonBytes } from '../../common/json.ts'
 import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../common/ports.ts'
 import { parseUrl } from '../../common/text.ts'
@@ -251,7 +251,7 @@ export function createLab(
         ? json({ said: 'no such page' }, 400)
         : await routeRequest(request, url)
     } catch (error) {
-      const said = error instanceof Error ? error.message : String(error)
+      const said = errorMessage(error)
       return json({ said, outcome: error instanceof StoreError ? error.outcome : undefined }, 503)
     }
   }

@@ -8,6 +8,7 @@
 
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { errorMessage } from '../../common/errors.ts'
 import type { NodeEnvironment } from '../commands/host.ts'
 import {
   levelFolder,
@@ -180,7 +181,7 @@ export async function clusterCookie(
     await writeFile(path, `${generated}\n`, { mode: 0o600, flag: 'wx' }).catch(() => undefined)
   }
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     throw new CommandError(`the cookie file ${path} cannot be read: ${reason}`, 2)
   })
   const cookie = text.trim()

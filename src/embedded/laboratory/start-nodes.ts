@@ -10,6 +10,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout } from 'node:timers/promises'
+import { errorMessage } from '../../common/errors.ts'
 import { pluralise } from '../../common/text.ts'
 import { openLab } from './lab-app.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
@@ -99,7 +100,7 @@ async function openLabPage(
     terminal.print(`Open the Lab: http://127.0.0.1:${page.port}`)
     return { close: () => page.close().finally(() => texts.close()) }
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     terminal.printStderr(`The Lab page is unavailable: ${reason}`)
     return texts
   }

@@ -7,6 +7,7 @@
  */
 
 import { utf8, equalBytes } from '../../common/bytes.ts'
+import { errorMessage } from '../../common/errors.ts'
 import { atom, isAtomNamed, tuple, type Term } from '../terms/external-term.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
 import type { MapArgument } from './built-ins.ts'
@@ -168,7 +169,7 @@ function callRegistered(call: MapFunction, input: MapArgument, arg: Term): reado
 /** Converts an exception to a term. Only the message is included, to avoid leaking host details. */
 export function thrownTerm(error: unknown): Term {
   if (error instanceof ErlangError) return error.reason
-  const message = error instanceof Error ? error.message : String(error)
+  const message = errorMessage(error)
   return tuple(atom('error'), Buffer.from(message))
 }
 

@@ -10,6 +10,7 @@
  * Source: basho/riak_kv src/riak_kv_mrc_pipe.erl `mapred_stream_sink/3`, riak_kv_mrc_sink.erl.
  */
 
+import { asError } from '../../common/errors.ts'
 import type { Clock, Timer } from '../../common/ports.ts'
 import { RiakError } from '../objects/requests.ts'
 import {
@@ -202,7 +203,7 @@ function jobEndedError(): Error {
 function jobError(error: unknown): Error {
   const isTimeout = error instanceof RiakError && error.text === 'timeout'
   if (isTimeout) return new JobFailedError({ kind: 'timeout' })
-  return error instanceof Error ? error : new Error(String(error))
+  return asError(error)
 }
 
 function buildPipeline(context: JobContext, job: Job, calls: readonly PhaseCall[]): RowStream {

@@ -18,7 +18,7 @@
 
 import { deserialize, serialize } from 'node:v8'
 import { z } from 'zod'
-import { StoreError } from '../../common/errors.ts'
+import { errorMessage, StoreError } from '../../common/errors.ts'
 import type {
   Clock,
   Random,
@@ -474,7 +474,7 @@ export class Peers implements LinkOwner {
         throw new PeerError(this.self, error.message)
       }
       this.#options.log.write('error', 'request from a peer failed', { service, error })
-      throw new PeerError(this.self, error instanceof Error ? error.message : String(error))
+      throw new PeerError(this.self, errorMessage(error))
     }
   }
 }

@@ -12,7 +12,7 @@
  */
 
 import { equalVclocks, prune, startEpoch, type Vclock } from '../objects/vclock.ts'
-import { assert, DiskRefusalError } from '../../common/errors.ts'
+import { assert, DiskRefusalError, errorMessage } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, DiskChange, Log } from '../../common/ports.ts'
 import { KeyedQueue, Listeners } from '../../common/async.ts'
@@ -397,7 +397,7 @@ export class LocalVnodes implements VnodeTransport {
   private diskFailure(operation: string, error: unknown): string {
     // The disk has already logged why it rejects writes. Pass the reason on to the client.
     if (error instanceof DiskRefusalError) return `disk_failure: ${error.message}`
-    const message = error instanceof Error ? error.message : String(error)
+    const message = errorMessage(error)
     this.options.log.write('error', 'a vnode failed', { operation, message })
     return 'disk_failure'
   }

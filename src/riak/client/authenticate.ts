@@ -11,6 +11,7 @@
 import { once } from 'node:events'
 import { isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as startTls } from 'node:tls'
+import { asError } from '../../common/errors.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../protocol/messages.ts'
 import { ResponseDecoder } from './connection.ts'
@@ -77,7 +78,7 @@ function roundTrip(socket: Socket, frame: Buffer, expected: number): Promise<str
     }
     const failed = (error: unknown): void => {
       cleanUp()
-      reject(error instanceof Error ? error : new Error(String(error)))
+      reject(asError(error))
     }
     const closed = (): void => failed(new Error('it closed the connection during authentication'))
     const onData = (data: Buffer): void => {

@@ -21,7 +21,12 @@
  */
 
 import { Listeners } from '../../common/async.ts'
-import { OperationError, type StoreError, type StoreErrorCode } from '../../common/errors.ts'
+import {
+  errorMessage,
+  OperationError,
+  type StoreError,
+  type StoreErrorCode,
+} from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Log, Timer } from '../../common/ports.ts'
 import type { NodeAddress } from '../addresses.ts'
@@ -266,7 +271,7 @@ export class Dispatcher {
     try {
       request = job.call.request(Math.max(1, Math.ceil(job.deadlineMs - riakGraceMs - sentMs)))
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = errorMessage(error)
       return this.#fail(job, 'BLOG_BAD_REQUEST', reason)
     }
     this.#dequeue(job)

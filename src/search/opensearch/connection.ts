@@ -7,6 +7,7 @@
 import type { Client } from '@opensearch-project/opensearch'
 import { z } from 'zod'
 
+import { errorMessage } from '../../common/errors.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { OpenSearchSettings } from './settings.ts'
 
@@ -91,7 +92,7 @@ export function connectOpenSearch(
   function describe(error: unknown): OpenSearchError {
     const failure = failureSchema.safeParse(error).data?.meta
     if (failure === undefined) {
-      const message = error instanceof Error ? error.message : String(error)
+      const message = errorMessage(error)
       const reason = /wrong version number|packet length too long/.test(message)
         ? 'it does not use TLS'
         : message

@@ -1,6 +1,7 @@
 /** Shared by confirmation emails and posts: sends to the subscribers who are due, concurrently, and logs the outcome. */
 
 import { subscriberObjectKey } from '../../../../buckets/subscribers/subscriber.ts'
+import { errorMessage } from '../../../common/errors.ts'
 import type { JobName } from '../../../common/job-table.ts'
 import type { Blog, Subscriber } from '../../../store/blog/blog.ts'
 import type { EmailMessage, SubscriberTemplates } from '../email-message.ts'
@@ -65,7 +66,7 @@ export async function isAnyDue({ due }: Pick<DeliveryTask, 'due'>): Promise<bool
 
 /** Strips Nodemailer's prefixes from the SMTP reply. */
 function extractSmtpReply(error: unknown): string {
-  return (error instanceof Error ? error.message : String(error))
+  return errorMessage(error)
     .replace(/^Can't send mail - all recipients were rejected: /, '')
     .replace(/^(?:Message|Data command) failed: /, '')
     .replace(/^Reached maximum number of retries after /, 'The ')

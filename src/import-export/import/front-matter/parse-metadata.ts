@@ -7,6 +7,7 @@
 
 import { TomlError, parse as parseToml } from 'smol-toml'
 import { parseDocument } from 'yaml'
+import { errorMessage } from '../../../common/errors.ts'
 
 /** A string, a list or a table. Numbers, booleans and dates are strings, as written. */
 export type MetadataValue = string | readonly MetadataValue[] | MetadataTable
@@ -62,7 +63,7 @@ export function parseMetadata(source: string, language: MetadataLanguage): Parse
       metadata: toMetadataTable(parseToml(text, { integersAsBigInt: 'asNeeded' })),
     }
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error)
+    const message = errorMessage(error)
     if (error instanceof TomlError) {
       const sentence = message.replace(/^Invalid TOML document: |\n[^]*/g, '')
       return broken(`invalid TOML front matter, line ${error.line + 1}: ${sentence}`, isDeep(text))

@@ -8,6 +8,7 @@
  * Source: TryGhost/Ghost ghost/core/core/server/data/exporter, data/schema/schema.js.
  */
 
+import { errorMessage } from '../../../common/errors.ts'
 import { SourceError, type ImportedFile } from '../source/import-source.ts'
 import { asArray, asObject, asNumber, asString, stringFields } from '../text/json-values.ts'
 import { isJsonObject, type JsonObject } from '../../../common/json.ts'
@@ -71,7 +72,7 @@ function parseExportJson(json: string, path: string): unknown {
   try {
     return JSON.parse(json)
   } catch (cause) {
-    const where = cause instanceof Error ? cause.message : String(cause)
+    const where = errorMessage(cause)
     throw new SourceError(`${path} is not valid JSON and may be truncated (${where})`, {
       cause,
     })

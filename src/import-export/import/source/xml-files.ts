@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream'
 import { createReadStream, type ReadStream } from 'node:fs'
 import { open, readdir, stat } from 'node:fs/promises'
 import { createGunzip, type Gunzip } from 'node:zlib'
+import { errorMessage } from '../../../common/errors.ts'
 import { toArchiveError } from '../../export/archive.ts'
 import { openZip, type ZipReader } from '../../export/zip-reader.ts'
 import { limits } from '../../../common/limits.ts'
@@ -143,7 +144,7 @@ async function* limitExpansion(
     }
   } catch (error) {
     if (error instanceof SourceError) throw error
-    const message = error instanceof Error ? error.message : String(error)
+    const message = errorMessage(error)
     if (bytes === 0)
       throw new SourceError(`${name} cannot be unpacked: ${message}`, { cause: error })
     damaged?.()

@@ -10,6 +10,7 @@ import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 
 import { limitConcurrency } from '../../../common/async.ts'
+import { errorMessage } from '../../../common/errors.ts'
 import type { Clock, Log, Timer } from '../../../common/ports.ts'
 import type { Rendering } from '../../../content/syntax/render-result.ts'
 import { runTask, type HtmlTask, type RenderTask } from './render-tasks.ts'
@@ -71,7 +72,7 @@ export function createRenderWorker(
       if (result !== 'started' && worker === started) settle(result)
     })
     started.on('error', (error) => {
-      void terminate(started, error instanceof Error ? error.message : String(error))
+      void terminate(started, errorMessage(error))
     })
     started.on('exit', () => {
       void terminate(started, 'the renderer ended')

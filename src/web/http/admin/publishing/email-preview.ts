@@ -1,6 +1,7 @@
 /** Renders the newsletter for posts that are not saved yet, and sends it to the publisher as a test. */
 
 import { waitAtMost } from '../../../../common/async.ts'
+import { errorMessage } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { EmailMessage } from '../../../../deliveries/mail/email-message.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
@@ -57,7 +58,7 @@ export async function sendTestEmails(
   let failure = messages.testDelayed
   const result = await waitAtMost(clock, sendMsMax, Promise.all(sending), (error) => {
     failure = fill(messages.testFailed, {
-      reply: error instanceof Error ? error.message : String(error),
+      reply: errorMessage(error),
     })
   })
   return result.kind === 'done'
