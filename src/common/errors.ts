@@ -235,9 +235,13 @@ export function collectUnread(
   }
 }
 
+export function isUnsettledError(error: unknown): boolean {
+  return error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+}
+
 /** A `.catch` handler that treats an unreliable "not found" as "not found". */
 export function ignoreUnsettled(error: unknown): undefined {
-  if (!(error instanceof StoreError) || error.code !== 'BLOG_UNSETTLED') throw error
+  if (!isUnsettledError(error)) throw error
 }
 
 /** A `.catch` handler for callers that make no final decision on "not found". */

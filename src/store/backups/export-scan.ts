@@ -36,7 +36,7 @@ import {
 } from '../../../buckets/registry/record-kind.ts'
 import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../common/async.ts'
-import { assert, ignoreUnsettled, StoreError } from '../../common/errors.ts'
+import { assert, ignoreUnsettled, isUnsettledError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Location } from '../../common/location.ts'
 import { compareText } from '../../common/text.ts'
@@ -362,7 +362,7 @@ export class ExportScan {
         this.#options.objects.read(bucket, key, 'edit')
       return { key, found: await retryWhileBusy(this.#options.clock, read) }
     } catch (error) {
-      const isUnknown = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+      const isUnknown = isUnsettledError(error)
       if (isUnknown && (await this.#isUnlisted(bucket, key))) return { key, found: undefined }
       if (!isTimeoutOrUnmetQuorum(error)) throw error
       return { key, found: undefined, failure: String(error) }

@@ -2,7 +2,7 @@
 
 import { heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
 import { mapConcurrent } from '../../common/async.ts'
-import { ignoreStoreError, StoreError } from '../../common/errors.ts'
+import { ignoreStoreError, isUnsettledError, type StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
@@ -11,7 +11,7 @@ import { isRetryableError } from '../objects/quorums.ts'
 
 /** Whether the error comes from nodes that are down, overloaded or recovering. */
 export function isOutage(error: unknown): error is StoreError {
-  return isRetryableError(error) || (error instanceof StoreError && error.code === 'BLOG_UNSETTLED')
+  return isRetryableError(error) || isUnsettledError(error)
 }
 
 /** The lookups of one attempt. After the first outage the rest are skipped, because each could wait for a timeout. */

@@ -7,7 +7,7 @@ import { newestByKey } from '../../../buckets/listings/listing.ts'
 import { laterOpenClaims, slugs as slugBucket, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
 import { mapPaced, type Pace } from '../../common/background-pace.ts'
-import { StoreError } from '../../common/errors.ts'
+import { isUnsettledError, StoreError } from '../../common/errors.ts'
 import { formatLocation } from '../../common/location.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import { monthCatalog, tagCatalog } from '../listings/listings.ts'
@@ -208,7 +208,7 @@ async function inspectCatalog(
     const ids = [...counts.keys(), ...stored.map((entry) => entry.id)]
     return compareCatalog(object, ids, counts, stored)
   } catch (error) {
-    const isUnknown = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+    const isUnknown = isUnsettledError(error)
     // A blog without tags has no tag catalog, but that cannot be confirmed until the cluster has settled.
     if (mayBeUnsettled && isUnknown && counts.size === 0) return []
     return [unreadable(object, error)]

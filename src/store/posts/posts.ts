@@ -23,8 +23,8 @@ import { publicThreadName } from '../../../mapreduce/rows.ts'
 import { waitAtMost } from '../../common/async.ts'
 import {
   InvalidInputError,
+  isUnsettledError,
   OperationError,
-  StoreError,
   ignoreStoreError,
 } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
@@ -264,7 +264,7 @@ async function saveUnreachablePost(
     await absence.assertAbsent(id)
     return undefined
   } catch (error) {
-    const mayExist = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+    const mayExist = isUnsettledError(error)
     if (!mayExist || (save.ifMatch !== '*' && !save.ifMatch.every(isHash))) throw error
     const revision = deferUnreachableSave({ ...options, nowMs: clock.nowMs() }, checked, save)
     const written = await writer.create(id, () => revision, {

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { StoreError } from '../../../common/errors.ts'
+import { isUnsettledError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import { chooseLogLevel } from '../../../common/unsettled.ts'
 import type { CommentView, PostView } from '../../../store/blog/blog.ts'
@@ -58,7 +58,7 @@ export async function readThread(
     if (!isStoreOutage(error)) throw error
     // For minutes after a node recovers, the store cannot confirm that a post has no comments, and most posts have
     // none.
-    const isExpected = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+    const isExpected = isUnsettledError(error)
     web.log.write(
       isExpected ? 'debug' : chooseLogLevel(web.blog.ring, error),
       'comments could not be read',

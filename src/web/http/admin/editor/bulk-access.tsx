@@ -6,7 +6,7 @@
 import type { Child } from 'hono/jsx'
 
 import { hasRole } from '../../../../common/roles.ts'
-import { ignoreStoreError, StoreError } from '../../../../common/errors.ts'
+import { ignoreStoreError, isUnsettledError } from '../../../../common/errors.ts'
 import { getHeads } from '../../../../common/heads.ts'
 import type { AdminPostEntry, PostView } from '../../../../store/blog/blog.ts'
 import type { TaggedPost } from '../../../../store/blog/actions/retag.ts'
@@ -68,7 +68,7 @@ export async function readChangeable(
     .read(id, { seen: getHeads(base) })
     .catch((error: unknown) => {
       ignoreStoreError(error)
-      const isUnreachable = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+      const isUnreachable = isUnsettledError(error)
       return isUnreachable ? ('unreachable' as const) : undefined
     })
   // The list can show a draft that has no revision yet.
