@@ -130,6 +130,11 @@ export interface TlsConnection extends Connection {
   readonly commonName: string | undefined
 }
 
+export interface NetworkAddress {
+  readonly host: string
+  readonly port: number
+}
+
 export interface Listening {
   readonly host: string
   readonly port: number
@@ -302,10 +307,7 @@ export interface WebhookClient {
 
 export interface Network {
   /** @throws OperationError `BLOG_UNAVAILABLE` if the address is in use; the message names it. */
-  listen(
-    at: { readonly host: string; readonly port: number },
-    accept: (connection: Connection) => void,
-  ): Promise<Listening>
+  listen(at: NetworkAddress, accept: (connection: Connection) => void): Promise<Listening>
 }
 
 /** A network that also makes outgoing connections, for cluster nodes. */

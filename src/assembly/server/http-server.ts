@@ -17,6 +17,7 @@ import { getRequestListener } from '@hono/node-server'
 
 import { listenAt } from '../../common/adapters/listen-at.ts'
 import { limits } from '../../common/limits.ts'
+import type { NetworkAddress } from '../../common/ports.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { systemCode } from '../../common/errors.ts'
 import type { SlowPhase } from '../../web/http/app.tsx'
@@ -105,7 +106,7 @@ const stoppedBeforeStart: FetchHandler = {
 
 /** @throws CommandError that names PORT or HOST if the address cannot be used. */
 export async function startPageServer(
-  at: { readonly host: string; readonly port: number },
+  at: NetworkAddress,
   bounds: PageServerBounds = defaultHttpLimits,
 ): Promise<PageServer> {
   let app: FetchHandler | undefined

@@ -3,7 +3,7 @@
 import type { AddressInfo, Server } from 'node:net'
 
 import { OperationError, systemCode } from '../errors.ts'
-import type { Listening } from '../ports.ts'
+import type { Listening, NetworkAddress } from '../ports.ts'
 
 /**
  * @returns the bound address.
@@ -11,7 +11,7 @@ import type { Listening } from '../ports.ts'
  */
 export function listenAt(
   server: Server,
-  { host, port }: { readonly host: string; readonly port: number },
+  { host, port }: NetworkAddress,
   backlog?: number,
 ): Promise<Omit<Listening, 'close'>> {
   return new Promise((resolve, reject) => {

@@ -43,7 +43,7 @@ import {
   writeNodeFile,
   type NodeFile,
 } from './node-file.ts'
-import type { Listening } from '../../common/ports.ts'
+import type { Listening, NetworkAddress } from '../../common/ports.ts'
 
 export interface EmbeddedNodeOptions {
   readonly machine: SystemPorts
@@ -83,8 +83,8 @@ export interface RunningNode {
   readonly name: string
   /** Whether this start created the store. */
   readonly isNew: boolean
-  readonly pb: { readonly host: string; readonly port: number }
-  readonly http: { readonly host: string; readonly port: number } | undefined
+  readonly pb: NetworkAddress
+  readonly http: NetworkAddress | undefined
   stop(): Promise<void>
 }
 

@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path'
 import { z } from 'zod'
 import { ignoreMissing } from '../../common/errors.ts'
 import { tryParseJson } from '../../common/json.ts'
+import type { NetworkAddress } from '../../common/ports.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 
@@ -26,14 +27,14 @@ export interface NodeFile {
   readonly lifetime: 'server' | 'command'
   /** The command that runs the node, e.g. `ringpost import`. */
   readonly program: string
-  readonly pb: { readonly host: string; readonly port: number }
+  readonly pb: NetworkAddress
   /** Absent if it has no HTTP listener. */
-  readonly http?: { readonly host: string; readonly port: number }
-  readonly control: { readonly host: string; readonly port: number; readonly secret: string }
+  readonly http?: NetworkAddress
+  readonly control: NetworkAddress & { readonly secret: string }
   /** The path of the CA certificate (PEM) that TLS clients must trust. The file exists once security is enabled. */
   readonly ca?: string
   /** The address for peer connections. Absent if the node cannot join a cluster. */
-  readonly peers?: { readonly host: string; readonly port: number }
+  readonly peers?: NetworkAddress
   /** The `folderId` of the folder that this file was written for. */
   readonly folder?: string
 }

@@ -1,5 +1,6 @@
 /** `ringpost riak start`: runs one embedded node, alone or as part of a cluster. */
 
+import type { NetworkAddress } from '../../common/ports.ts'
 import { laboratoryTimers, riakTimers } from '../ring/cluster-timers.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
@@ -82,10 +83,7 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
 }
 
 /** @throws CommandError (2) */
-function parseListenAddress(
-  text: string | undefined,
-  port: number,
-): { readonly host: string; readonly port: number } {
+function parseListenAddress(text: string | undefined, port: number): NetworkAddress {
   if (text === undefined) return { host: '127.0.0.1', port }
   const parts = /^(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?$/i.exec(text)
   const host = parts?.[1]?.replace(/^\[|\]$/g, '')

@@ -21,6 +21,7 @@ import { z } from 'zod'
 import { errorMessage, StoreError } from '../../common/errors.ts'
 import type {
   Clock,
+  NetworkAddress,
   Random,
   Listening,
   Log,
@@ -34,11 +35,6 @@ import { nonceBytes, type Side, PeerLink, linkCodes, type LinkOwner } from './pe
 /** Inbound connections beyond this limit are closed. */
 const peerConnectionsMax = 256
 const connectTimeoutMs = 5_000
-
-export interface PeerAddress {
-  readonly host: string
-  readonly port: number
-}
 
 /** A remote procedure that nodes call on each other. */
 export interface Service<Request, Reply = void> {
@@ -133,7 +129,7 @@ export class Peers implements LinkOwner {
   readonly #codec: PeerCodec
   #listening: Listening | undefined
   #isClosed = false
-  #members: ReadonlyMap<string, PeerAddress> = new Map()
+  #members: ReadonlyMap<string, NetworkAddress> = new Map()
   #partitionedNodes: ReadonlySet<string> = new Set()
   #blockedNodes: ReadonlySet<string> = new Set()
   /** All links, including those still in the handshake. */
@@ -177,13 +173,13 @@ export class Peers implements LinkOwner {
     })
   }
 
-  get address(): PeerAddress {
+  get address(): NetworkAddress {
     const { host, port } = this.#listening ?? this.#options
     return { host, port }
   }
 
   /** Sets the members to stay connected to, and disconnects removed members. */
-  setMembers(nodes: ReadonlyMap<string, PeerAddress>): void {
+  setMembers(nodes: ReadonlyMap<string, NetworkAddress>): void {
     const before = this.#members
     this.#members = new Map([...nodes].filter(([node]) => node !== this.self))
     // Disconnect only removed members. A node that was never a member may be trying to join.
@@ -275,7 +271,7 @@ export class Peers implements LinkOwner {
    * @throws PeerError
    */
   async callAt<Request, Reply>(
-    address: PeerAddress,
+    address: NetworkAddress,
     service: Service<Request, Reply>,
     request: NoInfer<Request>,
     timeoutMs: number,
@@ -405,7 +401,7 @@ export class Peers implements LinkOwner {
     return link
   }
 
-  async #dial({ host, port }: PeerAddress): Promise<PeerLink> {
+  async #dial({ host, port }: NetworkAddress): Promise<PeerLink> {
     const { network } = this.#options
     const connection = await network.connect({ host, port, timeoutMs: connectTimeoutMs })
     if (!this.#isClosed) return this.#createLink(connection, 'caller')

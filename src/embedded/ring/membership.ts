@@ -4,10 +4,10 @@
  */
 
 import { z } from 'zod'
-import type { Clock, Random, Disk, Log } from '../../common/ports.ts'
+import type { Clock, NetworkAddress, Random, Disk, Log } from '../../common/ports.ts'
 import type { ChooseClaim } from './claim.ts'
 import type { ClusterTimers } from './cluster-timers.ts'
-import { type PeerAddress, type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
+import { type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
 import { compareText } from '../../common/text.ts'
 import { hash } from 'node:crypto'
 import { isReady, ringMembers, type RingState, type MemberStatus } from './ring-state.ts'
@@ -31,7 +31,7 @@ export interface RingCluster {
   /** Replaces the claim algorithm in the simulator. All members must use the same one. */
   readonly chooseClaim?: ChooseClaim | undefined
   /** Resolves the address of a node that is not a member. */
-  readonly directory?: ((name: string) => Promise<PeerAddress | undefined>) | undefined
+  readonly directory?: ((name: string) => Promise<NetworkAddress | undefined>) | undefined
   /** If true, an empty disk starts a new cluster, as in Riak. By default the node rejoins its former cluster. */
   readonly isAlone?: boolean | undefined
   /** Called when the cluster has removed this node: it has a new ring of its own, and its process may end. */
@@ -50,7 +50,7 @@ export const gossipService: Service<{ readonly kind: GossipKind; readonly ring: 
 
 export interface JoinRequest {
   readonly node: string
-  readonly address: PeerAddress
+  readonly address: NetworkAddress
   readonly ringSize: number
 }
 

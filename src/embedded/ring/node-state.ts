@@ -9,11 +9,11 @@
 
 import { OperationError } from '../../common/errors.ts'
 import { jsonBytes } from '../../common/json.ts'
-import type { Random, Disk, DiskChange } from '../../common/ports.ts'
+import type { NetworkAddress, Random, Disk, DiskChange } from '../../common/ports.ts'
 import type { PropValue } from './bucket-props.ts'
 import { entryToJson, overwriteEntry } from './metadata-entry.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'
-import { recordRingChange, freshState, type MemberAddress, type RingState } from './ring-state.ts'
+import { recordRingChange, freshState, type RingState } from './ring-state.ts'
 import { isRingSize } from './ring.ts'
 import { diskFormat, metaKeys, parseRecord } from '../objects/meta-keys.ts'
 
@@ -22,7 +22,7 @@ const ringSizeDefault = 64
 export interface NodeIdentity {
   readonly name: string
   /** The address that other nodes connect to. */
-  readonly address: MemberAddress
+  readonly address: NetworkAddress
   /** Default 64; must be the one that the disk was first opened with. */
   readonly ringSize?: number | undefined
   /** True: a new disk starts a new cluster, even if other members know this node's name. */

@@ -18,7 +18,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { Listeners, sleep } from '../../common/async.ts'
-import type { Timer } from '../../common/ports.ts'
+import type { NetworkAddress, Timer } from '../../common/ports.ts'
 import {
   joiningRecord,
   loadNodeState,
@@ -26,7 +26,6 @@ import {
   ringRecord,
   type NodeState,
 } from './node-state.ts'
-import type { PeerAddress } from '../peers/peers.ts'
 import { StagedChanges, type ClaimantResponse, type ClaimantRequest } from './staged-changes.ts'
 import { advanceRing } from './claimant.ts'
 import { ClusterMetadata } from './cluster-metadata.ts'
@@ -102,7 +101,7 @@ export class RingManager {
   #gossipTo: 'claimant' | 'all' | undefined
   #isDrained: () => boolean = () => true
   /** Discovered member addresses, which override those in the ring. */
-  readonly #addressOverrides = new Map<string, PeerAddress>()
+  readonly #addressOverrides = new Map<string, NetworkAddress>()
 
   constructor(options: RingManagerOptions, state: NodeState, metadata: ClusterMetadata) {
     this.#options = options
@@ -199,7 +198,7 @@ export class RingManager {
   }
 
   /** Stages a join to the cluster of `target`, a node name or address. */
-  async join(target: string | PeerAddress): Promise<JoinResult> {
+  async join(target: string | NetworkAddress): Promise<JoinResult> {
     const { cluster } = this.#options
     if (target === this.self) return 'self-join'
     if (ringMembers(this.state()).length > 1) return 'not-single-node'

@@ -14,22 +14,18 @@
  */
 
 import { assert } from '../../common/errors.ts'
+import type { NetworkAddress } from '../../common/ports.ts'
 import { compareText } from '../../common/text.ts'
 import { makeRing, type Ring } from './ring.ts'
 
 /** `invalid` is a tombstone for a former member, so that stale gossip cannot re-add it. */
 export type MemberStatus = 'joining' | 'valid' | 'leaving' | 'exiting' | 'down' | 'invalid'
 
-/** Where the other nodes reach a member. */
-export interface MemberAddress {
-  readonly host: string
-  readonly port: number
-}
-
 export interface Member {
   readonly status: MemberStatus
   readonly clock: RingClock
-  readonly address: MemberAddress
+  /** Where the other nodes reach the member. */
+  readonly address: NetworkAddress
   /** The member's location, such as a rack or room (`cluster location`). */
   readonly place: string | undefined
 }
@@ -61,7 +57,7 @@ export interface RingState {
 /** Creates a single-node ring with `size` partitions. */
 export function freshState(
   node: string,
-  address: MemberAddress,
+  address: NetworkAddress,
   cluster: string,
   size: number,
 ): RingState {
