@@ -6,6 +6,8 @@ export interface Location {
   readonly key: string
 }
 
+export type BucketLocation = Omit<Location, 'key'>
+
 export function formatLocation(location: Location): string {
   return `${location.type}/${location.bucket}/${location.key}`
 }

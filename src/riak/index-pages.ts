@@ -1,5 +1,6 @@
 /** Paginated iteration over secondary indexes, which avoids Riak's expensive list-keys operation. */
 
+import type { BucketLocation } from '../common/location.ts'
 import type { IndexPage, IndexQuery, RiakKv } from './riak-kv.ts'
 import { pacedPages, unpaced, type Pace } from '../common/background-pace.ts'
 import { ChecksumTable, checksum } from '../common/checksum-table.ts'
@@ -7,7 +8,7 @@ import { limits } from '../common/limits.ts'
 
 export function pageKeys(
   riak: Pick<RiakKv, 'queryIndex'>,
-  target: { readonly type: string; readonly bucket: string },
+  target: BucketLocation,
 ): AsyncGenerator<readonly string[]> {
   return pageIndex(riak, { ...target, field: '$bucket', equals: target.bucket })
 }
@@ -25,7 +26,7 @@ export async function* pageIndex(
 /** Yields the keys changed since `sinceMs`, with their change times. A key may appear once per sibling. */
 export async function* pageChanges(
   riak: RiakKv,
-  target: { readonly type: string; readonly bucket: string },
+  target: BucketLocation,
   sinceMs: number,
 ): AsyncGenerator<readonly { readonly key: string; readonly changedMs: number }[]> {
   // No upper bound, so that writes from a fast clock are included.

@@ -6,7 +6,7 @@
  */
 
 import type { StoreErrorCode } from '../common/errors.ts'
-import type { Location } from '../common/location.ts'
+import type { BucketLocation, Location } from '../common/location.ts'
 import type { JsonValue } from '../common/json.ts'
 
 declare const brand: unique symbol
@@ -158,11 +158,12 @@ export interface PreflistEntry {
 }
 
 /** All objects of a bucket, or those that an index query finds: an exact term, or an inclusive range. */
-export type JobBucket = { readonly type: string; readonly bucket: string } & (
-  | { readonly field?: never }
-  | { readonly field: string; readonly equals: string }
-  | { readonly field: string; readonly from: string; readonly to: string }
-)
+export type JobBucket = BucketLocation &
+  (
+    | { readonly field?: never }
+    | { readonly field: string; readonly equals: string }
+    | { readonly field: string; readonly from: string; readonly to: string }
+  )
 
 /** The function of a phase: Erlang on the cluster, or JavaScript (Riak 2.x only). */
 export type JobFunction = {
@@ -232,18 +233,12 @@ export interface RiakKv {
   put(at: Location, content: Content, options?: PutOptions): Promise<Fetched | undefined>
   delete(at: Location, options?: DeleteOptions): Promise<void>
   /** All keys, those of tombstones included. Only for tests and small buckets: Riak reads every key of the type. */
-  listKeys(
-    of: { readonly type: string; readonly bucket: string },
-    options?: CallOptions,
-  ): Promise<readonly string[]>
+  listKeys(of: BucketLocation, options?: CallOptions): Promise<readonly string[]>
   listBuckets(type: string, options?: CallOptions): Promise<readonly string[]>
   queryIndex(query: IndexQuery): Promise<IndexPage>
-  bucketProps(of: { readonly type: string; readonly bucket: string }): Promise<BucketProps>
-  setBucketProps(
-    of: { readonly type: string; readonly bucket: string },
-    props: BucketProps,
-  ): Promise<void>
-  resetBucketProps(of: { readonly type: string; readonly bucket: string }): Promise<void>
+  bucketProps(of: BucketLocation): Promise<BucketProps>
+  setBucketProps(of: BucketLocation, props: BucketProps): Promise<void>
+  resetBucketProps(of: BucketLocation): Promise<void>
   /** @throws OperationError `BLOG_NO_BUCKET_TYPE` where the type is unknown or not active. */
   typeProps(type: string): Promise<BucketProps>
   setTypeProps(type: string, props: BucketProps): Promise<void>

@@ -16,6 +16,7 @@ import { z } from 'zod'
 import { utf8 } from '../../common/bytes.ts'
 import { errorMessage, StoreError } from '../../common/errors.ts'
 import { jsonBytes } from '../../common/json.ts'
+import type { Location } from '../../common/location.ts'
 import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../common/ports.ts'
 import { parseUrl } from '../../common/text.ts'
 
@@ -114,7 +115,7 @@ export interface LabCollaboration {
 
 /** The demo document, which the tenant stores and two users edit through different nodes. */
 export interface LabTexts {
-  readonly at: { readonly type: string; readonly bucket: string; readonly key: string }
+  readonly at: Location
   /** Returns the revisions in a stored value. */
   decode(value: Uint8Array): readonly LabSide[]
   /** @param mayCreate - whether to create the document if no reachable node has it. */

@@ -8,7 +8,7 @@
  */
 
 import { ignoreStoreError, OperationError } from '../../common/errors.ts'
-import type { Location } from '../../common/location.ts'
+import type { BucketLocation, Location } from '../../common/location.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Random, Log } from '../../common/ports.ts'
 import { parseAddresses } from '../addresses.ts'
@@ -272,7 +272,7 @@ function checkType(type: string): void {
   checkName('the bucket type', type)
 }
 
-function checkBucket(target: { readonly type: string; readonly bucket: string }): void {
+function checkBucket(target: BucketLocation): void {
   checkType(target.type)
   checkName('the bucket', target.bucket)
 }

@@ -38,7 +38,7 @@ import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../common/async.ts'
 import { assert, ignoreUnsettled, isUnsettledError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import type { Location } from '../../common/location.ts'
+import type { BucketLocation, Location } from '../../common/location.ts'
 import { compareText } from '../../common/text.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
@@ -384,7 +384,7 @@ export class ExportScan {
     return page.entries.length === 0
   }
 
-  #bucket(type: string): { readonly type: string; readonly bucket: string } {
+  #bucket(type: string): BucketLocation {
     return { type, bucket: this.#options.site }
   }
 }
