@@ -1,5 +1,6 @@
 /** Finds code in Markdown, in linear time: for formulas, search, backlinks, the editor and the importers. */
 
+import { firstNotBelow } from '../../common/binary-search.ts'
 import { groupBy } from '../../common/group-by.ts'
 import {
   htmlTagSource,
@@ -12,14 +13,8 @@ export type Range = readonly [start: number, end: number]
 
 /** @param ranges - sorted and not overlapping. */
 export function isInside(ranges: readonly Range[], at: number): boolean {
-  let low = 0
-  let high = ranges.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((ranges[middle]?.[1] ?? 0) <= at) low = middle + 1
-    else high = middle
-  }
-  return (ranges[low]?.[0] ?? Number.POSITIVE_INFINITY) <= at
+  const index = firstNotBelow(ranges.length, (position) => (ranges[position]?.[1] ?? 0) <= at)
+  return (ranges[index]?.[0] ?? Number.POSITIVE_INFINITY) <= at
 }
 
 export interface Code extends Readonly<Omit<Block, 'kind'>> {
