@@ -42,29 +42,23 @@ export function matchesStoredPost(values: PostFormValues, post: PostView | undef
   return isSameText({ ...values, author: '' }, emptyFormValues)
 }
 
-/**
- * @param versions - the existing autosaves. Content that equals one of them is not stored again.
- * @returns the autosave's id, or undefined if there is nothing to store.
- */
+/** @param versions - the existing autosaves. Content that equals one of them is not stored again. */
 export async function storeAutosave(
   context: AdminFormContext,
   post: PostView | undefined,
   versions: readonly DraftVersion[],
-): Promise<string | undefined> {
+): Promise<void> {
   const { web, form, signedIn } = context
   const values = readFormValues(form)
   const { kinds } = (await web.layoutCache.load()).settings
   const replaces = readVersions(form, 'held')
   if (form.has('unchanged') || matchesStoredPost(values, post)) {
     await web.blog.drafts.settle(getPostId(context), signedIn.name, replaces)
-    return undefined
+    return
   }
-  const duplicate = versions.find(({ fields }) =>
-    isSameText(toFormValues(fields, values.zone), values),
-  )
-  if (duplicate !== undefined) return duplicate.id
+  if (versions.some(({ fields }) => isSameText(toFormValues(fields, values.zone), values))) return
   const [id] = readVersions(form, 'version')
-  const draft = await web.blog.drafts.save(getPostId(context), signedIn.name, {
+  await web.blog.drafts.save(getPostId(context), signedIn.name, {
     // An autosave holds every field, including an unchanged date.
     fields: { ...toPostInput(values, kinds, post), publishedAt: parseFormDate(values) },
     basedOn: readBaseRevisions(form),
@@ -73,5 +67,4 @@ export async function storeAutosave(
     mark: readSnapshot(form),
     ...(id === undefined ? {} : { id }),
   })
-  return id ?? draft.versions[0]?.id
 }
