@@ -14,7 +14,6 @@ export function createLruCache<V extends object | string | number | boolean>(
 
 interface CacheEntry<T> {
   readonly result: Promise<T>
-  readonly version: string
   readonly untilMs: number
 }
 
@@ -34,12 +33,11 @@ export class PromiseCache<T> {
     this.#entries = createLruCache(options.max)
   }
 
-  /** @param version - an entry cached under a different version is ignored. */
-  getOrLoad(key: string, load: () => Promise<T>, version: string = ''): Promise<T> {
+  getOrLoad(key: string, load: () => Promise<T>): Promise<T> {
     const nowMs = this.#clock.monotonicMs()
     const cached = this.#entries.get(key)
-    if (cached?.version === version && nowMs < cached.untilMs) return cached.result
-    const entry = { result: load(), version, untilMs: nowMs + this.#ttlMs }
+    if (cached !== undefined && nowMs < cached.untilMs) return cached.result
+    const entry = { result: load(), untilMs: nowMs + this.#ttlMs }
     this.#entries.set(key, entry)
     entry.result.catch(() => {
       if (this.#entries.peek(key) === entry) this.#entries.delete(key)
