@@ -75,14 +75,14 @@ function blockAt(lines: Lines, at: number, context: BlockContext): HtmlBlock {
 const measureIndent = (line: string): number => /^ */.exec(line)?.[0].length ?? 0
 
 /** The lines from `at` on that are indented or blank, without their indentation. */
-function indented(lines: Lines, at: number, least = 1): { lines: Lines; end: number } {
+function indented(lines: Lines, at: number): { lines: Lines; end: number } {
   let end = at
   let next = at
   let width = Number.POSITIVE_INFINITY
   for (; next < lines.length; next += 1) {
     const line = lines[next] ?? ''
     if (line.trim() === '') continue
-    if (measureIndent(line) < least) break
+    if (measureIndent(line) < 1) break
     width = Math.min(width, measureIndent(line))
     end = next + 1
   }

@@ -29,8 +29,12 @@ export class Observer extends Client {
   }
 
   /** An observer of the same round on another server. */
-  through(server: Server, isSettled: boolean = this.isSettled): Observer {
-    return new Observer(server, { report: this.report, isSettled, views: this.#views })
+  through(server: Server): Observer {
+    return new Observer(server, {
+      report: this.report,
+      isSettled: this.isSettled,
+      views: this.#views,
+    })
   }
 
   /**
