@@ -21,7 +21,6 @@ import {
   runHandoff,
   type SenderDeps,
   type HandoffJob,
-  type HandoffKind,
   type HandoffProgress,
   sendObjects,
 } from './handoff.ts'
@@ -41,10 +40,7 @@ export interface HandoffManagerOptions extends Omit<SenderDeps, 'shouldContinue'
 }
 
 /** An active transfer, as shown by `riak-admin`. */
-export interface ActiveHandoff extends HandoffProgress {
-  readonly kind: HandoffKind
-  readonly partition: number
-  readonly to: string
+export interface ActiveHandoff extends HandoffJob, HandoffProgress {
   /** Epoch ms. */
   readonly startedMs: number
 }

@@ -10,6 +10,7 @@
  */
 
 import { compareText } from '../../common/text.ts'
+import type { MergeRules } from '../objects/riak-object.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import type { PruneLimits } from '../objects/vclock.ts'
@@ -34,11 +35,8 @@ export interface PropError {
 }
 
 /** Resolved properties, as requests use them. */
-export interface BucketSettings {
+export interface BucketSettings extends MergeRules {
   readonly nVal: number
-  readonly allowMult: boolean
-  readonly lastWriteWins: boolean
-  readonly dvvEnabled: boolean
   readonly notFoundOk: boolean
   readonly basicQuorum: boolean
   /** Symbolic or numeric values of `r`, `w`, `dw`, `rw`, `pr`, `pw` and `node_confirms`. */

@@ -81,10 +81,7 @@ interface VnodeState {
 }
 
 /** Shown by `vnode-status`. */
-export interface VnodeIdentity {
-  readonly id: Uint8Array
-  readonly counter: number
-  readonly lease: number
+export interface VnodeIdentity extends Readonly<VnodeState> {
   readonly leaseSize: number
   readonly isLeasing: boolean
 }

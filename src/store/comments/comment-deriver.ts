@@ -26,7 +26,7 @@ import {
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
-import type { CommentSource } from './comment-source.ts'
+import type { CommentSource, WrittenComment } from './comment-source.ts'
 import { deleteDuplicate } from './duplicates.ts'
 
 interface Options extends Pick<StoreCore, 'site' | 'cluster' | 'events'> {
@@ -77,9 +77,7 @@ export class CommentDeriver {
    * @param key - `<post>/<comment>`.
    * @returns undefined if it is not found.
    */
-  async rederive(
-    key: string,
-  ): Promise<{ readonly value: CommentValue; readonly isWritten: boolean } | undefined> {
+  async rederive(key: string): Promise<WrittenComment | undefined> {
     const merged = await this.#options.source.update(key, (value) => value)
     if (merged === undefined) return undefined
     const deleted = await deleteDuplicate(this.#options, merged.value)
