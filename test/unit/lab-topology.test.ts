@@ -1,23 +1,21 @@
 import { describe, expect, test } from 'vitest'
 
-import {
-  runAction,
-  type ClusterNode,
-  type ClusterState,
-  type Replica,
-} from '../../src/web/browser/lab/api.ts'
+import type { LabNode, LabReplica, LabView } from '../../src/common/lab-api.ts'
+import { runAction } from '../../src/web/browser/lab/api.ts'
 import { listChanges, summarise } from '../../src/web/browser/lab/messages.ts'
 import { canHandOff, chooseNode, formatSides } from '../../src/web/browser/lab/topology.ts'
 
-const up = (name: string, ...cut: string[]): ClusterNode => ({
+const up = (name: string, ...cut: string[]): LabNode => ({
   name,
   state: 'up',
   cut,
   blocked: [],
   faults: [],
   dropsResponses: false,
+  hints: 0,
+  handoffs: [],
 })
-const down = (name: string): ClusterNode => ({ ...up(name), state: 'down' })
+const down = (name: string): LabNode => ({ ...up(name), state: 'down' })
 
 describe("the Lab's sides and failover", () => {
   test.each([
@@ -54,15 +52,16 @@ describe("the Lab's guidance", () => {
 })
 
 describe('injected faults in the Lab', () => {
-  const replica: Replica = {
+  const replica: LabReplica = {
     node: 'b',
     partition: 0,
     isPrimary: false,
     clock: {},
     state: 'current',
+    siblings: 0,
     values: [],
   }
-  const createState = (nodes: readonly ClusterNode[], texts = ['one']): ClusterState => ({
+  const createState = (nodes: readonly LabNode[], texts = ['one']): LabView => ({
     nodes,
     owners: ['a'],
     isReady: true,
@@ -89,7 +88,7 @@ describe('injected faults in the Lab', () => {
   })
 
   test('identical siblings are explained as a repeated write, and merged once a node responds', () => {
-    const explain = (b: ClusterNode, texts: string[]) =>
+    const explain = (b: LabNode, texts: string[]) =>
       summarise(createState([dropping, b], texts), false, []).detail
     expect(explain(up('b'), ['one', 'one'])).toMatch(/retried.*in a few seconds/)
     expect(explain(down('b'), ['one', 'one'])).toMatch(/retried.*after you heal/)
@@ -98,21 +97,22 @@ describe('injected faults in the Lab', () => {
 })
 
 describe("the Lab's history", () => {
-  const primary: Replica = {
+  const primary: LabReplica = {
     node: 'a',
     partition: 0,
     isPrimary: true,
     clock: {},
     state: 'current',
+    siblings: 1,
     values: [[]],
   }
-  const before: ClusterState = {
+  const before: LabView = {
     nodes: [up('a'), up('b')],
     owners: ['a'],
     isReady: true,
     replicas: [primary, { ...primary, node: 'b', isPrimary: false, values: [[], []] }],
   }
-  const listEvents = (b: ClusterNode) =>
+  const listEvents = (b: LabNode) =>
     listChanges(before, { ...before, nodes: [up('a'), b], replicas: [primary] }).map(
       ({ text }) => text,
     )

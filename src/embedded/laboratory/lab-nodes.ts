@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { OperationError } from '../../common/errors.ts'
+import type { LabNode, LabOperation, LabReplica, LabView } from '../../common/lab-api.ts'
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeCommandContext } from '../commands/host.ts'
@@ -12,7 +13,7 @@ import {
   type DiscoveredNode,
 } from '../commands/node-report.ts'
 import { selectsWrite } from '../node/injected-faults.ts'
-import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
+import type { LabNodes, LabTexts } from './lab-app.ts'
 import { describeFaults } from './fault-table.ts'
 import { classifyUnresponsive, inspectNodes } from './status.ts'
 import { applyLabFault } from './operations.ts'

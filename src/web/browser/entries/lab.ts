@@ -1,7 +1,7 @@
 /** The Lab's main page: polls the cluster twice a second, and renders its live state or a past one. */
 
+import type { LabChoice, LabConflict, LabOperation } from '../../../common/lab-api.ts'
 import { errorMessage, fetchState, runAction, shortName } from '../lab/api.ts'
-import type { Action, Conflict, Resolution } from '../lab/api.ts'
 import { describeResolution, renderConflicts } from '../lab/conflict-view.ts'
 import { renderDiagram } from '../lab/diagram.ts'
 import { History } from '../lab/history.ts'
@@ -41,7 +41,7 @@ function showError(error: unknown): void {
   actionError = { tone: 'bad', text: 'The action failed', detail: errorMessage(error) }
 }
 
-function handleAction(action: Action, nodes: readonly string[]): void {
+function handleAction(action: LabOperation, nodes: readonly string[]): void {
   actionError = undefined
   history.select(undefined)
   runAction(action, nodes).then(() => {
@@ -51,7 +51,7 @@ function handleAction(action: Action, nodes: readonly string[]): void {
   }, showError)
 }
 
-async function resolveConflict(conflict: Conflict, resolution: Resolution): Promise<void> {
+async function resolveConflict(conflict: LabConflict, resolution: LabChoice): Promise<void> {
   // Use a node that has the conflict, because the other one may be in another network partition.
   const editor = editors.find(
     ({ state }) => state.node !== undefined && state.conflicts.some(({ id }) => id === conflict.id),

@@ -1,57 +1,6 @@
 /** Client for the Lab's JSON API, which is served by `src/embedded`. */
 
-export interface ClusterNode {
-  readonly name: string
-  readonly state: 'up' | 'paused' | 'down' | 'silent'
-  /** The nodes that it is partitioned from. */
-  readonly cut: readonly string[]
-  /** The nodes to which a one-way partition blocks its messages. */
-  readonly blocked: readonly string[]
-  /** Its injected faults other than `cut`, such as "has 50 ms of lag". */
-  readonly faults: readonly string[]
-  /** Whether it drops the responses to writes of the post. */
-  readonly dropsResponses: boolean
-}
-
-export interface Replica {
-  readonly node: string
-  readonly partition: number
-  readonly isPrimary: boolean
-  readonly clock: Readonly<Record<string, number>>
-  readonly state: 'current' | 'stale' | 'diverged'
-  /** The revisions in each sibling. */
-  readonly values: readonly (readonly Edit[])[]
-}
-
-export interface ClusterState {
-  readonly nodes: readonly ClusterNode[]
-  /** Node names, indexed by partition. */
-  readonly owners: readonly string[]
-  readonly isReady: boolean
-  readonly replicas: readonly Replica[]
-}
-
-export type Action = 'kill' | 'start' | 'pause' | 'resume' | 'wipe' | 'cut' | 'heal'
-export type Resolution = 'shown' | 'hidden' | 'both'
-
-export interface Edit {
-  readonly by: string
-  readonly text: string
-}
-
-export interface Conflict {
-  readonly id: string
-  readonly shown: Edit
-  readonly hidden: Edit
-  readonly choices: readonly Resolution[]
-}
-
-export interface Post {
-  readonly body: string
-  readonly revision: string
-  readonly merge: string
-  readonly clashes: readonly Conflict[]
-}
+import type { LabOperation, LabView } from '../../../common/lab-api.ts'
 
 /** The request may have taken effect. */
 export class IndefiniteError extends Error {}
@@ -77,7 +26,7 @@ export async function request<T>(path: string, body?: object): Promise<T> {
   return json
 }
 
-export const fetchState = () => request<ClusterState>('/state')
+export const fetchState = () => request<LabView>('/state')
 
 let queue: Promise<unknown> = Promise.resolve()
 
@@ -89,7 +38,7 @@ export function enqueue<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** @returns a description of what was done. */
-export async function runAction(action: Action, nodes: readonly string[]): Promise<string> {
+export async function runAction(action: LabOperation, nodes: readonly string[]): Promise<string> {
   if (action === 'cut' && nodes.length === 0)
     throw new Error('A partition needs two running nodes. Start a node first.')
   const send = () => request<{ said: string }>('/act', { verb: action, nodes })

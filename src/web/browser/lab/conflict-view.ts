@@ -1,9 +1,9 @@
 /** Renders both versions of each edit conflict, with buttons to resolve it. */
 
+import type { LabChoice, LabConflict, LabSide } from '../../../common/lab-api.ts'
 import { createElement, requireElement } from '../shared/dom.ts'
-import type { Conflict, Edit, Resolution } from './api.ts'
 
-export function describeResolution({ shown, hidden }: Conflict, resolution: Resolution): string {
+export function describeResolution({ shown, hidden }: LabConflict, resolution: LabChoice): string {
   const labels = {
     shown: `Keep ${shown.by}'s version`,
     hidden: `Use ${hidden.by}'s version`,
@@ -12,7 +12,7 @@ export function describeResolution({ shown, hidden }: Conflict, resolution: Reso
   return labels[resolution]
 }
 
-function renderEdit(figure: Element, { by, text }: Edit, label: string): void {
+function renderEdit(figure: Element, { by, text }: LabSide, label: string): void {
   requireElement('figcaption', Element, figure).textContent = `${by} (${label})`
   requireElement('blockquote', Element, figure).textContent = text.trim() || '(empty)'
 }
@@ -20,8 +20,8 @@ function renderEdit(figure: Element, { by, text }: Edit, label: string): void {
 let renderedJson = ''
 
 export function renderConflicts(
-  conflicts: readonly Conflict[],
-  onResolve: (conflict: Conflict, resolution: Resolution) => Promise<void>,
+  conflicts: readonly LabConflict[],
+  onResolve: (conflict: LabConflict, resolution: LabChoice) => Promise<void>,
 ): void {
   // Replacing the buttons loses the focus, so do it only when the conflicts change.
   const json = JSON.stringify(conflicts)

@@ -1,7 +1,8 @@
 /** Draws the ring as each side of a partition sees it, with the nodes, their links and the authors' connections. */
 
+import type { LabNode, LabView } from '../../../common/lab-api.ts'
 import { requireElement } from '../shared/dom.ts'
-import { shortName, type ClusterNode, type ClusterState } from './api.ts'
+import { shortName } from './api.ts'
 import type { Snapshot } from './snapshot.ts'
 import { canCommunicate, findSides, formatSides, isLinkBroken, isUp } from './topology.ts'
 
@@ -16,7 +17,7 @@ const hues = [190, 320, 130, 280, 85, 355, 230, 160]
 
 export function setNodeColour(
   element: ElementCSSInlineStyle,
-  { nodes }: ClusterState,
+  { nodes }: LabView,
   name: string,
 ): void {
   const hue = hues[nodes.findIndex((node) => node.name === name) % hues.length] ?? 0
@@ -39,7 +40,7 @@ function toPoint(centreX: number, turns: number, radius: number): Point {
   return [centreX + radius * Math.sin(2 * Math.PI * turns), -radius * Math.cos(2 * Math.PI * turns)]
 }
 
-function drawRing(state: ClusterState, side: readonly ClusterNode[], x: number): SVGElement {
+function drawRing(state: LabView, side: readonly LabNode[], x: number): SVGElement {
   const { owners, replicas, nodes } = state
   const partitions = [...new Set(replicas.map(({ partition }) => partition))]
   const reachable = nodes
@@ -92,7 +93,7 @@ function drawHost(label: string, at: Point, scale = 1): SVGElement {
 const drawLink = (from: Point, to: Point, kind: string): SVGElement =>
   createShape('path', { class: `link ${kind}`, d: `M${from.join()}L${to.join()}` })
 
-function classifyLink(a: ClusterNode, b: ClusterNode): string {
+function classifyLink(a: LabNode, b: LabNode): string {
   if (!canCommunicate(a, b)) return 'broken'
   return isUp(a) && isUp(b) ? '' : 'offline'
 }

@@ -1,6 +1,7 @@
 /** Describes the cluster's state, and what changed between two states. */
 
-import { shortName, type ClusterState } from './api.ts'
+import type { LabView } from '../../../common/lab-api.ts'
+import { shortName } from './api.ts'
 import {
   findHandoffs,
   subtractFallbacks,
@@ -22,11 +23,11 @@ export interface Summary extends Message {
   readonly detail: string
 }
 
-const countSiblings = ({ replicas }: ClusterState): number =>
+const countSiblings = ({ replicas }: LabView): number =>
   Math.max(0, ...replicas.map(({ values }) => values.length))
 
 function suggestPartitionStep(
-  { nodes, replicas }: ClusterState,
+  { nodes, replicas }: LabView,
   authorNodes: readonly string[],
 ): string {
   if (replicas.some((replica) => replica.state === 'diverged'))
@@ -39,7 +40,7 @@ function suggestPartitionStep(
     : 'Fallbacks replace unreachable primaries. Save an edit on each side, or set pw to 3 to see a strict write fail.'
 }
 
-function explainSiblings({ nodes, replicas }: ClusterState): string {
+function explainSiblings({ nodes, replicas }: LabView): string {
   const areIdentical = replicas.every(
     ({ values }) => new Set(values.map((value) => JSON.stringify(value))).size <= 1,
   )
@@ -51,7 +52,7 @@ function explainSiblings({ nodes, replicas }: ClusterState): string {
 }
 
 export function summarise(
-  state: ClusterState,
+  state: LabView,
   hasConflict: boolean,
   authorNodes: readonly string[],
 ): Summary {
@@ -67,7 +68,7 @@ export function summarise(
 }
 
 function summariseReplication(
-  state: ClusterState,
+  state: LabView,
   hasConflict: boolean,
   authorNodes: readonly string[],
 ): Summary {
@@ -134,7 +135,7 @@ function summariseReplication(
   )
 }
 
-function listNodeChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+function listNodeChanges(before: LabView, after: LabView): readonly Message[] {
   const changes = after.nodes
     .filter(({ name, state }) => before.nodes.find((node) => node.name === name)?.state !== state)
     .map((node): Message => ({
@@ -150,7 +151,7 @@ function listNodeChanges(before: ClusterState, after: ClusterState): readonly Me
   return changes
 }
 
-function listFaultChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+function listFaultChanges(before: LabView, after: LabView): readonly Message[] {
   // A paused node keeps its faults, but cannot report them.
   return after.nodes.filter(isUp).flatMap((node): readonly Message[] => {
     const previous = listFaults(before.nodes.filter(({ name }) => name === node.name))
@@ -164,7 +165,7 @@ function listFaultChanges(before: ClusterState, after: ClusterState): readonly M
   })
 }
 
-function listFallbackChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+function listFallbackChanges(before: LabView, after: LabView): readonly Message[] {
   const created = new Set(
     subtractFallbacks(after, before)
       .map(({ node }) => shortName(node))
@@ -183,7 +184,7 @@ function listFallbackChanges(before: ClusterState, after: ClusterState): readonl
   return changes
 }
 
-export function listChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+export function listChanges(before: LabView, after: LabView): readonly Message[] {
   const changes = [...listNodeChanges(before, after), ...listFaultChanges(before, after)]
   const siblings = countSiblings(after)
   if (siblings > Math.max(1, countSiblings(before)))

@@ -1,10 +1,10 @@
+import type { LabNode, LabOperation } from '../../../common/lab-api.ts'
 import { requireElement } from '../shared/dom.ts'
-import type { Action, ClusterNode } from './api.ts'
 
 /** Binds the buttons that partition the running nodes into two halves and heal it. */
 export function bindNetworkButtons(
-  getNodes: () => readonly ClusterNode[],
-  onAction: (action: Action, nodes: readonly string[]) => void,
+  getNodes: () => readonly LabNode[],
+  onAction: (action: LabOperation, nodes: readonly string[]) => void,
 ): void {
   requireElement('[data-act=cut]', HTMLElement).addEventListener('click', () => {
     const nodes = getNodes()

@@ -1,22 +1,22 @@
 /** Renders a card for each node, with its controls and the replicas on its disk. */
 
+import type {
+  LabNode,
+  LabOperation,
+  LabReplica,
+  LabSide,
+  LabView,
+} from '../../../common/lab-api.ts'
 import { createButton, createElement, requireElement } from '../shared/dom.ts'
-import {
-  shortName,
-  type Action,
-  type ClusterNode,
-  type ClusterState,
-  type Edit,
-  type Replica,
-} from './api.ts'
+import { shortName } from './api.ts'
 import { setNodeColour } from './diagram.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { Tone } from './messages.ts'
 import { canHandOff, describeNodeState, findSides, isUp } from './topology.ts'
 
-type OnAction = (action: Action, nodes: readonly string[]) => void
+type OnAction = (action: LabOperation, nodes: readonly string[]) => void
 
-const actionsByState: Record<ClusterNode['state'], readonly Action[]> = {
+const actionsByState: Record<LabNode['state'], readonly LabOperation[]> = {
   up: ['kill', 'pause', 'wipe'],
   paused: ['resume', 'kill'],
   silent: ['kill'],
@@ -38,14 +38,14 @@ function createBadge(tone: Tone, text: string): HTMLElement {
   return badge
 }
 
-function createRoleBadge(state: ClusterState, replica: Replica): HTMLElement {
+function createRoleBadge(state: LabView, replica: LabReplica): HTMLElement {
   const { partition, isPrimary } = replica
   if (isPrimary) return createBadge('neutral', `${partition}: primary`)
   const role = canHandOff(state, replica) ? 'handing off to' : 'fallback for'
   return createBadge('warning', `${partition}: ${role} ${shortName(state.owners[partition] ?? '')}`)
 }
 
-function createRevision({ by, text }: Edit, { lineAuthors }: Snapshot): HTMLElement {
+function createRevision({ by, text }: LabSide, { lineAuthors }: Snapshot): HTMLElement {
   const lines = text
     .trimEnd()
     .split('\n')
@@ -65,7 +65,7 @@ function createRevision({ by, text }: Edit, { lineAuthors }: Snapshot): HTMLElem
 
 /** Identical replicas on one node share their text. */
 function createReplicas(snapshot: Snapshot, node: string): readonly HTMLElement[] {
-  const groups = new Map<string, [Replica, ...Replica[]]>()
+  const groups = new Map<string, [LabReplica, ...LabReplica[]]>()
   for (const replica of snapshot.cluster.replicas.filter((each) => each.node === node)) {
     const key = JSON.stringify([
       replica.clock,
@@ -109,7 +109,7 @@ function createReplicas(snapshot: Snapshot, node: string): readonly HTMLElement[
 
 function createCard(
   snapshot: Snapshot,
-  node: ClusterNode,
+  node: LabNode,
   onAction: OnAction | undefined,
 ): HTMLElement {
   const name = shortName(node.name)
@@ -160,9 +160,9 @@ export function renderNodes(snapshot: Snapshot, onAction: OnAction | undefined):
   ])
   if (json === renderedJson) return
   renderedJson = json
-  const weigh = (node: ClusterNode) =>
+  const weigh = (node: LabNode) =>
     isUp(node) && !replicas.some((replica) => replica.node === node.name) ? 1 : 2
-  const setWidth = (element: HTMLElement, members: readonly ClusterNode[]) => {
+  const setWidth = (element: HTMLElement, members: readonly LabNode[]) => {
     element.style.setProperty(
       '--weight',
       String(members.reduce((sum, node) => sum + weigh(node), 0)),

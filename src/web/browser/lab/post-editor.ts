@@ -1,16 +1,6 @@
+import type { LabChoice, LabConflict, LabNode, LabText } from '../../../common/lab-api.ts'
 import { requireElement, setText } from '../shared/dom.ts'
-import {
-  enqueue,
-  errorMessage,
-  fetchState,
-  IndefiniteError,
-  request,
-  shortName,
-  type ClusterNode,
-  type Conflict,
-  type Post,
-  type Resolution,
-} from './api.ts'
+import { enqueue, errorMessage, fetchState, IndefiniteError, request, shortName } from './api.ts'
 import type { Message } from './messages.ts'
 import { chooseNode, describeFailover } from './topology.ts'
 
@@ -29,7 +19,7 @@ export interface AuthorState {
   readonly readError: string
   readonly body: string
   readonly status: Message | undefined
-  readonly conflicts: readonly Conflict[]
+  readonly conflicts: readonly LabConflict[]
 }
 
 /** @returns the selected quorums as query parameters, such as `pw=2`. */
@@ -51,14 +41,14 @@ export class PostEditor {
   readonly #textarea: HTMLTextAreaElement
   readonly #nodeSelect: HTMLSelectElement
   readonly #defaultNode: 'first' | 'last'
-  #nodes: readonly ClusterNode[] = []
+  #nodes: readonly LabNode[] = []
   #preferredNode = ''
   #draft = ''
   #savedBody = ''
   /** The body of the last save, if its outcome is unknown. */
   #unacknowledgedBody: string | undefined
   #revision = ''
-  #conflicts: readonly Conflict[] = []
+  #conflicts: readonly LabConflict[] = []
   #saveStatus: Message | undefined
   #readError = ''
   /** The read in flight. A write or a failover discards it, because its response may be stale. */
@@ -99,7 +89,7 @@ export class PostEditor {
     }
   }
 
-  setNodes(nodes: readonly ClusterNode[]): void {
+  setNodes(nodes: readonly LabNode[]): void {
     const names = nodes.map(({ name }) => name)
     if (names.join() !== this.#nodes.map(({ name }) => name).join())
       this.#nodeSelect.replaceChildren(...names.map((name) => new Option(shortName(name), name)))
@@ -136,7 +126,7 @@ export class PostEditor {
       `create=${this.#revision === ''}`,
       ...quorums,
     ]
-    const result = await request<Post>(`/text?${query.join('&')}`).catch(errorMessage)
+    const result = await request<LabText>(`/text?${query.join('&')}`).catch(errorMessage)
     if (this.#read !== read) return
     this.#read = undefined
     if (typeof result === 'string')
@@ -144,21 +134,21 @@ export class PostEditor {
     else this.#receive(result)
   }
 
-  async resolve({ id }: Conflict, choice: Resolution): Promise<void> {
+  async resolve({ id }: LabConflict, choice: LabChoice): Promise<void> {
     this.#receive((await this.#write('/settle', { clash: id, choice })).post)
   }
 
-  #write(path: string, fields: object): Promise<{ node: string; post: Post }> {
+  #write(path: string, fields: object): Promise<{ node: string; post: LabText }> {
     return enqueue(async () => {
       // The node may have stopped since the last poll.
       this.setNodes((await fetchState()).nodes)
       const { node } = this.state
       if (node === undefined) throw new Error('no node is reachable')
-      return { node, post: await request<Post>(path, { ...fields, node }) }
+      return { node, post: await request<LabText>(path, { ...fields, node }) }
     })
   }
 
-  #receive(post: Post): void {
+  #receive(post: LabText): void {
     this.#read = undefined
     this.#readError = ''
     this.#conflicts = post.clashes

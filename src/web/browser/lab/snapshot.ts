@@ -1,6 +1,6 @@
 /** Everything that the page shows at one moment. */
 
-import type { ClusterState } from './api.ts'
+import type { LabView } from '../../../common/lab-api.ts'
 import type { AuthorState } from './post-editor.ts'
 import { findHandoffs, findSides, isUp, type Handoff } from './topology.ts'
 
@@ -8,7 +8,7 @@ import { findHandoffs, findSides, isUp, type Handoff } from './topology.ts'
 type LineAuthors = ReadonlyMap<string, string>
 
 export interface Snapshot {
-  readonly cluster: ClusterState
+  readonly cluster: LabView
   readonly authors: readonly AuthorState[]
   readonly lineAuthors: LineAuthors
   /** The handoffs since the last write or fault. */
@@ -16,7 +16,7 @@ export interface Snapshot {
 }
 
 /** Attributes each line to the revision in which the page first saw it. */
-function attributeLines({ replicas }: ClusterState, known: LineAuthors = new Map()): LineAuthors {
+function attributeLines({ replicas }: LabView, known: LineAuthors = new Map()): LineAuthors {
   const authors = new Map(known)
   for (const { by, text } of replicas.flatMap(({ values }) => values.flat()))
     for (const line of text.split('\n'))
@@ -24,7 +24,7 @@ function attributeLines({ replicas }: ClusterState, known: LineAuthors = new Map
   return authors
 }
 
-function hasWriteOrFault(before: ClusterState, after: ClusterState): boolean {
+function hasWriteOrFault(before: LabView, after: LabView): boolean {
   const hasWrite = after.replicas
     .flatMap(({ clock }) => Object.entries(clock))
     .some(([node, count]) => before.replicas.every(({ clock }) => (clock[node] ?? 0) < count))
@@ -36,7 +36,7 @@ function hasWriteOrFault(before: ClusterState, after: ClusterState): boolean {
 }
 
 export function takeSnapshot(
-  cluster: ClusterState,
+  cluster: LabView,
   authors: readonly AuthorState[],
   previous: Snapshot | undefined,
 ): Snapshot {

@@ -1,31 +1,32 @@
 /** Derives the sides of a network partition, failover and pending handoff from the nodes' reports. */
 
-import { shortName, type ClusterNode, type ClusterState, type Replica } from './api.ts'
+import type { LabNode, LabReplica, LabView } from '../../../common/lab-api.ts'
+import { shortName } from './api.ts'
 
-export const isUp = ({ state }: ClusterNode): boolean => state === 'up'
+export const isUp = ({ state }: LabNode): boolean => state === 'up'
 
 /** A node that is down or has restarted reports no partition, but its peers still do. */
-export const isLinkBroken = (a: ClusterNode, b: ClusterNode): boolean =>
+export const isLinkBroken = (a: LabNode, b: LabNode): boolean =>
   a.cut.includes(b.name) || b.cut.includes(a.name)
 
 /** A request and its response need both directions of a link. */
-export const canCommunicate = (a: ClusterNode, b: ClusterNode): boolean =>
+export const canCommunicate = (a: LabNode, b: LabNode): boolean =>
   !isLinkBroken(a, b) && !a.blocked.includes(b.name) && !b.blocked.includes(a.name)
 
-export const listFaults = (nodes: readonly ClusterNode[]): readonly string[] =>
+export const listFaults = (nodes: readonly LabNode[]): readonly string[] =>
   nodes.flatMap(({ name, faults }) => faults.map((fault) => `${shortName(name)} ${fault}`))
 
-export const describeNodeState = ({ state }: ClusterNode): string =>
+export const describeNodeState = ({ state }: LabNode): string =>
   state === 'silent' ? 'not responding' : state
 
-function sortByDistance(nodes: readonly ClusterNode[], from: ClusterNode): readonly ClusterNode[] {
-  const distance = (node: ClusterNode) => Math.abs(nodes.indexOf(node) - nodes.indexOf(from))
+function sortByDistance(nodes: readonly LabNode[], from: LabNode): readonly LabNode[] {
+  const distance = (node: LabNode) => Math.abs(nodes.indexOf(node) - nodes.indexOf(from))
   return [...nodes].sort((a, b) => distance(a) - distance(b))
 }
 
 /** Groups the nodes so that no side contains a broken link. A node that fits several sides joins its nearest neighbour. */
-export function findSides(nodes: readonly ClusterNode[]): readonly (readonly ClusterNode[])[] {
-  const sides = new Map<ClusterNode, ClusterNode[]>()
+export function findSides(nodes: readonly LabNode[]): readonly (readonly LabNode[])[] {
+  const sides = new Map<LabNode, LabNode[]>()
   for (const node of [...nodes].sort((a, b) => b.cut.length - a.cut.length)) {
     const side =
       sortByDistance(nodes, node)
@@ -39,20 +40,20 @@ export function findSides(nodes: readonly ClusterNode[]): readonly (readonly Clu
   )
 }
 
-export const formatSides = (nodes: readonly ClusterNode[]): string =>
+export const formatSides = (nodes: readonly LabNode[]): string =>
   findSides(nodes)
     .map((side) => side.map(({ name }) => shortName(name)).join(', '))
     .join(' | ')
 
 /** @returns the preferred node if it is up, or else the nearest one on its side that is. */
-export function chooseNode(nodes: readonly ClusterNode[], preferred: string): string | undefined {
+export function chooseNode(nodes: readonly LabNode[], preferred: string): string | undefined {
   const node = nodes.find(({ name }) => name === preferred)
   const side = node && findSides(nodes).find((members) => members.includes(node))
   return side && sortByDistance(side, node).find(isUp)?.name
 }
 
 /** @returns an empty string while the preferred node is up. */
-export function describeFailover(nodes: readonly ClusterNode[], preferred: string): string {
+export function describeFailover(nodes: readonly LabNode[], preferred: string): string {
   const node = nodes.find(({ name }) => name === preferred)
   if (node === undefined || isUp(node)) return ''
   const chosen = chooseNode(nodes, preferred)
@@ -64,7 +65,7 @@ export function describeFailover(nodes: readonly ClusterNode[], preferred: strin
 }
 
 /** Whether a replica is on a fallback that can reach the partition's owner. */
-export function canHandOff({ nodes, owners }: ClusterState, replica: Replica): boolean {
+export function canHandOff({ nodes, owners }: LabView, replica: LabReplica): boolean {
   const from = nodes.find(({ name }) => name === replica.node)
   const to = nodes.find(({ name }) => name === owners[replica.partition])
   if (replica.isPrimary || !from || !to) return false
@@ -78,7 +79,7 @@ export interface Handoff {
 }
 
 /** The fallback replicas that only the first state has. */
-export function subtractFallbacks(one: ClusterState, other: ClusterState): readonly Replica[] {
+export function subtractFallbacks(one: LabView, other: LabView): readonly LabReplica[] {
   return one.replicas.filter(
     ({ node, partition, isPrimary }) =>
       !isPrimary &&
@@ -87,7 +88,7 @@ export function subtractFallbacks(one: ClusterState, other: ClusterState): reado
 }
 
 /** A handoff is often faster than a poll. It shows in the fallback, which deletes its replica afterwards. */
-export function findHandoffs(before: ClusterState, after: ClusterState): readonly Handoff[] {
+export function findHandoffs(before: LabView, after: LabView): readonly Handoff[] {
   return subtractFallbacks(before, after)
     .filter((replica) => canHandOff(after, replica))
     .map(({ node, partition }) => ({ partition, from: node, to: after.owners[partition] ?? '' }))

@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
 import { QuorumUnmetError } from '../../../../src/common/errors.ts'
-import {
-  createLab,
-  type LabNodes,
-  type LabText,
-  type LabOperation,
-} from '../../../../src/embedded/laboratory/lab-app.ts'
+import type { LabOperation, LabText } from '../../../../src/common/lab-api.ts'
+import { createLab, type LabNodes } from '../../../../src/embedded/laboratory/lab-app.ts'
 
 interface RequestOptions {
   readonly method?: string
