@@ -163,6 +163,13 @@ export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
+/** Sorts entries by key, in the order of `compareText`. */
+export function sortedEntries<V>(
+  entries: Iterable<readonly [string, V]>,
+): (readonly [string, V])[] {
+  return [...entries].sort(([a], [b]) => compareText(a, b))
+}
+
 /** Letters that Unicode normalisation does not split. */
 const letters: Readonly<Record<string, string>> = {
   ß: 'ss',

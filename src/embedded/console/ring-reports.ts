@@ -20,7 +20,7 @@ import { failed, ok, type ConsoleResult } from './result.ts'
 import { byStatus, memberTable, rule, share, titled } from './table.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
 import { groupBy } from '../../common/group-by.ts'
-import { compareText } from '../../common/text.ts'
+import { sortedEntries } from '../../common/text.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /**
@@ -79,7 +79,7 @@ function unreachable(down: readonly string[]): readonly string[] {
 
 function handoffLines(ring: RingState, down: readonly string[]): string[] {
   const pairs = groupBy(ring.transfers, ({ from, to }) => JSON.stringify([from, to]))
-  const sorted = [...pairs].toSorted(([a], [b]) => compareText(a, b)).map(([, pair]) => pair)
+  const sorted = sortedEntries(pairs).map(([, pair]) => pair)
   return sorted.flatMap((transfers) => {
     const { from = '', to = '' } = transfers[0] ?? {}
     const downNodes = [from, to].filter((name) => down.includes(name))

@@ -3,7 +3,7 @@
  * Source: basho/riak_core src/riak_core_console.erl `transfers/1`, `transfer_limit/1`, riak_core_format.erl.
  */
 
-import { compareText } from '../../common/text.ts'
+import { sortedEntries } from '../../common/text.ts'
 import { printAtom } from '../terms/print-term.ts'
 import type { ActiveHandoff } from '../handoff/handoff-manager.ts'
 import { ringIndex } from '../ring/preflist.ts'
@@ -21,7 +21,7 @@ const nameWidth = 25
 const barWidth = 43
 
 export function transfers(reports: HandoffReports, size: number, nowMs: number): ConsoleResult {
-  const nodes = [...reports].toSorted(([a], [b]) => compareText(a, b))
+  const nodes = sortedEntries(reports)
   const down = findUnreachableNodes(reports).toSorted()
   const waiting = nodes.toReversed().flatMap(([node, report]) => {
     const count = report?.waiting.length ?? 0
@@ -112,7 +112,7 @@ function dateTime(ms: number): string {
 }
 
 export function transferLimits(settings: SettingsByNode): ConsoleResult {
-  const nodes = [...settings].toSorted(([a], [b]) => compareText(a, b))
+  const nodes = sortedEntries(settings)
   const limits = nodes.flatMap(([node, current]) =>
     current === undefined ? [] : [`${String(current.limit).padStart(5)}        ${printAtom(node)}`],
   )

@@ -37,7 +37,6 @@ import {
   vectorFromTerm,
   vectorToTerm,
   hasSeen,
-  sortedEntries,
   mergeDeferred,
   mergeVectors,
   emptyVector,
@@ -58,7 +57,7 @@ import {
 } from './map-fields.ts'
 import { readDictionary } from './stored-terms.ts'
 import { latin1, toBytes } from '../../common/bytes.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText, sortedEntries } from '../../common/text.ts'
 
 interface FieldStates {
   readonly counter: FieldCounter

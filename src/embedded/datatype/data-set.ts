@@ -10,6 +10,7 @@
  * INRIA RR-8083 (2012).
  */
 
+import { sortedEntries } from '../../common/text.ts'
 import {
   atom,
   isAtomNamed,
@@ -25,7 +26,6 @@ import {
   vectorFromTerm,
   vectorToTerm,
   hasSeen,
-  sortedEntries,
   mergeDeferred,
   mergeVectors,
   emptyVector,

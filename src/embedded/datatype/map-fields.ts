@@ -7,6 +7,7 @@
  * Source: basho/riak_dt src/riak_dt_emcntr.erl, riak_dt_od_flag.erl, riak_dt_lwwreg.erl.
  */
 
+import { sortedEntries } from '../../common/text.ts'
 import {
   atom,
   isAtomNamed,
@@ -23,7 +24,6 @@ import {
   vectorFromTerm,
   vectorToTerm,
   hasSeen,
-  sortedEntries,
   mergeDeferred,
   mergeVectors,
   emptyVector,

@@ -22,7 +22,7 @@ import {
 } from '../terms/external-term.ts'
 import { readDictionary, readTerm } from './stored-terms.ts'
 import { latin1, toBytes } from '../../common/bytes.ts'
-import { compareText } from '../../common/text.ts'
+import { sortedEntries } from '../../common/text.ts'
 import { printTerm } from '../terms/print-term.ts'
 
 /** Maps each actor to the counter of its latest event, which is at least 1. */
@@ -130,13 +130,6 @@ export function deferredFromTerm(
     const names = expectList(removed).map(readName)
     return defer(deferred, emptyVector, vectorFromTerm(context), names)
   }, nothingDeferred)
-}
-
-/** Sorts entries by name, as Erlang does. */
-export function sortedEntries<V>(
-  entries: ReadonlyMap<string, V>,
-): readonly (readonly [string, V])[] {
-  return [...entries].toSorted(([a], [b]) => compareText(a, b))
 }
 
 export function vectorToTerm(events: VersionVector): Term {

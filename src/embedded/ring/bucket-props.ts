@@ -9,7 +9,7 @@
  * Source: basho/riak_core src/riak_core_bucket_props.erl, riak_kv src/riak_kv_bucket.erl.
  */
 
-import { compareText } from '../../common/text.ts'
+import { sortedEntries } from '../../common/text.ts'
 import type { MergeRules } from '../objects/riak-object.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
@@ -80,7 +80,7 @@ const shared: readonly (readonly [string, PropValue])[] = [
 ]
 
 export function sortedProps(props: Iterable<readonly [string, PropValue]>): BucketPropsMap {
-  return new Map([...props].toSorted(([a], [b]) => compareText(a, b)))
+  return new Map(sortedEntries(props))
 }
 
 export const defaultTypeProps: BucketPropsMap = sortedProps([

@@ -8,7 +8,7 @@ import type { Clock, NetworkAddress, Random, Disk, Log } from '../../common/port
 import type { ChooseClaim } from './claim.ts'
 import type { ClusterTimers } from './cluster-timers.ts'
 import { type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
-import { compareText } from '../../common/text.ts'
+import { sortedEntries } from '../../common/text.ts'
 import { hash } from 'node:crypto'
 import { isReady, ringMembers, type RingState, type MemberStatus } from './ring-state.ts'
 import type { ClaimantRequest, ClaimantResponse } from './staged-changes.ts'
@@ -127,7 +127,7 @@ export async function surveyRing(
     else digests.set(name, digest)
   })
   await Promise.all(calls)
-  const sortedDigests = [...digests].toSorted(([a], [b]) => compareText(a, b))
+  const sortedDigests = sortedEntries(digests)
   const [first] = sortedDigests
   const other = sortedDigests.find(([, { owners }]) => owners !== first?.[1].owners)
   return {

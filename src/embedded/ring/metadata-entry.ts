@@ -14,7 +14,7 @@
  */
 
 import { z } from 'zod'
-import { compareText } from '../../common/text.ts'
+import { compareText, sortedEntries } from '../../common/text.ts'
 import { mergeClocks, tickClock, type RingClock } from './ring-state.ts'
 import { sortedProps, type BucketPropsMap, type PropValue } from './bucket-props.ts'
 
@@ -97,7 +97,7 @@ function isHooks(value: PropValue): value is readonly PropValue[] {
 
 function union(all: readonly PropValue[]): PropValue {
   const byText = new Map(all.map((hook) => [JSON.stringify(hook), hook]))
-  return [...byText].toSorted(([a], [b]) => compareText(a, b)).map(([, hook]) => hook)
+  return sortedEntries(byText).map(([, hook]) => hook)
 }
 
 /** Compares in Erlang term order, in which numbers sort before atoms. */

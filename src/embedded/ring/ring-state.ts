@@ -15,7 +15,7 @@
 
 import { assert } from '../../common/errors.ts'
 import type { NetworkAddress } from '../../common/ports.ts'
-import { compareText } from '../../common/text.ts'
+import { sortedEntries } from '../../common/text.ts'
 import { makeRing, type Ring } from './ring.ts'
 
 /** `invalid` is a tombstone for a former member, so that stale gossip cannot re-add it. */
@@ -328,5 +328,5 @@ export function clocksEqual(a: RingClock, b: RingClock): boolean {
 }
 
 export function sorted<T>(entries: Iterable<readonly [string, T]>): ReadonlyMap<string, T> {
-  return new Map([...new Map(entries)].toSorted(([a], [b]) => compareText(a, b)))
+  return new Map(sortedEntries(new Map(entries)))
 }

@@ -8,7 +8,7 @@
  */
 
 import type { HttpRequest } from '../../../common/ports.ts'
-import { unquote, compareText } from '../../../common/text.ts'
+import { sortedEntries, unquote } from '../../../common/text.ts'
 import { latin1, toBytes } from '../../../common/bytes.ts'
 
 export interface ParsedRequest {
@@ -48,7 +48,7 @@ export function parseRequest(raw: HttpRequest): ParsedRequest {
     method: raw.method,
     target,
     body: raw.body,
-    headers: [...byName].toSorted(([a], [b]) => compareText(a, b)).map(([, field]) => field),
+    headers: sortedEntries(byName).map(([, field]) => field),
     header: (name) => byName.get(name)?.[1],
     segment: (index) => {
       const once = unquote(target.segments[index] ?? '')

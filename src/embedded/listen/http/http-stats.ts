@@ -5,7 +5,7 @@
 
 import { toBytes } from '../../../common/bytes.ts'
 import type { Clock } from '../../../common/ports.ts'
-import { compareText } from '../../../common/text.ts'
+import { sortedEntries } from '../../../common/text.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { prettyJson, riakJson } from './http-json.ts'
 import type { HttpResource } from './http-decisions.ts'
@@ -25,7 +25,7 @@ export function statsJson(node: RiakNode, clock: Clock): () => string {
     const nowMs = clock.monotonicMs()
     if (nowMs - cachedAtMs < riakHttpStatsMs) return json
     const all = { ...unmeasuredStats(node.version), ...node.stats() }
-    const byName = Object.entries(all).toSorted(([a], [b]) => compareText(a, b))
+    const byName = sortedEntries(Object.entries(all))
     json = riakJson(Object.fromEntries(byName))
     cachedAtMs = nowMs
     return json
