@@ -107,7 +107,7 @@ export const mergeDrafts: Merge<DraftValue> = struct<DraftValue, 'heads' | 'ance
 
 type DraftIdentity = Pick<DraftValue, 'postId' | 'author'>
 
-interface SaveTime {
+export interface SaveTime {
   readonly clock: number
   readonly savedAtMs: number
 }

@@ -13,9 +13,8 @@
  */
 
 import { limits } from '../../src/common/limits.ts'
-import { compareText } from '../../src/common/text.ts'
 import type { Directory, Entry, Segment, SegmentRef } from './listing-schema.ts'
-import { compareFreshness, covers, newestByKey, segmentFor } from './listing.ts'
+import { bySort, compareFreshness, covers, newestByKey, segmentFor } from './listing.ts'
 
 export interface PageRequest {
   /** Newest first, or oldest first (threads). */
@@ -209,7 +208,7 @@ export function assemblePage<D>(
   const all = [directory, ...segments].flatMap((part) => part.entries)
   const shown = latestLiveEntries(all)
     .filter((entry) => isPlanned(entry) && isWithin(entry.sort, request))
-    .sort((a, b) => compareText(a.sort, b.sort) || compareText(a.id, b.id))
+    .sort(bySort)
   if (request.order === 'descending') shown.reverse()
   const entries = shown.slice(plan.skip, plan.skip + request.limit)
   const last = entries.at(-1)

@@ -244,5 +244,5 @@ function joinRefs(a: SegmentRef, b: SegmentRef): SegmentRef {
   return later(a, b, (ref) => ref.count)
 }
 
-const bySort = (a: Entry<unknown>, b: Entry<unknown>): number =>
+export const bySort = (a: Entry<unknown>, b: Entry<unknown>): number =>
   compareText(a.sort, b.sort) || compareText(a.id, b.id)

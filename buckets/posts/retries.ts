@@ -13,6 +13,7 @@
 
 import { groupBy } from '../../src/common/group-by.ts'
 import { sha256 } from '../../src/common/ids.ts'
+import { isJsonObject } from '../../src/common/json.ts'
 import { compareText } from '../../src/common/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { byClock, sortedUnique, type Lineage } from '../lattice.ts'
@@ -29,7 +30,7 @@ const identityChars = 16
 /** Computes `Revision.request`. Unlike `hashId`, it accepts input that is not validated, such as NaN. */
 export function hashRequest(request: object): string {
   const sortKeys = (_name: string, value: unknown): unknown =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
+    isJsonObject(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => compareText(a, b)))
       : value
   return sha256(JSON.stringify(request, sortKeys)).slice(0, identityChars)

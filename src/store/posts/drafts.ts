@@ -21,6 +21,7 @@ import {
   authorIndexPrefix,
   type DraftValue,
   type DraftVersion as StoredVersion,
+  type SaveTime,
 } from '../../../buckets/drafts/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { defaultFields, type EditableFields } from '../../../buckets/posts/fields/post-fields.ts'
@@ -49,11 +50,6 @@ const versionsNamedMax = 100
 /** Maximum number of concurrent authors listed for a post. */
 const draftAuthorsMax = 100
 
-interface WriteTime {
-  readonly clock: number
-  readonly savedAtMs: number
-}
-
 export function openDrafts(options: StoreCore & { readonly source: PostSource }): Drafts {
   const { riak, site, clock, objects, queue } = options
   const at = { type: draftBucket.type, bucket: site }
@@ -62,7 +58,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   const write = (
     postId: string,
     author: string,
-    transform: (before: DraftValue | undefined, now: WriteTime) => DraftValue,
+    transform: (before: DraftValue | undefined, now: SaveTime) => DraftValue,
     tuning?: WriteTuning,
   ): Promise<DraftValue> => {
     const key = `${postId}/${author}`

@@ -24,7 +24,7 @@ import type { Ring, RingState } from '../blog/blog.ts'
 import { mapConcurrent, waitAtMost, throwLater } from '../../common/async.ts'
 import type { Job } from '../../common/job-runner.ts'
 import { Watermarks } from '../objects/watermark.ts'
-import { isRetryableError } from '../objects/quorums.ts'
+import { isRetryableError, isTimeout } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
 import { FailureGossip, type FailureGossipOptions } from './failure-gossip.ts'
@@ -306,7 +306,7 @@ export class RingMonitor implements Ring {
       return 0
     } catch (error) {
       if (error instanceof QuorumUnmetError) return Math.max(1, error.required - error.answered)
-      if (error instanceof StoreError && error.code === 'BLOG_TIMEOUT') return 'timeout'
+      if (isTimeout(error)) return 'timeout'
       throw error
     }
   }
