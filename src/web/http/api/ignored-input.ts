@@ -47,7 +47,10 @@ export class IgnoredInput {
    * @throws InvalidInputError
    */
   checkFields(sent: unknown, parsed: unknown, exempt: readonly string[] = []): void {
-    const names = findRemovedFields(sent, parsed, '').filter((name) => !exempt.includes(name))
+    this.addFields(findRemovedFields(sent, parsed, '').filter((name) => !exempt.includes(name)))
+  }
+
+  addFields(names: readonly string[]): void {
     if (this.#isStrict && names.length > 0) {
       const message = 'is unknown or read-only'
       throw new InvalidInputError(
@@ -100,7 +103,11 @@ function omitPath(input: Input, [first, ...rest]: readonly PropertyKey[]): Input
 }
 
 /** @returns paths such as `relations.0.note`. */
-function findRemovedFields(sent: unknown, parsed: unknown, prefix: string): readonly string[] {
+export function findRemovedFields(
+  sent: unknown,
+  parsed: unknown,
+  prefix: string,
+): readonly string[] {
   // Zod returns unvalidated values as they are, so the recursion is no deeper than the schema.
   if (sent === parsed) return []
   if (Array.isArray(sent) && Array.isArray(parsed)) {

@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import { contentTypeSchema } from '../../../../buckets/sites/content-types.ts'
 import { knownThemeSchema, themeSettingsSchema } from '../../../../buckets/sites/theme.ts'
+import { ignoreStoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { SettingsChange, SiteSettings } from '../../../store/blog/blog.ts'
 import {
@@ -14,6 +15,7 @@ import {
   writeTuning,
   type Endpoint,
 } from './endpoint.ts'
+import { findRemovedFields } from './ignored-input.ts'
 import { defineResponse, optional, defineStrictRequest } from './schema-names.ts'
 
 const links = z.array(z.object({ name: z.string(), url: z.string() }))
@@ -66,6 +68,9 @@ const changeSchema: z.ZodType<SettingsChange> = defineStrictRequest(
   },
 )
 
+const findUnknownKeys = ({ look = {} }: SettingsChange = {}): readonly string[] =>
+  findRemovedFields(look, knownThemeSchema.parse(look), 'look.')
+
 export const siteEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'readSettings',
@@ -88,8 +93,12 @@ export const siteEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'All settings, after the update.' },
     async run({ web, caller, query, body, ignored }) {
       const change = await body(limits.settingsFormBytesMax)
-      const { look = {} } = change
-      ignored.checkFields({ look }, { look: knownThemeSchema.parse(look) })
+      const unknown = findUnknownKeys(change)
+      if (unknown.length > 0) {
+        // A client must send back all of `look`, including any unknown keys that it has read.
+        const stored = findUnknownKeys(await web.blog.settings().catch(ignoreStoreError))
+        ignored.addFields(unknown.filter((name) => !stored.includes(name)))
+      }
       return { value: await web.blog.changeSettings(change, caller.name, writeTuning(query)) }
     },
   }),

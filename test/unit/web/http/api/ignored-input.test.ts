@@ -190,3 +190,16 @@ test('unknown keys in look are stored and reported, unless handling is strict', 
   expect((await patch(misspelt)).headers.get('ringpost-ignored')).toBe(fields.join(', '))
   expect((await app.blog.settings()).look).toEqual(misspelt)
 })
+
+test('a strict update accepts the unknown keys that look has already', async () => {
+  const app = openTestApp()
+  app.blog.addToken('A', 'admin')
+  const patch = (look: object, headers = {}) =>
+    app.send('PATCH', '/api/settings', { look }, { token: 'A', headers })
+  const look = { name: 'Mine', blocks: [{ id: 'tags', note: 'Keep' }] }
+  await patch(look)
+  expect((await patch({ ...look, preset: 'poster' }, strict)).status).toBe(200)
+  expect(await (await patch({ ...look, acent: '#112233' }, strict)).json()).toMatchObject({
+    errors: [{ field: 'look.acent' }],
+  })
+})
