@@ -9,7 +9,7 @@
 
 import { newestFirstTerm, oldestFirstTerm } from '../bucket.ts'
 import { sortedUnique } from '../lattice.ts'
-import { encodeFieldRow, toFieldRow } from './field-row.ts'
+import { encodeFieldRow } from './field-row.ts'
 import type { PostKind } from './fields/post-fields.ts'
 import { isReference, type PostValue } from './schema.ts'
 
@@ -60,10 +60,9 @@ export function contentIndexTerms({ id, heads }: PostValue): readonly string[] {
     .flatMap((group) => dateOrders.map((order) => ({ ...group, order })))
     .flatMap((range) => dates.map((date) => contentIndexTerm(range, Date.parse(date), id)))
   // No head describes a merge, so its row is empty, and a query reads the post.
-  const only = heads.length === 1 ? all[0] : undefined
-  const encodeRow = (): string => (only === undefined ? '' : encodeFieldRow(toFieldRow(only)))
+  const row = heads.length === 1 && all[0]?.type ? encodeFieldRow(all[0]) : ''
   const fieldTerms = groups
     .filter(({ type }) => type !== '')
-    .map((group) => `${contentIndexPrefix({ ...group, order: 'fields' })}/${encodeRow()}`)
+    .map((group) => `${contentIndexPrefix({ ...group, order: 'fields' })}/${row}`)
   return [...dateTerms, ...fieldTerms]
 }

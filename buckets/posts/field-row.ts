@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 
+import { tryParseJson } from '../../src/common/json.ts'
 import { compareText } from '../../src/common/text.ts'
 import { dataValueSchema, type DataValue, type PostFields } from './fields/post-fields.ts'
 
@@ -42,16 +43,12 @@ export function toFieldRow({ publishedAt, tags, author, data, carries }: PostFie
 }
 
 /** @returns an empty string if the row is too long for a term. */
-export function encodeFieldRow(row: FieldRow): string {
-  const encoded = Buffer.from(JSON.stringify(row)).toString('base64url')
+export function encodeFieldRow(fields: PostFields): string {
+  const encoded = Buffer.from(JSON.stringify(toFieldRow(fields))).toString('base64url')
   return encoded.length > encodedCharsMax ? '' : encoded
 }
 
 /** @returns undefined unless the text is an encoded row. */
 export function decodeFieldRow(encoded: string): FieldRow | undefined {
-  try {
-    return rowSchema.parse(JSON.parse(Buffer.from(encoded, 'base64url').toString()))
-  } catch {
-    return undefined
-  }
+  return rowSchema.safeParse(tryParseJson(Buffer.from(encoded, 'base64url').toString())).data
 }

@@ -68,14 +68,20 @@ export function createDataFilter(
   contentType: ContentType | undefined,
 ): DataFilter {
   const fields = listFields(contentType)
-  validateFilters(values, fields)
-  const filters = Object.entries(values).map(([name, text]): DataFilter => {
-    const range = parseRange(name, fields)
-    if (range !== undefined) {
-      const bound = range.field.type === 'string' ? (parseTime(text) ?? NaN) : Number(text)
-      return (data) => range.compare(toNumber(range.field, data[range.name]), bound)
-    }
+  const issues = new Issues()
+  const filters = Object.entries(values).map(([key, text]): DataFilter => {
+    // `price[gte]`, or the `price][gte` of `data[price][gte]`.
+    const [, base = '', operator = ''] = /^(\w+)\]?\[([gl]te?)\]?$/.exec(key) ?? []
+    const compare = isOrdered(fields.get(base)) ? operators[operator] : undefined
+    const name = compare ? base : key
     const field = fields.get(name)
+    if (field === undefined) rejectOperator(issues, name, fields)
+    const expected = field && findTypeMismatch(field, text, compare !== undefined)
+    if (expected !== undefined) issues.add(`data.${name}`, `must be ${expected}`)
+    if (field && compare) {
+      const bound = field.type === 'string' ? (parseTime(text) ?? NaN) : Number(text)
+      return (data) => compare(toNumber(field, data[name]), bound)
+    }
     // A post may predate the field's format.
     const texts = [text, toStoredText(field, text)].map((each) => each.normalize('NFC'))
     return (data) => {
@@ -87,37 +93,21 @@ export function createDataFilter(
       return texts.some((each) => matchesValue(value, each))
     }
   })
+  issues.throwIfAny()
   return (data) => {
     const results = filters.map((matches) => matches(data))
     return !results.includes(false) && (results.includes('maybe') ? 'maybe' : true)
   }
 }
 
-/** Parses `price[gte]`, or the `price][gte` of `data[price][gte]`, for a number or date field. */
-function parseRange(key: string, fields: Fields) {
-  const [, name = '', operator = ''] = /^(\w+)\]?\[([gl]te?)\]?$/.exec(key) ?? []
-  const [field, compare] = [fields.get(name), operators[operator]]
-  return isOrdered(field) && compare !== undefined ? { name, field, compare } : undefined
-}
-
-function validateFilters(values: Readonly<Record<string, string>>, fields: Fields): void {
-  const issues = new Issues()
-  for (const [key, text] of Object.entries(values)) {
-    const range = parseRange(key, fields)
-    const name = range?.name ?? key
-    const field = fields.get(name)
-    const expected = field && findTypeMismatch(field, text, range !== undefined)
-    if (expected !== undefined) issues.add(`data.${name}`, `must be ${expected}`)
-    // Such as `price[ne]`, `price>` or `price.gte`.
-    const [, base, separator] = /^(.+?)([[\]<>!.])/.exec(name) ?? []
-    if (field !== undefined || base === undefined || (separator === '.' && !fields.has(base)))
-      continue
-    const problem = isOrdered(fields.get(base))
-      ? `supports only the operators gt, gte, lt and lte, as data.${base}[gte]=VALUE`
-      : `supports no operators, because it is not a number or date field of a declared type; filter by one value, as data.${base}=VALUE`
-    issues.add(`data.${base}`, problem)
-  }
-  issues.throwIfAny()
+/** Such as `price[ne]`, `price>` or `price.gte`. */
+function rejectOperator(issues: Issues, name: string, fields: Fields): void {
+  const [, base, separator] = /^(.+?)([[\]<>!.])/.exec(name) ?? []
+  if (base === undefined || (separator === '.' && !fields.has(base))) return
+  const problem = isOrdered(fields.get(base))
+    ? `supports only the operators gt, gte, lt and lte, as data.${base}[gte]=VALUE`
+    : `supports no operators, because it is not a number or date field of a declared type; filter by one value, as data.${base}=VALUE`
+  issues.add(`data.${base}`, problem)
 }
 
 /**

@@ -18,9 +18,8 @@ import { decodeFieldRow, toFieldRow, type FieldRow } from '../../../buckets/post
 import { mapConcurrent } from '../../common/async.ts'
 import { limits } from '../../common/limits.ts'
 import type { PostView } from '../blog/blog.ts'
-import { readIndexedObject } from '../objects/index-pagination.ts'
 import { getPublishedMs } from './post-filter.ts'
-import type { QueryContext } from './scans.ts'
+import { readIndexedPost, type QueryContext } from './scans.ts'
 
 /** The rows of a larger type are not loaded. */
 export const fieldRowsMax = 20_000
@@ -142,24 +141,15 @@ async function loadRows(
   }
   if (missing.length > missingRowsMax) return { loaded: 'unindexed', bytes: 0 }
 
-  const posts = await readPosts(context, missing)
-  for (const post of posts) {
-    if (typeof post === 'string' || post.kind !== group.kind || post.type !== group.type) continue
+  const posts = await mapConcurrent(missing, limits.storeConcurrency, (id) =>
+    readIndexedPost(context, id),
+  )
+  for (const { post } of posts.filter((each) => typeof each !== 'string')) {
+    if (post.kind !== group.kind || post.type !== group.type) continue
     if (post.status !== 'published' || post.unlisted === true) continue
     const row = toFieldRow(post)
     add(post.id, row)
     bytes += JSON.stringify(row).length
   }
   return { loaded: { rows, hasUnread: posts.includes('unread'), wasSteady }, bytes }
-}
-
-export function readPosts(
-  { source, tuning }: QueryContext,
-  ids: readonly string[],
-): Promise<readonly (PostView | 'nothing' | 'unread')[]> {
-  return mapConcurrent(ids, limits.storeConcurrency, async (id) => {
-    const read = await readIndexedObject(() => source.find(id, 'edit', tuning))
-    const post = typeof read === 'string' ? read : (read.merged?.post ?? 'nothing')
-    return typeof post !== 'string' && post.isUnconfirmed === true ? 'unread' : post
-  })
 }

@@ -13,14 +13,16 @@ import {
   type ContentGroup,
 } from '../../../buckets/posts/content-index.ts'
 import type { RowData } from '../../../buckets/posts/field-row.ts'
+import { mapConcurrent } from '../../common/async.ts'
+import { limits } from '../../common/limits.ts'
 import { compareText } from '../../common/text.ts'
 import type { PostQueryPage, PostView } from '../blog/blog.ts'
-import { unsettled } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import type { FieldSort } from './data-filter.ts'
-import { readPosts, type FieldRows } from './field-rows.ts'
+import type { FieldRows } from './field-rows.ts'
 import { getPublishedMs, matchesEntry, matchesPost } from './post-filter.ts'
-import { scannedPostsMax, type QueryContext, type Scan } from './scans.ts'
+import { confirmEmpty, readIndexedPost, scanContentIndex, scannedPostsMax } from './scans.ts'
+import type { QueryContext, Scan } from './scans.ts'
 
 /** A post whose row matches the query. `key` is its date or field value, negated for a descending order. */
 interface Candidate {
@@ -45,8 +47,7 @@ export function scanFieldRows(context: QueryContext, group: ContentGroup, rows: 
   const sign = range.order === 'newest' ? -1 : 1
   const toPosition = ({ id, key }: Candidate): string => contentIndexTerm(range, sign * key, id)
   return {
-    locate: (post) => contentIndexTerm(range, getPublishedMs(post), post.id),
-    compare: compareText,
+    ...scanContentIndex(context),
     async read(cursor) {
       if (cursor !== undefined && !isTermWithPrefix(contentIndexPrefix(range), cursor))
         throw unknownCursor(cursor)
@@ -128,10 +129,13 @@ async function readCandidates(
   const readable = ahead.slice(0, scannedPostsMax)
   while (found.length < query.limit && count < readable.length) {
     const batch = readable.slice(count, count + query.limit - found.length)
-    const ids = batch.map(({ id }) => id)
-    for (const [index, post] of (await readPosts(context, ids)).entries()) {
-      hasGap ||= post === 'unread'
-      if (typeof post === 'string' || !matchesPost(query, post, clock.nowMs())) continue
+    const posts = await mapConcurrent(batch, limits.storeConcurrency, ({ id }) =>
+      readIndexedPost(context, id),
+    )
+    for (const [index, read] of posts.entries()) {
+      hasGap ||= read === 'unread'
+      if (typeof read === 'string' || !matchesPost(query, read.post, clock.nowMs())) continue
+      const { post } = read
       const key = toKey(getPublishedMs(post), post.data ?? {})
       if (key === batch[index]?.key) found.push({ id: post.id, key, post })
       // The post has moved since its row was written, so no page has it.
@@ -140,11 +144,7 @@ async function readCandidates(
     count += batch.length
   }
   const last = count < ahead.length ? ahead[count - 1] : undefined
-  // As in `readIndexPage`.
-  if (query.cursor === undefined && found.length === 0 && last === undefined) {
-    if (hasGap) throw unsettled('a matching post')
-    await cluster.assertSteady('a matching post')
-  }
+  if (found.length === 0 && last === undefined) await confirmEmpty(context, hasGap)
   return {
     ...nominated,
     found,

@@ -210,10 +210,32 @@ type IndexRange = Pick<IndexPageQuery<Row>, 'prefix' | 'from' | 'to' | 'cursor' 
   readonly isCurrent: (term: string, post: PostView, read: ReadPost) => boolean
 }
 
+export async function readIndexedPost(
+  { source, query, tuning }: QueryContext,
+  id: string,
+): Promise<{ readonly post: PostView; readonly read: ReadPost } | 'nothing' | 'unread'> {
+  const read = await readIndexedObject(() => source.find(id, 'edit', tuning))
+  if (typeof read === 'string') return read
+  if (read.merged === undefined) return 'nothing'
+  const post = selectView(query, read.merged)
+  return post.isUnconfirmed === true ? 'unread' : { post, read }
+}
+
+/** An index query reads one replica, which may have missed writes. Authors' lists and later pages are only marked incomplete. */
+export async function confirmEmpty(
+  { cluster, query }: QueryContext,
+  hasGap: boolean,
+): Promise<void> {
+  if ((query.status ?? query.cursor) !== undefined) return
+  if (hasGap) throw unsettled('a matching post')
+  await cluster.assertSteady('a matching post')
+}
+
 async function readIndexPage(
-  { riak, site, clock, cluster, source, query, tuning }: QueryContext,
+  context: QueryContext,
   { field, isCurrent, ...range }: IndexRange,
 ): Promise<ScanPage> {
+  const { riak, site, clock, cluster, query } = context
   const { status, tag, author, kind, type, data, fromMs, beforeMs, find, limit } = query
   const unindexed = status === undefined ? [] : [kind, type, fromMs, beforeMs, find]
   const nowMs = clock.nowMs()
@@ -225,20 +247,14 @@ async function readIndexPage(
     limit,
     isSearch: [tag, author, data, ...unindexed].some((filter) => filter !== undefined),
     async read({ key, term }) {
-      const read = await readIndexedObject(() => source.find(key, 'edit', tuning))
-      if (typeof read === 'string') return read
-      const post = read.merged && selectView(query, read.merged)
-      if (post?.isUnconfirmed === true) return 'unread'
-      if (post === undefined || !matchesPost(query, post, nowMs)) return 'nothing'
-      return isCurrent(term, post, read) ? { position: term, post } : 'nothing'
+      const indexed = await readIndexedPost(context, key)
+      if (typeof indexed === 'string') return indexed
+      const { post, read } = indexed
+      const isMatch = matchesPost(query, post, nowMs) && isCurrent(term, post, read)
+      return isMatch ? { position: term, post } : 'nothing'
     },
   })
-  // An index query reads one replica, which may have missed writes. Authors' lists and later pages are only marked
-  // incomplete.
-  if (status === undefined && range.cursor === undefined && found.length === 0 && next === null) {
-    if (unread.length > 0) throw unsettled('a matching post')
-    await cluster.assertSteady('a matching post')
-  }
+  if (found.length === 0 && next === null) await confirmEmpty(context, unread.length > 0)
   return {
     rows: found,
     next,
