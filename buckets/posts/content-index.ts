@@ -44,6 +44,8 @@ export function contentIndexTerm(range: ContentRange, publishedMs: number, id: s
   return buildTerm(contentIndexPrefix(range), publishedMs + epochOffsetMs, id)
 }
 
+export const isFieldTerm = (term: string): boolean => term.split('/')[2] === 'fields'
+
 /** A merge can take each field from a different head, so every combination of their values is indexed. */
 export function contentIndexTerms({ id, heads }: PostValue): readonly string[] {
   const all = heads.flatMap((head) => (isReference(head) ? [] : [head.fields]))

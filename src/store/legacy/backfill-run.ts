@@ -5,7 +5,7 @@ import { readFullyDerivedMs } from '../backups/import-runs.ts'
 import type { ChangeConsumer, ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-export interface BackfillRun {
+interface BackfillRun {
   /** Whether no run has stored a checkpoint yet. */
   readonly isFirst: boolean
   /**

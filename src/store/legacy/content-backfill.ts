@@ -9,7 +9,7 @@
  */
 
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { contentIndexTerms } from '../../../buckets/posts/content-index.ts'
+import { contentIndexTerms, isFieldTerm } from '../../../buckets/posts/content-index.ts'
 import { waitAtMost } from '../../common/async.ts'
 import { mapPaced, type Pace } from '../../common/background-pace.ts'
 import { logStoreError, OperationError } from '../../common/errors.ts'
@@ -17,10 +17,9 @@ import type { Job } from '../../common/job-runner.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
-import { isIndexed } from '../objects/merged-object.ts'
 import { contentIndexedKey, fieldsIndexedKey, Watermark } from '../objects/watermark.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
-import { openBackfillRun, type BackfillRun } from './backfill-run.ts'
+import { openBackfillRun } from './backfill-run.ts'
 
 /** How long a query waits for a run to finish. */
 const queryWaitMs = 5_000
@@ -47,9 +46,11 @@ export class ContentBackfill {
       isDue: () => this.#isDue() || (this.#mayLackFields && options.cluster.isSteady()),
       run: async ({ pace }) => {
         if (this.#isDue())
-          await (this.#run ??= this.#addDates(pace).finally(() => (this.#run = undefined)))
+          await (this.#run ??= this.#backfill('dates', pace).finally(() => (this.#run = undefined)))
         if (!this.#mayLackFields) return
-        this.#fieldsRun ??= this.#addFields(pace).finally(() => (this.#fieldsRun = undefined))
+        this.#fieldsRun ??= this.#backfill('fields', pace).finally(
+          () => (this.#fieldsRun = undefined),
+        )
         await this.#fieldsRun
       },
       onError: (error) =>
@@ -103,42 +104,37 @@ export class ContentBackfill {
     )
   }
 
-  async #addDates(pace: Pace): Promise<void> {
-    const run = await openBackfillRun(this.#options, contentIndexedKey, pace)
-    if (!run.isFirst) this.#state = 'usable'
-    this.#state = (await this.#scan(run, contentIndexedKey, pace)) ? 'complete' : 'usable'
-  }
-
-  async #addFields(pace: Pace): Promise<void> {
-    const run = await openBackfillRun(this.#options, fieldsIndexedKey, pace)
-    this.#mayLackFields = !(await this.#scan(run, fieldsIndexedKey, pace))
-  }
-
-  /** @returns whether the run is complete. */
-  async #scan(run: BackfillRun, checkpointKey: string, pace: Pace): Promise<boolean> {
+  /** Rewrites the posts that lack the terms of one pass. */
+  async #backfill(pass: 'dates' | 'fields', pace: Pace): Promise<void> {
+    const checkpointKey = pass === 'dates' ? contentIndexedKey : fieldsIndexedKey
+    const run = await openBackfillRun(this.#options, checkpointKey, pace)
+    if (pass === 'dates' && !run.isFirst) this.#state = 'usable'
     const isComplete = await run.scan(
       {
         types: ['posts'],
         handle: async (batch) => {
           await mapPaced(pace, batch.changes, ({ key }) =>
-            readIndexedObject(() => this.#index(key)),
+            readIndexedObject(() => this.#index(key, pass === 'fields')),
           )
           return true
         },
       },
       { skipsOverlap: !this.#isServer },
     )
+    if (pass === 'dates') this.#state = isComplete ? 'complete' : 'usable'
+    else this.#mayLackFields = !isComplete
     // The follower stores no checkpoint for an empty blog, so other processes could not tell that a run has completed.
     const { cluster, objects } = this.#options
     if (run.isFirst && isComplete && cluster.policy().scans === 'checkpoint')
       await new Watermark(objects, checkpointKey).raise(1)
-    return isComplete
   }
 
-  async #index(id: string): Promise<void> {
+  async #index(id: string, addsFields: boolean): Promise<void> {
     const { objects, writer } = this.#options
     const found = await objects.read(postBucket, id, 'page')
-    if (found?.value === undefined || contentIndexTerms(found.value).length === 0) return
-    if (!isIndexed(postBucket, found)) await writer.reconcile(id)
+    if (found?.value === undefined) return
+    const stored = new Set(found.indexes.map(({ value }) => value))
+    const missing = contentIndexTerms(found.value).filter((term) => !stored.has(term))
+    if (missing.some((term) => addsFields || !isFieldTerm(term))) await writer.reconcile(id)
   }
 }

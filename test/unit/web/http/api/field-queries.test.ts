@@ -339,8 +339,6 @@ describe('items without a row', () => {
   ])('are backfilled %s, and no other query waits for that', async (_, prepare) => {
     const old = await openEvents(1, 2)
     for (const id of old.ids) await dropRow(old, id)
-    const checkpoint = old.blog.follower.storedCheckpoint('sweep/content-index', 'site')
-    await checkpoint.save({ throughMs: old.clock.nowMs() })
     const site = await openQueryBlog(old)
     expect(await listSlugs(site, '')).toEqual({ slugs: 'p2,p1', next: null, total: 2 })
     expect(await countRows(site)).toBe(0)
