@@ -40,6 +40,7 @@ export interface FieldRows {
   readonly rows: readonly IndexedRow[]
   readonly hasUnread: boolean
   readonly wasSteady: boolean
+  readonly bytes: number
 }
 
 type LoadedRows = FieldRows | 'too-large' | 'unindexed'
@@ -86,10 +87,11 @@ export function openFieldRows(options: FieldRowOptions): FieldRowReader {
     if (cached && isUsable(cached, context.query.isCacheable === true)) return cached.loading
     const startedMs = clock.monotonicMs()
     const loading: Promise<LoadedRows> = loadRows(context, group).then(
-      ({ loaded, bytes }) => {
+      (loaded) => {
+        const size = rowOverheadBytes + (typeof loaded === 'string' ? 0 : loaded.bytes)
         if (loaded === 'unindexed') options.onUnindexed()
         if (cache.peek(key)?.loading === loading)
-          cache.set(key, { startedMs, loading, loaded }, { size: rowOverheadBytes + bytes })
+          cache.set(key, { startedMs, loading, loaded }, { size })
         return loaded
       },
       (error: unknown) => {
@@ -102,10 +104,7 @@ export function openFieldRows(options: FieldRowOptions): FieldRowReader {
   }
 }
 
-async function loadRows(
-  context: QueryContext,
-  group: ContentGroup,
-): Promise<{ readonly loaded: LoadedRows; readonly bytes: number }> {
+async function loadRows(context: QueryContext, group: ContentGroup): Promise<LoadedRows> {
   const { riak, site, cluster } = context
   const wasSteady = cluster.isSteady()
   const listTerms = (order: 'oldest' | 'fields') =>
@@ -119,7 +118,7 @@ async function loadRows(
     })
   const dated = (await listTerms('oldest')).entries
   const ids = new Set(dated.map(({ key }) => key))
-  if (ids.size > fieldRowsMax || dated.length === termsMax) return { loaded: 'too-large', bytes: 0 }
+  if (ids.size > fieldRowsMax || dated.length === termsMax) return 'too-large'
 
   const terms = new Map<string, string>()
   // The merge of siblings may equal none of their rows.
@@ -139,7 +138,7 @@ async function loadRows(
     else add(id, row)
     bytes += rowOverheadBytes + term.length
   }
-  if (missing.length > missingRowsMax) return { loaded: 'unindexed', bytes: 0 }
+  if (missing.length > missingRowsMax) return 'unindexed'
 
   const posts = await mapConcurrent(missing, limits.storeConcurrency, (id) =>
     readIndexedPost(context, id),
@@ -151,5 +150,5 @@ async function loadRows(
     add(post.id, row)
     bytes += JSON.stringify(row).length
   }
-  return { loaded: { rows, hasUnread: posts.includes('unread'), wasSteady }, bytes }
+  return { rows, hasUnread: posts.includes('unread'), wasSteady, bytes }
 }
