@@ -8,6 +8,10 @@
 import { hashId } from './canonical-json.ts'
 import { includesWrite, parseWriteClock, readHeads, type Retractable } from './retractable.ts'
 
+interface Clocked {
+  readonly clock: number
+}
+
 /** A form is not signed, so it must not advance a register's clock further than a wrong server clock explains. */
 const clockAheadMsMax = 86_400_000
 
@@ -19,16 +23,14 @@ export const toVersion = (displayed: readonly unknown[]): string =>
 export const hasSeen = (displayedVersion: string, item: unknown): boolean =>
   displayedVersion.includes(toVersion([item]))
 
-export const toRegistersVersion = (registers: readonly { readonly clock: number }[]): string =>
+export const toRegistersVersion = (registers: readonly Clocked[]): string =>
   toVersion(registers.flatMap((register) => readHeads(register)))
 
 /**
  * Also names the writes by id, so that a server can reverse them without reading them.
  * @param registers - by name.
  */
-export function toReversibleVersion(
-  registers: Readonly<Record<string, { readonly clock: number }>>,
-): string {
+export function toReversibleVersion(registers: Readonly<Record<string, Clocked>>): string {
   const ids = Object.entries(registers).flatMap(([name, register]) =>
     readHeads(register).map(({ id }) => `${name}:${id}`),
   )
@@ -38,7 +40,7 @@ export function toReversibleVersion(
 /** The ids of the writes that the user has seen, but that this replica of the named register lacks. */
 export function listUnreadWrites(
   name: string,
-  register: { readonly clock: number } | undefined,
+  register: Clocked | undefined,
   displayedVersion: string | undefined,
   nowMs: number,
 ): readonly string[] {
@@ -53,7 +55,7 @@ export function listUnreadWrites(
  *
  * @param displayedVersion - undefined for a request without a version, which has seen whatever the server has read.
  */
-export function reversesUnseen<W extends { readonly clock: number }>(
+export function reversesUnseen<W extends Clocked>(
   register: Retractable<W> | undefined,
   displayedVersion: string | undefined,
   isStricter: (stored: W) => boolean,

@@ -13,11 +13,12 @@ export function pageKeys(
   return pageIndex(riak, { ...target, field: '$bucket', equals: target.bucket })
 }
 
+type TermOrRange = { readonly equals: string } | { readonly from: string; readonly to: string }
+
 /** Yields the keys matching a term or range. Each page is deduplicated, because siblings or vnodes may repeat a key. */
 export async function* pageIndex(
   riak: Pick<RiakKv, 'queryIndex'>,
-  target: Pick<IndexQuery, 'type' | 'bucket' | 'field'> &
-    ({ readonly equals: string } | { readonly from: string; readonly to: string }),
+  target: Pick<IndexQuery, 'type' | 'bucket' | 'field'> & TermOrRange,
 ): AsyncGenerator<readonly string[]> {
   for await (const entries of pageEntries(riak, target))
     yield [...new Set(entries.map(({ key }) => key))]
@@ -95,10 +96,7 @@ const comparedKeysMax = 20_000
 export async function unindexedKeys(
   riak: RiakKv,
   target: Pick<IndexQuery, 'type' | 'bucket'>,
-  entries: readonly ({ readonly field: string } & (
-    | { readonly equals: string }
-    | { readonly from: string; readonly to: string }
-  ))[],
+  entries: readonly ({ readonly field: string } & TermOrRange)[],
   options: { readonly isWanted?: (key: string) => boolean; readonly pace?: Pace } = {},
 ): Promise<readonly string[]> {
   const { isWanted = () => true, pace = unpaced } = options

@@ -147,6 +147,12 @@ function relabel(
   return pattern.map((member) => names.get(member) ?? member)
 }
 
+interface Swap {
+  readonly one: number
+  readonly other: number
+  readonly gain: number
+}
+
 /** The assignment that is being changed, and what it costs. */
 class Assignment {
   owners: string[]
@@ -295,14 +301,12 @@ class Assignment {
     return best
   }
 
-  private bestSwap(
-    isFree: (id: number) => boolean,
-  ): { readonly one: number; readonly other: number; readonly gain: number } | undefined {
+  private bestSwap(isFree: (id: number) => boolean): Swap | undefined {
     const free = [...this.owners.keys()].filter(
       (id) => isFree(id) && !this.down.has(this.owners[id] ?? ''),
     )
     const broken = free.filter((id) => ruleCost(this.partitionCost(id, this.owners[id] ?? '')) > 0)
-    let best: { readonly one: number; readonly other: number; readonly gain: number } | undefined
+    let best: Swap | undefined
     for (const one of broken.slice(0, candidatesPerStep)) {
       for (const other of free) {
         if (this.owners[one] === this.owners[other]) continue

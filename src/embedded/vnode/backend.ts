@@ -55,6 +55,8 @@ export function objectChanges(
   ]
 }
 
+type ScheduleTask = (task: () => void) => void
+
 export class VnodeBackend implements VnodeFolds {
   private readonly disk: Disk
   private readonly log: Log
@@ -64,7 +66,7 @@ export class VnodeBackend implements VnodeFolds {
    * @param sync - whether to fsync each write.
    * @param afterTurn - see `GroupCommit`.
    */
-  constructor(disk: Disk, log: Log, sync = false, afterTurn?: (task: () => void) => void) {
+  constructor(disk: Disk, log: Log, sync = false, afterTurn?: ScheduleTask) {
     this.disk = disk
     this.log = log
     this.commits = new GroupCommit(disk, sync, afterTurn)
@@ -81,10 +83,7 @@ export class VnodeBackend implements VnodeFolds {
   }
 
   /** Reads one object from each partition. Identical replicas share an instance. Rejects on disk errors. */
-  async readReplicas(
-    partitions: readonly number[],
-    at: Bkey,
-  ): Promise<readonly (RiakObject | undefined)[]> {
+  async readReplicas(partitions: readonly number[], at: Bkey): Promise<Replicas> {
     const copies = await this.disk.getMany(partitions.map((partition) => objectKey(partition, at)))
     const objects: (RiakObject | undefined)[] = []
     for (const [n, bytes] of copies.entries()) {
@@ -230,10 +229,10 @@ export class GroupCommit {
   private readonly sync: boolean
   private readonly waiting: PendingWrite[] = []
   private sending: Promise<void> | undefined
-  private readonly afterTurn: (task: () => void) => void
+  private readonly afterTurn: ScheduleTask
 
   /** @param afterTurn - schedules the flush. Writes made before it runs join the batch. */
-  constructor(disk: Disk, sync: boolean, afterTurn: (task: () => void) => void = queueMicrotask) {
+  constructor(disk: Disk, sync: boolean, afterTurn: ScheduleTask = queueMicrotask) {
     this.disk = disk
     this.sync = sync
     this.afterTurn = afterTurn

@@ -57,12 +57,14 @@ function csvRelation({ from, to, type, properties }: RelationItem): string {
   return formatRow([from, to, neo4jType(type), place, language, note, others])
 }
 
-function formatRow(cells: readonly (string | number | undefined)[]): string {
+type Cell = string | number | undefined
+
+function formatRow(cells: readonly Cell[]): string {
   return `${cells.map(formatCell).join(',')}\n`
 }
 
 /** Prefixes text that a spreadsheet would interpret as a formula. */
-function formatCell(value: string | number | undefined): string {
+function formatCell(value: Cell): string {
   if (typeof value !== 'string') return value === undefined ? '' : String(value)
   const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value
   return `"${text.replaceAll('"', '""')}"`
@@ -152,7 +154,7 @@ function graphmlRelation({ from, to, type, properties }: RelationItem): string {
 }
 
 /** The `properties` column holds all remaining properties as JSON. */
-type Columns = Record<'place' | 'language' | 'note' | 'properties', string | number | undefined>
+type Columns = Record<'place' | 'language' | 'note' | 'properties', Cell>
 
 function toColumns(properties: RelationItem['properties'] = {}): Columns {
   const { place, language, note, ...others } = properties
@@ -165,7 +167,7 @@ function toColumns(properties: RelationItem['properties'] = {}): Columns {
   }
 }
 
-function formatDataElements(values: Readonly<Record<string, string | number | undefined>>): string {
+function formatDataElements(values: Readonly<Record<string, Cell>>): string {
   return Object.entries(values)
     .map(([key, value]) =>
       value === undefined ? '' : `<data key="${key}">${escapeXml(String(value))}</data>`,

@@ -25,24 +25,26 @@ export interface CmsAdapter {
 
 export type Lookup<List extends string> = (key: string) => Row<List>
 
+type TableName<S> = keyof S & string
+
 /** The rows of a database, typed by its schema. */
 export class Tables<S extends Schema> {
   readonly #schema: S
-  readonly #rows: (table: keyof S & string) => readonly SqlRow[]
+  readonly #rows: (table: TableName<S>) => readonly SqlRow[]
 
-  constructor(schema: S, rows: (table: keyof S & string) => readonly SqlRow[]) {
+  constructor(schema: S, rows: (table: TableName<S>) => readonly SqlRow[]) {
     this.#schema = schema
     this.#rows = rows
   }
 
-  rows<T extends keyof S & string>(table: T): readonly Row<S[T]>[] {
+  rows<T extends TableName<S>>(table: T): readonly Row<S[T]>[] {
     return this.#rows(table).map((row) =>
       buildRow(this.#schema[table] as S[T], (column) => row.get(column)),
     )
   }
 
   /** Returns a lookup for the last row with a given value in `column`. It yields an empty row if none matches. */
-  indexBy<T extends keyof S & string>(
+  indexBy<T extends TableName<S>>(
     table: T,
     column: Column<S[T]>,
     where: (row: Row<S[T]>) => boolean = () => true,
@@ -53,7 +55,7 @@ export class Tables<S extends Schema> {
   }
 
   /** Returns a lookup for all rows with a given value in `column`. */
-  groupBy<T extends keyof S & string>(
+  groupBy<T extends TableName<S>>(
     table: T,
     column: Column<S[T]>,
     where: (row: Row<S[T]>) => boolean = () => true,

@@ -24,6 +24,8 @@ import { parseUrl, unique } from '../../../common/text.ts'
 import { skipStoredMedia, type FetchedMedia } from './fetched-media.ts'
 import { limits } from '../../../common/limits.ts'
 
+type FindFile = (target: string, notes: Note[]) => Promise<ImportedFile | undefined>
+
 /**
  * @param find - finds the file of a link other than a `data:` URI, and notes missing ones.
  * @param inline - the `data:` URIs that were taken out of the text.
@@ -31,7 +33,7 @@ import { limits } from '../../../common/limits.ts'
  */
 export async function resolveFiles(
   body: string,
-  find: (target: string, notes: Note[]) => Promise<ImportedFile | undefined>,
+  find: FindFile,
   inline: InlineFiles = new InlineFiles(),
 ): Promise<ResolvedBody> {
   if (inline.tooLong !== undefined) throw new SourceError(inline.tooLong)
@@ -106,7 +108,7 @@ export function createUploadFinder(
   { isUpload, find, fetched, link: siteUrl }: OldSite,
   body: string,
   storedBody: string | undefined,
-): (target: string, notes: Note[]) => Promise<ImportedFile | undefined> {
+): FindFile {
   const downloader = fetched && skipStoredMedia(fetched, storedBody, body)
   return async (target, notes) => {
     if (!isUpload(target)) return undefined
