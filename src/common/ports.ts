@@ -135,9 +135,7 @@ export interface NetworkAddress {
   readonly port: number
 }
 
-export interface Listening {
-  readonly host: string
-  readonly port: number
+export interface Listening extends NetworkAddress {
   /** Idempotent. */
   close(): Promise<void>
 }
@@ -177,9 +175,7 @@ export interface HttpNetwork {
    * @throws OperationError `BLOG_UNAVAILABLE` if the address is in use.
    */
   listenHttp(
-    at: {
-      readonly host: string
-      readonly port: number
+    at: NetworkAddress & {
       readonly bodyBytesMax: number
       readonly tls?: (() => Promise<TlsIdentity>) | undefined
     },
@@ -313,11 +309,7 @@ export interface Network {
 /** A network that also makes outgoing connections, for cluster nodes. */
 export interface PeerNetwork extends Network {
   /** @throws OperationError `BLOG_UNAVAILABLE` without a connection within `timeoutMs`. */
-  connect(at: {
-    readonly host: string
-    readonly port: number
-    readonly timeoutMs: number
-  }): Promise<Connection>
+  connect(at: NetworkAddress & { readonly timeoutMs: number }): Promise<Connection>
 }
 
 /** The result of an operator's shell command. */

@@ -55,15 +55,7 @@ interface VersionExcerpt extends Excerpt {
 }
 
 /** A post from which an excerpt is taken. */
-export interface ExcerptSource {
-  readonly id: string
-  readonly version: number
-  readonly title: string
-  /** Markdown. */
-  readonly text: string
-  /** The post's `math` setting. */
-  readonly hasMath?: boolean
-}
+export type ExcerptSource = Pick<SearchPost, 'id' | 'version' | 'title' | 'text' | 'hasMath'>
 
 /** The request and response type of each operation. */
 export interface SearchProtocol {

@@ -306,12 +306,7 @@ export interface DueReport {
  */
 export interface SpamReports {
   /** `due`: keys of reports to send now, the oldest first. `count`: all unsent reports. */
-  waiting(): Promise<{
-    readonly due: readonly string[]
-    readonly count: number
-    /** Counting stopped at `count`: there are more. */
-    readonly isMore: boolean
-  }>
+  waiting(): Promise<BoundedCount & { readonly due: readonly string[] }>
   /**
    * Claims a report for sending. In case this server crashes, it becomes due again with exponential backoff. A
    * duplicate sent by another server is harmless.

@@ -20,9 +20,10 @@ import {
   parseSlugRows,
   parseThreadRows,
   type JobLanguage,
+  type ParsedRows,
 } from '../../../mapreduce/job.ts'
 import type { MapName } from '../../../mapreduce/ringpost-mapreduce.ts'
-import type { UnresolvedRow, ClaimRow, CommentRow, PostRow } from '../../../mapreduce/rows.ts'
+import type { ClaimRow, CommentRow, PostRow } from '../../../mapreduce/rows.ts'
 import { JobRefusedError, StoreError } from '../../common/errors.ts'
 import type { JsonValue } from '../../common/json.ts'
 import { limits } from '../../common/limits.ts'
@@ -39,11 +40,7 @@ export const jobKeysMin = 100
 export interface RowJob<R> {
   readonly type: string
   readonly map: MapName
-  readonly parse: (results: readonly JsonValue[]) => {
-    readonly rows: readonly R[]
-    readonly unresolved: readonly UnresolvedRow[]
-    readonly unknown: readonly string[]
-  }
+  readonly parse: (results: readonly JsonValue[]) => ParsedRows<R>
 }
 
 export interface PageOfRows<R> {

@@ -5,7 +5,7 @@ import type { Tagged } from '../../../../buckets/names.ts'
 import { limits } from '../../../common/limits.ts'
 import { oneLine, unique } from '../../../common/text.ts'
 import { feedIdentity } from '../source/import-source.ts'
-import type { SourcePost, DateSource, SourceComment } from '../source/import-source.ts'
+import type { SourcePost, SourceComment } from '../source/import-source.ts'
 import { noteDraft, type Note } from '../text/notes.ts'
 import { readDate, type OffsetTime } from '../text/dates.ts'
 import { stripInlineHtml, htmlToLine } from '../html/html-tree.ts'
@@ -212,7 +212,7 @@ function resolveDate(
   { published }: OldPost,
   status: 'draft' | 'published',
   notes: Note[],
-): { readonly publishedAt: string | null; readonly dateSource: DateSource } {
+): Pick<SourcePost, 'publishedAt' | 'dateSource'> {
   const utc = toUtc(published)
   if (utc !== undefined) return { publishedAt: utc, dateSource: 'stated' }
   if (status === 'draft') return { publishedAt: null, dateSource: 'none' }

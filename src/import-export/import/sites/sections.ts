@@ -16,14 +16,7 @@ import {
   readConfig,
   relativeTo,
 } from './site.ts'
-import type {
-  PermalinkValues,
-  ClassifiedFile,
-  SiteDetection,
-  Site,
-  SiteFolder,
-  SiteFile,
-} from './site.ts'
+import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import {
   withDefaults,
@@ -63,10 +56,7 @@ export interface SectionLocation {
   readonly metadata: MetadataTable
 }
 
-export interface SectionOptions {
-  readonly detection: SiteDetection
-  readonly zone?: string | undefined
-  readonly author?: string | undefined
+export interface SectionOptions extends Pick<Site, 'detection' | 'zone' | 'author'> {
   readonly roots: readonly ContentRoot[]
   readonly languages: Languages
   readonly postFolders?: ReadonlySet<string>

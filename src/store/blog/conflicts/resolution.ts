@@ -15,7 +15,7 @@ import {
 } from '../../../../buckets/posts/field-parts.ts'
 import type { OpenConflict } from '../../../../buckets/posts/schema.ts'
 import { isSameLines, sliceLines } from '../../../../buckets/text/merge-text.ts'
-import { splitLines } from '../../../../buckets/text/hunks.ts'
+import { splitLines, type Range } from '../../../../buckets/text/hunks.ts'
 import { findSimilarPairs, sharesHalf, subtract } from '../../../../buckets/text/similarity.ts'
 import { findWords } from '../../../../buckets/text/tokens.ts'
 import type { ConflictView, PostInput, PostView } from '../blog.ts'
@@ -210,7 +210,7 @@ function withSurroundingWhitespace(text: string, old: string): string {
 
 interface Replacement {
   readonly id: string
-  readonly at: readonly [from: number, to: number]
+  readonly at: Range
   readonly text: string
   readonly stored: OpenConflict | undefined
 }

@@ -43,7 +43,7 @@ import { addEmptyTitle, moveCaption, type OpenCaption } from './open-caption.ts'
 import { keepTypingFormat, patchDocument } from './patch.ts'
 import { nodes } from './schema.ts'
 
-interface Options {
+export interface BindingOptions {
   readonly text: Y.Text
   readonly undoManager: DeduplicatingUndoManager
   readonly plugins: readonly Plugin[]
@@ -76,7 +76,7 @@ const addsDistantFootnote = (changes: Changes): boolean =>
 
 export class RichTextBinding {
   state: EditorState
-  readonly #options: Options
+  readonly #options: BindingOptions
   readonly #undoSelections = new WeakMap<object, readonly Y.RelativePosition[]>()
   #map: SourceMap
   #held: HeldChanges | undefined
@@ -86,7 +86,7 @@ export class RichTextBinding {
   #isFollowing = false
   #lastEdit: { readonly isTyping: boolean; readonly composition: unknown } | undefined
 
-  constructor(options: Options) {
+  constructor(options: BindingOptions) {
     const { text, undoManager, plugins, getMath } = options
     this.#options = options
     this.#map = createSourceMap(text.toJSON(), getMath())

@@ -9,19 +9,16 @@ import { Decoration, DecorationSet, EditorView } from 'prosemirror-view'
 import type { BodyView, ViewOptions } from '../editor/body-view.ts'
 import { isComposing } from '../shared/dom.ts'
 import { annotationPlugin, showAnnotations } from './annotations.ts'
-import { RichTextBinding } from './binding.ts'
+import { RichTextBinding, type BindingOptions } from './binding.ts'
 import { contentPlugins, contentViews } from './content/plugins.ts'
 import { editingPlugins } from './editing/plugins.ts'
 import { structurePlugins, structureViews } from './editing/views.ts'
 import { nodes } from './schema.ts'
 
-interface RichTextViewOptions extends Required<ViewOptions> {
+interface RichTextViewOptions
+  extends Required<ViewOptions>, Pick<BindingOptions, 'getMath' | 'onUpdate' | 'onReject'> {
   /** These handle keys before the editor's own plugins. */
   readonly plugins: readonly Plugin[]
-  readonly getMath: () => boolean | 'auto'
-  readonly onUpdate: (state: EditorState) => void
-  /** Called for formatting that Markdown cannot express. */
-  readonly onReject: () => void
 }
 
 /** ProseMirror reads the last change of a composition up to 20 ms after it has ended. */

@@ -183,7 +183,7 @@ function Comments(props: SectionProps): Child {
 
 /** Returns the parent comment's author, if this visitor can see that comment. */
 function findParentAuthor(
-  { thread, visitor }: { readonly thread: Thread | undefined; readonly visitor: VisitorState },
+  { thread, visitor }: Pick<SectionProps, 'thread' | 'visitor'>,
   parent: string,
   messages: Messages,
 ): string | undefined {

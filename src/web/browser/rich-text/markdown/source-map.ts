@@ -82,11 +82,7 @@ export function findRegion({ blocks, text }: SourceMap, first: number, end: numb
 }
 
 /** A region's blocks after a change of its text. */
-export interface ParsedRegion {
-  readonly text: string
-  readonly pin: Pin | undefined
-  readonly blocks: readonly Block[]
-}
+export type ParsedRegion = Pick<SourceMap, 'text' | 'pin' | 'blocks'>
 
 export function reparseRange(
   map: SourceMap,

@@ -6,6 +6,7 @@
  */
 
 import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
+import type { Range } from '../../../../../buckets/text/hunks.ts'
 import { wordPatches } from '../../../../../buckets/text/patches.ts'
 import { shortHash } from '../../../../common/ids.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
@@ -20,8 +21,6 @@ import type { AdminContext } from '../common/admin-page.tsx'
 const textNames = ['title', 'body'] as const
 /** `exact` and `zone` qualify the date, and the default of `math` follows the body. */
 const unhashedNames = new Set<string>([...textNames, 'exact', 'zone', 'math'])
-
-type Range = readonly [from: number, to: number]
 
 interface Comparison {
   /** The parts of the form's text that only the form has. */
