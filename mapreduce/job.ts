@@ -10,9 +10,14 @@
 
 import { conflictFieldNames } from '../buckets/posts/fields/post-fields.ts'
 import type { Location } from '../src/common/location.ts'
-import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { ringpostModuleName, type MapName } from './ringpost-mapreduce.ts'
-import { parseNotFound } from './rows.ts'
+import {
+  parseNotFound,
+  type CommentRow,
+  type PostRow,
+  type ClaimRow,
+  type UnresolvedRow,
+} from './rows.ts'
 import { isClock, isId, isText, isTime } from './stored-values.ts'
 import { isJsonObject, type JsonValue } from '../src/common/json.ts'
 import { pieces as comments } from './javascript/comments.js'

@@ -22,8 +22,11 @@ import {
   storedClaimRows,
   unresolved,
   parseNotFound,
+  type CommentRow,
+  type PostRow,
+  type ClaimRow,
+  type UnresolvedRow,
 } from './rows.ts'
-import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { readComment, readPost, readSlug } from './stored-values.ts'
 import type { JsonValue } from '../src/common/json.ts'
 import { compareText } from '../src/common/text.ts'

@@ -16,8 +16,8 @@ import {
   newestFirstTerm,
   registerSchema,
   timeMsSchema,
+  type Bucket,
 } from '../bucket.ts'
-import type { Bucket } from '../bucket.ts'
 import { hashId } from '../canonical-json.ts'
 import { largerJson, later, type Register } from '../lattice.ts'
 import { optional, same, stringSet, struct } from '../merge-rules.ts'

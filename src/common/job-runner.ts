@@ -12,8 +12,13 @@ import { PaceStopped, proportionalPace, type Pace } from './background-pace.ts'
 import { backoffMs } from './backoff.ts'
 import { logStoreError, type StoreErrorCode } from './errors.ts'
 import { FailedItems, type FailedItem } from './failed-items.ts'
-import { jobTable } from './job-table.ts'
-import type { JobName, JobRow, LeasedJobName, LeaseRule } from './job-table.ts'
+import {
+  jobTable,
+  type JobName,
+  type JobRow,
+  type LeasedJobName,
+  type LeaseRule,
+} from './job-table.ts'
 import { LeaseKeeper, type LeasedJob, type LeaseUser } from './lease-keeper.ts'
 import type { Clock, Log, LogLevel, Random, Timer } from './ports.ts'
 import { recurring, type Recurring } from './recurring.ts'

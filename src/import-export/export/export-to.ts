@@ -43,8 +43,10 @@ import {
   formatRecordLine,
   recordsName,
   isExportableName,
+  type ExportCounts,
+  type Layout,
+  type Manifest,
 } from './format.ts'
-import type { ExportCounts, Layout, Manifest } from './format.ts'
 import { sleep, peekable, type Peekable } from '../../common/async.ts'
 import { encodeLines, hashChunks } from './lines.ts'
 import { OutageWatch, type Outage } from './outage-watch.ts'

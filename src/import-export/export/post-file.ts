@@ -26,11 +26,9 @@ import {
   postDataSchema,
   type PostFields,
   pickEditableFields,
-} from '../../../buckets/posts/fields/post-fields.ts'
-import type {
-  DataValue,
-  PostData,
-  EditableFields,
+  type DataValue,
+  type PostData,
+  type EditableFields,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import {
   parseRelation,

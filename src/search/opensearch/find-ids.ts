@@ -10,8 +10,14 @@ import { z } from 'zod'
 
 import { compareText } from '../../common/text.ts'
 import { distanceWithin } from '../index/edit-distance.ts'
-import { correctedQuery, parseQuery, withoutQuotes } from '../query/parse-query.ts'
-import type { ParsedQuery, ParsedWord, Phrase } from '../query/parse-query.ts'
+import {
+  correctedQuery,
+  parseQuery,
+  withoutQuotes,
+  type ParsedQuery,
+  type ParsedWord,
+  type Phrase,
+} from '../query/parse-query.ts'
 import { exactTerm, type QueryTerm } from '../query/query-term.ts'
 import type { SpacingVariant } from '../query/spacing.ts'
 import { fieldWeights, matchWeights, rareMax, rarity, selectRequired } from '../query/weights.ts'

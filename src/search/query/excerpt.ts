@@ -7,8 +7,13 @@
  */
 
 import { limits } from '../../common/limits.ts'
-import type { PreparedQuery } from './passages.ts'
-import type { PreparedPassage, PreparedText, HighlightTerms, ReadablePassage } from './passages.ts'
+import type {
+  PreparedPassage,
+  PreparedText,
+  HighlightTerms,
+  ReadablePassage,
+  PreparedQuery,
+} from './passages.ts'
 import { removeFormatting } from '../text/readable-text.ts'
 import { listTerms, tokens, type Token } from '../text/tokens.ts'
 

@@ -8,8 +8,8 @@ import {
   erasedToken,
   isErasedToken,
   tokens as tokenBucket,
+  type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
-import type { TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { mapConcurrent } from '../../common/async.ts'
 import { limits } from '../../common/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'

@@ -7,12 +7,13 @@
  * A tag's row also has its name (`tag-name.ts`). Rows cannot be merged. The last write wins, and the sweeper recounts.
  */
 
-import { alwaysCountedRange, conditionalDates } from '../../../buckets/indexes/bucket.ts'
-import type {
-  CatalogRow,
-  DateCount,
-  PostRow,
-  CountContext,
+import {
+  alwaysCountedRange,
+  conditionalDates,
+  type CatalogRow,
+  type DateCount,
+  type PostRow,
+  type CountContext,
 } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { countInlineEntries } from '../../../buckets/listings/listing-pages.ts'

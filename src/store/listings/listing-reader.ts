@@ -14,8 +14,10 @@ import {
   planPage,
   assemblePage,
   latestLiveEntries,
+  type Page,
+  type PageRequest,
+  type SegmentUsage,
 } from '../../../buckets/listings/listing-pages.ts'
-import type { Page, PageRequest, SegmentUsage } from '../../../buckets/listings/listing-pages.ts'
 import type {
   Directory,
   Entry,

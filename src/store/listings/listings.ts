@@ -3,8 +3,12 @@
  * counts.
  */
 
-import { sumDateCounts, countScheduled } from '../../../buckets/indexes/bucket.ts'
-import type { CatalogRow, PostRow } from '../../../buckets/indexes/bucket.ts'
+import {
+  sumDateCounts,
+  countScheduled,
+  type CatalogRow,
+  type PostRow,
+} from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listings/listing-schema.ts'
 import { sortKey } from '../../../buckets/listings/listing.ts'
 import { tagKey } from '../../../buckets/names.ts'

@@ -1,7 +1,11 @@
 /** Every kind of list that is derived from posts and comments, with its reader and its writer. */
 
-import { catalogs as catalogBucket, postListings } from '../../../buckets/indexes/bucket.ts'
-import type { CatalogRow, PostRow } from '../../../buckets/indexes/bucket.ts'
+import {
+  catalogs as catalogBucket,
+  postListings,
+  type CatalogRow,
+  type PostRow,
+} from '../../../buckets/indexes/bucket.ts'
 import { threads as threadBucket, type ThreadRow } from '../../../buckets/threads/bucket.ts'
 import { limits } from '../../common/limits.ts'
 import type { StoreCore } from '../objects/core.ts'

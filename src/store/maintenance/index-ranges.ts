@@ -8,11 +8,20 @@ import { peekable } from '../../common/async.ts'
 import { pacedPages, type Pace } from '../../common/background-pace.ts'
 import { groupIntoRanges, pageIndex, pageKeys } from '../../riak/index-pages.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
-import { collectExpectations, createIndexRun } from './expectations.ts'
-import type { Expectations, IndexRun } from './expectations.ts'
+import {
+  collectExpectations,
+  createIndexRun,
+  type Expectations,
+  type IndexRun,
+} from './expectations.ts'
 import { pageListingNames, type PostChecksums } from './index-checksums.ts'
-import { inspectClaims, inspectListings } from './index-compare.ts'
-import type { ClaimInspection, IndexJobsOptions, ListingInspection } from './index-compare.ts'
+import {
+  inspectClaims,
+  inspectListings,
+  type ClaimInspection,
+  type IndexJobsOptions,
+  type ListingInspection,
+} from './index-compare.ts'
 import type { SourceType } from './rederiver.ts'
 
 export interface RangeComparison {

@@ -19,8 +19,14 @@ import { backfillLibraryIndex } from '../media/media-library.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { expectSource, emptyExpectations, type IndexRun } from './expectations.ts'
 import { checksumPosts } from './index-checksums.ts'
-import { catalogDifferences, readSlice, toCountedListing, toSourceKey } from './index-compare.ts'
-import type { IndexJobsOptions, ListingInspection } from './index-compare.ts'
+import {
+  catalogDifferences,
+  readSlice,
+  toCountedListing,
+  toSourceKey,
+  type IndexJobsOptions,
+  type ListingInspection,
+} from './index-compare.ts'
 import { compareCommentRanges, comparePostRanges, type RangeComparison } from './index-ranges.ts'
 import type { SourceType } from './rederiver.ts'
 import { unindexedSources } from './unindexed.ts'

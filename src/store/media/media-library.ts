@@ -10,8 +10,8 @@ import {
   libraryTerm,
   libraryPrefix,
   media as mediaBucket,
+  type MediaValue,
 } from '../../../buckets/media/bucket.ts'
-import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import { termRange } from '../../../buckets/bucket.ts'
 import { mapPaced, type Pace } from '../../common/background-pace.ts'
 import { formatLocation } from '../../common/location.ts'

@@ -8,8 +8,7 @@
 
 import { listPostTexts } from '../../../buckets/posts/fields/post-text.ts'
 import { droppedHeads, fitHeads, posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { isReference } from '../../../buckets/posts/schema.ts'
-import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
+import { isReference, type Revision, type PostValue } from '../../../buckets/posts/schema.ts'
 import { limits } from '../../common/limits.ts'
 import type { Log } from '../../common/ports.ts'
 import type { WriteTuning } from '../blog/blog.ts'

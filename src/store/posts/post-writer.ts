@@ -20,8 +20,13 @@ import {
   posts as postBucket,
 } from '../../../buckets/posts/bucket.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
-import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
-import type { Head, Revision, PostValue } from '../../../buckets/posts/schema.ts'
+import {
+  isReference,
+  makeRevision,
+  type Head,
+  type Revision,
+  type PostValue,
+} from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
 import { systemActors } from '../../common/reserved-names.ts'
 import type { Clock, Log } from '../../common/ports.ts'

@@ -19,8 +19,9 @@ import {
   newsletterKey,
   newsletters,
   queuePosition,
+  type Announcement,
+  type NewsletterValue,
 } from '../../../buckets/subscribers/newsletter.ts'
-import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
 import {
   listUnreadWrites,
   reversesUnseen,

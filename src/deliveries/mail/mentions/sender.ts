@@ -16,10 +16,9 @@ import { toBatches, mapConcurrent } from '../../../common/async.ts'
 import { OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
-import type { FetchFailure, PublicWeb } from '../../../common/ports.ts'
 import { unique } from '../../../common/text.ts'
 import { warnOnError, type JobGroup, type JobRun } from '../../../common/job-runner.ts'
-import type { Clock, Log } from '../../../common/ports.ts'
+import type { Clock, Log, FetchFailure, PublicWeb } from '../../../common/ports.ts'
 import type { Blog, MentionProgress, PostView } from '../../../store/blog/blog.ts'
 
 /** The maximum number of targets per post. As many removed links may also be pending. */

@@ -8,8 +8,9 @@ import {
   kindOfTarget,
   slugOfTarget,
   targetKey,
+  type Relation,
+  type TargetKind,
 } from '../../../../buckets/posts/fields/relations.ts'
-import type { Relation, TargetKind } from '../../../../buckets/posts/fields/relations.ts'
 import { tagName } from '../../../../buckets/names.ts'
 import { toBatches } from '../../../common/async.ts'
 import type { Blog, PostView } from '../../../store/blog/blog.ts'

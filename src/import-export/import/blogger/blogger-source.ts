@@ -14,8 +14,14 @@ import type { FormatOptions } from '../source/resolve-files.ts'
 import { openXmlFiles, streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
 import { childElements, childText, type XmlElement } from '../source/xml-records.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
-import { asWordPressHtml, withWordPressBreaks } from '../old-blog/old-post.ts'
-import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  asWordPressHtml,
+  withWordPressBreaks,
+  type OldComment,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { groupBy } from '../../../common/group-by.ts'
 
 const atom = { roots: ['feed'], records: ['entry'] }

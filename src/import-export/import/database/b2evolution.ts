@@ -6,8 +6,13 @@
  */
 
 import { escapeAttribute, escapeText } from '../html/escape-html.ts'
-import { fromLocalTime, escapeBrackets } from '../old-blog/old-post.ts'
-import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  fromLocalTime,
+  escapeBrackets,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import { videoUrlPrefixes } from '../text/links.ts'
 import type { Row } from '../text/csv.ts'

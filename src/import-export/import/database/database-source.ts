@@ -9,8 +9,12 @@ import { limits } from '../../../common/limits.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 import { openXmlFiles, trackProgress, type XmlFile } from '../source/xml-files.ts'
-import { openOldBlog, openUploads } from '../old-blog/old-blog-source.ts'
-import type { Uploads, ReadRecords } from '../old-blog/old-blog-source.ts'
+import {
+  openOldBlog,
+  openUploads,
+  type Uploads,
+  type ReadRecords,
+} from '../old-blog/old-blog-source.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
 import { toUtc } from '../old-blog/source-post.ts'
 import { b2evolution } from './b2evolution.ts'

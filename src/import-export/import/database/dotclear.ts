@@ -16,8 +16,15 @@ import type { ImportSource } from '../source/import-source.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 import { readExportText } from '../source/decode-text.ts'
 import type { XmlPart } from '../source/xml-records.ts'
-import { asWordPressHtml, fromLocalTime, withWordPressBreaks } from '../old-blog/old-post.ts'
-import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  asWordPressHtml,
+  fromLocalTime,
+  withWordPressBreaks,
+  type OldComment,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { openOldBlog } from '../old-blog/old-blog-source.ts'
 import { Tables } from './cms-adapter.ts'
 import type { SqlRow } from './sql-rows.ts'

@@ -9,8 +9,13 @@
 
 import { isZone } from '../../../common/time-zone.ts'
 import { escapeText, leadImageHtml } from '../html/escape-html.ts'
-import { fromUnixTime, escapeBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
-import type { OldPost, OldRecord } from '../old-blog/old-post.ts'
+import {
+  fromUnixTime,
+  escapeBrackets,
+  withWordPressBreaks,
+  type OldPost,
+  type OldRecord,
+} from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 

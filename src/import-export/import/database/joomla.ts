@@ -9,8 +9,12 @@ import { tryParseJson } from '../../../common/json.ts'
 import { escapeText, imageHtml } from '../html/escape-html.ts'
 import { captionedImage } from '../html/html-tree.ts'
 import { asObject, asString } from '../text/json-values.ts'
-import { asWordPressHtml } from '../old-blog/old-post.ts'
-import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  asWordPressHtml,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 

@@ -5,8 +5,13 @@
  */
 
 import { escapeText } from '../html/escape-html.ts'
-import { fromUnixTime, escapeBrackets } from '../old-blog/old-post.ts'
-import type { OldComment, OldPost, OldRecord } from '../old-blog/old-post.ts'
+import {
+  fromUnixTime,
+  escapeBrackets,
+  type OldComment,
+  type OldPost,
+  type OldRecord,
+} from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 

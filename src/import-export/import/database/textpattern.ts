@@ -5,8 +5,15 @@
  */
 
 import { isZone } from '../../../common/time-zone.ts'
-import { asWordPressHtml, fromLocalTime, withWordPressBreaks } from '../old-blog/old-post.ts'
-import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  asWordPressHtml,
+  fromLocalTime,
+  withWordPressBreaks,
+  type OldComment,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter, type Lookup } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 import { trimmedParts } from '../../../common/text.ts'

@@ -7,8 +7,13 @@
 import { tryParseJson } from '../../../common/json.ts'
 import { escapeText } from '../html/escape-html.ts'
 import { asObject, asString } from '../text/json-values.ts'
-import { fromUnixTime } from '../old-blog/old-post.ts'
-import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  fromUnixTime,
+  type OldComment,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
 

@@ -12,8 +12,8 @@ import {
   postColumns,
   commentColumns,
   convertWordPressPost,
+  type WordPressPost,
 } from '../wordpress/wordpress-post.ts'
-import type { WordPressPost } from '../wordpress/wordpress-post.ts'
 import type { OldRecord } from '../old-blog/old-post.ts'
 
 const schema = {

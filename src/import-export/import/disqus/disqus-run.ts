@@ -20,8 +20,14 @@ import { ReportBuilder, type ImportOptions, type ImportReport } from '../run/imp
 import { isItemError } from '../run/item-errors.ts'
 import { createLogEntry, type LogEntry } from '../run/log-entry.ts'
 import type { XmlFile } from '../source/xml-files.ts'
-import { readComment, readDisqusRecords, commentName, scanExport } from './disqus-reader.ts'
-import type { ExportScan, ScannedThread } from './disqus-reader.ts'
+import {
+  readComment,
+  readDisqusRecords,
+  commentName,
+  scanExport,
+  type ExportScan,
+  type ScannedThread,
+} from './disqus-reader.ts'
 import { oldPath, findThreadPost, type FoundPost } from './thread-posts.ts'
 import { groupBy } from '../../../common/group-by.ts'
 

@@ -19,12 +19,12 @@
  * 11ty.dev/docs/data-frontmatter, Python-Markdown's meta extension, getnikola.com/handbook.
  */
 
-import { parseMetadata } from './parse-metadata.ts'
-import type {
-  FrontMatter,
-  MetadataLanguage,
-  MetadataValue,
-  ParsedMetadata,
+import {
+  parseMetadata,
+  type FrontMatter,
+  type MetadataLanguage,
+  type MetadataValue,
+  type ParsedMetadata,
 } from './parse-metadata.ts'
 
 /** Whitespace, zero-width characters and comments before the front matter. */

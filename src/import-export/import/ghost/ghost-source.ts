@@ -3,15 +3,13 @@
 import { limits } from '../../../common/limits.ts'
 import { compareText, parseUrl, oneLine } from '../../../common/text.ts'
 import { derivedId } from '../../../common/ids.ts'
-import type {
-  ImportSource,
-  OriginalPost,
-  SourceItem,
-  SourceListener,
-  TargetBlog,
-} from '../source/import-source.ts'
-import { createUploadFinder, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
-import type { FormatOptions, OldSite } from '../source/resolve-files.ts'
+import {
+  createUploadFinder,
+  resolveFiles,
+  InlineFiles,
+  type FormatOptions,
+  type OldSite,
+} from '../source/resolve-files.ts'
 import {
   normalizeHost,
   rewritePostLinks,
@@ -19,8 +17,8 @@ import {
   slugFromTitle,
   uniqueSlugs,
   postPath,
+  type MovedUrls,
 } from '../text/slugs.ts'
-import type { MovedUrls } from '../text/slugs.ts'
 import { slugFromImportedName, type Tagged } from '../../../../buckets/names.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
 import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
@@ -30,7 +28,15 @@ import { tryParseJson, type JsonObject } from '../../../common/json.ts'
 import { parseTimeZone, readDate } from '../text/dates.ts'
 import { TagRedirects } from '../text/plain-text.ts'
 import { groupBy } from '../../../common/group-by.ts'
-import { feedIdentity, type SourcePost } from '../source/import-source.ts'
+import {
+  feedIdentity,
+  type SourcePost,
+  type ImportSource,
+  type OriginalPost,
+  type SourceItem,
+  type SourceListener,
+  type TargetBlog,
+} from '../source/import-source.ts'
 import { captionedImage, htmlToLine, extractJsonText } from '../html/html-tree.ts'
 import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
 import { readLexical } from './lexical.ts'

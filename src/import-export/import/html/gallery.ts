@@ -30,8 +30,9 @@ import {
   flattenElements,
   blockNames,
   hasOnlyImage,
+  type HtmlElement,
+  type HtmlNode,
 } from './html-tree.ts'
-import type { HtmlElement, HtmlNode } from './html-tree.ts'
 
 const galleryClass =
   /(?:^|\s)(?:wp-block-gallery|blocks-gallery-grid|wp-block-jetpack-tiled-gallery|tiled-gallery|gallery|kg-gallery-container)(?=\s|$)/

@@ -46,8 +46,9 @@ import {
   asElement,
   createElement,
   createText,
+  type HtmlElement,
+  type HtmlNode,
 } from './html-tree.ts'
-import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { renderCaptionedImage } from './captions.ts'
 import { applyFallbacks } from './fallbacks.ts'
 import { readCodeBlock } from './highlighted-code.ts'

@@ -21,8 +21,9 @@ import {
   asElement,
   createElement,
   createText,
+  type HtmlElement,
+  type HtmlNode,
 } from './html-tree.ts'
-import type { HtmlElement, HtmlNode } from './html-tree.ts'
 import { simplifyEmbed, simplifyFigure, simplifyTable } from './pasted-blocks.ts'
 import { simplifyCodeBlocks } from './highlighted-code.ts'
 import { hasMonospaceFont, isScreenReaderCopy, readStyle } from './inline-style.ts'

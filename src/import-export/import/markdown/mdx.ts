@@ -20,9 +20,9 @@ import {
   replaceOutside,
   toEdit,
   applyEdits,
+  type Edit,
 } from '../../../content/syntax/fences.ts'
 import { literalRanges, Literals } from '../text/literals.ts'
-import type { Edit } from '../../../content/syntax/fences.ts'
 import { playerTag, markdownLink } from '../text/links.ts'
 
 const moduleLine =

@@ -13,8 +13,14 @@ import type { FormatOptions } from '../source/resolve-files.ts'
 import { detectDecoder, describeEncodingError } from '../source/decode-text.ts'
 import { firstBytes, trackProgress } from '../source/xml-files.ts'
 import type { XmlPart } from '../source/xml-records.ts'
-import { fromLocalTime, escapeBrackets, withWordPressBreaks } from '../old-blog/old-post.ts'
-import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  fromLocalTime,
+  escapeBrackets,
+  withWordPressBreaks,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 
 /** The maximum size of an entry, including its comments. */

@@ -17,8 +17,13 @@ import { limits } from '../../../common/limits.ts'
 import { parseUrl } from '../../../common/text.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import { normalizeHost, extractPath } from '../text/slugs.ts'
-import { createUploadFinder, resolveFiles, InlineFiles } from '../source/resolve-files.ts'
-import type { FormatOptions, OldSite } from '../source/resolve-files.ts'
+import {
+  createUploadFinder,
+  resolveFiles,
+  InlineFiles,
+  type FormatOptions,
+  type OldSite,
+} from '../source/resolve-files.ts'
 import { fileFaults, type XmlPart } from '../source/xml-records.ts'
 import type { OldPost, OldRecord } from './old-post.ts'
 import { deriveIdAndSlug, PostPlan } from './post-plan.ts'

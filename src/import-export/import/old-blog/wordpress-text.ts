@@ -22,8 +22,13 @@ import { asArray, asObject, asString } from '../text/json-values.ts'
 import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { convertPostHtml } from '../html/post-html.ts'
 import { convertPluginShortcodes } from './plugin-shortcodes.ts'
-import { convertCodeShortcodes, imageTag, shortcodesToHtml, withTables } from './shortcodes.ts'
-import type { FindImages } from './shortcodes.ts'
+import {
+  convertCodeShortcodes,
+  imageTag,
+  shortcodesToHtml,
+  withTables,
+  type FindImages,
+} from './shortcodes.ts'
 import type { OldImage } from './old-post.ts'
 
 export interface BodyOptions {

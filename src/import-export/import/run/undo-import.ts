@@ -23,13 +23,14 @@ import { limits } from '../../../common/limits.ts'
 import { systemActors } from '../../../common/reserved-names.ts'
 import type { Clock } from '../../../common/ports.ts'
 import type {
+  RevisionSummary,
+  ImportUndoCounts,
   Blog,
   ImportStep,
   LoggedImport,
   PostInput,
   PostStep,
 } from '../../../store/blog/blog.ts'
-import type { RevisionSummary, ImportUndoCounts } from '../../../store/blog/blog.ts'
 import { listRevisions } from './imported-revisions.ts'
 import { findIncompleteNodes, hasFullCoverage } from '../../../store/blog/actions/data-loss.ts'
 

@@ -35,8 +35,12 @@ import {
   inferContentType,
   skipReasons,
   relativeTo,
+  type PermalinkValues,
+  type ClassifiedFile,
+  type Site,
+  type SiteFolder,
+  type SiteFile,
 } from './site.ts'
-import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { hasOwnText, isTemplate, toListingDraft } from './theme-pages.ts'
 import { findExclusion, matchesGlob, matchesWildcard } from './patterns.ts'
 import { readHexoFeeds, readJekyllFeeds } from './jekyll-feeds.ts'

@@ -11,8 +11,15 @@ import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { normalizeKeys, markUnpublished } from '../front-matter/publication.ts'
 import { matchesOutsideCode } from '../../../content/syntax/fences.ts'
 import { stripExtension } from '../source/file-names.ts'
-import { isInFolders, readConfigFile, skipReasons } from './site.ts'
-import type { Site, SiteFolder, DataFile, OpenSite } from './site.ts'
+import {
+  isInFolders,
+  readConfigFile,
+  skipReasons,
+  type Site,
+  type SiteFolder,
+  type DataFile,
+  type OpenSite,
+} from './site.ts'
 import { isTrue } from '../front-matter/accessors.ts'
 
 const configFiles = ['app', 'appearance', 'core-plugins', 'workspace'].map(

@@ -10,8 +10,13 @@
  */
 
 import { readFrontMatter } from '../front-matter/front-matter.ts'
-import { isTable, toMetadataTable } from '../front-matter/parse-metadata.ts'
-import type { MetadataTable, FrontMatter, MetadataValue } from '../front-matter/parse-metadata.ts'
+import {
+  isTable,
+  toMetadataTable,
+  type MetadataTable,
+  type FrontMatter,
+  type MetadataValue,
+} from '../front-matter/parse-metadata.ts'
 import {
   readNames,
   createMetadata,
@@ -22,8 +27,15 @@ import {
 import { markUnpublished } from '../front-matter/publication.ts'
 import { createGravCheck, createLektorCheck } from './inherited-visibility.ts'
 import { splitLanguage, type Languages } from './sections.ts'
-import { readConfig, inferContentType, skipReasons } from './site.ts'
-import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import {
+  readConfig,
+  inferContentType,
+  skipReasons,
+  type ClassifiedFile,
+  type Site,
+  type SiteFolder,
+  type SiteFile,
+} from './site.ts'
 import { formatDestination } from '../../../content/syntax/escape-markdown.ts'
 import { figureMarkdown } from '../html/figure-markdown.ts'
 import { tryParseJson } from '../../../common/json.ts'

@@ -19,8 +19,12 @@ import {
   normalizeFolder,
   skipReasons,
   relativeTo,
+  type PermalinkValues,
+  type ClassifiedFile,
+  type Site,
+  type SiteFolder,
+  type SiteFile,
 } from './site.ts'
-import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { feedAt, guessFeedFormat, urlAsFeedId, type OldFeed } from './feeds.ts'
 import { matchesGlob, replaceAllOrFail, strftime } from './patterns.ts'
 import { inlineImports, listStatements } from './python-modules.ts'

@@ -15,8 +15,12 @@ import {
   skipReasons,
   readConfig,
   relativeTo,
+  type PermalinkValues,
+  type ClassifiedFile,
+  type Site,
+  type SiteFolder,
+  type SiteFile,
 } from './site.ts'
-import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import {
   withDefaults,

@@ -18,8 +18,14 @@ import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { SourceError, type ImportedFile, type EncodingHint } from './import-source.ts'
 import { decodeText, describeEncodingError } from './decode-text.ts'
-import { isMarkdownName, isTextName, isIgnoredName, classifyFiles } from './file-names.ts'
-import type { FolderListing, SourceFile } from './file-names.ts'
+import {
+  isMarkdownName,
+  isTextName,
+  isIgnoredName,
+  classifyFiles,
+  type FolderListing,
+  type SourceFile,
+} from './file-names.ts'
 import { systemCode } from '../../../common/errors.ts'
 import { Sha256, sha256 } from '../../../common/ids.ts'
 import { spawn } from 'node:child_process'

@@ -16,8 +16,13 @@ import { compareText } from '../../../common/text.ts'
 import { detectDecoder } from './decode-text.ts'
 import { SourceError, type SourceListener } from './import-source.ts'
 import { joinInside } from './source-folder.ts'
-import { XmlReader } from './xml-records.ts'
-import type { XmlPart, XmlElement, XmlFormat, XmlTree } from './xml-records.ts'
+import {
+  XmlReader,
+  type XmlPart,
+  type XmlElement,
+  type XmlFormat,
+  type XmlTree,
+} from './xml-records.ts'
 
 /** XML compresses by a factor of about 10, and a zip bomb by about 1,000. */
 const compressionRatioMax = 200

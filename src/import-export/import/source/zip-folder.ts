@@ -17,8 +17,13 @@ import {
 import { decodeText } from './decode-text.ts'
 import { SourceError } from './import-source.ts'
 import { isIgnoredName, classifyFiles, isTextName } from './file-names.ts'
-import { textBytesMax, decodeFile, tooLarge, openSourceFolder } from './source-folder.ts'
-import type { SourceFolder } from './source-folder.ts'
+import {
+  textBytesMax,
+  decodeFile,
+  tooLarge,
+  openSourceFolder,
+  type SourceFolder,
+} from './source-folder.ts'
 import { createWriteStream } from 'node:fs'
 import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

@@ -17,8 +17,12 @@ import { joinInside, openSourceFolder, type FoundFile } from '../source/source-f
 import { streamXmlRecords, type XmlFile } from '../source/xml-files.ts'
 import { childElements, childText, type XmlElement } from '../source/xml-records.ts'
 import { openFolder, isZipName } from '../source/zip-folder.ts'
-import { asWordPressHtml } from '../old-blog/old-post.ts'
-import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
+import {
+  asWordPressHtml,
+  type OldPost,
+  type OldRecord,
+  type OldStatus,
+} from '../old-blog/old-post.ts'
 import { openOldBlog, type Uploads, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { escapeAttribute, escapeText } from '../html/escape-html.ts'

@@ -9,8 +9,9 @@ import {
   commentColumns,
   postColumns,
   isWantedMeta,
+  type WordPressPost,
+  type WordPressComment,
 } from './wordpress-post.ts'
-import type { WordPressPost, WordPressComment } from './wordpress-post.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
 import type { ImportSource, SourceListener } from '../source/import-source.ts'
 import { openXmlFiles, streamXmlRecords, type XmlFile } from '../source/xml-files.ts'

@@ -22,8 +22,13 @@ import { limits } from '../../../common/limits.ts'
 import type { Clock, Log } from '../../../common/ports.ts'
 import { isStoreOutage } from '../request/problem.ts'
 import { CachedPage, type MemoEntry, type Page } from './cached-page.ts'
-import { createChangeLog, createRenderings } from './renderings.ts'
-import type { PageHit, Rendered, RenderPage } from './renderings.ts'
+import {
+  createChangeLog,
+  createRenderings,
+  type PageHit,
+  type Rendered,
+  type RenderPage,
+} from './renderings.ts'
 import { PageEntries, type PageCacheEntry } from './segmented-lru.ts'
 import {
   createEntry,

@@ -28,13 +28,11 @@ import {
   english,
   fill,
   fillWith,
-} from './messages.ts'
-import type {
-  Catalogue,
-  AdminMessages,
-  PluralForms,
-  PlaceholderValues,
-  Messages,
+  type Catalogue,
+  type AdminMessages,
+  type PluralForms,
+  type PlaceholderValues,
+  type Messages,
 } from './messages.ts'
 
 export interface Locale {

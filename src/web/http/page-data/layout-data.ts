@@ -11,13 +11,15 @@ import { limits } from '../../../common/limits.ts'
 import type { Clock, Log } from '../../../common/ports.ts'
 import { tryDecodeUri } from '../../../common/text.ts'
 import { chooseLogLevel } from '../../../common/unsettled.ts'
-import { emptySettings, defaultColophon, defaultTagline } from '../../../store/blog/blog.ts'
-import type {
-  Blog,
-  ListingPage,
-  PostEntry,
-  SiteSettings,
-  TagCount,
+import {
+  emptySettings,
+  defaultColophon,
+  defaultTagline,
+  type Blog,
+  type ListingPage,
+  type PostEntry,
+  type SiteSettings,
+  type TagCount,
 } from '../../../store/blog/blog.ts'
 import { readImageSize, type ImageDimensions } from '../rendering/image-sizes.ts'
 import { createEnglishLocale, loadLocale, type Locale } from '../i18n/locale.ts'
