@@ -20,11 +20,7 @@ export class RecordedComment {
   }
 
   addDecision(label: string, status: CommentStatus): Write {
-    const aspects = ['comment is public'] as const
-    return this.history.add(
-      label,
-      status === 'approved' ? { restores: aspects } : { retracts: aspects },
-    )
+    return this.history.set(label, 'comment is public', status === 'approved')
   }
 
   /** An edit is checked for spam again, with either result. */

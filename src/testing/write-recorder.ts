@@ -153,8 +153,8 @@ export class WriteRecorder {
       this.#erasedIds.add(target.id)
       if (target.kind === 'person') this.#forget()
       const write =
-        this.#posts.get(target.id)?.history.add(label, { retracts: ['post exists'] }) ??
-        this.#comments.get(target.id)?.history.add(label, { retracts: ['comment exists'] })
+        this.#posts.get(target.id)?.history.retract(label, 'post exists') ??
+        this.#comments.get(target.id)?.history.retract(label, 'comment exists')
       const result = await send(server, [write], () => original.erase(target, ...rest))
       if (write !== undefined) write.isAcknowledged = result !== undefined
       return result

@@ -50,6 +50,15 @@ export class History<Aspect extends string> {
     return write
   }
 
+  retract(label: string, ...retracts: Aspect[]): Write<Aspect> {
+    return this.add(label, { retracts })
+  }
+
+  /** Adds a write that restores the aspect if it `holds`, and otherwise retracts it. */
+  set(label: string, aspect: Aspect, holds: boolean): Write<Aspect> {
+    return this.add(label, { [holds ? 'restores' : 'retracts']: [aspect] })
+  }
+
   /**
    * Extends a server's clock with the base revisions of the writes that it covers, which clients may have carried
    * across a partition.

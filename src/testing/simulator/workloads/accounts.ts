@@ -182,11 +182,12 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       }),
     )
 
+  const demoteTo = (role: string) =>
+    administer({ do: 'role', role }, { retracts: ['account is an administrator'] })
+
   const switchReviewEmails = (isOn: boolean) =>
     onAccount((actor, { name, settings }) => {
-      const write = settings.add(actor.label, {
-        [isOn ? 'restores' : 'retracts']: ['review emails are on'],
-      })
+      const write = settings.set(actor.label, 'review emails are on', isOn)
       return actor.call(write, async ({ authors }) => {
         const version = (await authors.read(name))?.reviewEmails?.version ?? ''
         return authors.setReviewEmails(name, { isOn, version })
@@ -212,7 +213,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       signOut: onAccount(async (actor, { sessions }) => {
         if (sessions.length === 0) return
         const { history, headers } = actor.choose.recent(sessions)
-        const write = history.add(actor.label, { retracts: ['credential works'] })
+        const write = history.retract(actor.label, 'credential works')
         const response = await actor.request({ to: 'POST /admin/logout', headers, form: {} })
         actor.trace(`${actor.server.name} → ${response.headers.get('location') ?? ''}`)
         // The other redirect tells the user that only the cookie was removed.
@@ -221,9 +222,11 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       changePassword: onAccount((actor, { name, history, passwords }) => {
         const password = `the password of ${actor.word}`
         passwords.push(password)
-        const write = history.add(actor.label, {
-          retracts: ['initial password works', 'initial session and app work'],
-        })
+        const write = history.retract(
+          actor.label,
+          'initial password works',
+          'initial session and app work',
+        )
         return actor.call(write, ({ authors }) =>
           authors.setPassword(name, password, administrator),
         )
@@ -238,14 +241,8 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         { do: 'role', role: 'admin' },
         { restores: ['account is an administrator'] },
       ),
-      demote: administer(
-        { do: 'role', role: 'author' },
-        { retracts: ['account is an administrator'] },
-      ),
-      makeContributor: administer(
-        { do: 'role', role: 'contributor' },
-        { retracts: ['account is an administrator'] },
-      ),
+      demote: demoteTo('author'),
+      makeContributor: demoteTo('contributor'),
       close: administer(
         { do: 'close' },
         { retracts: ['account is open', 'initial session and app work'] },
@@ -255,7 +252,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         return actor.call(new Write(actor.label), ({ passkeys }) => passkeys.use(name, use))
       }),
       removePasskey: onAccount((actor, { name, history }) =>
-        actor.execute(history.add(actor.label, { retracts: ['passkey exists'] }), ({ passkeys }) =>
+        actor.execute(history.retract(actor.label, 'passkey exists'), ({ passkeys }) =>
           passkeys.remove(name, passkey.id),
         ),
       ),
@@ -292,7 +289,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       },
       async revokeToken(actor) {
         const { id, headers, history } = actor.choose.one(tokens)
-        const write = history.add(actor.label, { retracts: ['credential works'] })
+        const write = history.retract(actor.label, 'credential works')
         await actor.send(write, { to: `DELETE /api/tokens/${id}`, headers: fixture.token })
         // Its holder keeps using it, also on servers that have not heard of the revocation.
         const request = { to: 'GET /api/settings', headers }

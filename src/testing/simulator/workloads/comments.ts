@@ -168,11 +168,11 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
       }),
       deleteOwn: onComment(async (actor, comment) => {
         if (comment.cookies === undefined) return
-        const write = comment.history.add(actor.label, { retracts: ['comment is public'] })
+        const write = comment.history.retract(actor.label, 'comment is public')
         await sendEditForm(actor, comment, write, { delete: '1' })
       }),
       reject: onComment((actor, comment) => {
-        const write = comment.history.add(actor.label, { retracts: ['comment is public'] })
+        const write = comment.history.retract(actor.label, 'comment is public')
         return moderate(actor, comment, write, actor.choose.one(['deleted', 'spam', 'pending']))
       }),
       approve: onComment((actor, comment) => {
@@ -211,7 +211,7 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
       },
       erase: onComment((actor, { history, id }) =>
         actor.send(
-          history.add(actor.label, { retracts: ['comment exists'] }),
+          history.retract(actor.label, 'comment exists'),
           eraseRequest(token, 'comment', id),
         ),
       ),

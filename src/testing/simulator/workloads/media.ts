@@ -38,7 +38,7 @@ export const media: Workload = defineWorkload(weights, async ({ client, token })
         const [file] = remaining
         if (file === undefined) return
         const { hash, history } = file
-        const write = history.add(actor.label, { retracts: ['file is served'] })
+        const write = history.retract(actor.label, 'file is served')
         await actor.send(write, { to: `DELETE /api/media/${hash}`, headers: token })
       },
       async uploadFileAgain(actor) {

@@ -52,9 +52,7 @@ export const notifications: Workload<World> = defineWorkload(
 
     const switchNewsletter = (isOn: boolean) => async (actor: Actor) => {
       if (isNewsletterInUse) return
-      const write = newsletter.history.add(actor.label, {
-        [isOn ? 'restores' : 'retracts']: ['newsletter is on'],
-      })
+      const write = newsletter.history.set(actor.label, 'newsletter is on', isOn)
       await actor.execute(write, (blog) => blog.newsletter.setEnabled(isOn, administrator))
     }
 

@@ -302,7 +302,7 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
         if (response !== undefined) model.observe(actor.server, response)
       },
       async erase(actor) {
-        const write = erasable.history.add(actor.label, { retracts: ['post exists'] })
+        const write = erasable.history.retract(actor.label, 'post exists')
         await actor.send(write, eraseRequest(token, 'post', erasable.id))
       },
       async reload(actor) {

@@ -60,26 +60,24 @@ export const site: Workload = defineWorkload(
       await actor.send(write, { to: 'PATCH /api/settings', headers: token, json })
     }
 
+    const switchComments = (isOpen: boolean) => (actor: Actor) =>
+      changeSettings(actor, settings.set(actor.label, 'site accepts comments', isOpen), {
+        comments: isOpen ? 'open' : 'closed',
+      })
+
+    const switchOrigin = (isAllowed: boolean) => (actor: Actor) =>
+      actor.execute(origin.history.set(actor.label, 'origin may comment', isAllowed), (blog) =>
+        blog.changeSettings({ commentOrigins: isAllowed ? [origin.name] : [] }, administrator, {
+          seenOrigins: isAllowed ? [] : [origin.name],
+        }),
+      )
+
     return {
       operations: {
         changeTagline: (actor) =>
           changeSettings(actor, record(taglines, actor), { tagline: actor.word }),
-        closeComments: (actor) =>
-          changeSettings(
-            actor,
-            settings.add(actor.label, { retracts: ['site accepts comments'] }),
-            {
-              comments: 'closed',
-            },
-          ),
-        openComments: (actor) =>
-          changeSettings(
-            actor,
-            settings.add(actor.label, { restores: ['site accepts comments'] }),
-            {
-              comments: 'open',
-            },
-          ),
+        closeComments: switchComments(false),
+        openComments: switchComments(true),
         // The form has seen no write, so it can reverse no retraction.
         async submitStaleForm(actor) {
           const form = { seen: '', comments: 'open', commentOrigins: origin.name }
@@ -89,22 +87,8 @@ export const site: Workload = defineWorkload(
             form,
           })
         },
-        allowOrigin: (actor) =>
-          actor.execute(
-            origin.history.add(actor.label, { restores: ['origin may comment'] }),
-            (blog) =>
-              blog.changeSettings({ commentOrigins: [origin.name] }, administrator, {
-                seenOrigins: [],
-              }),
-          ),
-        removeOrigin: (actor) =>
-          actor.execute(
-            origin.history.add(actor.label, { retracts: ['origin may comment'] }),
-            (blog) =>
-              blog.changeSettings({ commentOrigins: [] }, administrator, {
-                seenOrigins: [origin.name],
-              }),
-          ),
+        allowOrigin: switchOrigin(true),
+        removeOrigin: switchOrigin(false),
         addSite: (actor) =>
           actor.execute(
             other.history.add(actor.label, { restores: ['other site is served'] }),
@@ -115,7 +99,7 @@ export const site: Workload = defineWorkload(
               ),
           ),
         async removeSite(actor) {
-          const write = other.history.add(actor.label, { retracts: ['other site is served'] })
+          const write = other.history.retract(actor.label, 'other site is served')
           await actor.call(
             write,
             async ({ otherSites }) =>

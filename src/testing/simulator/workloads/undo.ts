@@ -49,7 +49,7 @@ export const undo: Workload = defineWorkload(
         async delete(actor) {
           const target = actor.choose.one(targets)
           if (target.undo === undefined) return
-          const write = target.history.add(actor.label, { retracts: ['post is public'] })
+          const write = target.history.retract(actor.label, 'post is public')
           await actor.send(write, savePostRequest('DELETE', token, target.post))
         },
       },

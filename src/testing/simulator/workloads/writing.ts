@@ -72,7 +72,7 @@ export const writing: Workload = defineWorkload(weights, async ({ client, token,
       async discard(actor) {
         const latest = actor.choose.one(tabs).at(-1)
         if (latest === undefined) return
-        const write = latest.history.add(actor.label, { retracts: ['autosave exists'] })
+        const write = latest.history.retract(actor.label, 'autosave exists')
         await actor.send(write, {
           to: `DELETE ${path}/draft?versions=${latest.id}`,
           headers: token,
