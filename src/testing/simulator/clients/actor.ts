@@ -3,7 +3,7 @@
 import { InvalidInputError, StoreError } from '../../../common/errors.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import { Choices } from '../model/choices.ts'
-import type { Write } from '../model/history.ts'
+import { Write } from '../model/history.ts'
 import type { Report } from '../model/report.ts'
 import type { Step } from '../model/plan.ts'
 import { markerWord } from '../model/text.ts'
@@ -114,6 +114,18 @@ export class Actor extends Client {
       }
       return { result, detail }
     })
+  }
+
+  /** As `send`, for a write that no model refers to. */
+  sendUntracked(request: HttpRequest, guaranteed?: Guaranteed): Promise<HttpResponse | undefined> {
+    return this.send(new Write(this.label), request, guaranteed)
+  }
+
+  /** Creates a write, and adds it to `writes`. */
+  track(writes: Map<string, Write>, key: string = this.word): Write {
+    const write = new Write(this.label)
+    writes.set(key, write)
+    return write
   }
 
   /** A write through the store's interface. A result of `undefined` is a rejection. */

@@ -5,7 +5,6 @@ import { z } from 'zod'
 import { KeyedQueue } from '../../../common/async.ts'
 import { SyncClient } from '../../../common/collaboration/client.ts'
 import type { SyncResponse, SyncState } from '../../../common/collaboration/protocol.ts'
-import { Write } from '../model/history.ts'
 import type { Actor } from './actor.ts'
 import type { Client, HeaderMap, HttpRequest, HttpResponse } from './client.ts'
 
@@ -27,7 +26,7 @@ export function editorRequest(
 export const asEdit =
   (actor: Actor, mayReject = (): boolean => false): Send =>
   (request) =>
-    actor.send(new Write(actor.label), request, { what: 'a change to a working copy', mayReject })
+    actor.sendUntracked(request, { what: 'a change to a working copy', mayReject })
 
 /**
  * Sends each request once, to the client's own server.

@@ -199,10 +199,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       disableReviewEmails: switchReviewEmails(false),
       enableReviewEmails: switchReviewEmails(true),
       signIn: onAccount(async (actor, { name, sessions }) => {
-        const response = await actor.send(
-          new Write(actor.label),
-          signInRequest(name, initialPassword),
-        )
+        const response = await actor.sendUntracked(signInRequest(name, initialPassword))
         if (response)
           sessions.push({
             name: `session ${actor.label}`,
@@ -257,7 +254,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         ),
       ),
       async createToken(actor) {
-        const response = await actor.send(new Write(actor.label), {
+        const response = await actor.sendUntracked({
           to: 'POST /api/tokens',
           headers: { ...fixture.token, 'idempotency-key': actor.word },
           json: { name: actor.word, scope: 'read' },

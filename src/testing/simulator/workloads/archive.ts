@@ -7,7 +7,6 @@
 import type { Actor } from '../clients/actor.ts'
 import { createPost, createPostRequest, savePostRequest, type Post } from '../clients/api.ts'
 import type { HttpRequest, HttpResponse } from '../clients/client.ts'
-import { Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
@@ -39,7 +38,7 @@ export const archive: Workload<World> = defineWorkload(
     }
 
     async function write(actor: Actor, request: HttpRequest, what: string): Promise<void> {
-      await actor.send(new Write(actor.label, {}), request, { what })
+      await actor.sendUntracked(request, { what })
       await world.scheduler.sleep(derivationMs)
     }
 

@@ -13,7 +13,7 @@ import {
 } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import { describePresence, type Observer } from '../clients/observer.ts'
-import { History, Write } from '../model/history.ts'
+import { History, type Write } from '../model/history.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
 const weights = {
@@ -200,11 +200,9 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
           ['parent', derivedId(actor.word)],
           ['email', `${actor.word}@example.org`],
         ] as const)
-        const write = new Write(actor.label)
-        repeated.set(value, write)
         const json = { author: 'Anna', body: 'Thank you!', [field]: value }
         await actor.send(
-          write,
+          actor.track(repeated, value),
           { to: `POST ${apiPath}`, headers: { ...token, ...keyHeader(actor) }, json },
           { what: 'a comment' },
         )

@@ -33,10 +33,8 @@ export const deliveries: Workload<World> = defineWorkload(
         async publish(actor) {
           if (posts.size >= postsMax) return
           const { word } = actor
-          const write = new Write(actor.label)
-          posts.set(word, write)
           const response = await actor.send(
-            write,
+            actor.track(posts),
             createPostRequest(token, word, { body: `[A link](${linkTarget(word)})` }),
           )
           if (response !== undefined) postIds.set(word, response.parse(postSchema).id)
@@ -54,9 +52,7 @@ export const deliveries: Workload<World> = defineWorkload(
           }),
         async subscribe(actor) {
           const email = `${actor.word}@example.org`
-          const write = new Write(actor.label)
-          signups.set(email, write)
-          await actor.send(write, { to: 'POST /subscribe', form: { email } })
+          await actor.send(actor.track(signups, email), { to: 'POST /subscribe', form: { email } })
         },
       },
       async check(observer) {

@@ -109,7 +109,7 @@ export const fields: Workload = defineWorkload(weights, async ({ client, token }
     }
   const createDraft = async (actor: Actor): Promise<void> => {
     const request = createPostRequest(token, actor.word, { status: 'draft', tags: ['kept'] })
-    const post = (await actor.send(new Write(actor.label), request))?.parse(postSchema)
+    const post = (await actor.sendUntracked(request))?.parse(postSchema)
     if (post === undefined) return
     const model: PostModel = { post, expectations: new Map() }
     drafts.push(model)

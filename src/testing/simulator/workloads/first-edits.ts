@@ -10,7 +10,6 @@ import type { Actor } from '../clients/actor.ts'
 import { eraseRequest, postSchema } from '../clients/api.ts'
 import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
-import { Write } from '../model/history.ts'
 import { saveFromTab } from './resolve-overlaps.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
@@ -148,7 +147,7 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
       ),
       erase: changeStatus('erased', async (actor, { id }) => {
         const request = eraseRequest(token, 'post', id)
-        return (await actor.send(new Write(actor.label), request)) !== undefined
+        return (await actor.sendUntracked(request)) !== undefined
       }),
     },
     async reconnect() {

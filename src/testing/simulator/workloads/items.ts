@@ -35,7 +35,7 @@ export const items: Workload<World> = defineWorkload(weights, async ({ client, t
       async reprice(actor) {
         const post = actor.choose.one(posts)
         const change = { data: { price: actor.choose.below(70) } }
-        await actor.send(new Write(actor.label), savePostRequest('PATCH', token, post, change))
+        await actor.sendUntracked(savePostRequest('PATCH', token, post, change))
       },
       async retract(actor) {
         const [write, post] = [new Write(actor.label), actor.choose.one(posts)]

@@ -4,7 +4,7 @@ import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { assert } from '../../../common/errors.ts'
 import type { Actor } from '../clients/actor.ts'
 import { createPost } from '../clients/api.ts'
-import { History, Write } from '../model/history.ts'
+import { History, type Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, initialPassword, type Workload } from './workload.ts'
 
@@ -60,10 +60,8 @@ export const notifications: Workload<World> = defineWorkload(
       (writes: Map<string, Write>, verdict: 'pending' | 'approved') => async (actor: Actor) => {
         // Skipping some spreads the comments over the run.
         if (writes.size >= commentsMax || actor.choose.oneIn(2)) return
-        const write = new Write(actor.label)
-        writes.set(actor.word, write)
         const input = { author: 'Visitor', body: actor.word, parent: parent.comment.id }
-        await actor.call(write, ({ comments }) =>
+        await actor.call(actor.track(writes), ({ comments }) =>
           comments.add(post.id, input, { verdict, idempotencyKey: actor.word }),
         )
       }
@@ -82,10 +80,8 @@ export const notifications: Workload<World> = defineWorkload(
         enableNewsletter: switchNewsletter(true),
         async submitPost(actor) {
           if (submissions.size >= submissionsMax || actor.choose.oneIn(2)) return
-          const write = new Write(actor.label)
-          submissions.set(actor.word, write)
           const input = { title: actor.word, status: 'draft', inReview: true } as const
-          await actor.call(write, ({ posts }) =>
+          await actor.call(actor.track(submissions), ({ posts }) =>
             posts.create(input, { by: 'contributor', idempotencyKey: actor.word }),
           )
         },

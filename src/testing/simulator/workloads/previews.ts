@@ -52,7 +52,7 @@ export const previews: Workload = defineWorkload(weights, async ({ client, token
       async save(actor) {
         const { post } = actor.choose.one(drafts)
         const request = savePostRequest('PATCH', token, post, { summary: actor.word })
-        await actor.send(new Write(actor.label), request)
+        await actor.sendUntracked(request)
       },
     },
     async check(observer) {

@@ -145,7 +145,7 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
   const contribute = (actor: Actor, post: Post, buttons: readonly string[]) => {
     unreviewed.add(actor.word)
     const form = { body: `${post.body}\n\n${actor.word}`, do: actor.choose.one(buttons) }
-    return actor.send(new Write(actor.label), formRequest(cookies, post, form))
+    return actor.sendUntracked(formRequest(cookies, post, form))
   }
   /** Always based on the first revision, so no choice has seen another. */
   const schedule = (isWebOnly: boolean) => async (actor: Actor) => {
@@ -184,14 +184,14 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
         const post = actor.choose.one(webOnly)
         const form = { do: 'publish', confirmed: 'form', audience: 'web' }
         if (actor.choose.oneIn(2)) await patch(actor, post, { status: 'published', webOnly: true })
-        else await actor.send(new Write(actor.label), formRequest(session, post, form))
+        else await actor.sendUntracked(formRequest(session, post, form))
       },
       // A client that does not know the field.
       replace: onPost(
         webOnly.map(({ id }) => id),
         (actor, post) => {
           const json = { title: post.title, body: actor.word, status: post.status }
-          return actor.send(new Write(actor.label), savePostRequest('PUT', token, post, json))
+          return actor.sendUntracked(savePostRequest('PUT', token, post, json))
         },
       ),
       scheduleWebOnly: schedule(true),
@@ -221,17 +221,14 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
         if (!response.isSuccess) return
         const [path, form] = actor.choose.one(listAdminForms(target, response.parse(postSchema)))
         const to = `POST /admin/posts${path}`
-        await actor.send(new Write(actor.label), { to, headers: session, form })
+        await actor.sendUntracked({ to, headers: session, form })
         requirePrivate(actor, (await actor.get(url)).text, to)
       },
       async confirmAfterContribution(actor) {
         const post = opened.get(untouched.pop() ?? '')
         if (post === undefined) return
         const publish = (fields = {}) =>
-          actor.send(
-            new Write(actor.label),
-            formRequest(session, post, { do: 'publish', ...fields }),
-          )
+          actor.sendUntracked(formRequest(session, post, { do: 'publish', ...fields }))
         const [, confirmed] =
           /name="confirmed" value="([^"]*)"/.exec((await publish())?.text ?? '') ?? []
         await contribute(actor, post, ['draft'])

@@ -6,7 +6,6 @@
 import { z } from 'zod'
 
 import { createPost, createPostRequest } from '../clients/api.ts'
-import { Write } from '../model/history.ts'
 import type { Checkpoint } from '../world/riak-cluster.ts'
 import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
@@ -100,7 +99,7 @@ export const restore: Workload<World> = defineWorkload(
         async publish(actor) {
           if (titles.length >= postsMax) return
           titles.push(actor.word)
-          await actor.send(new Write(actor.label), createPostRequest(token, actor.word, {}))
+          await actor.sendUntracked(createPostRequest(token, actor.word, {}))
         },
       },
       // Feed clients and caches pick this post up during the checks, so the restore always loses something that they have.

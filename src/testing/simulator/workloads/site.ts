@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import type { Actor } from '../clients/actor.ts'
-import { History, Write } from '../model/history.ts'
+import { History, type Write } from '../model/history.ts'
 import type { Server } from '../world/system.ts'
 import { administrator, defineWorkload, siteTitle, type Workload } from './workload.ts'
 
@@ -50,12 +50,6 @@ export const site: Workload = defineWorkload(
     /** The server that counted each view. */
     const views: Server[] = []
 
-    const record = (writes: Map<string, Write>, { word, label }: Actor): Write => {
-      const write = new Write(label)
-      writes.set(word, write)
-      return write
-    }
-
     async function changeSettings(actor: Actor, write: Write, json: object): Promise<void> {
       await actor.send(write, { to: 'PATCH /api/settings', headers: token, json })
     }
@@ -75,7 +69,7 @@ export const site: Workload = defineWorkload(
     return {
       operations: {
         changeTagline: (actor) =>
-          changeSettings(actor, record(taglines, actor), { tagline: actor.word }),
+          changeSettings(actor, actor.track(taglines), { tagline: actor.word }),
         closeComments: switchComments(false),
         openComments: switchComments(true),
         // The form has seen no write, so it can reverse no retraction.
@@ -107,7 +101,7 @@ export const site: Workload = defineWorkload(
           )
         },
         redirectTag: (actor) =>
-          actor.execute(record(redirects, actor), (blog) =>
+          actor.execute(actor.track(redirects), (blog) =>
             blog.addTagRedirects(new Map([[actor.word, 't0']])),
           ),
         async upload(actor) {
@@ -117,7 +111,7 @@ export const site: Workload = defineWorkload(
             headers: token,
             file: content,
           }
-          const response = await actor.send(new Write(actor.label), request)
+          const response = await actor.sendUntracked(request)
           if (response) uploads.set(response.parse(uploadSchema).url, content)
         },
         countView: (actor) =>

@@ -6,7 +6,6 @@ import { limits } from '../../../common/limits.ts'
 import { commentsSchema, createPost, listingSchema, savePostRequest } from '../clients/api.ts'
 import { Client } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
-import { Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
@@ -95,7 +94,7 @@ export const surfaces: Workload<World> = defineWorkload(
           const request = savePostRequest('PATCH', token, actor.choose.one(pages), {
             unlisted: true,
           })
-          await actor.send(new Write(actor.label), request, { what: 'a save by PATCH' })
+          await actor.sendUntracked(request, { what: 'a save by PATCH' })
         },
       },
       async check(observer) {

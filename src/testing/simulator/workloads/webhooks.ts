@@ -90,16 +90,13 @@ export const webhooks: Workload<World> = defineWorkload(
 
     async function save(actor: Actor, fields: object): Promise<void> {
       const request = savePostRequest('PATCH', token, actor.choose.one(posts), fields)
-      await actor.send(new Write(actor.label), request)
+      await actor.sendUntracked(request)
     }
 
     return {
       operations: {
         async publish(actor) {
-          const response = await actor.send(
-            new Write(actor.label),
-            createPostRequest(token, actor.word, {}),
-          )
+          const response = await actor.sendUntracked(createPostRequest(token, actor.word, {}))
           if (response === undefined) return
           const post = response.parse(postSchema)
           posts.push(post)
@@ -114,7 +111,7 @@ export const webhooks: Workload<World> = defineWorkload(
         async create(actor) {
           if (others.length >= othersMax) return
           const request = creation(`https://dead.example.com/${actor.word}`, ['post.created'])
-          const response = await actor.send(new Write(actor.label), request)
+          const response = await actor.sendUntracked(request)
           if (response !== undefined) others.push({ ...response.parse(idSchema), deletions: [] })
         },
         async delete(actor) {

@@ -236,7 +236,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
             post.submitted.add(word)
           post.submittedVersions.add(shown.copy)
           const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
-          return actor.send(new Write(actor.label), post.request(form), guarantee)
+          return actor.sendUntracked(post.request(form), guarantee)
         })
         if (saved === undefined) return
         const stored = await actor.store(({ posts }) =>
@@ -261,15 +261,11 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         const at = choosePosition(actor, base.body)
         const body = `${base.body.slice(0, at)} ${actor.word}${base.body.slice(at)}`
         post.submitted.add(actor.word)
-        if (
-          await actor.send(new Write(actor.label), savePostRequest('PATCH', token, base, { body }))
-        )
+        if (await actor.sendUntracked(savePostRequest('PATCH', token, base, { body })))
           post.savedByApi.add(actor.word)
       },
       async setTags(actor) {
-        const write = new Write(actor.label)
-        post.tagWrites.set(actor.word, write)
-        await actor.execute(write, (blog) =>
+        await actor.execute(actor.track(post.tagWrites), (blog) =>
           blog.workingCopies.setTags(post.id, administrator, (unsaved = '') => {
             for (const word of findMarkers(unsaved))
               if (word !== actor.word) post.replacedTags.add(word)
@@ -289,7 +285,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         if (++discards > discardsMax) return
         const { copy, body } = actor.choose.one(post.tabs).client.capture()
         const request = post.request({ discard: 'yes', copy })
-        if (!(await actor.send(new Write(actor.label), request))) return
+        if (!(await actor.sendUntracked(request))) return
         post.discardedEpochs.add(getEpoch(copy))
         for (const word of findMarkers(body)) post.discarded.add(word)
       },
