@@ -98,13 +98,8 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
       await operate(actor, comment)
     }
 
-  const moderate = (
-    actor: Actor,
-    { id }: KnownComment,
-    write: Write,
-    status: string,
-  ): Promise<unknown> =>
-    actor.send(write, {
+  const moderate = (actor: Actor, { id, history }: KnownComment, status: string) =>
+    actor.send(history.set(actor.label, 'comment is public', status === 'approved'), {
       to: `PATCH /api/comments/${id}?postId=${post.id}`,
       headers: token,
       json: { status },
@@ -171,14 +166,10 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
         const write = comment.history.retract(actor.label, 'comment is public')
         await sendEditForm(actor, comment, write, { delete: '1' })
       }),
-      reject: onComment((actor, comment) => {
-        const write = comment.history.retract(actor.label, 'comment is public')
-        return moderate(actor, comment, write, actor.choose.one(['deleted', 'spam', 'pending']))
-      }),
-      approve: onComment((actor, comment) => {
-        const write = comment.history.add(actor.label, { restores: ['comment is public'] })
-        return moderate(actor, comment, write, 'approved')
-      }),
+      reject: onComment((actor, comment) =>
+        moderate(actor, comment, actor.choose.one(['deleted', 'spam', 'pending'])),
+      ),
+      approve: onComment((actor, comment) => moderate(actor, comment, 'approved')),
       approveStale: onComment(async (actor, { id, history }) => {
         const path = `/api/comments/${id}?postId=${post.id}`
         const etag = etags.get(id)

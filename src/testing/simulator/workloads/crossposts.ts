@@ -165,6 +165,16 @@ export const crossposts: Workload<World> = defineWorkload(
       return (target.original = { value: response.parse(postSchema), clock })
     }
 
+    const onOriginal = (
+      effect: Effect<'original is public'>,
+      toRequest: (actor: Actor, post: Post) => HttpRequest | undefined,
+    ) =>
+      onTarget(async (actor, target) => {
+        const { value: post, clock: base } = await readOriginal(actor, target)
+        const request = toRequest(actor, post)
+        if (request) await actor.send(target.history.add(actor.label, { ...effect, base }), request)
+      })
+
     async function submitForm(
       actor: Actor,
       target: Target,
@@ -206,31 +216,21 @@ export const crossposts: Workload<World> = defineWorkload(
         editCrosspost: onTarget((actor, target) =>
           submitForm(actor, target, { do: 'keep', tags: `tag-${actor.choose.below(3)}` }),
         ),
-        editOriginal: onTarget(async (actor, target) => {
-          const { value: post, clock } = await readOriginal(actor, target)
-          const json = { body: `${post.body}\n\n${actor.word}` }
-          const write = target.history.add(actor.label, { base: clock })
-          await actor.send(write, savePostRequest('PATCH', token, post, json))
-        }),
-        retractOriginal: onTarget(async (actor, target) => {
-          const { value: post, clock } = await readOriginal(actor, target)
-          if (post.status !== 'published' || post.unlisted) return
-          const request = actor.choose.one([
+        editOriginal: onOriginal({}, ({ word }, post) =>
+          savePostRequest('PATCH', token, post, { body: `${post.body}\n\n${word}` }),
+        ),
+        retractOriginal: onOriginal({ retracts: ['original is public'] }, ({ choose }, post) => {
+          if (post.status !== 'published' || post.unlisted) return undefined
+          return choose.one([
             savePostRequest('PATCH', token, post, { status: 'draft' }),
             savePostRequest('PATCH', token, post, { unlisted: true }),
             savePostRequest('DELETE', token, post),
             eraseRequest(token, 'post', post.id),
           ])
-          const effect = { retracts: ['original is public'], base: clock } as const
-          await actor.send(target.history.add(actor.label, effect), request)
         }),
-        republishOriginal: onTarget(async (actor, target) => {
-          const { value: post, clock } = await readOriginal(actor, target)
-          const json = { status: 'published', unlisted: false }
-          const effect = { restores: ['original is public'], base: clock } as const
-          const request = savePostRequest('PATCH', token, post, json)
-          await actor.send(target.history.add(actor.label, effect), request)
-        }),
+        republishOriginal: onOriginal({ restores: ['original is public'] }, (_actor, post) =>
+          savePostRequest('PATCH', token, post, { status: 'published', unlisted: false }),
+        ),
         read: onTarget(async (actor, { name, history, isInitial }) => {
           await actor.get(actor.choose.one(['/', '/feed.atom']), reader)
           const response = await actor.get(`/posts/${name}`, reader)

@@ -67,9 +67,7 @@ export const deliveries: Workload<World> = defineWorkload(
               linkTarget(word),
             ), 'a linked site gets a webmention', `No webmention was sent for the post "${word}".`)
           for (const subscriber of subscribers) {
-            const received = emails.filter(
-              ({ to, text }) => to === subscriber && text.includes(word),
-            )
+            const received = world.services.findEmails(subscriber, word)
             const repeated = `${subscriber} got the post "${word}" more than once`
             require(!isDue ||
               received.length >
@@ -105,11 +103,10 @@ export const deliveries: Workload<World> = defineWorkload(
         )
         await Promise.all(additions)
         const { sent } = await observer.store((blog) => blog.deliveries.read(id))
-        const rule = 'a delivery record keeps the largest of simultaneous counts'
         observer.report.require(
           sent >= world.servers.length,
           'durability',
-          rule,
+          'a delivery record keeps the largest of simultaneous counts',
           `The delivery record counts ${sent} sent emails instead of ${world.servers.length}.`,
         )
       },

@@ -45,11 +45,6 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
     posts.push({ id, tabs, typed: [] })
   }
 
-  const type = (actor: Actor, post: NewPost, tab: EditorTab): Promise<boolean> => {
-    tab.client.body.insert(0, `${actor.word} `)
-    post.typed.push(actor.word)
-    return tab.sync(asEdit(actor, () => post.change?.status === 'erased'))
-  }
   /** @param submit - resolves to whether the change was acknowledged. */
   const changeStatus =
     (
@@ -67,8 +62,12 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
     const form = { ...fields, confirmed: 'form', audience: 'web' }
     return asEdit(actor)(editorRequest(session, id, form))
   }
-  const save = async (actor: Actor, post: NewPost, fields: Record<string, string>) => {
-    const response = await submit(actor, post, fields)
+  const submitPlainForm = (action: string) => async (actor: Actor, post: NewPost) => {
+    const response = await submit(actor, post, {
+      title: `Post ${actor.word}`,
+      kind: 'post',
+      do: action,
+    })
     return response?.parse(z.object({ own: z.string().optional() })).own !== undefined
   }
   const pressButton = (action: string) => async (actor: Actor, post: NewPost) => {
@@ -111,11 +110,10 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
     const words = copy?.values.body.split(/\s+/) ?? []
     for (const word of typed) {
       const count = words.filter((each) => each === word).length
-      const rule = 'text typed into a new post is in its working copy once'
       report.require(
         count === 1,
         'durability',
-        rule,
+        'text typed into a new post is in its working copy once',
         `The typed text "${word}" appears ${count} times in the working copy of ${id}.`,
       )
     }
@@ -134,17 +132,16 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
     operations: {
       async type(actor) {
         const post = actor.choose.one(posts)
-        await type(actor, post, actor.choose.one(post.tabs))
+        const tab = actor.choose.one(post.tabs)
+        tab.client.body.insert(0, `${actor.word} `)
+        post.typed.push(actor.word)
+        await tab.sync(asEdit(actor, () => post.change?.status === 'erased'))
       },
       publish: changeStatus('published', pressButton('publish')),
       delete: changeStatus('deleted', pressButton('delete')),
       // Like a server of an earlier release, these create a first revision of their own.
-      publishPlainForm: changeStatus('published', (actor, post) =>
-        save(actor, post, { title: `Post ${actor.word}`, kind: 'post', do: 'publish' }),
-      ),
-      deletePlainForm: changeStatus('deleted', (actor, post) =>
-        save(actor, post, { title: `Post ${actor.word}`, kind: 'post', do: 'delete' }),
-      ),
+      publishPlainForm: changeStatus('published', submitPlainForm('publish')),
+      deletePlainForm: changeStatus('deleted', submitPlainForm('delete')),
       erase: changeStatus('erased', async (actor, { id }) => {
         const request = eraseRequest(token, 'post', id)
         return (await actor.sendUntracked(request)) !== undefined

@@ -58,11 +58,10 @@ export const merges: Workload = defineWorkload(weights, ({ token }) => {
         observer.requireSameEverywhere('post', post.title, body)
         if (classify(pair, body) === 'correct') continue
         const { ids } = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema)
-        const rule = 'a clean merge applies each edit once, to its own line'
         observer.report.require(
           ids.length > 0,
           'durability',
-          rule,
+          'a clean merge applies each edit once, to its own line',
           `Two edits of ${post.title} were merged incorrectly, and no conflict was reported.`,
         )
       }

@@ -136,11 +136,10 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
         if (isContested || !isPublic) continue
         const isThere =
           (await observer.find(`/posts/${slug}`))?.text.includes(model.signature) === true
-        const rule = 'the numbered URL of a draft leads to it after publication'
         observer.report.require(
           isThere,
           'durability',
-          rule,
+          'the numbered URL of a draft leads to it after publication',
           `${model.name} is not at /posts/${slug}, the URL of its draft.`,
         )
       }
@@ -155,11 +154,10 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
           continue
         const isThere =
           (await observer.find(`/posts/${publicSlug}`))?.text.includes(model.signature) === true
-        const rule = 'a draft never takes the current or former URL of a published post'
         observer.report.require(
           isThere,
           'durability',
-          rule,
+          'a draft never takes the current or former URL of a published post',
           `${model.name} is no longer at /posts/${publicSlug}.`,
         )
       }

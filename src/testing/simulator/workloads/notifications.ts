@@ -67,7 +67,7 @@ export const notifications: Workload<World> = defineWorkload(
       }
 
     const isSent = (recipient: string, word: string): boolean =>
-      world.services.emails.some(({ to, text }) => to === recipient && text.includes(word))
+      world.services.findEmails(recipient, word).length > 0
     /** An email to a moderator is not retried after a permanent error (`docs/online.md`). */
     const isRejected = (word: string): boolean =>
       world.services.rejectedEmails.some(({ to, text }) => to === moderator && text.includes(word))

@@ -104,11 +104,10 @@ export class PostModel {
       const mayBePublic =
         retractions.length === 0 ||
         retractions.some((each) => this.history.mayBeReversed(each, 'post is public'))
-      const rule = 'text saved after an unpublish stays private'
       report.require(
         mayBePublic,
         'retraction',
-        rule,
+        'text saved after an unpublish stays private',
         `Readers can see the text "${word}", which was saved while ${this.name} was unpublished.`,
       )
     }

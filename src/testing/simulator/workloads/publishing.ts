@@ -169,11 +169,10 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     )
   }
   const requirePrivate = ({ report }: Client, text: string | undefined, where: string): void => {
-    const rule = 'private text is published only after a confirmation'
     report.require(
       text?.includes(privateText) !== true,
       'retraction',
-      rule,
+      'private text is published only after a confirmation',
       `Private text became public without a confirmation (${where}).`,
     )
   }

@@ -74,6 +74,13 @@ export const readers: Workload<World> = defineWorkload(
       form: { choice },
     })
 
+    const chooseReplyEmail =
+      (choice: 'mail' | 'none') =>
+      (actor: Actor, write: Write, { key }: Reader) =>
+        actor.execute(write, ({ replyNotifications }) =>
+          replyNotifications.choose(key, choice, post.id),
+        )
+
     return {
       operations: {
         requestSubscription: onReader(
@@ -112,17 +119,11 @@ export const readers: Workload<World> = defineWorkload(
         ),
         enableReplyEmail: onReader(
           { restores: ['reader gets reply email'] },
-          (actor, write, { key }) =>
-            actor.execute(write, ({ replyNotifications }) =>
-              replyNotifications.choose(key, 'mail', post.id),
-            ),
+          chooseReplyEmail('mail'),
         ),
         disableReplyEmail: onReader(
           { retracts: ['reader gets reply email'] },
-          (actor, write, { key }) =>
-            actor.execute(write, ({ replyNotifications }) =>
-              replyNotifications.choose(key, 'none', post.id),
-            ),
+          chooseReplyEmail('none'),
         ),
         comment: onReader({}, (actor, write, { name, comments }) => {
           comments.set(actor.word, write)
@@ -185,9 +186,7 @@ export const readers: Workload<World> = defineWorkload(
         await createPost(observer, token, title)
         await world.scheduler.sleep(deliveryMs)
         for (const reader of all) {
-          const isSent = world.services.emails.some(
-            ({ to, text }) => to === reader.name && text.includes(title),
-          )
+          const isSent = world.services.findEmails(reader.name, title).length > 0
           if (isSent) observer.report.requireAspect(reader, 'reader is subscribed', true)
         }
       },

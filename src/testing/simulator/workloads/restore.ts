@@ -54,8 +54,7 @@ export const restore: Workload<World> = defineWorkload(
   { checkpoint: 1, publish: 2 },
   async ({ client, token, world }) => {
     const { cluster, scheduler, services } = world
-    const findEmails = (title: string) =>
-      services.emails.filter(({ to, text }) => to === subscriber && text.includes(title))
+    const findEmails = (title: string) => services.findEmails(subscriber, title)
     await client.store(async (blog) => {
       await blog.subscribers.importOne({ email: subscriber, state: 'each', createdMs: undefined })
       await blog.newsletter.setEnabled(true, administrator)

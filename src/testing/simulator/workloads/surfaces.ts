@@ -103,9 +103,8 @@ export const surfaces: Workload<World> = defineWorkload(
         const expected = await reading
         for (const [surface, paths] of Object.entries(pathsBySurface)) {
           for (const path of paths) {
-            const rule = `every ${surface} equals that of a fresh server`
             observer.requireEqual(
-              rule,
+              `every ${surface} equals that of a fresh server`,
               path,
               await readSurface(observer, path),
               expected.get(path) ?? '',

@@ -42,6 +42,10 @@ export class ExternalServices {
     state: () => 'well',
   }
 
+  findEmails(recipient: string, word: string): ExternalServices['emails'] {
+    return this.emails.filter(({ to, text }) => to === recipient && text.includes(word))
+  }
+
   mailer(clock: Clock): Mailer & BulkMailer {
     return {
       send: async (email, to) => {
