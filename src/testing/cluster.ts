@@ -5,7 +5,6 @@ import { z } from 'zod'
 import { bearer } from './simulator/clients/api.ts'
 import { convergenceMsMax, observe } from './simulator/convergence.ts'
 import type { Violation } from './simulator/model/report.ts'
-import { checkHomePage, verifyIndexes } from './simulator/workloads/maintenance.ts'
 import { administrator, siteTitle } from './simulator/workloads/workload.ts'
 import { customTypesSchema, type CustomTypes } from './simulator/world/bucket-types.ts'
 import { smallestRingSize } from './simulator/world/ring-size.ts'
@@ -81,7 +80,7 @@ export async function openCluster(options: ClusterOptions): Promise<StoreCluster
   async function assertInvariants(): Promise<void> {
     const deadlineMs = world.scheduler.nowMs + convergenceMsMax
     await settle()
-    const checks = [...recorder.checks(), checkHomePage, verifyIndexes]
+    const checks = recorder.checks()
     const violations: Violation[] = []
     const isValid = async (): Promise<boolean> => {
       const found = await time.call(

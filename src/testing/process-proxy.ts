@@ -1,9 +1,7 @@
 /** A `ContentStore`, `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
 
 import type { RiakKv } from '../riak/riak-kv.ts'
-import type { BlogServer } from './simulator/world/blog-server.ts'
 import type { ClientHost } from './simulator/world/client-host.ts'
-import type { Blog } from '../store/blog/blog.ts'
 import type { CallDriver } from './time-driver.ts'
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
@@ -16,10 +14,6 @@ function describeCall(name: string, target: unknown): string {
   if (isObject(target) && 'id' in target && isId(target.id)) return `${name}(${target.id})`
   if (!isObject(target) || !('type' in target && 'bucket' in target && 'key' in target)) return name
   return `${name}(${[target.type, target.bucket, target.key].map(String).join('/')})`
-}
-
-export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
-  return createProxy(server, time, 'blog', () => server.blog)
 }
 
 export function createRiakProxy(host: ClientHost, time: CallDriver): RiakKv {

@@ -6,14 +6,11 @@ import { isReference, postSchema } from '../../buckets/posts/schema.ts'
 import { objectKey } from '../embedded/objects/disk-keys.ts'
 import { decodeObject } from '../embedded/objects/object-codec.ts'
 import { descends } from '../embedded/objects/vclock.ts'
-import { firstPrimary, hashKey, primaries } from '../embedded/ring/preflist.ts'
 import { latin1 } from '../common/bytes.ts'
 import { classifyReplica } from './simulator/model/replicas.ts'
 import { readReplicas } from './simulator/world/storage.ts'
 import type { World } from './simulator/world/world.ts'
 import type { PostHead, PostReplica } from './types.ts'
-
-const replicaCount = 3
 
 function locatePost(world: World, id: string) {
   if (world.servers.length === 0)
@@ -28,14 +25,15 @@ function locatePost(world: World, id: string) {
 export async function findReplicaNodes(world: World, id: string): Promise<readonly string[]> {
   const { members } = world.cluster
   const holders = (await readPostReplicas(world, id)).map(({ node }) => node)
-  const ring = members[0]?.riak?.ring()
-  if (ring === undefined || holders.length === 0)
+  const [claimant] = members
+  if (claimant?.riak === undefined || holders.length === 0)
     throw new Error(`no node has a post with the id ${id}`)
-  const at = locatePost(world, id)
-  const first = firstPrimary(hashKey(at, at.key, 'chash_std_keyfun'), ring.size)
-  const owners = primaries(ring, first, replicaCount).map(({ node }) => node)
+  const owners = world.cluster.findOwners(claimant, world.server(0).blog.site, {
+    type: 'posts',
+    key: id,
+  })
   return members
-    .filter(({ host, riak }) => holders.includes(host.name) || owners.includes(riak?.name ?? ''))
+    .filter((node) => holders.includes(node.host.name) || owners.includes(node))
     .map(({ host }) => host.name)
 }
 

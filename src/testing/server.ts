@@ -4,7 +4,7 @@ import { administrator } from './simulator/workloads/workload.ts'
 import type { BlogServer } from './simulator/world/blog-server.ts'
 import { blogUrl } from './simulator/world/system.ts'
 import type { PostView } from '../store/blog/blog.ts'
-import { createBlogProxy } from './process-proxy.ts'
+import { createProxy } from './process-proxy.ts'
 import { createStoreProxy } from './store-proxy.ts'
 import { listenOnLoopback, type HttpListener } from './http-listener.ts'
 import type { CallDriver } from './time-driver.ts'
@@ -31,7 +31,7 @@ export function createTestServer(
   url: string,
 ): StoreServer {
   const { name, host } = server
-  const blog = createBlogProxy(server, time)
+  const blog = createProxy(server, time, 'blog', () => server.blog)
 
   async function fetch(path: string, init?: RequestInit): Promise<Response> {
     if (typeof path !== 'string' || !path.startsWith('/')) {

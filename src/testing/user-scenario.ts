@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { assert, StoreError } from '../common/errors.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import {
-  classifyStatus,
+  classifyResponse,
   toFailedDelivery,
   type Actor,
   type Delivery,
@@ -14,7 +14,6 @@ import type { Client } from './simulator/clients/client.ts'
 import { Write } from './simulator/model/history.ts'
 import { loadScenario, type ScenarioFunction } from './simulator/scenario-file.ts'
 import type { CustomWorkload } from './simulator/simulation.ts'
-import { checkHomePage, verifyIndexes } from './simulator/workloads/maintenance.ts'
 import type { Fixture, WorkloadRun } from './simulator/workloads/workload.ts'
 import { blogUrl, ServerDown, type Server } from './simulator/world/system.ts'
 import type { World } from './simulator/world/world.ts'
@@ -40,7 +39,7 @@ const isUnknownType = (error: unknown): boolean =>
   error instanceof StoreError && error.code === 'BLOG_NO_BUCKET_TYPE'
 
 /** Excludes requests that can never succeed: a scenario that stores nothing would pass its checks. */
-const isFailedRequest = (error: unknown): boolean =>
+const isTransientFailure = (error: unknown): boolean =>
   error instanceof ServerDown ||
   (error instanceof StoreError && error.code !== 'BLOG_BAD_REQUEST' && !isUnknownType(error))
 
@@ -54,10 +53,8 @@ const missingServer = new Proxy({} as ScenarioContext['server'], {
 function describeResult(call: string, value: unknown, recorder: WriteRecorder): Delivery<never> {
   if (/^\w+\.riak\./.test(call) && !/\.(?:get|fetchCounter)\(/.test(call))
     return { result: 'acknowledged', detail: 'ok' }
-  if (value instanceof Response) {
-    const isMerged = (value.headers.get('ringpost-merge') ?? 'none') !== 'none'
-    return { result: classifyStatus(value.status, isMerged), detail: String(value.status) }
-  }
+  if (value instanceof Response)
+    return { result: classifyResponse(value), detail: String(value.status) }
   if (value === undefined) return { result: 'rejected', detail: 'not found' }
   const merge = writePattern.test(call) ? recorder.findMerge(value) : 'none'
   return merge === 'none'
@@ -153,7 +150,7 @@ export async function loadUserScenario(file: string): Promise<CustomWorkload> {
     ): Promise<void> => {
       await runWithTimeout(world, work).catch((error: unknown) => {
         // The runner tolerates these during faults, and reports them afterwards.
-        if (isFailedRequest(error)) throw error
+        if (isTransientFailure(error)) throw error
         report.require(
           false,
           'scenario',
@@ -173,8 +170,7 @@ export async function loadUserScenario(file: string): Promise<CustomWorkload> {
           check?.(createContext(fixture, observer), state),
         )
         if (world.servers.length === 0) return
-        for (const builtIn of [...recorder.checks(), checkHomePage, verifyIndexes])
-          await builtIn(observer)
+        for (const builtIn of recorder.checks()) await builtIn(observer)
       },
     }
   }

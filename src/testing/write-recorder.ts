@@ -2,6 +2,7 @@
 
 import type { Observer } from './simulator/clients/observer.ts'
 import type { Write } from './simulator/model/history.ts'
+import { checkHomePage, verifyIndexes } from './simulator/workloads/maintenance.ts'
 import { mergeClocks } from './simulator/world/causality.ts'
 import type { Server, System } from './simulator/world/system.ts'
 import type { Blog, MergeOutcome, PostView } from '../store/blog/blog.ts'
@@ -46,13 +47,14 @@ export class WriteRecorder {
     this.#system = system
   }
 
+  /** The checks of the recorded writes, the home page and the indexes. */
   checks(): readonly ((observer: Observer) => Promise<void>)[] {
     // Erasing a post also erases its comments.
     const comments = [...this.#comments.values()].filter(
       ({ postId }) => !this.#erasedIds.has(postId),
     )
     const models = [...this.#posts.values(), ...comments]
-    return models.map((model) => (observer) => model.check(observer))
+    return [...models.map((model) => model.check.bind(model)), checkHomePage, verifyIndexes]
   }
 
   /** How the save that returned this value was merged. The posts of a `Store` do not include that. */

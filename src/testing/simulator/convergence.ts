@@ -1,11 +1,10 @@
 /** Checks the final state through every server, at growing intervals after the recovery, up to the documented deadlines. */
 
-import { StoreError } from '../../common/errors.ts'
-import { UnexpectedResponse } from './clients/client.ts'
+import { isFailedRequest } from './clients/client.ts'
 import { Observer, type Round } from './clients/observer.ts'
 import { getStatement, Report, type Violation } from './model/report.ts'
 import type { FinalChecks } from './workloads/workload.ts'
-import { ServerDown, type Server, type System } from './world/system.ts'
+import type { Server, System } from './world/system.ts'
 
 /** Time for nodes to reconnect and hand off. */
 const reconnectMs = 15_000
@@ -47,12 +46,7 @@ export async function observe(
       try {
         await check?.(new Observer(server, round))
       } catch (error) {
-        if (!(
-          error instanceof UnexpectedResponse ||
-          error instanceof StoreError ||
-          error instanceof ServerDown
-        ))
-          throw error
+        if (!isFailedRequest(error)) throw error
         round.report.require(
           false,
           'convergence',

@@ -4,10 +4,9 @@
  *     set up ─▶ steps and faults ─▶ recover ─▶ check (`convergence.ts`) ─▶ optionally, restore and check again
  */
 
-import { StoreError } from '../../common/errors.ts'
 import { Actor } from './clients/actor.ts'
 import { bearer, signInRequest } from './clients/api.ts'
-import { Client, UnexpectedResponse } from './clients/client.ts'
+import { Client, isFailedRequest } from './clients/client.ts'
 import {
   checkConvergence,
   convergenceMsMax,
@@ -30,7 +29,7 @@ import {
   type WorkloadRun,
 } from './workloads/workload.ts'
 import type { ObjectHistory } from './world/replica-log.ts'
-import { ServerDown, type System } from './world/system.ts'
+import type { System } from './world/system.ts'
 
 /** Faults outlast the last step by at most this long, while requests are still in flight. */
 const drainMsMax = 20_000
@@ -207,11 +206,7 @@ export class Scenario<W extends System> {
     try {
       await operation(actor)
     } catch (error) {
-      const isFailedRead =
-        error instanceof ServerDown ||
-        error instanceof UnexpectedResponse ||
-        error instanceof StoreError
-      if (!isFailedRead) throw error
+      if (!isFailedRequest(error)) throw error
       trace(error.message)
     } finally {
       await actor.finish()

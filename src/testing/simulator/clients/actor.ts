@@ -36,7 +36,12 @@ export interface Delivery<T> extends Pick<WriteAttempt, 'result' | 'detail'> {
   readonly value?: T
 }
 
-export function classifyStatus(status: number, isMerged: boolean): WriteAttempt['result'] {
+/** `merged` means that this save of a post was merged with a concurrent one. */
+export function classifyResponse({
+  status,
+  headers,
+}: Response | HttpResponse): WriteAttempt['result'] {
+  const isMerged = (headers.get('ringpost-merge') ?? 'none') !== 'none'
   if (status < 400) return isMerged ? 'merged' : 'acknowledged'
   return status < 500 ? 'rejected' : 'unavailable'
 }
@@ -97,7 +102,7 @@ export class Actor extends Client {
       const startMs = this.world.scheduler.nowMs
       const response = await this.request(request, server)
       const detail = String(response)
-      const result = classifyStatus(response.status, response.isMerged)
+      const result = classifyResponse(response)
       if (response.isSuccess) return { result, detail, value: response }
       if (guaranteed !== undefined && guaranteed.mayReject?.(response) !== true) {
         const isExcused =

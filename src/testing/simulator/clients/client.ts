@@ -2,9 +2,10 @@
 
 import { z } from 'zod'
 
+import { StoreError } from '../../../common/errors.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { Report } from '../model/report.ts'
-import type { Server } from '../world/system.ts'
+import { ServerDown, type Server } from '../world/system.ts'
 import type { CausalClock } from '../world/causality.ts'
 
 export type HeaderMap = Readonly<Record<string, string>>
@@ -28,7 +29,10 @@ const pageSchema = z.object({
   next: z.string().nullish(),
 })
 
-export class UnexpectedResponse extends Error {}
+class UnexpectedResponse extends Error {}
+
+export const isFailedRequest = (error: unknown): error is Error =>
+  error instanceof UnexpectedResponse || error instanceof StoreError || error instanceof ServerDown
 
 export class HttpResponse {
   readonly status: number
@@ -53,11 +57,6 @@ export class HttpResponse {
 
   get isSuccess(): boolean {
     return this.status < 400
-  }
-
-  /** Whether this save of a post was merged with a concurrent one. */
-  get isMerged(): boolean {
-    return (this.headers.get('ringpost-merge') ?? 'none') !== 'none'
   }
 
   /** The header with which a browser returns the cookies that this response set. */

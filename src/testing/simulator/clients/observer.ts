@@ -20,21 +20,17 @@ export const describePresence = (isShown: boolean): string => (isShown ? 'shown'
 
 export class Observer extends Client {
   readonly isSettled: boolean
-  readonly #views: Round['views']
+  readonly #round: Round
 
-  constructor(server: Server, { report, isSettled, views }: Round) {
-    super(server, report)
-    this.isSettled = isSettled
-    this.#views = views
+  constructor(server: Server, round: Round) {
+    super(server, round.report)
+    this.isSettled = round.isSettled
+    this.#round = round
   }
 
   /** An observer of the same round on another server. */
   through(server: Server): Observer {
-    return new Observer(server, {
-      report: this.report,
-      isSettled: this.isSettled,
-      views: this.#views,
-    })
+    return new Observer(server, this.#round)
   }
 
   /**
@@ -61,8 +57,8 @@ export class Observer extends Client {
 
   requireSameEverywhere(what: string, name: string, view: string): void {
     const key = `${what} ${name}`
-    const first = this.#views.get(key) ?? { server: this.server.name, view }
-    this.#views.set(key, first)
+    const first = this.#round.views.get(key) ?? { server: this.server.name, view }
+    this.#round.views.set(key, first)
     this.requireEqual(
       `all servers show the same ${what}`,
       name,

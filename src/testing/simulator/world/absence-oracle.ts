@@ -1,12 +1,10 @@
 /** Decides from the real replicas and routes whether a server may report an existing object as missing. */
 
-import { firstPrimary, hashKey, primaries } from '../../../embedded/ring/preflist.ts'
 import type { BlogServer } from './blog-server.ts'
 import type { Network } from './network.ts'
-import type { ClusterNode, RiakCluster } from './riak-cluster.ts'
+import { replicaCount, type ClusterNode, type RiakCluster } from './riak-cluster.ts'
 import type { ObjectRef, System } from './system.ts'
 
-const replicaCount = 3
 /** A node's "not found" is no evidence for this long after it has returned, joined or been cut off. */
 export const recoveryMs = 300_000
 
@@ -46,23 +44,12 @@ export class AbsenceOracle {
     const majority = Math.min(Math.ceil(replicaCount / 2), cluster.members.length)
     // Nodes can disagree about the ring while its membership changes.
     return this.#listCoordinators(server).some((coordinator) => {
-      const owners = this.#findOwners(coordinator, server.blog.site, object)
+      const owners = cluster.findOwners(coordinator, server.blog.site, object)
       const reachable = owners.filter((node) => this.#isReachable(server, node))
       if (isDetected && reachable.some(hasReplica)) return false
       const lacking = reachable.filter((node) => !hasReplica(node))
       return lacking.filter((node) => !this.#hasFailedRecently(server, node)).length >= majority
     })
-  }
-
-  #findOwners({ riak }: ClusterNode, site: string, object: ObjectRef): readonly ClusterNode[] {
-    if (riak === undefined) return []
-    const ring = riak.ring()
-    const bucket = { type: Buffer.from(object.type), bucket: Buffer.from(site) }
-    const hash = hashKey(bucket, Buffer.from(object.key), 'chash_std_keyfun')
-    const owners = primaries(ring, firstPrimary(hash, ring.size), replicaCount)
-    return this.#world.cluster.members.filter((member) =>
-      owners.some(({ node }) => node === member.riak?.name),
-    )
   }
 
   #listCoordinators({ name, nodes }: BlogServer): readonly ClusterNode[] {

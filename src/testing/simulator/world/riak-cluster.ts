@@ -11,6 +11,7 @@ import type { BucketPropsMap } from '../../../embedded/ring/bucket-props.ts'
 import { ensureBucketTypes } from '../../../embedded/ring/bucket-types.ts'
 import { laboratoryTimers, type ClusterTimers } from '../../../embedded/ring/cluster-timers.ts'
 import { ClaimantUnreachableError } from '../../../embedded/ring/membership.ts'
+import { firstPrimary, hashKey, primaries } from '../../../embedded/ring/preflist.ts'
 import type { ClaimantRequest } from '../../../embedded/ring/staged-changes.ts'
 import { assert } from '../../../common/errors.ts'
 import type { Disk } from '../../../common/ports.ts'
@@ -21,7 +22,9 @@ import { poorClaim } from './poor-claim.ts'
 import { ReplicaLog } from './replica-log.ts'
 import type { Scheduler } from './scheduler.ts'
 import { isReplicated, mountDisk, ObservedDisk } from './storage.ts'
+import type { ObjectRef } from './system.ts'
 
+export const replicaCount = 3
 const peerPort = 1
 const pbPort = 8087
 
@@ -82,6 +85,15 @@ export class RiakCluster {
   /** The first one is the claimant, and never leaves. */
   get members(): readonly ClusterNode[] {
     return this.#nodes.filter((node) => !node.hasLeft)
+  }
+
+  findOwners({ riak }: ClusterNode, site: string, object: ObjectRef): readonly ClusterNode[] {
+    if (riak === undefined) return []
+    const ring = riak.ring()
+    const bucket = { type: Buffer.from(object.type), bucket: Buffer.from(site) }
+    const hash = hashKey(bucket, Buffer.from(object.key), 'chash_std_keyfun')
+    const owners = primaries(ring, firstPrimary(hash, ring.size), replicaCount)
+    return this.members.filter((member) => owners.some(({ node }) => node === member.riak?.name))
   }
 
   async form(size: number, types: ReadonlyMap<string, BucketPropsMap>): Promise<void> {
