@@ -114,26 +114,19 @@ async function writeExport(
 
 function toCommandError(destination: string, error: unknown): unknown {
   if (!(error instanceof Error)) return error
-  if (error instanceof DestinationInUseError) {
-    return new CommandError(`cannot export to ${destination}: ${error.message}`, 2, {
-      cause: error,
-    })
-  }
-  if (error instanceof DataLossError) {
-    const message = `the complete export in ${destination} was not replaced: ${error.message}`
-    return new CommandError(message, 1, { cause: error })
-  }
-  if (error instanceof StoreError) {
-    return new CommandError(`the store failed (${error.message}): nothing was exported`, 1, {
-      cause: error,
-    })
-  }
+  const explain = (message: string, exitCode: 1 | 2 = 1) =>
+    new CommandError(message, exitCode, { cause: error })
+  if (error instanceof DestinationInUseError)
+    return explain(`cannot export to ${destination}: ${error.message}`, 2)
+  if (error instanceof DataLossError)
+    return explain(`the complete export in ${destination} was not replaced: ${error.message}`)
+  if (error instanceof StoreError)
+    return explain(`the store failed (${error.message}): nothing was exported`)
   if (systemCode(error) === undefined) return error
-  if (diskFull.test(error.message)) {
-    const message = `cannot write ${destination}: the disk is full. Nothing was changed there; free up space or choose another destination`
-    return new CommandError(message, 1, { cause: error })
-  }
-  return new CommandError(`cannot write ${destination}: ${error.message}`, 1, { cause: error })
+  const reason = diskFull.test(error.message)
+    ? 'the disk is full. Nothing was changed there; free up space or choose another destination'
+    : error.message
+  return explain(`cannot write ${destination}: ${reason}`)
 }
 
 function printSummary(

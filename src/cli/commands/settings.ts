@@ -6,8 +6,8 @@ import {
   parseSetting,
   settingNames,
   formatSetting,
+  type SettingName,
 } from '../../store/blog/input/settings-text.ts'
-import type { SettingName } from '../../store/blog/input/settings-text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
 

@@ -16,7 +16,7 @@ import type { Clock, Random } from '../../../common/ports.ts'
 import type { ReachableNode } from './probe-nodes.ts'
 import { withProbe, type CheckContext, probeContent, createProbeLocation } from './check.ts'
 import type { Location } from '../../../common/location.ts'
-import { formatNames, note, ok, wrong, type Finding, type Findings } from './finding.ts'
+import { formatNodes, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** Clock skew above this is a `note`. */
 const clockSkewNoteMs = 1_000
@@ -96,11 +96,7 @@ export function assessClocks(facts: readonly ClockFacts[]): Findings {
   if (skewed.length === 0) {
     const farthestMs = Math.max(...facts.map((sample) => Math.abs(sample.offsetMs)))
     const within = Math.max(1, Math.ceil(farthestMs))
-    return [
-      ok(
-        `clocks: ${formatNames(facts.map(({ node }) => node))} within ${within} ms of this machine’s`,
-      ),
-    ]
+    return [ok(`clocks: ${formatNodes(facts)} within ${within} ms of this machine’s`)]
   }
   if (isLocalClockSkewed(facts)) return [assessLocalClock(facts)]
   const findings = skewed.map((sample) => {

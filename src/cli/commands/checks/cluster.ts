@@ -13,7 +13,7 @@
  */
 
 import { postType, bucketTypes } from '../../../../buckets/bucket-types.ts'
-import { StoreError } from '../../../common/errors.ts'
+import { ignoreStoreError, StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Location } from '../../../common/location.ts'
 import type { Random } from '../../../common/ports.ts'
@@ -188,17 +188,13 @@ async function findMissingTypes(riak: RiakKv): Promise<readonly string[]> {
 
 async function hasPosts(riak: RiakKv, bucket: string): Promise<boolean | undefined> {
   const query = { type: postType.type, bucket, field: '$bucket', equals: bucket, maxResults: 1 }
-  try {
-    return (await riak.queryIndex(query)).entries.length > 0
-  } catch (error) {
-    if (!(error instanceof StoreError)) throw error
-    return undefined
-  }
+  const page = await riak.queryIndex(query).catch(ignoreStoreError)
+  return page && page.entries.length > 0
 }
 
 /** The cluster members according to one node. */
-function ownersSeenBy({ probes: looks }: ClusterFacts): readonly string[] | undefined {
-  return looks && [...new Set(looks.flatMap(({ owners }) => owners))].sort()
+function ownersSeenBy({ probes = [] }: ClusterFacts): readonly string[] {
+  return [...new Set(probes.flatMap(({ owners }) => owners))].sort()
 }
 
 /**
@@ -206,11 +202,11 @@ function ownersSeenBy({ probes: looks }: ClusterFacts): readonly string[] | unde
  * the queried node.
  */
 function findSuspectNodes(
-  { node, probes: looks = [], members }: ClusterFacts,
+  { node, probes = [], members }: ClusterFacts,
   reachable: ReadonlySet<string>,
 ) {
-  const up = new Set(looks.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
-  const unmet = looks
+  const up = new Set(probes.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
+  const unmet = probes
     .filter(({ isMet }) => !isMet)
     .map(({ owners }) => owners.filter((owner) => !up.has(owner) && members?.get(owner) !== 'up'))
   const downOwners = new Set(unmet.flat().filter((owner) => !reachable.has(owner)))
@@ -240,9 +236,11 @@ function findSameNamePairs<T extends { readonly node: string }>(
 export function assessCluster(cluster: ClusterObservations): Findings {
   const { facts: all, unreachable, isOne, admin } = cluster
   const { strangers, ours: facts } = findForeignNodes(all, admin)
-  const findings = [...assessNames(all, isOne), ...strangers, ...assessIdleNodes(facts, admin)]
-  const members = [...new Set(facts.flatMap((view) => ownersSeenBy(view) ?? []))]
+  const findings = [...assessNames(all, isOne), ...strangers]
+  const members = [...new Set(facts.flatMap(ownersSeenBy))]
   if (members.length === 0) return [...findings, reportUnknownMembership(facts)]
+  const idle = facts.filter(({ node }) => !members.includes(node))
+  findings.push(...reportIdleNodes(idle, admin))
   const reachable = new Set(all.map(({ node }) => node))
   const unnamed = members.filter((member) => !reachable.has(member))
   // Each unreachable address accounts for one of these members, but we cannot tell which.
@@ -301,17 +299,13 @@ function assessNames(
 }
 
 /** Nodes that have joined, but own no partitions yet, or that are leaving and own none any more. */
-function assessIdleNodes(facts: readonly ClusterFacts[], admin: string): Finding[] {
-  const owners = new Set(facts.flatMap((view) => ownersSeenBy(view) ?? []))
-  if (owners.size === 0) return []
-  return facts
-    .filter(({ node }) => !owners.has(node))
-    .map(({ node, address }) =>
-      note(
-        `${node} (${address}) owns no partition`,
-        `for a joining node, run ${admin} cluster plan, then ${admin} cluster commit, on any member. A leaving node stops automatically`,
-      ),
-    )
+function reportIdleNodes(idle: readonly ClusterFacts[], admin: string): Finding[] {
+  return idle.map(({ node, address }) =>
+    note(
+      `${node} (${address}) owns no partition`,
+      `for a joining node, run ${admin} cluster plan, then ${admin} cluster commit, on any member. A leaving node stops automatically`,
+    ),
+  )
 }
 
 function assessDownNodes(
@@ -381,8 +375,8 @@ const replicasMax = 16
  * Numbers replicas instead of partitions, which works because all nodes were queried for the same keys in the same
  * order.
  */
-function toRingReport({ node, probes: looks = [], lacks = [], hasData }: ClusterFacts): RingReport {
-  const owners = looks.flatMap(({ owners: names }, key) =>
+function toRingReport({ node, probes = [], lacks = [], hasData }: ClusterFacts): RingReport {
+  const owners = probes.flatMap(({ owners: names }, key) =>
     names.map((name, at) => [key * replicasMax + at, name] as const),
   )
   return { node, owners: new Map(owners), lacks, hasData }

@@ -98,6 +98,10 @@ export function formatNames(names: readonly string[], namedMax = 5): string {
   return joinWithAnd(rest > 0 ? [...shown, `${rest} more`] : shown)
 }
 
+export function formatNodes(nodes: readonly { readonly node: string }[]): string {
+  return formatNames(nodes.map(({ node }) => node))
+}
+
 /** `5 min ago`, `3 h ago`, `12 days ago`. */
 export function formatAge(ms: number): string {
   const hours = ms / 3_600_000

@@ -25,7 +25,7 @@ import { isOutageError } from './outage.ts'
 import type { Location } from '../../../common/location.ts'
 import {
   toSingleLine,
-  formatNames,
+  formatNodes,
   note,
   ok,
   withOutageRole,
@@ -207,21 +207,19 @@ const installAdvice =
 
 export function assessJobs(facts: readonly JobFacts[]): Findings {
   if (facts.length === 0) return []
-  const names = (kind: (member: JobFacts) => boolean): readonly string[] =>
-    facts.filter(kind).map(({ node }) => node)
-  const erlang = names((member) => member.erlang.kind === 'runs')
+  const erlang = facts.filter((member) => member.erlang.kind === 'runs')
   if (erlang.length === facts.length) {
-    return [ok(`index jobs run in Erlang on ${formatNames(erlang)} (${ringpostModuleName})`)]
+    return [ok(`index jobs run in Erlang on ${formatNodes(erlang)} (${ringpostModuleName})`)]
   }
   const findings: Finding[] = []
-  const others = names((member) => member.erlang.kind === 'differs')
+  const others = facts.filter((member) => member.erlang.kind === 'differs')
   if (others.length > 0) {
-    const message = `${ringpostModuleName} on ${formatNames(others)} is a different version: it returns unexpected rows`
+    const message = `${ringpostModuleName} on ${formatNodes(others)} is a different version: it returns unexpected rows`
     findings.push(wrong(message, installAdvice))
   }
   const forbidden = facts.filter((member) => isRejected(member.erlang, 'not-allowed'))
   if (forbidden.length > 0) {
-    const message = `index jobs are not allowed on ${formatNames(forbidden.map(({ node }) => node))}: objects are read one by one`
+    const message = `index jobs are not allowed on ${formatNodes(forbidden)}: objects are read one by one`
     const advice =
       'cluster.job.riak_kv.map_reduce = enabled in riak.conf; with add_paths in advanced.config (mapreduce/README.md)'
     findings.push(wrong(message, advice))
@@ -240,7 +238,7 @@ export function assessJobs(facts: readonly JobFacts[]): Findings {
 /** Members without the module, or on which it fails. */
 function assessMissingModule(
   failing: readonly JobFacts[],
-  erlang: readonly string[],
+  erlang: readonly JobFacts[],
   facts: readonly JobFacts[],
 ): Finding {
   // During a transfer, a node that has the module forwards a partition's jobs to the next owner.
@@ -250,12 +248,12 @@ function assessMissingModule(
   const lacking = failing.filter((member) => !installed.includes(member))
   const failed = failing.find((member) => isRejected(member.erlang, 'failed'))
   const detail = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
-  const having = [...erlang, ...installed.map(({ node }) => node)]
+  const having = [...erlang, ...installed]
   if (having.length > 0) {
     return wrong(
       lacking.length > 0
-        ? `${ringpostModuleName} runs on ${formatNames(having)}, but not on ${formatNames(lacking.map(({ node }) => node))}${detail}: jobs on keys stored there fail, and the objects are read one by one`
-        : `index jobs fail${detail}, although ${ringpostModuleName} is installed on ${formatNames(having)}: a joining node may lack it`,
+        ? `${ringpostModuleName} runs on ${formatNodes(having)}, but not on ${formatNodes(lacking)}${detail}: jobs on keys stored there fail, and the objects are read one by one`
+        : `index jobs fail${detail}, although ${ringpostModuleName} is installed on ${formatNodes(having)}: a joining node may lack it`,
       installAdvice,
     )
   }

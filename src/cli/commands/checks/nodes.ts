@@ -10,7 +10,7 @@ import {
   withOutageRole,
   wrong,
   type Finding,
-  formatNames,
+  formatNodes,
   note,
   type Findings,
 } from './finding.ts'
@@ -138,28 +138,26 @@ export function assessVersions(
   nodes: readonly Pick<ReachableNode, 'node' | 'version'>[],
 ): Findings {
   const findings: Finding[] = []
-  const byVersion = [...groupBy(nodes, ({ version }) => version)].map(
-    ([version, facts]) => [version, facts.map(({ node }) => node)] as const,
-  )
-  for (const [version, names] of byVersion) {
+  const byVersion = [...groupBy(nodes, ({ version }) => version)]
+  for (const [version, group] of byVersion) {
     const parsed = parseVersion(version)
     if (parsed === undefined) {
-      findings.push(note(`${formatNames(names)}: an unknown version of Riak ("${version}")`))
+      findings.push(note(`${formatNodes(group)}: an unknown version of Riak ("${version}")`))
     } else if (parsed[0] < 2 || (parsed[0] === 2 && parsed[1] < 1)) {
       findings.push(
         wrong(
-          `${formatNames(names)}: Riak ${version} lacks required features (preflists, index pagination)`,
+          `${formatNodes(group)}: Riak ${version} lacks required features (preflists, index pagination)`,
           'upgrade it, one node at a time: OpenRiak KV 3.2 or 3.4 (2.2.3 works)',
         ),
       )
     } else if (parsed[0] > 3) {
       findings.push(
-        note(`${formatNames(names)}: Riak ${version} is newer than the tested versions`),
+        note(`${formatNodes(group)}: Riak ${version} is newer than the tested versions`),
       )
     }
   }
   if (byVersion.length > 1) {
-    const mixed = byVersion.map(([version, names]) => `${version} on ${formatNames(names)}`)
+    const mixed = byVersion.map(([version, group]) => `${version} on ${formatNodes(group)}`)
     findings.push(
       note(
         `the nodes run different versions: ${mixed.join('; ')}`,
