@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '0.6.0.tar.gz': [
+    'ringpost_ob1QBQQh0BKZbsM6xVo-QuSVZqy8DdXHjICch7lUgd0',
+    'ringpost_08T5WFTO6bTj5cmKpPY1lV_wvevePv6w8Fr8C2lCAfw',
+    'ringpost_39OXzlBvtFdoMFq_UAPdk5T-RZ4QxTlfc9x97ExNT7Y',
+  ],
   '0.5.0.tar.gz': [
     'ringpost_qPQUFAK_PNCgQIDcmmUu89KBQtw8ZeYpGocXjpleb5s',
     'ringpost_XBYJhetkIgyIEEH5JgaZmISWXP5Fy0XcTPLgNzxNpMA',
@@ -164,6 +169,18 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '0.6.0': {
+    atMs: 1799097209415,
+    session: 'AwrfTmnppF75CWPYSThLEJ4YuEpBv_OmQb3X5bSAPzE',
+    cursor: 'WyJiMjUzNDliMyIsMTc5OTA5NzE1Nzc1NCwxNzk5MDk3MjA5NDAxLG51bGwsbnVsbF0g',
+    autosavedId: '01MBH8R5K9PTV8XRG2A5NQFYJD',
+    erasedId: '01MBH8R5VZ2HZZYEW5S2PZ05TS',
+    webhook: {
+      id: '0GANX9M7GRHYV7580A5FWCZXRD',
+      url: 'http://127.0.0.1:20116/hook',
+      secret: 'whsec_M9//oIqaX3igVw70jC73xKG5l70mXD62DJVDdqzL2X8=',
+    },
+  },
   '0.5.0': {
     atMs: 1799055129049,
     session: 'jDgB3EMvNy-yvD_MvHQJ20VGPgnFRHEJwjPjYVFrubo',
