@@ -12,9 +12,9 @@ const savesPerWriter = 3
 
 const report = (writer: number, version: number) => `Desk ${writer} reports v${version} today.`
 
-async function measureSave(isConcurrent: boolean): Promise<number> {
+async function measureSave(isConcurrent: boolean, seed: number): Promise<number> {
   const { startCluster } = await importBuilt<typeof Testing>('src/testing/index')
-  const cluster = await startCluster({ nodes: 1, servers: 4 })
+  const cluster = await startCluster({ nodes: 1, servers: 4, seed })
   try {
     const serverOf = (writer: number) => cluster.servers[writer % cluster.servers.length]!
     const randomInt = seeded(1)
@@ -44,15 +44,16 @@ async function measureSave(isConcurrent: boolean): Promise<number> {
 export const contentionSuite: Suite = {
   names: [name],
 
-  async run({ turn, logProgress, addResult, rounds }) {
+  async run({ turn, logProgress, addResult, timedRounds }) {
     logProgress(name)
-    await measureSave(true)
+    await measureSave(true, 0)
     const measured: number[] = []
     const floors: number[] = []
-    for (let round = 0; round < rounds; round++) {
+    // The cost depends on how the saves interleave, so each round has its own seed.
+    for (let round = 0; round < timedRounds; round++) {
       await turn()
-      measured.push(await measureSave(true))
-      floors.push(await measureSave(false))
+      measured.push(await measureSave(true, round + 1))
+      floors.push(await measureSave(false, round + 1))
     }
     const result = pairRounds(measured, floors)
     addResult({ name, ...result, unit: 'ms', p50: result.value, p99: Math.max(...measured) })
