@@ -212,6 +212,11 @@ test('the commands of the README’s "How it works" print the output shown there
   const server = remember(await serve(env()))
   const { RINGPOST_DATA: data, RINGPOST_RIAK_HTTP_PORT: port = '' } = server.env
   run(example.replace("'./data'", JSON.stringify(data)))
+  // A sweep would repair the deleted index before the command does. The next one is a minute later.
+  await until('the first sweep has finished', 30_000, async () => {
+    const metrics = await (await fetch(`${server.url}/metrics`)).text()
+    return /name="repair-changes",outcome="succeeded"} [1-9]/.test(metrics)
+  })
   const [section = ''] = /^## How it works$[^]*?^## /m.exec(readFileSync('README.md', 'utf8')) ?? []
   const readBlocks = (language: string): string[] =>
     section.match(new RegExp(`(?<=\`\`\`${language}\n)[^]*?(?=\`\`\`)`, 'g')) ?? []
