@@ -100,7 +100,7 @@ export function createDataFilter(
   }
 }
 
-/** Such as `price[ne]`, `price>` or `price.gte`. */
+/** Reports a filter name with an unsupported operator, such as `price[ne]`, `price>` or `price.gte`. */
 function rejectOperator(issues: Issues, name: string, fields: Fields): void {
   const [, base, separator] = /^(.+?)([[\]<>!.])/.exec(name) ?? []
   if (base === undefined || (separator === '.' && !fields.has(base))) return

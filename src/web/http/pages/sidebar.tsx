@@ -53,7 +53,7 @@ function tagCloud(
 export function TagCloud(props: {
   readonly tags: LayoutData['tags']
   readonly max: number
-  /** Not in the sidebar, where each publication would then change every page. */
+  /** Shows post counts as tooltips. The sidebar omits them, because each publication would change every page. */
   readonly hasCounts?: boolean
 }): Child {
   const { tags, max, hasCounts = false } = props
