@@ -1,4 +1,4 @@
-/** A `ContentStore`, `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
+/** An object, such as a `SiteStore` or `RiakKv`, that forwards to a host's current process, and advances virtual time while a call is pending. */
 
 import type { RiakKv } from '../riak/riak-kv.ts'
 import type { ClientHost } from './simulator/world/client-host.ts'

@@ -14,7 +14,7 @@ import type { Client } from './simulator/clients/client.ts'
 import { Write } from './simulator/model/history.ts'
 import { loadScenario, type ScenarioFunction } from './simulator/scenario-file.ts'
 import type { CustomWorkload } from './simulator/simulation.ts'
-import type { Fixture, WorkloadRun } from './simulator/workloads/workload.ts'
+import { administrator, type Fixture, type WorkloadRun } from './simulator/workloads/workload.ts'
 import { blogUrl, ServerDown, type Server } from './simulator/world/system.ts'
 import type { World } from './simulator/world/world.ts'
 import { exposeOutgoing } from './outgoing.ts'
@@ -27,7 +27,7 @@ import { WriteRecorder } from './write-recorder.ts'
 const functionMsMax = 120_000
 /** The calls that the summary and the report count as writes. */
 const writePattern =
-  /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change(?!s\.|Log\.)|erase)|\.store\.\w+\.(?:update|delete|resolve|upload)|\.riak\.(?:put|delete|updateCounter)/
+  /^(?:POST|PUT|PATCH|DELETE) |\.store\.\w+\.(?:create|add|moderate|update|delete|resolve|upload)|\.riak\.(?:put|delete|updateCounter)/
 
 const directDriver: CallDriver = {
   isStopped: false,
@@ -137,10 +137,11 @@ function describeError(error: unknown, file: string): string {
 }
 
 export async function loadUserScenario(file: string): Promise<CustomWorkload> {
-  const { setUp, operations, check, bucketTypes } = await loadScenario(file)
+  const { setUp, operations, check, bucketTypes, newsletter } = await loadScenario(file)
 
   async function start(fixture: Fixture<World>, recorder: WriteRecorder): Promise<WorkloadRun> {
     const { world, client } = fixture
+    if (newsletter === true) await world.servers[0]?.blog.newsletter.setEnabled(true, administrator)
     const state = await runWithTimeout(world, () => setUp?.(createContext(fixture, client)))
     const call = async (
       name: string,

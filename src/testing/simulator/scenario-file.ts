@@ -11,6 +11,7 @@ export type ScenarioFunction = (context: object, state?: unknown) => unknown
 export interface ScenarioModule {
   readonly servers?: number | undefined
   readonly bucketTypes: CustomTypes
+  readonly newsletter?: boolean | undefined
   readonly setUp?: ScenarioFunction | undefined
   readonly operations: Readonly<Record<string, ScenarioFunction>>
   readonly check?: ScenarioFunction | undefined
@@ -25,6 +26,7 @@ const moduleSchema = z.object({
   default: z.strictObject({
     servers: z.int().min(0).max(8).optional(),
     bucketTypes: customTypesSchema.default({}),
+    newsletter: z.boolean().optional(),
     setUp: callback.optional(),
     operations: z
       .record(z.string(), callback)
