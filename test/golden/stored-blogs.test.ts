@@ -35,13 +35,13 @@ import {
   sides,
   tokens,
   unsaved,
-} from '../golden/blog/words.ts'
+} from './blog/words.ts'
 import { searchOn } from '../support/open-search.ts'
 import { freshFolder, until } from '../support/program.ts'
 import { runTestRestore, newBlog, sumCounts } from '../support/round-trip.ts'
 
 const golden = (name: string): string =>
-  fileURLToPath(new URL(`../golden/blog/${name}`, import.meta.url))
+  fileURLToPath(new URL(`./blog/${name}`, import.meta.url))
 
 /**
  * A copy of the packed data folder, opened as every command opens its store.
