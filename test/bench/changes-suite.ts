@@ -14,13 +14,16 @@ type Times = Record<(typeof names)[number], number>
 
 async function measureFeed({ cleanUp, timedRounds }: Context, count: number): Promise<Times> {
   const { startRiak } = await import('../../src/embedded/testing/index.ts')
-  const { connectRiak, openBlog } = await import('../../src/index.ts')
+  const { systemMachine } = await import('../../src/assembly/startup/machine.ts')
+  const { connectRiak } = await import('../../src/riak/client/connect-riak.ts')
+  const { openBlog } = await import('../../src/store/open-blog.ts')
   const { bucketTypes } = await import('../../src/testing/index.ts')
   const node = await startRiak({ bucketTypes })
   cleanUp(() => node.stop())
-  const riak = await connectRiak({ nodes: [`${node.host}:${node.pbPort}`] })
+  const machine = systemMachine('warn')
+  const riak = await connectRiak({ ...machine, nodes: [`${node.host}:${node.pbPort}`] })
   cleanUp(() => riak.stop())
-  const blog = await openBlog({ riak, site: 'blog' })
+  const blog = await openBlog({ ...machine, riak, site: 'blog' })
   cleanUp(() => blog.stop())
   await blog.ring.start()
 

@@ -16,15 +16,20 @@ async function measureSave(isConcurrent: boolean, seed: number): Promise<number>
   const { startCluster } = await importBuilt<typeof Testing>('src/testing/index')
   const cluster = await startCluster({ nodes: 1, servers: 4, seed })
   try {
-    const serverOf = (writer: number) => cluster.servers[writer % cluster.servers.length]!
+    const getPosts = (writer: number) =>
+      cluster.servers[writer % cluster.servers.length]!.store.posts
     const randomInt = seeded(1)
     const paragraphs = writers.map((writer) => `${report(writer, 0)} ${makeText(220, randomInt)}`)
-    let post = await serverOf(0).createPost({ title: 'Desks', body: paragraphs.join('\n\n') })
+    let post = await getPosts(0).create({
+      title: 'Desks',
+      status: 'published',
+      body: paragraphs.join('\n\n'),
+    })
     const write = async (writer: number) => {
       let base = post
       for (let version = 0; version < savesPerWriter; version++) {
         const body = base.body.replace(report(writer, version), report(writer, version + 1))
-        base = await serverOf(writer).editPost(base, { body })
+        base = await getPosts(writer).update(base, { body })
       }
       return base
     }
@@ -32,7 +37,7 @@ async function measureSave(isConcurrent: boolean, seed: number): Promise<number>
     if (isConcurrent) await Promise.all(writers.map(write))
     else for (const writer of writers) post = await write(writer)
     const { user, system } = process.cpuUsage(start)
-    const { body } = await serverOf(0).readPost(post.id)
+    const { body } = (await getPosts(0).get(post.id))!
     const lost = writers.filter((writer) => !body.includes(report(writer, savesPerWriter)))
     if (lost.length > 0) throw new Error(`The post lacks the edits of writers ${lost.join(', ')}`)
     return (user + system) / 1_000 / writers.length / savesPerWriter

@@ -1,12 +1,12 @@
-/** Runs the examples in `docs/api.md` and `docs/library.md` against a server. */
+/** Runs the examples in `docs/api.md` against a server. */
 
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import type { Post } from '../../src/index.ts'
-import { createToken, ringpost, serve, stage, until } from '../support/program.ts'
+import { createToken, ringpost, serve, stage } from '../support/program.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const examples = (page: string, language: string): readonly string[] =>
@@ -16,21 +16,6 @@ const examples = (page: string, language: string): readonly string[] =>
     ),
   ].map(([, text = '']) => text)
 const { env, path, remember } = stage('api-page')
-
-test('the low-level example in docs/library.md publishes a post', async () => {
-  const server = remember(await serve(env()))
-  const [, riak = ''] = /^Riak +(\S+)/m.exec(server.output()) ?? []
-  mkdirSync(join(path(), 'node_modules'))
-  symlinkSync(root, join(path(), 'node_modules/ringpost'))
-  const program = join(path(), 'hello.mjs')
-  const example = examples('docs/library.md', 'js').find((code) => code.includes('openBlog('))
-  writeFileSync(program, example!.replace('127.0.0.1:8087', riak))
-  const { status, stderr } = spawnSync('node', [program], { encoding: 'utf8' })
-  expect(status, stderr).toBe(0)
-  await until('the front page has the post', 30_000, async () =>
-    (await (await fetch(server.url)).text()).includes('From <em>code</em>.'),
-  )
-}, 60_000)
 
 test('every curl example in docs/api.md succeeds', async ({ skip }) => {
   if (spawnSync('curl', ['--version']).status !== 0) skip('curl is not installed')

@@ -258,40 +258,37 @@ test('posts are listed as soon as the store is reopened after an exit without cl
   expect(printed).toBe('90\n')
 })
 
-test.concurrent.for([
-  [
-    'an open store keeps the process alive until it is closed',
-    `const store = await openStore({ nodes })
-    await node.stop()
-    await store.posts.create({ title: 'T' }).catch(report)
-    await new Promise((resolve) => setTimeout(resolve, 50).unref())
-    await store.close()`,
-  ],
-  [
-    'a call of a Riak client keeps the process alive until it settles',
-    `const riak = await connectRiak({ nodes })
-    await node.stop()
-    await riak.ping().catch(report)`,
-  ],
-  [
-    'a call of a blog keeps the process alive until it settles',
-    `const blog = await openBlog({ riak: await connectRiak({ nodes }), site: 'blog' })
-    await blog.ring.start()
-    await node.stop()
-    await blog.posts.create({ title: 'T' }, { by: 'ann' }).catch(report)`,
-  ],
-])('after its node has stopped, %s', async ([, program], { expect }) => {
-  const script = `
-    import { connectRiak, openBlog, openStore } from 'ringpost'
+test('an open store keeps the process alive until it is closed, even after its node has stopped', () => {
+  const printed = run(`
+    import { openStore } from 'ringpost'
     import { startRiak } from 'ringpost/riak'
     import { bucketTypes } from 'ringpost/testing'
     const node = await startRiak({ bucketTypes })
-    const nodes = ['127.0.0.1:' + node.pbPort]
-    const report = (error) => console.log(error.code)
-    ${program}`
-  const args = ['--input-type=module', '--eval', script]
-  const { stdout } = await promisify(execFile)('node', args, { cwd: project, timeout: 60_000 })
-  expect(stdout).toBe('BLOG_UNAVAILABLE\n')
+    const store = await openStore({ nodes: ['127.0.0.1:' + node.pbPort] })
+    await node.stop()
+    await store.posts.create({ title: 'T' }).catch((error) => console.log(error.code))
+    await new Promise((resolve) => setTimeout(resolve, 50).unref())
+    await store.close()`)
+  expect(printed).toBe('BLOG_UNAVAILABLE\n')
+})
+
+test('an app searches and resizes images, and lets the process exit after close', () => {
+  const printed = run(`
+    import sharp from 'sharp'
+    import { createApp, openStore } from 'ringpost'
+    const store = await openStore({ data: 'app' })
+    const create = { width: 2000, height: 1000, channels: 3, background: 'teal', noise: { type: 'gaussian', mean: 128, sigma: 30 } }
+    const { url } = await store.media.upload({ name: 'sea.jpg', bytes: await sharp({ create }).jpeg().toBuffer() })
+    await store.posts.create({ title: 'Otters', body: '![Sea](' + url + ')', status: 'published' })
+    const app = await createApp(store, { publicUrl: 'https://blog.example', secret: 's'.repeat(32) })
+    const get = (path) => app.fetch(new Request('https://blog.example' + path))
+    await store.search({ q: 'otter' })
+    console.log((await (await get('/api/search?q=otter')).json()).posts[0].slug)
+    const [, path, width] = /srcset="(\\S+) (\\d+)w/.exec(await (await get('/posts/otters')).text())
+    console.log((await sharp(await (await get(path)).arrayBuffer()).metadata()).width === Number(width))
+    await app.close()
+    await store.close()`)
+  expect(printed).toBe('otters\ntrue\n')
 })
 
 test('search, rendering and media load on first use, and let the process exit after close', () => {

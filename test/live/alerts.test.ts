@@ -9,10 +9,10 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { openBlog } from '../../src/index.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { startMailServer } from '../support/mail-server.ts'
 import { alertRules, dashboardQueries, rulesPath } from '../support/monitoring-files.ts'
+import { blogOn } from '../support/open-blog.ts'
 import { freePort, freshFolder, serve, stage, until } from '../support/program.ts'
 import { connectTo } from './connection.ts'
 
@@ -90,7 +90,7 @@ async function startCluster(): Promise<Laboratory> {
 
 async function queueEmail(nodes: readonly string[]): Promise<void> {
   const riak = await connectTo(nodes)
-  const blog = await openBlog({ riak, site: 'blog' })
+  const blog = await blogOn(riak, { isSingleNode: false })
   await blog.subscribers.requestConfirmation('reader@example.org', 'each')
   await blog.stop()
   await riak.stop()

@@ -4,7 +4,8 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { jobInputs, jobPhases } from '../../mapreduce/job.ts'
 import { postJob } from '../../src/store/maintenance/row-jobs.ts'
-import { startCluster, type PostReplica } from '../../src/testing/index.ts'
+import type { PostReplica } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 
 /** Its primaries are on three different nodes. */
 const id = '01M844EHTR90K7P5B7Y4XW2D6D'

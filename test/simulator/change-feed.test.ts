@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 
-import { startCluster } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 
 test('the change feed reports writes while a node stays down, and then goes quiet', async () => {
   const cluster = await startCluster({ nodes: 3, servers: 2 })

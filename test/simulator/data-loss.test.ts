@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { startCluster } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 
 test('subscribers that a wiped node omits are reported as incomplete, and get their newsletter after the refill', async () => {
   const cluster = await startCluster({ servers: 1 })

@@ -3,7 +3,7 @@
  * The server must recover within 5 s without a restart.
  */
 import { beforeEach, expect, test } from 'vitest'
-import { startCluster, type TestCluster, type TestServer } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster, type TestServer } from '../support/start-cluster.ts'
 
 const recoveryTargetMs = 5_000
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { jobTable } from '../../src/common/job-table.ts'
-import { startCluster } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 
 test('a server starts every job in the table that its configuration and work require', async () => {
   const cluster = await startCluster({ nodes: 3, servers: 1 })

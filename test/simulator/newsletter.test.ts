@@ -4,10 +4,10 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { hashEmail } from '../../buckets/subscribers/reader.ts'
 import { createFaults } from '../../src/testing/faults.ts'
-import { createTestServer } from '../../src/testing/server.ts'
 import { World } from '../../src/testing/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
 import { isFullRun, variants } from '../support/rounds.ts'
+import { exposeBlog } from '../support/start-cluster.ts'
 
 const minuteMs = 60_000
 /** One poll, and the time to send. */
@@ -22,8 +22,8 @@ async function startNewsletter(nodes: number, seed: number, poorRing = nodes ===
   const run = <T>(work: () => Promise<T>) => time.call(() => 'the cluster', work)
   await run(() => world.start())
   const faults = createFaults(world, time)
-  const sender = createTestServer(world.server(0), time, '', '')
-  const other = createTestServer(world.server(1), time, '', '')
+  const sender = exposeBlog(world.server(0), time)
+  const other = exposeBlog(world.server(1), time)
   const subscribed = Array.from({ length: 24 }, (_, n) => `r${n}-${seed}@example.org`)
   for (const email of subscribed)
     await sender.blog.subscribers.importOne({ email, state: 'each', createdMs: undefined })

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster } from '../support/start-cluster.ts'
 
 const [minuteMs, hourMs] = [60_000, 3_600_000]
 

@@ -1,6 +1,6 @@
 /** A post is published on one side of a partition, and a load balancer sends its readers to the other. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster } from '../support/start-cluster.ts'
 
 let cluster: TestCluster<2>
 

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { startCluster } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 
 test('growth is logged once as rebalancing, and token lists say that they may be incomplete', async () => {
   const events: string[] = []

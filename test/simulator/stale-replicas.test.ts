@@ -1,7 +1,7 @@
 /** Writes that depend on a stored value, while its replicas are stale or unreachable. */
 import { afterEach, expect, test } from 'vitest'
 
-import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster } from '../support/start-cluster.ts'
 
 let cluster: TestCluster<2>
 afterEach(() => cluster.stop())

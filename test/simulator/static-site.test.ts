@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import openapiTS, { astToString } from 'openapi-typescript'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { startCluster } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 import { freshFolder } from '../support/program.ts'
 
 const example = 'examples/static-site/sync.mts'

@@ -89,22 +89,20 @@ test('the testing package replaces no globals, and leaves no timer or listener a
   expect(runNode('--input-type=module', '-e', script)).toBe('Timeout\n')
 })
 
-test('all entry points share their classes, and createApp returns the application’s Hono', () => {
+test('all entry points share their classes', () => {
   const script = `
     import assert from 'node:assert/strict'
-    import { Hono } from 'hono'
-    import { connectRiak, createApp, openStore, InvalidInputError, OperationError, StoreError } from 'ringpost'
+    import { createApp, openStore, InvalidInputError, StoreError } from 'ringpost'
     import { startRiak } from 'ringpost/riak'
     import { startCluster } from 'ringpost/testing'
     await assert.rejects(openStore({}), InvalidInputError)
-    await assert.rejects(connectRiak({ nodes: [] }), OperationError)
 
     const cluster = await startCluster({ nodes: 1, servers: 1 })
-    const [{ store, blog }] = cluster.servers
+    const [{ store }] = cluster.servers
     await assert.rejects(store.posts.create({ title: 1 }), InvalidInputError)
     await assert.rejects(store.media.delete('x'), InvalidInputError)
     await assert.rejects((await cluster.connect()).typeProps(''), StoreError)
-    assert.ok(createApp({ blog, config: { publicUrl: 'http://127.0.0.1' } }) instanceof Hono)
+    await assert.rejects(createApp(store, {}), InvalidInputError)
     await cluster.stop()
 
     const node = await startRiak()
@@ -113,12 +111,14 @@ test('all entry points share their classes, and createApp returns the applicatio
   runNode('--input-type=module', '-e', script)
 })
 
-test('a scenario can use every service of server.store, and the package’s error classes', () => {
+test('a scenario can use the newsletter, every service of server.store, and the package’s error classes', () => {
   const source = String.raw`
     import assert from 'node:assert/strict'
     import { InvalidInputError } from 'ringpost'
     export default {
+      newsletter: true,
       async setUp({ server, sleep }) {
+        assert.equal((await server.fetch('/subscribe')).status, 200)
         const { posts, comments, media, changes, search } = server.store
         await assert.rejects(posts.create({ title: 1 }), InvalidInputError)
         const body = '$x^2$ :smile:\n\n~~~js\nlet a\n~~~\n\n' + 'A long post. '.repeat(20_000)
@@ -143,16 +143,14 @@ test('a scenario can use every service of server.store, and the package’s erro
 
 test('the testing package’s types compile without @types packages', () => {
   const source = `
-    import { startCluster, type RiakScenario, type StoreScenario, type TestCluster, type TestServer } from 'ringpost/testing'
+    import { startCluster, type RiakScenario, type StoreScenario, type StoreCluster, type StoreServer } from 'ringpost/testing'
     export const scenario: RiakScenario = { servers: 0, operations: { ping: ({ riak }) => riak.ping() } }
     const [, b] = (await startCluster()).servers
     export const stored: StoreScenario = { operations: { list: ({ server }) => server.store.tags.list() } }
-    export const released: TestCluster<2> = await startCluster()
-    const { store, ...withoutStore } = b
-    export const fake: TestServer = withoutStore
+    export const cluster: StoreCluster<2> = await startCluster({ newsletter: true })
+    export const server: StoreServer = b
     // @ts-expect-error A title is a string.
-    await b.blog.posts.create({ title: 1 }, { by: 'ana' })
-    export const title: string = (await b.readPost('id')).title`
+    await b.store.posts.create({ title: 1 })`
   writeFileSync(join(project.path, 'typed.mts'), source)
   const flags = ['--noEmit', '--strict', '--noUncheckedIndexedAccess', '--module', 'nodenext']
   expect(runNode(resolve('node_modules/typescript-7/bin/tsc'), ...flags, 'typed.mts')).toBe('')

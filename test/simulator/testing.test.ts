@@ -4,14 +4,9 @@ import { setTimeout } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import { startRiak } from '../../src/embedded/testing/index.ts'
-import { connectRiak, openBlog } from '../../src/index.ts'
-import {
-  bucketTypes,
-  InvariantError,
-  startCluster,
-  type ClusterOptions,
-  type TestCluster,
-} from '../../src/testing/index.ts'
+import { createApp, openStore } from '../../src/index.ts'
+import { bucketTypes, InvariantError, type ClusterOptions } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster } from '../support/start-cluster.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 const approved = { verdict: 'approved' } as const
@@ -174,6 +169,19 @@ test('a kill rejects calls in flight, and the same handles work after a restart'
   expect(new URL(headers.get('location')!, a.url).href).toBe(`${a.url}/posts/moved`)
 })
 
+test('createApp accepts server.store, and its app works again after a restart', async () => {
+  const { cluster, a } = await setUp()
+  const publicUrl = 'https://example.org/blog'
+  const app = await createApp(a.store, { publicUrl, secret: 's'.repeat(32) })
+  const readPage = async () => (await app.fetch(new Request(`${publicUrl}/posts/post`))).text()
+  expect(await readPage()).toContain('<p>Two.</p>')
+  await cluster.kill(a)
+  await expect(readPage()).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
+  await cluster.restart(a)
+  expect(await readPage()).toContain('<p>Two.</p>')
+  await app.close()
+})
+
 test('time passes while a test awaits a real timer, and calls work under fake timers', async () => {
   const { a, post } = await setUp()
   await setTimeout(1_500)
@@ -184,7 +192,7 @@ test('time passes while a test awaits a real timer, and calls work under fake ti
 })
 
 test('emails and webhook attempts are visible to the test', async () => {
-  const { cluster, a } = await setUp()
+  const { cluster, a } = await setUp({ newsletter: true })
   const url = 'https://hooks.example.org'
   const statuses = [503]
   expect(() => cluster.receiveWebhooks(url, 503 as never)).toThrow('such as () => 500')
@@ -195,7 +203,6 @@ test('emails and webhook attempts are visible to the test', async () => {
     body: JSON.stringify({ url, events: ['post.created'] }),
   })
   expect(response.status).toBe(201)
-  await a.blog.newsletter.setEnabled(true, 'ana')
   await a.blog.subscribers.importOne({
     email: 'ben@example.org',
     state: 'each',
@@ -286,7 +293,6 @@ test('misuse is rejected with an explanation', async () => {
     [() => cluster.advance(NaN), 'number of milliseconds'],
     [() => cluster.waitFor(() => false, 500), 'not met within 500 virtual ms'],
     [() => cluster.replicas(post as never), 'the id of a post'],
-    [() => a.editPost(post.id as never, {}), 'takes a post'],
     [() => a.fetch('posts'), 'takes a path'],
   ]
   for (const [call, message] of cases) await expect(call()).rejects.toThrow(message)
@@ -300,15 +306,14 @@ test('stop rejects pending and later calls', async () => {
   await expect(cluster.heal()).rejects.toThrow(stopped)
 })
 
-test('openBlog works on startRiak with bucketTypes, and reports missing bucket types otherwise', async () => {
+test('openStore works on startRiak with bucketTypes, and reports missing bucket types otherwise', async () => {
   async function createPost(options: Parameters<typeof startRiak>[0]) {
     const node = await startRiak(options)
     onTestFinished(() => node.stop())
-    const riak = await connectRiak({ nodes: [`${node.host}:${node.pbPort}`] })
-    const blog = await openBlog({ riak, site: 'blog' })
-    onTestFinished(() => blog.stop().then(() => riak.stop()))
-    return blog.posts.create({ title: 'Hello' }, { by: 'ana' })
+    const store = await openStore({ nodes: [`${node.host}:${node.pbPort}`] })
+    onTestFinished(() => store.close())
+    return store.posts.create({ title: 'Hello' })
   }
   await expect(createPost({})).rejects.toThrow('bucketTypes from ringpost/testing')
-  expect(await createPost({ bucketTypes })).toMatchObject({ post: { title: 'Hello' } })
+  expect(await createPost({ bucketTypes })).toMatchObject({ title: 'Hello' })
 })

@@ -1,7 +1,7 @@
 /** Drafts and credentials on five nodes, through a server that has not written them. */
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { ignoreUnsettled } from '../../src/common/errors.ts'
-import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster } from '../support/start-cluster.ts'
 
 const notice = 'recent changes may be missing'
 let cluster: TestCluster<2>

@@ -1,7 +1,7 @@
 /** Five nodes are split 2 | 3, and a server on the small side writes to objects whose replicas are all on the other. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PostView } from '../../src/store/blog/blog.ts'
-import { startCluster, type TestCluster, type TestServer } from '../../src/testing/index.ts'
+import { startCluster, type TestCluster, type TestServer } from '../support/start-cluster.ts'
 
 const side = ['n3', 'n4']
 let cluster: TestCluster<1>

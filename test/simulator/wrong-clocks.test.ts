@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { startCluster } from '../../src/testing/index.ts'
+import { startCluster } from '../support/start-cluster.ts'
 
 const [minuteMs, dayMs] = [60_000, 86_400_000]
 

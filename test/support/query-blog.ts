@@ -3,7 +3,7 @@
 import { expect } from 'vitest'
 
 import type { PostPageJson } from '../../src/web/http/api/post-schemas.ts'
-import { createApp, type AppWithParts } from '../../src/web/http/app.tsx'
+import { createApp, type BlogApp } from '../../src/web/http/app.tsx'
 import type { Clock } from '../../src/common/ports.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
 import { interceptRiak, type Hooks } from './intercept-riak.ts'
@@ -13,7 +13,7 @@ import { realClock } from './real-clock.ts'
 import { fakeClock, type FakeClock } from './fake-clock.ts'
 
 export interface QueryBlog {
-  readonly app: AppWithParts
+  readonly app: BlogApp
   readonly blog: Blog
   readonly riak: MemoryRiakKv
   readonly clock: FakeClock

@@ -1,39 +1,34 @@
-/** Builds the type declarations of a checkout's package entry points. */
-
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { generateDtsBundle } from 'dts-bundle-generator'
 
-interface Manifest {
-  readonly exports: Readonly<Record<string, { readonly types: string }>>
-}
+import manifest from '../../package.json' with { type: 'json' }
+import { freshFolder } from '../support/program.ts'
 
-/** @param use - receives the declaration file of each entry point (`index`, `riak`). The files are deleted afterwards. */
-export function withDeclarations<T>(
-  root: string,
-  use: (entries: ReadonlyMap<string, string>) => T,
-): T {
-  const folder = mkdtempSync(join(tmpdir(), 'ringpost-declarations-'))
+const root = join(import.meta.dirname, '../..')
+
+/** @returns the type declarations of each entry point (`index`, `riak`, `testing`), without comments. */
+export function bundleDeclarations(): ReadonlyMap<string, string> {
+  const { path: folder, remove } = freshFolder('declarations')
   try {
-    const manifest = readFileSync(join(root, 'package.json'), 'utf8')
-    writeFileSync(join(folder, 'package.json'), manifest)
+    copyFileSync(join(root, 'package.json'), join(folder, 'package.json'))
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'))
     const tsc = join(root, 'node_modules/typescript-7/bin/tsc')
     const flags = ['--noCheck', '--emitDeclarationOnly', '--removeComments']
     execFileSync(process.execPath, [tsc, '-p', root, ...flags, '--outDir', join(folder, 'dist')], {
       stdio: 'inherit',
     })
-    const entries = Object.entries((JSON.parse(manifest) as Manifest).exports)
-    return use(
-      new Map(
-        entries.map(([path, { types }]) => [
-          path === '.' ? 'index' : basename(path),
-          join(folder, types),
-        ]),
-      ),
+    const entries = Object.entries(manifest.exports)
+    const output = { sortNodes: true, noBanner: true, exportReferencedTypes: false }
+    const bundles = generateDtsBundle(
+      entries.map(([, { types }]) => ({ filePath: join(folder, types), output })),
+      { preferredConfigPath: join(root, 'tsconfig.json') },
+    )
+    return new Map(
+      entries.map(([path], at) => [path === '.' ? 'index' : basename(path), bundles[at]!]),
     )
   } finally {
-    rmSync(folder, { recursive: true })
+    remove()
   }
 }

@@ -1,8 +1,7 @@
 /** Addresses that the blog answers, its API and its metrics, a line each. */
 
 import { createApp } from '../../src/web/http/app.tsx'
-import { openBlog } from '../../src/index.ts'
-import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak } from '../support/open-blog.ts'
 import { searchOn } from '../support/open-search.ts'
 import { realClock } from '../support/real-clock.ts'
 import { apiLines } from './api.ts'
@@ -15,12 +14,7 @@ export interface HttpLines {
 
 export async function httpLines(): Promise<HttpLines> {
   const [clock, log] = [realClock(), { write: () => undefined }]
-  const blog = await openBlog({
-    riak: new MemoryRiakKv({ clock }),
-    site: 'blog',
-    isSingleNode: true,
-    log,
-  })
+  const blog = await blogOn(memoryRiak(clock), { clock })
   const search = searchOn(blog)
   const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
   const app = createApp({ blog, clock, log, search, config })

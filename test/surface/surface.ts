@@ -1,4 +1,4 @@
-/** What programs, scripts and bookmarks of others rely on, a line each, as this program offers it. */
+/** Lists what programs, scripts and bookmarks rely on, one item per line. */
 
 import { z } from 'zod'
 import { schemaVersion } from '../../buckets/bucket.ts'

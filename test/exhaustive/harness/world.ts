@@ -5,7 +5,7 @@ import '../../../src/testing/simulator/world/synchronous-zlib.ts'
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 
-import { createApp, type AppWithParts } from '../../../src/web/http/app.tsx'
+import { createApp, type BlogApp } from '../../../src/web/http/app.tsx'
 import type { Clock } from '../../../src/common/ports.ts'
 import { cheapPasswords } from '../../../src/testing/simulator/world/cheap-passwords.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
@@ -28,7 +28,7 @@ export class Server implements Connection {
   changedAtMs = 0
   readonly clock: Clock
   readonly blog: Blog
-  #app: AppWithParts | undefined
+  #app: BlogApp | undefined
   #isDegraded = false
 
   constructor(store: Store, clock: Clock, seed: number) {
@@ -57,7 +57,7 @@ export class Server implements Connection {
   }
 
   /** Created on first use, because it costs as much as the rest of a case. */
-  get app(): AppWithParts {
+  get app(): BlogApp {
     return (this.#app ??= createApp({
       blog: this.blog,
       clock: this.clock,

@@ -4,14 +4,17 @@
  *     npx tsx test/golden/blog/write-blog.ts PROGRAM DATA
  *
  * PROGRAM is a built checkout of that version, DATA a new or empty folder.
- * `test/surface/stored-blogs.test.ts` checks the result.
+ * `test/golden/stored-blogs.test.ts` checks the result.
  */
 
 import { createServer } from 'node:http'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Blog, Location, RiakKv } from '../../../src/index.ts'
-import type * as Package from '../../../src/index.ts'
+import type { Location } from '../../../src/common/location.ts'
+import type * as Client from '../../../src/riak/client/connect-riak.ts'
+import type { RiakKv } from '../../../src/riak/riak-kv.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import type * as Store from '../../../src/store/open-blog.ts'
 import { freePort, run, runToEnd, until } from '../../support/program.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -47,6 +50,10 @@ async function command(args: readonly string[], input = ''): Promise<string> {
   return stdout.trimEnd()
 }
 
+async function load<Module>(path: string): Promise<Module> {
+  return (await import(pathToFileURL(`${program}/dist/src/${path}.js`).href)) as Module
+}
+
 const receiver = createServer((_request, response) => response.writeHead(503).end())
 receiver.listen(webhookPort, '127.0.0.1')
 const server = run(['serve'], env, { script })
@@ -56,9 +63,8 @@ try {
   await command(['cache', 'reset'])
   await addAccounts()
   await addTokens()
-  const { connectRiak, openBlog } = (await import(
-    pathToFileURL(`${program}/dist/src/index.js`).href
-  )) as typeof Package
+  const { connectRiak } = await load<typeof Client>('riak/client/connect-riak')
+  const { openBlog } = await load<typeof Store>('store/open-blog')
   const ports = {
     clock: realClock(),
     random: seededRandom(Date.now()),

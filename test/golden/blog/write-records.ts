@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import type { Blog } from '../../../src/index.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../src/common/collaboration/client.ts'
 import type { SyncResponse, SyncState } from '../../../src/common/collaboration/protocol.ts'
 import { FormBrowser } from '../../support/form-browser.ts'

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/common/limits.ts'
-import { startCluster } from '../../../src/testing/index.ts'
+import { startCluster } from '../../support/start-cluster.ts'
 import { isFullRun, variants } from '../../support/rounds.ts'
 import { BlogActivity } from './blog-activity.ts'
 import type { Transcript } from './transcript.ts'

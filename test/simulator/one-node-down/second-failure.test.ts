@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 
 import { ignoreUnsettled } from '../../../src/common/errors.ts'
-import { startCluster } from '../../../src/testing/index.ts'
+import { startCluster } from '../../support/start-cluster.ts'
 
 test('a node that restarts between two probes gives no evidence while another is down', async () => {
   const cluster = await startCluster({ nodes: 3, servers: 1 })

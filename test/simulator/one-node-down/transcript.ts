@@ -1,6 +1,6 @@
 /** Records what users get from a blog, in a form that can be compared between two clusters. */
 
-import type { TestServer } from '../../../src/testing/index.ts'
+import type { TestServer } from '../../support/start-cluster.ts'
 
 /** Values that depend on random numbers or on the exact time. */
 const variableParts: readonly (readonly [RegExp, string])[] = [

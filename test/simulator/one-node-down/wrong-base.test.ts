@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 
-import { startCluster } from '../../../src/testing/index.ts'
+import { startCluster } from '../../support/start-cluster.ts'
 
 const minuteMs = 60_000
 

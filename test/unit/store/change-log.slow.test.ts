@@ -399,28 +399,3 @@ describe('when two servers announce a post concurrently', () => {
     expect(await client.sync()).toContain(`created ${commentId}`)
   })
 })
-
-test('onChange reports bulk writes and erasures of other servers, and polls only while subscribed', async () => {
-  const reported = new Set<string>()
-  const unsubscribe = reader.onChange((change) => change.kind === 'post' && reported.add(change.id))
-  await group.advance(90_000, 10_000)
-  const ids = await Promise.all(
-    Array.from(
-      { length: 51 },
-      async (_, n) => (await writer.posts.create({ title: `Post ${n}` }, { by: 'ann' })).post.id,
-    ),
-  )
-  await group.advance(8_000)
-  expect(reported).toEqual(new Set(ids))
-  reported.clear()
-  await erase(ids[0]!)
-  await group.advance(1_000)
-  expect([...reported]).toEqual([ids[0]])
-  unsubscribe()
-  let queries = 0
-  hooks.beforeQuery = () => {
-    queries++
-  }
-  await group.advance(3_000)
-  expect(queries).toBe(0)
-})

@@ -3,6 +3,7 @@
 import { beforeEach, expect, test } from 'vitest'
 
 import type { Blog, StoreChange } from '../../../src/store/blog/blog.ts'
+import { onChange } from '../../support/on-change.ts'
 import { ServerGroup } from '../../support/server-group.ts'
 
 let group: ServerGroup
@@ -13,7 +14,7 @@ beforeEach(async () => {
   group = new ServerGroup()
   follower = await group.openBlog()
   events = []
-  follower.onChange((change) => events.push(change), { poll: false })
+  onChange(follower, (change) => events.push(change))
 })
 
 async function follow(ms: number): Promise<readonly StoreChange[]> {

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { StoreChange } from '../../../src/store/blog/blog.ts'
+import { onChange } from '../../support/on-change.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 
@@ -10,7 +11,7 @@ test('a comment emits a change event when it is approved or removed, but not whe
   const blog = await blogOn(memoryRiak(clock), { clock })
   const { post } = await blog.posts.create({ title: 'A', status: 'published' }, { by: 'ann' })
   const events: StoreChange[] = []
-  const stop = blog.onChange((change) => events.push(change), { poll: false })
+  const stop = onChange(blog, (change) => events.push(change))
   const commentEvent = { kind: 'comment', postId: post.id }
 
   const held = await blog.comments.add(

@@ -1,5 +1,3 @@
-/* oxlint-disable typescript/no-deprecated -- The deprecated subscriptions are a subject of this test. */
-
 import { expect, test } from 'vitest'
 
 import type { StoreEvent } from '../../../src/store/blog/blog.ts'
@@ -22,18 +20,18 @@ test('a subscriber receives only the kinds it has a listener for, until it unsub
   expect([...kinds]).toEqual(['post'])
 })
 
-test('the deprecated subscriptions receive their events with the earlier arguments', async () => {
+test('a save, an erasure and a cache reset each emit their event', async () => {
   const group = new ServerGroup()
   const blog = await group.openBlog()
   const calls = new Set<string>()
-  blog.postScan.onSeen(({ post }) => calls.add(`seen ${post.id}`))
-  blog.erasures.onErased((postId) => calls.add(`erased ${postId}`))
-  blog.changes.onMany((...args) => calls.add(`many ${args.length}`))
+  blog.events.on('seen', ({ update }) => calls.add(`seen ${update.post.id}`))
+  blog.events.on('erased', ({ postId }) => calls.add(`erased ${postId}`))
+  blog.events.on('many', () => calls.add('many'))
 
   const id = await group.publish(blog, 'Boats')
   await group.run(blog.erasures.erase({ kind: 'post', id }, 'ann'))
   await group.run(blog.localState.sync())
   await group.run(blog.localState.reset())
   await group.run(blog.localState.sync())
-  expect([...calls]).toEqual([`seen ${id}`, `erased ${id}`, 'many 0'])
+  expect([...calls]).toEqual([`seen ${id}`, `erased ${id}`, 'many'])
 })

@@ -6,6 +6,7 @@ import type {
   PostView,
   StoreChange,
 } from '../../../src/store/blog/blog.ts'
+import { onChange } from '../../support/on-change.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 
@@ -299,7 +300,7 @@ describe('post visibility', () => {
     const blog = await blogOn(memoryRiak())
     const post = await createPost(blog, { title: 'First', status: 'published', tags: ['a'] })
     const changes: StoreChange[] = []
-    const stop = blog.onChange((change) => changes.push(change), { poll: false })
+    const stop = onChange(blog, (change) => changes.push(change))
     await blog.posts.save(
       post.id,
       { slug: 'second', tags: ['b'] },

@@ -7,6 +7,7 @@ import {
   settingNames,
   formatSetting,
 } from '../../../src/store/blog/input/settings-text.ts'
+import { onChange } from '../../support/on-change.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 
@@ -38,7 +39,7 @@ describe('site settings', () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
     const events: StoreChange[] = []
-    one.onChange((change) => events.push(change), { poll: false })
+    onChange(one, (change) => events.push(change))
     const after = await one.changeSettings({ title: ' Ours ', spamSince: 2004 }, 'ann')
     expect(after).toMatchObject({ title: 'Ours', spamSince: 2004, tagline: 'a blog that stays up' })
     expect(await one.settings()).toEqual(after)
@@ -115,7 +116,7 @@ describe('site settings', () => {
     await blog.changeSettings({ title: 'Ours' }, 'ann')
     const puts = riak.counts()['put']
     let events = 0
-    blog.onChange(() => events++, { poll: false })
+    onChange(blog, () => events++)
     await blog.changeSettings({ title: 'Ours', stuff: [], spamSince: null }, 'bob')
     expect(riak.counts()['put']).toBe(puts)
     expect(events).toBe(0)

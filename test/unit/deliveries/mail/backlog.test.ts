@@ -51,7 +51,7 @@ test('the reply backlog includes notifications that await a retry', async () => 
 
 test('the moderator backlog counts new comments only if a moderator has an email address', async () => {
   const { blog, clock, comment, count } = await setUp()
-  await blog.moderationEmailJob.done(clock.nowMs() - 1_000)
+  await blog.jobRunner.lease('email-moderators').done(clock.nowMs() - 1_000)
   await comment()
   expect(await count('moderator_email')).toBe(0)
   const password = 'a good long password'

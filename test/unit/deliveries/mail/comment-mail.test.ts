@@ -193,8 +193,8 @@ describe('the moderator notification', () => {
   test('is not lost when an outage hides the time of the first poll', async () => {
     await comment('One.')
     const other = await blogOn(riak, { clock })
-    vi.spyOn(other.moderationEmailJob, 'doneMs').mockResolvedValue(0)
-    const done = vi.spyOn(other.moderationEmailJob, 'done')
+    vi.spyOn(other.jobRunner.lease('email-moderators'), 'doneMs').mockResolvedValue(0)
+    const done = vi.spyOn(other.jobRunner.lease('email-moderators'), 'done')
     const phase = vi.spyOn(ClusterState.prototype, 'phase').mockReturnValue('degraded')
     await pollAfter(limits.mailPollMs, createWorker(other))
     phase.mockRestore()
@@ -225,8 +225,10 @@ describe('the moderator notification', () => {
 
   test('includes a late comment that a server of an earlier release has skipped', async () => {
     clock.advance(hourMs)
-    await blog.moderationEmailJob.done()
-    await blog.replyNotifications.noteNews('ann@blog.example', { toldMs: clock.nowMs() })
+    await blog.jobRunner.lease('email-moderators').done()
+    await blog.replyNotifications.saveProgress('ann@blog.example', 'news', {
+      toldMs: clock.nowMs(),
+    })
     await commentAt(clock.nowMs() - hourMs / 2, 'Late.')
     await pollAfter(limits.mailPollMs)
     expect(listQuotes()).toEqual(['Late.'])
@@ -237,7 +239,7 @@ describe('the moderator notification', () => {
     const old = await comment('Last week.')
     clock.advance(7 * 24 * hourMs)
     await comment('Today.')
-    await blog.moderationEmailJob.done()
+    await blog.jobRunner.lease('email-moderators').done()
     clock.advance(1_000)
     await comment('New.')
     await blog.comments.edit(old, { body: 'Edited.' })
@@ -311,7 +313,7 @@ test('a moderator with an unreadable record does not block emails to the others'
     { name: 'zoe', role: 'editor', email: 'zoe@blog.example', password },
     'tests',
   )
-  await blog.replyNotifications.noteNews('ann@blog.example', { toldMs: 0 })
+  await blog.replyNotifications.saveProgress('ann@blog.example', 'news', { toldMs: 0 })
   const repair = await corruptObject(
     riak,
     readers.type,

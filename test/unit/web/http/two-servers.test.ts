@@ -5,6 +5,7 @@ import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { createApp, type BlogApp } from '../../../../src/web/http/app.tsx'
 import { OperationError } from '../../../../src/common/errors.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
+import { onChange } from '../../../support/on-change.ts'
 import { interceptRiak } from '../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { runTestRestore, runTestExport, exportsFolder } from '../../../support/round-trip.ts'
@@ -280,7 +281,7 @@ test('a local pending comment in flight is not reported as a remote change', asy
   const id = await write('First')
   await readFor(12_000, '/')
   const events: unknown[] = []
-  here.blog.onChange((change) => events.push(change), { poll: false })
+  onChange(here.blog, (change) => events.push(change))
   let release = (): void => undefined
   putsHeld['threads'] = new Promise((resolve) => (release = resolve))
   const added = here.blog.comments.add(id, { author: 'Ada', body: 'Hm.' }, { verdict: 'pending' })
