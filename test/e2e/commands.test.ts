@@ -239,6 +239,22 @@ describe('ringpost', () => {
     expect(doctor.code, doctor.output).toBe(0)
   })
 
+  test('imports undo --yes reverts only the last import', async () => {
+    const source = writePosts(1)
+    await runToEnd(['import', source], env())
+    const file = join(source, 'post-0.md')
+    writeFileSync(file, `${readFileSync(file, 'utf8')}\nMore.\n`)
+    await runToEnd(['import', source], env())
+    const undone = await runToEnd(['imports', 'undo', '--yes'], env())
+    expect([undone.code, undone.stdout], undone.output).toEqual([
+      0,
+      'deleted 0, restored 1, kept 0\n',
+    ])
+    const server = remember(await serve(env()))
+    const response = await fetch(`${server.url}/api/posts`)
+    expect(await response.json()).toMatchObject({ posts: [{ body: 'Body 0\n' }] })
+  })
+
   test('import lowers its CPU priority', async () => {
     const started = run(['import', writePosts(40)], env())
     await until('the priority is lowered', 20_000, () => {

@@ -100,6 +100,15 @@ test('overlapping edits are a conflict until a save resolves it', async () => {
   expect(await store.posts.delete(resolved)).toMatchObject({ status: 'deleted', conflicts: [] })
 })
 
+test('deleting a post from a stale revision keeps the later edit as a draft', async () => {
+  await store.posts.update(post, { title: 'Ships' })
+  expect(await store.posts.delete(post)).toMatchObject({
+    title: 'Ships',
+    status: 'draft',
+    isPublic: false,
+  })
+})
+
 test('only an idempotency key makes equal comments one', async () => {
   for (const options of [{}, {}, { idempotencyKey: 'k' }, { idempotencyKey: 'k' }])
     await store.comments.add(post.id, hello, options)

@@ -122,6 +122,22 @@ describe.each([
       'Buy 5 apples and 9 pears.',
       'Buy 6 apples and 9 pears.',
     ],
+    [
+      'adjacent table rows',
+      '| Sencha | 1 |\n| Assam | 4 |',
+      '| Sencha | 2 |\n| Assam | 4 |',
+      '| Sencha | 1 |\n| Assam | 5 |',
+      '| Sencha | 2 |\n| Assam | 5 |',
+    ],
+    [
+      'adjacent list items',
+      '- Warm the pot\n- Add the leaves',
+      '- Warm the teapot\n- Add the leaves',
+      '- Warm the pot\n- Weigh the leaves',
+      '- Warm the teapot\n- Weigh the leaves',
+    ],
+    ['an introduction and a postscript', ...essays('a/b', 'n/a/b', 'a/b/d', 'n/a/b/d')],
+    ['a postscript and an edit of the last paragraph', ...essays('a/s', 'a/s/n', 'a/S', 'a/S/n')],
     ['adjacent cells', '| tea | 1 | 2 |', '| tea | 3 | 2 |', '| tea | 1 | 4 |', '| tea | 3 | 4 |'],
     [
       'a shared edit, and its opposite elsewhere',

@@ -34,6 +34,19 @@ test('a byline with "and" also has a combined page and feed under its full name'
     expect(await (await app.get(path)).text()).toMatch(/<title[^<]*Fish and Game[^]*posts\/cod/)
 })
 
+test.each([
+  ['split into co-authors', ['ida-lab-oslo', 'jo']],
+  ['split at its commas, as in URLs that were already published', ['ida-lab', 'oslo-jo']],
+])('a byline has an author page and a feed for each name when %s', async (_how, keys) => {
+  const app = openTestApp()
+  await app.blog.posts.create({ ...post, author: 'Ida (Lab, Oslo) & Jo' }, { by: 'ed' })
+  for (const path of keys.flatMap((key) => [`/authors/${key}`, `/authors/${key}/feed.atom`])) {
+    const response = await app.get(path)
+    expect(response.status, path).toBe(200)
+    expect(await response.text(), path).toContain('/posts/cod')
+  }
+})
+
 test('a byline in double quotes is one author, and is shown without them', async () => {
   const app = openTestApp()
   await app.blog.posts.create({ ...post, author: '"Fish, Fowl and Game"' }, { by: 'ed' })

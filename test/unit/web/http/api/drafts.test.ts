@@ -16,3 +16,18 @@ test('a partial autosave fails while its post is unreadable, and inherits the ot
     versions: [{ fields: { title: 'Tides', body: 'High.' } }],
   })
 })
+
+test('an autosave of a published post can be read back, and does not change the post', async () => {
+  const app = openTestApp()
+  const input = { title: 'Tides', body: 'Low.', status: 'published' } as const
+  const { post } = await app.blog.posts.create(input, { by: 'ed' })
+  const path = `/api/posts/${post.id}`
+  await app.send('PUT', `${path}/draft`, { fields: { body: 'High.' } })
+  expect(await (await app.send('GET', `${path}/draft`)).json()).toMatchObject({
+    versions: [{ fields: { ...input, body: 'High.' } }],
+  })
+  expect(await (await app.send('GET', path)).json()).toMatchObject({
+    ...input,
+    revision: post.revision,
+  })
+})

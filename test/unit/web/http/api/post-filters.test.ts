@@ -88,6 +88,7 @@ describe('post filters', () => {
     ['', 'type=', 'type must have'],
     ['', 'tag=', 'tag must have'],
     ['', 'pr=0', 'pr must be'],
+    ['', 'include=authors', 'commentCount'],
     ['', 'fields=title,content', 'excerpt'],
   ])('?%s ignores and reports %s, unless handling is strict', async (valid, invalid, detail) => {
     const list = (query: string, prefer = '') =>

@@ -34,6 +34,14 @@ test('a new subscriber must confirm, which requires the newsletter to be on', as
   )
 })
 
+test('a confirmed subscriber gets each post by default, and can be added while the newsletter is off', async () => {
+  expect(await call('POST', '', { email, confirmed: true })).toMatchObject({
+    status: 200,
+    email,
+    state: 'each',
+  })
+})
+
 test('adding a confirmed subscriber never reverses an unsubscribe, in either order', async () => {
   await call('POST', '', { email, confirmed: true })
   for (const address of [email, 'unknown@example.org']) {
