@@ -1,8 +1,8 @@
 /**
- * A multi-value register that can be added to a record which older servers also merge. Pure.
+ * A multi-value register that is stored in fields outside a record's schema. Pure.
  *
- * Each write is a field named `<prefix><id>` that lists the writes it replaces. Every release merges unknown fields by
- * union, whereas of two values of a single field, an older server would keep only one.
+ * Each write is a field named `<prefix><id>` that lists the writes it replaces. The merge keeps every unknown field,
+ * but only one of two values of the same field (`withUnknown`).
  *
  * Size: a write removes the fields that it has read, and lists a limited number of ids. Merging with a copy older than
  * those can add a head, but never removes one.

@@ -163,11 +163,11 @@ export interface Lineage {
   readonly id: string
   readonly parents: readonly string[]
   readonly clock: number
-  /** Posts only: see `Revision.request`. Older versions omit it when they turn a head into an ancestor. */
+  /** Posts only: see `Revision.request`. A stored ancestor may lack it even if its revision has it. */
   readonly request?: string
-  /** Posts only: see `Revision.key`. Older versions omit it likewise. */
+  /** Posts only: see `Revision.key`. May be missing likewise. */
   readonly key?: string
-  /** Posts only: see `Revision.overwrites`. Older versions omit it likewise. */
+  /** Posts only: see `Revision.overwrites`. May be missing likewise. */
   readonly overwrites?: Readonly<Record<string, readonly string[]>>
 }
 

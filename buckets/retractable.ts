@@ -7,8 +7,8 @@
  *     editor ◀── closed                      heads: closed, admin
  *            ◀── author ◀── admin            value: closed, until a write replaces it
  *
- * Compatibility: the stored form is an LWW register with one more field, `causal`. Older servers omit that field or
- * leave it outdated. Such a legacy write is assumed to have seen every write with a smaller clock.
+ * Stored form: an LWW register with one more field, `causal`. In a legacy write, that field is missing or outdated.
+ * Such a write is assumed to have seen every write with a smaller clock.
  * Size: a write leaves one head and at most `replacedMax` ids. Merging with a copy older than that can restore a
  * reversed retraction, but never loses one.
  *
@@ -39,7 +39,7 @@ interface History {
 }
 
 interface Causal<W> extends History {
-  /** Id of the latest head. If it does not match the register's clock, an older server has written since. */
+  /** Id of the latest head. If it does not match the register's clock, the register is a legacy write. */
   readonly id: string
   /** All heads, sorted by id. Omitted if the register itself is the only one. */
   readonly heads?: readonly Head<W>[]

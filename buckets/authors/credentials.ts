@@ -29,7 +29,7 @@ interface KnownCredentials {
 }
 
 interface PasswordWrite extends Register<string> {
-  /** The credentials that were valid when the password was changed. Older servers omit this field. */
+  /** The credentials that were valid when the password was changed. Stored values may lack it. */
   readonly seen?: KnownCredentials
   /** Set by an administrator or the operator, so it does not depend on the previous password. */
   readonly isImposed?: true

@@ -19,8 +19,8 @@ export interface Passkey {
   /** The authenticator's signature counter. Many authenticators leave it at 0. */
   readonly counter: number
   /**
-   * Ids of the password versions that were current when the passkey was added (`credentials.ts`). Older servers omit
-   * this field.
+   * Ids of the password versions that were current when the passkey was added (`credentials.ts`). Stored passkeys
+   * may lack it.
    */
   readonly passwordIds?: readonly string[]
 }

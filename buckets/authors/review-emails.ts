@@ -2,7 +2,7 @@
  * Whether an account is emailed about posts that are submitted for review. Pure.
  *
  * The setting is a register (`../field-register.ts`) whose write ids hold the value. It is on only if every head is, so
- * turning it off wins over any write that has not seen that. Accounts of earlier releases have no write, so it is off.
+ * turning it off wins over any write that has not seen that. It is off in an account that has no write.
  *
  *     "reviewEmails:off-c1": ["on-a7"], "reviewEmails:on-f3": ["on-a7"]      off
  */

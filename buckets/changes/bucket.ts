@@ -52,7 +52,7 @@ export interface FeedRecord {
   readonly state: FeedState
   /**
    * The `sourceClock` at which a post was visible, with no comments left to announce. Unlike `state`, it covers every
-   * sibling: the merge keeps the earliest, or none if a sibling has none. 0.3.0 and earlier never write it.
+   * sibling: the merge keeps the earliest, or none if a sibling has none. Stored records may lack it.
    */
   readonly visibleClock?: number
 }

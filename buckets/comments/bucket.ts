@@ -89,7 +89,7 @@ export function parseCommentVersion(
   return match === null ? undefined : [Number(match[1]), Number(match[2])]
 }
 
-/** Strips any content that an older version has merged back into an erased comment. */
+/** Strips any content that a stored comment still holds beside `erased`. */
 export function withoutErased(value: CommentValue): CommentValue {
   return value.erased === undefined ? value : erasedComment(value, value.erased)
 }
@@ -175,7 +175,7 @@ const judged = hashId(emptyText)
 
 /**
  * The tombstone that replaces an erased comment. It wins every merge and contains neither content nor a hash of it.
- * Versions that predate erasure read it as an empty, deleted comment and preserve `erased`.
+ * It is stored as an empty, deleted comment with the field `erased`.
  *
  * @param clock - the erasure's clock, which must be later than every edit and decision.
  */
@@ -245,7 +245,7 @@ export function awaitsModeratorEmail(value: CommentValue): boolean {
   )
 }
 
-/** Every release preserves the field in merges (`withUnknown`). It does not change `changed_int`. */
+/** Merges preserve the field (`withUnknown`). It does not change `changed_int`. */
 export function withModeratorsEmailed(value: CommentValue): CommentValue {
   return awaitsModeratorEmail(value) ? { ...value, moderatorsEmailed: true } : value
 }

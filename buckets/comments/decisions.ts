@@ -2,8 +2,8 @@
  * Moderation decisions: deleting, marking as spam and unapproving win over every write that has not seen them. Pure.
  *
  * `decisions` is the register that is merged (`../retractable.ts`). `moderation` is its result for the current text, in
- * the exact form that MapReduce jobs and older servers read. If the two disagree, an older server has written since,
- * and `moderation` takes precedence.
+ * the exact form that MapReduce jobs read. If the two disagree in a stored comment, `moderation` was written later,
+ * and takes precedence.
  */
 
 import { systemActors } from '../../src/common/reserved-names.ts'

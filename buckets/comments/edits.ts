@@ -1,8 +1,8 @@
 /**
  * Keeps the bodies that lose to a concurrent edit, for moderators. Pure.
  *
- * `text` is the latest edit, in the exact form that MapReduce jobs and older servers read. `edits` is a multi-value
- * register beside it (`../retractable.ts`). If their clocks differ, an older server has edited the comment since.
+ * `text` is the latest edit, in the exact form that MapReduce jobs read. `edits` is a multi-value
+ * register beside it (`../retractable.ts`). If their clocks differ, a later edit was stored in `text` alone.
  */
 
 import { hashId } from '../canonical-json.ts'

@@ -39,7 +39,7 @@ export interface ErasureValue {
   readonly fileReferences: readonly string[]
 }
 
-// The defaults are for older versions, which stored the record after the erasure.
+// A record that lacks the defaulted fields was stored after its erasure finished.
 const erasureSchema: z.ZodType<ErasureValue> = z.looseObject({
   schema: z.literal(1),
   id: z.string().min(1),

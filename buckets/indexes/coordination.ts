@@ -8,8 +8,7 @@
  *     heartbeat    server name  LWW clock    release        time of writing
  *     watermark    its name     the value    empty          0
  *
- * The merge of catalogs keeps the entry with the higher clock. Earlier releases read and write the same entries,
- * except for claims, which they preserve and ignore.
+ * The merge of catalogs keeps the entry with the higher clock. A stored lease may have no claims.
  */
 
 import type { Directory, Entry, Listing } from '../listings/listing-schema.ts'

@@ -1,7 +1,7 @@
 /**
  * The status of the latest background index job.
  *
- *     indexes/<site>/jobs/latest   a catalog with one entry, so that older versions can parse it
+ *     indexes/<site>/jobs/latest   a catalog with one entry, so that it parses as a listing
  *
  * It is a LWW register ordered by the job's start clock, its id and its update number, so a late update of one job never
  * replaces a newer job. It holds no slugs or tags, which an erasure would have to remove.

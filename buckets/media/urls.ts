@@ -3,7 +3,7 @@
  *
  *     /media/boat-7v3m9g2qf8t4.jpg       short form: file name and short hash
  *     /media/800/boat-7v3m9g2qf8t4.jpg   the same image, 800 px wide
- *     /media/HASH/boat.jpg               long form: always valid, and used by older posts and uploads
+ *     /media/HASH/boat.jpg               long form: always valid, and found in stored posts
  *     /media/HASH/800/boat.jpg
  *
  * A media id is the short or full content hash in a URL. A short hash has 60 bits, so the chance of a collision among a

@@ -42,7 +42,7 @@ function isNew(
 
 /**
  * A conflict in `type`, `language` or a part of a field (`field-parts.ts`) is stored under the field `kind`, which
- * older versions recognise. `part` holds the actual name.
+ * value schema 1 allows. `part` holds the actual name.
  */
 
 export interface ConflictField {

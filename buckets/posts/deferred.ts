@@ -10,7 +10,6 @@
  *           S ◀── D
  *
  * Invariant: S and D are merged with nothing before M, because S contains guesses for the fields that were not sent.
- * Older versions merge S as an unrelated first revision, and report its differences as conflicts.
  */
 
 import { systemActors } from '../../src/common/reserved-names.ts'

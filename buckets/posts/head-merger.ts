@@ -120,7 +120,7 @@ export class HeadMerger {
   readonly #mergeBody: TextMerge
   /** By depth and ids. A criss-cross history reaches the same bases on exponentially many paths. */
   readonly #plans = new Map<string, () => Side>()
-  /** Reproduces the view of earlier releases, without the rules for retries, overwrites and concurrent resolutions. */
+  /** Gives the view that joined ids name, without the rules for retries, overwrites and concurrent resolutions. */
   readonly #isLegacy: boolean
   #legacyMerger: HeadMerger | undefined
 
@@ -350,7 +350,7 @@ export class HeadMerger {
     return { ids: nearest, merge: this.#planMergedBase(nearest, [...left, ...right], depth + 1) }
   }
 
-  /** Merges several ancestors as the sides saw them, which depends on the release (`stable-base.ts`). */
+  /** Merges several ancestors as the sides saw them, maybe with the legacy merge (`stable-base.ts`). */
   #planMergedBase(ids: readonly string[], sides: readonly string[], depth: number): () => Side {
     const merge = this.planMerge(ids, depth)
     if (this.#isLegacy) return merge

@@ -23,7 +23,7 @@ const markSuperseded = (key: string): string => `${key}+`
 const hasInput = (save: Lineage, { request }: KeyUse): boolean =>
   save.request?.startsWith(request) === true
 
-/** Oldest first. The revisions of older versions have no `key`, and are recognised only by their input. */
+/** Oldest first. A stored revision may lack `key`, and is then recognised only by its input. */
 function listUses({ heads, ancestors }: PostValue, use: KeyUse): readonly Lineage[] {
   return [...heads, ...ancestors]
     .filter((save) => save.key?.startsWith(use.key) === true || hasInput(save, use))

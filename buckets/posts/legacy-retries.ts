@@ -1,5 +1,5 @@
 /**
- * Recognises a retry of which one attempt was stored by a release without `Revision.request`. That attempt has the same
+ * Recognises a retry of which one attempt was stored without `Revision.request`. That attempt has the same
  * parents, author and content as the other one. Pure.
  */
 

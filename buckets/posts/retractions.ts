@@ -44,7 +44,7 @@ function isInEffect(fields: Partial<Visibility>, retraction: Retraction): boolea
   return fields[retraction] === true
 }
 
-/** Whether the values alone prove a retraction. First revisions, and those of older versions, have no tags. */
+/** Whether the values alone prove a retraction. First revisions have no tags, and others may lack them. */
 function isEvident({ status, publishedAt }: Visibility, retraction: Retraction): boolean {
   if (retraction !== 'unpublished') return retraction !== 'postponed'
   // Users enter dates in whole seconds, so a date with milliseconds was set by the server on publication.
@@ -52,7 +52,7 @@ function isEvident({ status, publishedAt }: Visibility, retraction: Retraction):
 }
 
 /**
- * Older versions copy tags even when they reverse a retraction, so a tag is valid only while the field has the
+ * A stored revision may keep the tags of a reversed retraction, so a tag is valid only while the field has the
  * retracted value.
  */
 function readTags(fields: Visibility, retraction: Retraction): readonly string[] {

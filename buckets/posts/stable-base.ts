@@ -1,7 +1,7 @@
 /**
- * Keeps a merge base the same when a release changes the text merge. Pure.
+ * Keeps a merge base the same when the text merge changes. Pure.
  *
- * Two heads conflict over a phone number, which one release shows and the next one hides. Ana removes the number, and Ben
+ * Two heads conflict over a phone number, which the legacy merge shows and the current one hides. Ana removes it, and Ben
  * saves a page that still has it. If the base were merged anew, it would lack the number, and Ben would seem to have
  * added it. The base must be the text that they saw.
  */

@@ -201,7 +201,7 @@ export interface OtherSiteValue {
   readonly name: string
   /** Its public URL, written by each add and each removal. */
   readonly url: Retractable<Register<string> & { readonly isRemoval?: true }>
-  /** Additions with a clock up to this value count as removed. Older servers read and write only this field. */
+  /** Additions with a clock up to this value count as removed. A stored removal may lack `isRemoval`. */
   readonly removed?: number
 }
 

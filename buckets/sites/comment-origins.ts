@@ -15,8 +15,8 @@ export interface StoredOrigin {
 
 export interface StoredOrigins {
   /**
-   * The largest clock of the entries, zero-padded. Older servers merge unknown fields by keeping the larger canonical
-   * JSON. This key sorts first, so they keep the later list.
+   * The largest clock of the entries, zero-padded. The stored format requires it. This key sorts first, so the later
+   * list has the larger canonical JSON.
    */
   readonly clock: string
   /** Sorted by origin. Includes removed origins. */

@@ -97,7 +97,7 @@ const byAge = (a: Claim, b: Claim): number =>
 /**
  * Merges two claims of one post: the later period wins. If it is the same period, an end wins over no end, and of two
  * ends the earlier. A post that takes its old slug back begins a new period, so an old copy cannot end it.
- * A confirmed claim has the larger JSON, so it replaces the tentative one, also in versions that do not know the flag.
+ * A confirmed claim has the larger JSON, so it replaces the tentative one.
  */
 function joinClaims(a: Claim, b: Claim): Claim {
   if (a.sinceMs !== b.sinceMs) return a.sinceMs > b.sinceMs ? a : b

@@ -22,15 +22,15 @@ export interface Announcement {
   /** False if the post was imported, backdated or previously public. */
   readonly isMailed: boolean
   /**
-   * Marks a scheduled web-only post as not mailed for older versions, which ignore `webOnly`. This version ignores the
-   * entry, because the publisher can still choose email.
+   * Marks a stored entry that lists a scheduled web-only post as not mailed. It is never written, and is ignored on
+   * read, because the publisher can still choose email.
    */
   readonly isPlaceholder?: true
   /** When it became public. */
   readonly publishedMs?: number
   /** When its delivery period last restarted: by a resend, or because a slow delivery was still making progress. */
   readonly renewedMs?: number
-  /** One for each time that the post was queued. Absent if an older version announced it. */
+  /** One for each time that the post was queued. Stored announcements may lack it. */
   readonly gaps?: readonly QueueGap[]
   /** Replaces `atMs` as the post's position in the queue, because watermarks may have passed that (`isOvertaken`). */
   readonly requeuedMs?: number

@@ -48,7 +48,7 @@ export interface ConfirmationRequest {
 
 /** The outcome of the last newsletter email. */
 export interface Delivery {
-  /** The time of a retry that an older server scheduled, or null. */
+  /** The time of a stored retry, or null. New writes store null. */
   readonly againMs: number | null
   /** The mail server's rejection message, or empty on success. */
   readonly reply: string

@@ -1,5 +1,5 @@
 /**
- * The text merge of earlier releases: diff3 on lines, then on the words of each conflicting region.
+ * The text merge behind joined ids: diff3 on lines, then on the words of each conflicting region.
  *
  * It only reconstructs what a client saw under a revision that names several heads (`src/store/posts/stored-merge.ts`).
  * Its results must never change.

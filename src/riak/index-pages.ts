@@ -90,7 +90,7 @@ export async function* groupIntoRanges(
 const comparedKeysMax = 20_000
 
 /**
- * Finds keys that have none of these index entries, as written by older versions.
+ * Finds keys that have none of these index entries.
  * @param options.isWanted - filters keys.
  */
 export async function unindexedKeys(

@@ -9,7 +9,7 @@ import type { ChangeEntry, ChangePage } from '../../store/blog/blog.ts'
 
 /** In addition to those of a fault. */
 const creationsMax = 2_000
-/** The length of `Outbox.creations`, to which earlier releases truncate it. */
+/** The maximum length of the stored `Outbox.creations`. */
 const sharedCreationsMax = 100
 /**
  * The posts and comments of one fault. Later ones do not evict them: the feed repeats the oldest first, so each
@@ -44,7 +44,7 @@ const checksum = (text: string): string => shortHash(text).slice(0, checksumChar
 
 /** @param outbox - with the cursor that the page follows. */
 export function classifyChanges(outbox: Outbox, page: ChangePage, nowMs: number): ClassifiedPage {
-  // An earlier release advances the cursor without recording deletions here, so the entries may be wrong afterwards.
+  // A stored cursor may have advanced without `seen`, whose entries then miss deletions and may be wrong.
   const isCurrent = outbox.seen?.cursorChecksum === checksum(outbox.cursor)
   const before = isCurrent ? outbox.seen : { entries: '', faultMs: 0 }
   const cursorChecksum = checksum(page.next)

@@ -2,7 +2,7 @@
  * Locates the lab's data folder, which is separate from the blog's by default:
  *
  *     --data, RINGPOST_DATA     the specified folder
- *     ./data                    if an older version turned the blog's folder into a lab
+ *     ./data                    if the blog's folder already holds a lab
  *     ./lab                     otherwise
  */
 

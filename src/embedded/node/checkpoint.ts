@@ -43,7 +43,7 @@ export async function copyDisk(from: Disk, into: Disk): Promise<CheckpointSize> 
     const isIdentity =
       Buffer.compare(key, identities.gte) >= 0 && Buffer.compare(key, identities.lt) < 0
     if (isIdentity) continue
-    // Earlier versions wrote index entries with an empty value.
+    // Stored index entries may have an empty value.
     changes.push({ kind: 'put', key, value: value.length === 0 ? entryValue : value })
     records += 1
     batchBytes += key.length + value.length

@@ -11,7 +11,7 @@ export interface Cursor {
   readonly feed: string
   /** The store's epoch when the cursor was issued (`../objects/epoch.ts`). */
   readonly epoch: number
-  /** False if `epoch` may be only an upper bound: the cursor was first issued during a fault, or by an earlier release. */
+  /** False if `epoch` may be only an upper bound: the cursor was first issued during a fault, or lacks `exactSuffix`. */
   readonly isEpochExact: boolean
   readonly position: Position
   /** The sequence number to rewind to, if the cursor has advanced while index queries were unreliable. */
@@ -24,7 +24,7 @@ const sourceSchema = z
   .nullable()
 const schema = z.tuple([z.string(), clockSchema, clockSchema, sourceSchema, clockSchema.nullable()])
 
-/** Follows the JSON if the epoch is exact. Earlier releases ignore whitespace, but would reject another field. */
+/** Follows the JSON if the epoch is exact. Clients hold cursors with and without it, and both are valid JSON. */
 const exactSuffix = ' '
 
 export function encodeCursor({ feed, epoch, isEpochExact, position, rewindTo }: Cursor): string {

@@ -32,7 +32,7 @@ export class Scanner {
       types: ['posts', 'comments'],
       includesImports: true,
       comparesEntries: true,
-      // The daily audit advances this checkpoint, as in earlier releases, whose servers share the head.
+      // The daily audit advances this checkpoint, which is stored in the feed's head.
       checkpoint: {
         async read() {
           const { auditedMs = 0, importedMs = 0 } = (await store.readHead()) ?? {}

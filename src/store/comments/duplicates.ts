@@ -1,8 +1,8 @@
 /**
  * Recognises retries of a comment that has no idempotency key, by its sender, parent, body and time.
  *
- * Older servers derive an id from the name and body alone. A retry is also looked up under that legacy id, and one that an
- * older server stores there is deleted by the next sweep.
+ * A stored comment may have a legacy id, derived from the name and body alone. A retry is also looked up under that id,
+ * and one stored there is deleted by the next sweep.
  */
 
 import { commentClock, isDuplicate, moderate, textHash } from '../../../buckets/comments/bucket.ts'

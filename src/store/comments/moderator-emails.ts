@@ -6,9 +6,8 @@
  * Only that field proves that a comment was emailed, so one that arrives late is still found. The stored checkpoint never
  * passes a candidate, so another server finds the same ones.
  *
- * Comments up to the lease's completion time predate the first poll, or were emailed by an earlier release, which sets
- * no field. The first pass sets it for those of the last day, and older ones are never emailed. If a server of an earlier
- * release advances that time afterwards, it therefore cannot hide a late comment.
+ * Comments up to the lease's completion time predate the first poll, or were emailed but lack the field. The first
+ * pass sets it for those of the last day, and older ones are never emailed.
  */
 
 import { awaitsModeratorEmail, withModeratorsEmailed } from '../../../buckets/comments/bucket.ts'

@@ -19,7 +19,7 @@ export function openFollower(context: FollowerContext): ChangeFollower {
           const stored = await marks.read()
           return { throughMs: stored.get('mark') ?? 0, importedMs: stored.get('imported') }
         },
-        // A watermark of 0 reads as missing, which would mean that an earlier release wrote the checkpoint.
+        // A watermark of 0 reads as missing, like that of a checkpoint stored without `imported`.
         save: ({ throughMs, importedMs = 0 }) =>
           marks.raise(
             new Map(Object.entries({ mark: throughMs, imported: Math.max(1, importedMs) })),

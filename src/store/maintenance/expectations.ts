@@ -37,7 +37,7 @@ export interface ExpectedEntry {
   readonly clock: number
   readonly version: string
   readonly present: boolean
-  /** Another release may have derived a backlink differently, so any stored entry of this version is correct. */
+  /** A stored backlink may have been derived by other rules, so any stored entry of this version is correct. */
   readonly isBacklink?: boolean
 }
 

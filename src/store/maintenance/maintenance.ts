@@ -51,7 +51,7 @@ export interface MaintenanceOptions extends StoreCore, Lists {
    * @returns the number of objects written.
    */
   readonly eraseAgain: (pace: Pace) => Promise<number>
-  /** Adds the index entries that earlier releases did not write. */
+  /** Adds the index entries that stored objects lack. */
   readonly backfill: (rederiver: Rederiver, pace: Pace, shouldStop: () => boolean) => Promise<void>
   readonly rereadAccess: SweeperOptions['rereadAccess']
   readonly reconcileSubscribers: (pace: Pace) => Promise<void>

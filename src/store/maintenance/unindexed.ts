@@ -1,7 +1,4 @@
-/**
- * Finds posts and comments that older versions stored without an index entry for the admin post list or moderation
- * queue.
- */
+/** Finds stored posts and comments that lack an index entry for the admin post list or moderation queue. */
 
 import { comments as commentBucket, queueField } from '../../../buckets/comments/bucket.ts'
 import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'

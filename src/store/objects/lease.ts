@@ -9,8 +9,7 @@
  * the other may already have won. The holder keeps its claim open, and renews it with one read and one put.
  *
  * Without those quorums, the same steps use any replicas, so both sides of a partition may hold the lease. The
- * last-write-wins lease entry then decides which one keeps it. Earlier releases use only that entry. The claim and the
- * entry of a crashed server expire.
+ * last-write-wins lease entry then decides which one keeps it. The claim and the entry of a crashed server expire.
  */
 
 import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'

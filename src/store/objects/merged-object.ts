@@ -48,7 +48,7 @@ export function isAlreadyStored<T>(bucket: Bucket<T>, next: T, found: MergedObje
   return isSame(bucket, next, found.value) && isIndexed(bucket, found)
 }
 
-/** Whether the stored object has all index entries that its value should have: older versions wrote fewer. */
+/** Whether the stored object has all index entries that its value should have. */
 export function isIndexed<T>(bucket: Bucket<T>, found: MergedObject<T>): boolean {
   if (found.value === undefined) return true
   const stored = new Set(found.indexes.map(({ field, value }) => `${field}=${value}`))

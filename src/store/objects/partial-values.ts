@@ -5,7 +5,7 @@
  *     read:  `isPartial`   ──does a quorum of primaries respond?──yes─▶ merge their value, and clear the flag
  *
  * Invariant: the flag has no effect while a quorum of the key's primaries responds. It therefore cannot outlast a
- * fault, although older versions preserve it when they merge a partial value with a complete one.
+ * fault, although a stored merge of a partial value with a complete one may still have it.
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'

@@ -80,7 +80,7 @@ async function findPublicOwner(
         ? value.slugs.findLast((held) => held.slug === slug && (held.untilMs ?? 0) > 0)
         : claim
     if (owned === undefined) continue
-    // Older versions record a rejected claim like a former slug.
+    // A rejected claim may be stored like a former slug.
     const wasRejected = owned.sinceMs > sinceMs && post.slug.replace(/-\d{1,2}$/, '') === slug
     if (!wasRejected) return post
   }
@@ -89,7 +89,7 @@ async function findPublicOwner(
 
 /**
  * Returns the id of the post that a slug resolves to. A draft can have the latest claim to another post's former slug
- * after a partition, or if an older version saved it. Posts are read only if several have claimed the slug.
+ * after a partition, or if it was saved unchecked. Posts are read only if several have claimed the slug.
  */
 export async function resolveClaim(lookup: SlugLookup, latest: Claim): Promise<string> {
   const former = listFormerClaims(lookup, latest.postId)

@@ -119,7 +119,7 @@ export class PostOwnership {
       await search
       return 'none'
     }
-    // Earlier releases kept no former display names.
+    // A stored account may lack its former names.
     const isRenamed = account !== undefined && account.displayName.clock > (origin?.clock ?? 0)
     return isRenamed ? 'uncertain' : 'assigned'
   }

@@ -203,7 +203,7 @@ async function readReplayBase(
       if (descendant !== undefined) return { ...descendant, heads: edit.base }
     } else {
       const base = await history.viewAt(value, heads)
-      // Only older releases use a base that mixes provisional and other revisions, and such a base never merges.
+      // A stored save may have a base that mixes provisional and other revisions, and such a base never merges.
       if (base !== undefined || !heads.some(findDeferredSave)) return base
     }
   }

@@ -5,7 +5,7 @@
  * merged differently, the save would revert text that its author never saw. Such a list therefore always stands for the
  * view with `mergeTextLegacy`, which does not recognise retries. Any other result is served as a revision of its own.
  *
- * A sweep also stores clean merges, so that the text does not change when a later release merges differently.
+ * A sweep also stores clean merges, so that the text does not change when the merge algorithm does.
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'

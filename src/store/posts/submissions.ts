@@ -2,7 +2,7 @@
  * Finds the drafts that were recently submitted for review.
  *
  * A submission is identified by the revision that put the draft in review, so later saves and retries belong to the same
- * one. It is derived from the post's history: a save stores nothing for it, whichever release or client made it.
+ * one. It is derived from the post's history: a save stores nothing for it.
  */
 
 import { hashId } from '../../../buckets/canonical-json.ts'

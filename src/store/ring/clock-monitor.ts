@@ -71,7 +71,7 @@ function readAgreement(probe: Fetched | undefined): number {
   const stored = probe?.siblings[0]
   if (stored === undefined) return NaN
   const [writerMs, earlierMs] = Buffer.from(stored.value).toString().split(' ')
-  // Earlier releases write a constant without a second part.
+  // A stored probe may be a constant without a second part.
   if (earlierMs === undefined) return NaN
   const agrees = Math.abs(Number(writerMs) - stored.lastModifiedMs) <= limits.clockSkewMsMax
   return agrees ? stored.lastModifiedMs : Number(earlierMs)

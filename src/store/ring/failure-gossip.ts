@@ -7,8 +7,7 @@
  *     move/<node>                 when a node last gained or lost a partition
  *     down/<node>, last/<node>    a continuing outage (`outage-marks.ts`)
  *
- * Earlier releases read whatever follows the fifth character as the name of a node that failed at that time, so every
- * prefix has that length.
+ * In the stored format, the node's name follows the fifth character, so every prefix has that length.
  *
  * At startup, a server computes each failure's age from its watermark. Afterwards it watches for changes, which is
  * independent of clock skew.

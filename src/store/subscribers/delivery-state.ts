@@ -65,7 +65,7 @@ export function openDeliveryState(
         },
       ),
 
-    // Reads every subscriber, because no index lists the rejections that older servers recorded.
+    // Reads every subscriber, because no index lists the rejections stored only in `delivery`.
     resend: ({ id, atMs }) =>
       records.updateAll(
         activeReaders(),

@@ -39,7 +39,7 @@ export interface PostCandidateOptions extends StoreCore {
 export interface PostCandidates {
   /** @returns the ids of the eligible posts that are public and not announced, the earliest date first. */
   find(query: CandidateQuery): Promise<readonly string[]>
-  /** Whether only earlier releases, which store no checkpoint, had announced posts before the last `find`. */
+  /** Whether no checkpoint was stored before the last `find`. Announcements may exist without one. */
   isFirstPass(): boolean
   endFirstPass(): Promise<void>
 }

@@ -17,7 +17,7 @@ export function isRestorable({ email, subscription }: SubscriberValue): boolean 
   )
 }
 
-/** After a 5yz reply to a recipient or a message, older servers moved the watermark to that post and stored only the reply. */
+/** Whether a 5yz reply to a recipient or a message is stored without `missed`. The watermark is then at that post. */
 export function isLegacyRejection({ missed, delivery }: SubscriberValue): boolean {
   const rejection = /^(?:(?:Message|Data command) failed: )?5\d\d/
   return (

@@ -21,7 +21,7 @@ import { readLatest, restoredAtKey } from '../objects/watermark.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import { settingsKey } from '../site/sites.ts'
 
-/** Earlier releases scanned from this long before their completion time. */
+/** A stored completion time may miss changes from this long before it. */
 const overlapMs = 120_000
 
 export interface InternalSentMentions extends SentMentions {
@@ -56,7 +56,7 @@ export function openSentMentions(
     async floorMs() {
       const doneMs = await work.doneMs()
       if (doneMs > 0) return doneMs - overlapMs
-      // An earlier release may have restored posts without skipping them. Later restores must not move the floor.
+      // Restored posts may be stored without being marked as skipped. Later restores must not move the floor.
       const restoredMs = await readLatest(objects, [restoredAtKey])
       if (cluster.isSettled()) await work.done(Math.max(1, restoredMs))
       return restoredMs - overlapMs

@@ -72,7 +72,7 @@ export function toBase({ heads, clock, fields }: SavedContent, savedVersion = ''
   }
 }
 
-/** Omits the added fields that the base lacks, because an earlier release may have dropped them from it. */
+/** Omits the added fields that the base lacks, because their values are unknown, not empty. */
 export function formatBase({ fields, math }: Base, zone?: string): PostFormValues {
   const values = Object.entries({ ...toFormValues(fields, zone), math })
   const known = values.filter(([name]) => name in fields || !isAddedField(name))

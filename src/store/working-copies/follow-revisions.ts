@@ -186,7 +186,7 @@ export async function followRevisions(
   // Usually this means that another server has seen a newer post than this one.
   if (graph === undefined) return true
   const merged = await readSavedContent(history, post, base.heads, mergeText)
-  // An earlier release may have merged the base's heads differently.
+  // The stored base may be the legacy merge of its heads.
   const start =
     merged && hashBody(merged.fields.body) !== base.bodyHash
       ? await readSavedContent(history, post, base.heads)

@@ -17,7 +17,7 @@ function listStoredRemovals(stored: StoredDocument): readonly Removal[] {
   return values.flatMap((value) => parseRemoval(value) ?? [])
 }
 
-/** No stored field summarises the log, because a server of 0.3.0 would not keep it up to date. */
+/** Reads the whole log, because no stored field summarises it. */
 export function summariseLog(
   { documents }: CopyValue,
   nowMs: number,

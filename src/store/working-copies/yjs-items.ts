@@ -13,7 +13,7 @@ export const firstServerClient: number = 2 ** 40
 /** Server clients from here on keep records, such as `writers`, and never write an author's input. */
 export const firstRecordClient: number = 2 ** 49
 
-/** Part of each derived client id. Increase it when the same inputs write other Yjs items than in an earlier release. */
+/** Part of each derived client id. Increase it when a change makes the same inputs write different Yjs items. */
 const writeVersion = 2
 
 /** @param inputs - everything that determines what the client writes. */

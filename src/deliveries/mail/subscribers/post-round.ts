@@ -143,7 +143,7 @@ export class PostRound {
   #schedule(): Promise<RoundSchedule> {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
-      // This detects a second holder, from a partition or an earlier release.
+      // This detects a second holder, as after a partition.
       this.#hasLease &&= await newsletter.postWork.acquire()
       await this.#saveState()
       await this.#saveCounts()

@@ -39,7 +39,7 @@ export function listAccesses(
   const revision = known.get(post)
   if (revision === undefined || recorded.some((access) => access.revision === revision))
     return recorded
-  // Older releases recorded reads only in `known`.
+  // A read may be stored only in `known`.
   return [...recorded, { post, revision, use: 'read' }]
 }
 
