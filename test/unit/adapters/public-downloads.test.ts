@@ -63,7 +63,7 @@ describe('isPublicAddress', () => {
       '64:ff9b:1::8.8.8.8',
       '2002:7f00:1::',
     ],
-    ...['2001::1', '2001:db8::1', '3fff::1', 'localhost', '', '1.2.3'],
+    ...['2001::1', '2001:db8::1', '3fff::1', 'localhost', '', '1.2.3', '192.175.48.1', '0x8.8.8.8'],
   ])('rejects %s', (address) => {
     expect(isPublicAddress(address)).toBe(false)
   })
