@@ -48,7 +48,7 @@ describe('multi-file import upload', () => {
     expect(dryRun).toMatch(/1 new post, 1 could not be imported.* 1 image is missing/)
     expect(dryRun).toContain('1 post may be incomplete')
     expect(dryRun).toContain('unconverted tags: 1\n    figs.md: chart')
-    expect(dryRun).toMatch(/<select[^>]* name="encoding".*windows-1251/s)
+    expect(dryRun).toContain('old.md: line 1 is not valid UTF-8')
 
     // The full report lists every note.
     const gallery = new FormData()

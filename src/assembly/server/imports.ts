@@ -38,7 +38,7 @@ export interface RunningImports extends Imports {
 }
 
 /** The IPC message that a command sends with `terminal.send`. */
-export type ImportUpdate = Pick<ImportState, 'progress' | 'results' | 'encodings' | 'undone'>
+export type ImportUpdate = Pick<ImportState, 'progress' | 'results' | 'undone'>
 
 type MutableImportState = { -readonly [Name in keyof ImportState]: ImportState[Name] } & {
   lines: string[]
@@ -238,11 +238,10 @@ function listenerFor(job: MutableImportState, path: string, name: string): Liste
       // The summary comes last.
       if (job.lines.length > importLinesMax) job.lines.shift()
     },
-    update({ progress, undone, results = [], encodings = [] }) {
+    update({ progress, undone, results = [] }) {
       if (progress !== undefined) job.progress = progress
       if (undone !== undefined) job.undone = undone
       job.results = [...(job.results ?? []), ...results]
-      job.encodings = [...new Set([...(job.encodings ?? []), ...encodings])]
     },
   }
 }

@@ -81,7 +81,6 @@ export async function runImport(
     await importSource(opened, request, run, flags).finally(() => opened.close())
   } catch (error) {
     if (!(error instanceof SourceError)) throw error
-    request.terminal.send?.({ encodings: error.encodings } satisfies ImportUpdate)
     throw new CommandError(error.message, 2, { cause: error })
   }
 }
@@ -196,10 +195,7 @@ function showImportProgress(
       reading.reached(amount(done))
     },
     found: (count) => begin(itemType, count),
-    failed: (origin, reason, { encodings } = {}) => {
-      if (encodings !== undefined) terminal.send?.({ encodings } satisfies ImportUpdate)
-      printLine(`failed: ${origin}: ${reason}`)
-    },
+    failed: (origin, reason) => printLine(`failed: ${origin}: ${reason}`),
     // Notes are summarised at the end, because there may be very many.
     noted: (origin, note) => {
       if (isVerbose) printLine(formatNote(origin, note))

@@ -4,7 +4,14 @@ import type { ImportReport } from './run/import-run.ts'
 import { conflictKind, differenceKinds, visibilityKinds } from './run/difference-notes.ts'
 import { skipReasons } from './sites/site.ts'
 import { lostUrls, missingFiles } from './source/import-source.ts'
-import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
+import {
+  findings,
+  isFinding,
+  replacedBytes,
+  templateNotes,
+  type CountedKind,
+  type Note,
+} from './text/notes.ts'
 import { limits } from '../../common/limits.ts'
 
 export { differenceKinds } from './run/difference-notes.ts'
@@ -17,6 +24,7 @@ const examplesMax = 3
 
 const losses: readonly string[] = [
   visibilityKinds,
+  [replacedBytes],
   findings,
   missingFiles,
   lostUrls,

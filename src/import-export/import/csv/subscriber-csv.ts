@@ -11,9 +11,9 @@
  * Source: Ghost's exporter of members, and its importers for the other two (TryGhost/Ghost, TryGhost/migrate).
  */
 
+import { legacyHookDecode } from '@exodus/bytes/encoding.js'
 import type { Clock } from '../../../common/ports.ts'
 import type { Subscriber, SubscriberRow, Subscription } from '../../../store/blog/blog.ts'
-import { decodeText } from '../source/decode-text.ts'
 import { SourceError } from '../source/import-source.ts'
 import { readDate } from '../text/dates.ts'
 import { streamCsv } from './csv-stream.ts'
@@ -79,8 +79,7 @@ export async function openSubscriberFile(
   clock: Pick<Clock, 'afterTurn'>,
 ): Promise<SubscriberFile> {
   // Names may be in any code page. An email address that loses a character this way is reported.
-  const text = decodeText(bytes)
-  const utf8 = text === undefined ? bytes : Buffer.from(text)
+  const utf8 = Buffer.from(legacyHookDecode(bytes))
   const { delimiter, titles, header, skip, emailColumn } = await detectLayout(utf8, clock)
   const names = header.map(normalizeLabel)
 

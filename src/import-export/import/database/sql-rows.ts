@@ -16,7 +16,12 @@ export type SqlRow = ReadonlyMap<string, string>
 export interface TableRow {
   readonly table: string
   readonly row: SqlRow
+  /** The line of the file on which the row starts. */
+  readonly line: number
 }
+
+/** Converts the bytes of a hexadecimal literal to a string like the text around it. */
+type DecodeHex = (bytes: Uint8Array) => string
 
 interface Insertion {
   readonly table: string
@@ -42,7 +47,9 @@ const columnLine =
 export class SqlRowParser {
   readonly #selectColumns: (table: string) => ReadonlySet<string> | undefined
   readonly #columns: Map<string, readonly string[]>
+  readonly #decodeHex: DecodeHex
   #text = ''
+  #line = 1
   #retryLength = 0
   #currentInsert: Insertion | undefined
   /** Whether a row was seen for a table whose column names are unknown. */
@@ -55,7 +62,9 @@ export class SqlRowParser {
   constructor(
     selectedColumns: (table: string) => ReadonlySet<string> | undefined,
     columns: Map<string, readonly string[]>,
+    decodeHex: DecodeHex,
   ) {
+    this.#decodeHex = decodeHex
     this.#selectColumns = selectedColumns
     this.#columns = columns
   }
@@ -83,20 +92,29 @@ export class SqlRowParser {
 
   *#read(): Generator<TableRow> {
     let at = skipPattern(ignorable, this.#text, 0)
+    let newline = this.#text.indexOf('\n')
+    const countLines = (): number => {
+      for (; newline >= 0 && newline < at; newline = this.#text.indexOf('\n', newline + 1))
+        this.#line += 1
+      return this.#line
+    }
     for (;;) {
       if (this.#currentInsert === undefined) {
         const end = this.#parseStatement(at)
         if (end === undefined) break
         at = end
       } else {
+        if (this.#text[at] === ',') at = skipPattern(ignorable, this.#text, at + 1)
         const found = this.#parseRow(this.#currentInsert, at)
         if (found === undefined) break
-        if (found.value !== undefined) yield { table: this.#currentInsert.table, row: found.value }
+        if (found.value !== undefined)
+          yield { table: this.#currentInsert.table, row: found.value, line: countLines() }
         else this.#currentInsert = undefined
         at = found.end
       }
       at = skipPattern(ignorable, this.#text, at)
     }
+    countLines()
     this.#text = this.#text.slice(at)
   }
 
@@ -130,9 +148,8 @@ export class SqlRowParser {
   /** Parses the next tuple. `value` is undefined at the end of the statement. */
   #parseRow(
     { columns, selectedColumns }: Insertion,
-    from: number,
+    at: number,
   ): Parsed<SqlRow | undefined> | undefined {
-    const at = this.#text[from] === ',' ? skipPattern(ignorable, this.#text, from + 1) : from
     const char = this.#text[at]
     if (char === undefined) return undefined
     if (char !== '(') {
@@ -144,7 +161,7 @@ export class SqlRowParser {
     for (let column = 0; ; column += 1) {
       const name = columns[column] ?? ''
       const isWanted = selectedColumns?.has(name) === true
-      const found = parseValue(this.#text, position + 1, isWanted)
+      const found = parseValue(this.#text, position + 1, isWanted, this.#decodeHex)
       if (found === undefined) return undefined
       if (isWanted && found.value !== undefined) row.set(name, found.value)
       position = found.end
@@ -166,6 +183,7 @@ function parseValue(
   text: string,
   from: number,
   isWanted: boolean,
+  decodeHex: DecodeHex,
 ): Parsed<string | undefined> | undefined {
   const at = skipPattern(introducer, text, from)
   const isQuoted = text[at] === "'" || text[at] === '"'
@@ -175,14 +193,15 @@ function parseValue(
   if (end >= text.length) return undefined
   if (!isWanted) return { value: undefined, end }
   return {
-    value: isQuoted ? parseQuoted(text.slice(at, closed)) : parseLiteral(text, from, end),
+    value: isQuoted
+      ? parseQuoted(text.slice(at, closed))
+      : parseLiteral(text.slice(from, end).trim(), decodeHex),
     end,
   }
 }
 
-function parseLiteral(text: string, from: number, end: number): string | undefined {
-  const word = text.slice(from, end).trim()
-  if (/^0x/i.test(word)) return Buffer.from(word.slice(2), 'hex').toString()
+function parseLiteral(word: string, decodeHex: DecodeHex): string | undefined {
+  if (/^0x/i.test(word)) return decodeHex(Buffer.from(word.slice(2), 'hex'))
   return /^NULL$/i.test(word) ? undefined : word
 }
 

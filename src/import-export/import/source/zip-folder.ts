@@ -14,7 +14,7 @@ import {
   type ZipReader,
   type ZipEntry,
 } from '../../export/zip-reader.ts'
-import { decodeText } from './decode-text.ts'
+import { ImportDecoder } from './decode-text.ts'
 import { SourceError } from './import-source.ts'
 import { isIgnoredName, classifyFiles, isTextName } from './file-names.ts'
 import {
@@ -32,16 +32,16 @@ import { pipeline } from 'node:stream/promises'
 export const isZipName = (path: string): boolean => /\.zip$/i.test(path)
 
 /** Opens a `.zip` as a folder, and any other path with `openSourceFolder`. */
-export async function openFolder(path: string, codePage?: string): Promise<SourceFolder> {
+export async function openFolder(
+  path: string,
+  decoder: ImportDecoder = new ImportDecoder(),
+): Promise<SourceFolder> {
   const isZip = isZipName(path) && !(await stat(path)).isDirectory()
-  return (isZip ? openZipFolder : openSourceFolder)(path, codePage)
+  return (isZip ? openZipFolder : openSourceFolder)(path, decoder)
 }
 
-/**
- * @param codePage - as for `openSourceFolder`.
- * @throws ArchiveError
- */
-async function openZipFolder(path: string, codePage?: string): Promise<SourceFolder> {
+/** @throws ArchiveError */
+async function openZipFolder(path: string, decoder: ImportDecoder): Promise<SourceFolder> {
   const zip = await openNestedZips(path)
   const readEntry = async (file: ZipEntry): Promise<Uint8Array> => {
     const chunks: Uint8Array[] = []
@@ -49,7 +49,9 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
     return Buffer.concat(chunks)
   }
   const readEntryText = async (file: ZipEntry): Promise<string | undefined> =>
-    decodeText(await readEntry(file).catch(() => Buffer.of(0)), codePage)
+    decoder
+      .decode(file.name, await readEntry(file).catch(() => Buffer.of(0)))
+      .catch(() => undefined)
   const rawNames = zip.files.flatMap(({ rawName }) => rawName ?? [])
   const texts = zip.files.filter(({ name, byteLength }) => isTextName(name) && byteLength < 262_144)
   const samples = await Promise.all(
@@ -66,7 +68,12 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
       if (file === undefined) return { kind: 'unreadable', reason: 'it is not in the zip' }
       if (file.byteLength > textBytesMax) return tooLarge(file.byteLength)
       try {
-        return decodeFile(await readEntry(file), { changedAtMs: file.changedAtMs }, codePage)
+        return await decodeFile(
+          file.name,
+          await readEntry(file),
+          { changedAtMs: file.changedAtMs },
+          decoder,
+        )
       } catch (error) {
         return { kind: 'unreadable', reason: toArchiveError(error).message }
       }

@@ -99,3 +99,6 @@ export function noteDraft(description: string, notes: Note[], doubt?: string): '
   notes.push({ kind, text: doubt ?? 'imported as a draft', ...(doubt && { doubt: 'item' }) })
   return 'draft'
 }
+
+/** The kind of note for what `--encoding utf-8` replaces. */
+export const replacedBytes = 'damaged bytes replaced'

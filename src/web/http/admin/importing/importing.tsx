@@ -45,7 +45,14 @@ const sources = {
 } as const
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
 
-function ImportForm({ encodings }: { readonly encodings: readonly string[] }): Child {
+const encodings = [
+  ...['utf-8', 'windows-1250', 'windows-1251', 'windows-1252', 'windows-1253', 'windows-1254'],
+  ...['windows-1255', 'windows-1256', 'windows-1257', 'windows-1258', 'windows-874', 'iso-8859-2'],
+  ...['iso-8859-15', 'koi8-r', 'koi8-u', 'macintosh', 'gb18030', 'big5', 'shift_jis', 'euc-jp'],
+  ...['iso-2022-jp', 'euc-kr'],
+]
+
+function ImportForm(): Child {
   const messages = useAdminMessages().importing
   return (
     <Form
@@ -72,17 +79,13 @@ function ImportForm({ encodings }: { readonly encodings: readonly string[] }): C
         ]}
         chosen=""
       />
-      <div id="old-texts">
-        {encodings.length === 0 ? null : (
-          <Select
-            name="encoding"
-            label={messages.encoding}
-            hint={messages.encodingHint}
-            of={encodings.map((name) => [name, name])}
-            chosen={encodings[0]}
-          />
-        )}
-      </div>
+      <Select
+        name="encoding"
+        label={messages.encoding}
+        hint={messages.encodingHint}
+        of={[['', messages.encodingAuto], ...encodings.map((name) => [name, name] as const)]}
+        chosen=""
+      />
       <label for="file">{messages.file}</label>
       <input
         id="file"
@@ -253,11 +256,7 @@ export async function show(
         <Notice isBad>{rejection && localiseReason(locale, rejection)}</Notice>
         <Notice isBad>{explainDataLoss(context)}</Notice>
         <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
-        {imports !== undefined ? (
-          <ImportForm encodings={last?.encodings ?? []} />
-        ) : (
-          <p>{messages.unavailable}</p>
-        )}
+        {imports !== undefined ? <ImportForm /> : <p>{messages.unavailable}</p>}
         <div id="earlier-imports">
           <EarlierImports imports={earlier ?? []} />
         </div>
@@ -293,7 +292,7 @@ export async function startImport(context: AdminContext): Promise<Response> {
       isFetching: fields.has('fetch'),
       oldSite: fields.get('old-site')?.trim() || undefined,
       onCollision: fields.get('on-collision') || undefined,
-      encoding: fields.get('encoding'),
+      encoding: fields.get('encoding') || undefined,
       ...(c.req.query('dry-run') === undefined ? {} : { isDryRun: true as const }),
     }
     await web.imports.begin({ name, bytes, others, ...options })

@@ -8,7 +8,11 @@ function parseDump(
   step = dump.length,
 ): { rows: readonly unknown[]; isComplete: boolean } {
   const wanted = new Set(['id', 'text', 'last'])
-  const reader = new SqlRowParser((table) => (table === 'skipped' ? undefined : wanted), new Map())
+  const reader = new SqlRowParser(
+    (table) => (table === 'skipped' ? undefined : wanted),
+    new Map(),
+    (bytes) => Buffer.from(bytes).toString(),
+  )
   const rows: unknown[] = []
   const add = (row: ReadonlyMap<string, string>): number => rows.push(Object.fromEntries(row))
   for (let at = 0; at < dump.length; at += step) {

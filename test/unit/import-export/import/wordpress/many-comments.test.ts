@@ -24,7 +24,11 @@ async function itemsWith(comments: number, charsMax?: number): Promise<readonly 
     )
   }
   const found: WxrItem[] = []
-  for await (const part of readWxr([{ byteLength: 0, chunks }], undefined, charsMax)) {
+  for await (const part of readWxr(
+    [{ name: 'export.xml', byteLength: 0, chunks }],
+    undefined,
+    charsMax,
+  )) {
     if (part.kind === 'item') found.push(part)
   }
   return found

@@ -174,13 +174,12 @@ describe('the import page', () => {
     expect(html).toMatch(/<details open.*b\.png is not there/s)
   })
 
-  test('offers an encoding selector after finding text that is not UTF-8', async () => {
-    expect(await page()).not.toContain('name="encoding"')
-    last = { file: 'blog.zip', state: 'done', lines: [], encodings: ['windows-1251', 'koi8-r'] }
-    expect(await page()).toMatch(/<select[^>]* name="encoding".*windows-1251.*koi8-r/s)
+  test('passes on the chosen encoding, and none by default', async () => {
+    expect(await page()).toMatch(/<select[^>]* name="encoding".*Automatic.*"utf-8".*koi8-r/s)
     const chosen = '--XyZ\r\nContent-Disposition: form-data; name="encoding"\r\n\r\nkoi8-r\r\n'
     await send(chosen + filePart('a'), 1_000)
-    expect(received[0]?.encoding).toBe('koi8-r')
+    await send(chosen.replace('koi8-r', '') + filePart('a'), 1_000)
+    expect(received.map(({ encoding }) => encoding)).toEqual(['koi8-r', undefined])
   })
 
   test('shows why an import failed', async () => {
