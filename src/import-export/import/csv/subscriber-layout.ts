@@ -3,6 +3,7 @@
 import type { Clock } from '../../../common/ports.ts'
 import { isPlainEmailAddress } from '../../../common/text.ts'
 import { SourceError } from '../source/import-source.ts'
+import { detectSeparator } from '../text/csv.ts'
 import { streamCsv } from './csv-stream.ts'
 import { normalizeLabel } from './subscriber-status.ts'
 
@@ -19,7 +20,6 @@ export const formula: RegExp = /^'*[=+\-@]/
 type Row = readonly string[]
 
 export interface Layout {
-  readonly delimiter: string
   /** Cells of the rows above the header. */
   readonly titles: Row
   /** Empty strings if the file has no header. */
@@ -52,7 +52,8 @@ function findHeader(rows: readonly Row[]): number {
   return header === undefined ? -1 : rows.indexOf(header)
 }
 
-function findLayout(rows: readonly Row[], delimiter: string): Layout | undefined {
+function findLayout(sample: readonly Row[]): Layout | undefined {
+  const rows = sample.map((row) => row.slice(0, columnsMax))
   const headerAt = findHeader(rows)
   const body = rows.slice(headerAt + 1)
   const header =
@@ -63,29 +64,29 @@ function findLayout(rows: readonly Row[], delimiter: string): Layout | undefined
     withEmails.length === 1 ? withEmails[0] : columns.find((at) => isEmailColumnName(header[at]))
   if (emailColumn === undefined) return undefined
   const titles = rows.slice(0, Math.max(0, headerAt)).flat()
-  return { delimiter, titles, header, skip: headerAt + 1, emailColumn }
+  return { titles, header, skip: headerAt + 1, emailColumn }
 }
 
 /** @throws SourceError */
 export async function detectLayout(
   utf8: Uint8Array,
   clock: Pick<Clock, 'afterTurn'>,
-): Promise<Layout> {
-  let best: Layout | undefined
-  for (const delimiter of [',', ';', '\t', '|']) {
-    const rows: Row[] = []
-    try {
-      for await (const row of streamCsv(utf8.subarray(0, sampleBytes), delimiter, clock)) {
-        if (rows.push(row.slice(0, columnsMax)) === sampleRows) break
-      }
-    } catch (error) {
-      // The delimiter may be wrong, or the sample may end within a cell. Reading the file reports a real error.
-      if (!(error instanceof SourceError)) throw error
-    }
-    const layout = findLayout(rows, delimiter)
-    if (layout !== undefined && layout.header.length > (best?.header.length ?? 0)) best = layout
+): Promise<Layout & { readonly delimiter: string }> {
+  const sample = utf8.subarray(0, sampleBytes)
+  const delimiter = detectSeparator(
+    Buffer.from(sample).toString(),
+    (rows) => findLayout(rows)?.header,
+  )
+  const rows: Row[] = []
+  try {
+    for await (const row of streamCsv(sample, delimiter, clock))
+      if (rows.push(row) === sampleRows) break
+  } catch (error) {
+    // The sample may end within a cell. Reading the file reports a real error.
+    if (!(error instanceof SourceError)) throw error
   }
-  if (best !== undefined) return best
+  const layout = findLayout(rows)
+  if (layout !== undefined) return { ...layout, delimiter }
   throw new SourceError(
     'No single column of email addresses was found. Name that column “email” and save the file as CSV. Unpack a .zip file first.',
   )

@@ -1,4 +1,4 @@
-/** Typed rows, and a parser for comma-, semicolon- or tab-separated values. Source: RFC 4180. */
+/** Typed rows, and a parser for comma-separated values and their variants. Source: RFC 4180. */
 
 import { CsvError, parse, type Options } from 'csv-parse/sync'
 
@@ -19,24 +19,24 @@ export function buildRow<List extends string>(
   return row as Row<List>
 }
 
+type Rows = readonly (readonly string[])[]
+
+const commonOptions: Options = {
+  bom: true,
+  record_delimiter: ['\r\n', '\n', '\r'],
+  relax_column_count: true,
+  skip_empty_lines: true,
+}
+
+const isFilled = (row: readonly string[]): boolean => row.some((cell) => cell.trim() !== '')
+
 /**
  * Parses a table, skipping blank rows. Hand-written tables have spaces around quoted cells, and TSV has quotes that are
  * ordinary text, so increasingly lenient dialects are tried. The last one accepts any input.
  */
-export function parseCsv(
-  text: string,
-  separator = ',',
-  quote = '"',
-): readonly (readonly string[])[] {
-  const parseAs = (dialect: Options): readonly (readonly string[])[] =>
-    parse(text, {
-      bom: true,
-      delimiter: separator,
-      record_delimiter: ['\r\n', '\n', '\r'],
-      relax_column_count: true,
-      skip_empty_lines: true,
-      ...dialect,
-    }).filter((row) => row.some((cell) => cell.trim() !== ''))
+export function parseCsv(text: string, separator = ',', quote = '"'): Rows {
+  const parseAs = (dialect: Options): Rows =>
+    parse(text, { ...commonOptions, delimiter: separator, ...dialect }).filter(isFilled)
   const canTrim = separator.trim() !== ''
   for (const dialect of [{ trim: canTrim }, { ltrim: canTrim, relax_quotes: true }]) {
     try {
@@ -48,9 +48,33 @@ export function parseCsv(
   return parseAs({ quote: false })
 }
 
-/** Detects the separator. Spreadsheets use semicolons in locales with a decimal comma. */
-export function detectSeparator(text: string): string {
-  const [line = ''] = text.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1)
-  const count = (char: string): number => line.split(char).length
-  return [',', ';', '\t'].reduce((best, char) => (count(char) > count(best) ? char : best))
+const sampleChars = 65_536
+const sampleRows = 50
+
+/**
+ * Chooses the separator that gives the header the most columns. Spreadsheets use semicolons in locales with a decimal
+ * comma.
+ *
+ * @param findHeader - finds the header among the first rows, which may begin with a caption.
+ */
+export function detectSeparator(
+  text: string,
+  findHeader: (rows: Rows) => readonly string[] | undefined = (rows) => rows[0],
+): string {
+  const separators = [',', ';', '\t', '|']
+  const widths = separators.map((delimiter) => {
+    const rows = parse(text.slice(0, sampleChars), {
+      ...commonOptions,
+      delimiter,
+      ltrim: true,
+      relax_quotes: true,
+      // The separator may be wrong, or the sample may end within a cell.
+      skip_records_with_error: true,
+      to: sampleRows,
+    })
+    return (
+      findHeader(rows.filter(isFilled).map((row) => row.map((cell) => cell.trim())))?.length ?? 0
+    )
+  })
+  return separators[widths.indexOf(Math.max(...widths))] ?? ','
 }
