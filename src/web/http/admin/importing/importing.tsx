@@ -45,7 +45,8 @@ const sources = {
 } as const
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
 
-const encodings = [
+/** The choices for `--encoding`. */
+export const encodings: readonly string[] = [
   ...['utf-8', 'windows-1250', 'windows-1251', 'windows-1252', 'windows-1253', 'windows-1254'],
   ...['windows-1255', 'windows-1256', 'windows-1257', 'windows-1258', 'windows-874', 'iso-8859-2'],
   ...['iso-8859-15', 'koi8-r', 'koi8-u', 'macintosh', 'gb18030', 'big5', 'shift_jis', 'euc-jp'],

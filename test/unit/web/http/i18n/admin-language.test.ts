@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { commonLanguages } from '../../../../../src/common/languages.ts'
 import { listTimeZones } from '../../../../../src/common/time-zone.ts'
+import { encodings } from '../../../../../src/web/http/admin/importing/importing.tsx'
 import { loadAdminLocale } from '../../../../../src/web/http/i18n/locale.ts'
 import { english, loadCatalogue } from '../../../../../src/web/http/i18n/messages.ts'
 import { renderAdminSections } from '../../../../support/admin-section-states.ts'
@@ -35,7 +36,7 @@ const names = [
     ' ',
   ),
 ]
-const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones()]
+const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones(), ...encodings]
 
 test('no admin page contains hard-coded English', async () => {
   const pages = new Map([...(await renderAdminStates('ja')), ...(await renderAdminSections('ja'))])
