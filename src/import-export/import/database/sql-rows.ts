@@ -35,7 +35,7 @@ interface Parsed<T> {
   readonly end: number
 }
 
-const ignorable = /(?:\s+|--[^\n]*\n|#[^\n]*\n|\/\*[^]*?\*\/;?)*/y
+const ignorable = /(?:\s+|(?:--|#)[^\r\n]*[\r\n]|\/\*[^]*?\*\/;?)*/y
 const comment = /--|#|\/\*/y
 const insertion =
   /(?:INSERT|REPLACE)\s+(?:(?:IGNORE|DELAYED|LOW_PRIORITY)\s+)*INTO\s+[`"]?([^`"\s(]+)[`"]?\s*(?:\(([^()]*)\))?\s*VALUES\s*/iy

@@ -64,6 +64,10 @@ describe('SqlRowParser', () => {
     ])
   })
 
+  test.each(['\r\n', '\r'])('parses the same rows with the line end %j', (end) => {
+    expect(parseDump(dump.replaceAll('\n', end), 7)).toEqual({ rows: expected, isComplete: true })
+  })
+
   test('yields the complete rows of a truncated dump', () => {
     const truncated = dump.slice(0, dump.indexOf('(3,'))
     expect(parseDump(truncated, 50)).toEqual({ rows: expected.slice(0, 2), isComplete: false })
