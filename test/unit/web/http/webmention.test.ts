@@ -157,6 +157,16 @@ describe('a webmention', () => {
     expect((await mentions())[0]?.body).toContain('[Łódź]')
   })
 
+  test('keeps the quotes and dashes of a Windows-1252 title', async () => {
+    type = 'text/html; charset=windows-1252'
+    pages.set(
+      source,
+      Buffer.from(`<title>\x93Tea\x94 \x96 5 \x80</title><a href="${target}">`, 'latin1'),
+    )
+    await sendMention()
+    expect((await mentions())[0]?.body).toContain('[“Tea” – 5 €]')
+  })
+
   test.each([
     ['application/json', JSON.stringify({ replies: [{ to: target }] })],
     ['text/plain', `I read ${target} today.`],
