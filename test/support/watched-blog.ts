@@ -24,6 +24,7 @@ import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts
 export const testPassword = 'a good long password'
 
 export interface WatchedBlog extends Blog {
+  readonly riak: MemoryRiakKv
   /** While set, every operation fails with this error. */
   failure: Error | undefined
   /** Errors for single operations, keyed like `comments.ofPost`, or `posts.read ID` for one id. */
@@ -60,7 +61,6 @@ export interface WatchedBlog extends Blog {
 /** Internal state that `beginWith` needs. */
 const internals = new WeakMap<WatchedBlog, Internals>()
 interface Internals {
-  readonly riak: MemoryRiakKv
   readonly random: AscendingRandom
   readonly openedAtMs: number
 }
@@ -174,6 +174,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
   const realTokens = instrument('tokens', real.tokens)
   const blog: WatchedBlog = {
     ...real,
+    riak,
     failure: undefined,
     failing: new Map(),
     calls: new Map(),
@@ -281,12 +282,12 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     beginWith(other) {
       const from = internals.get(other)
       if (from === undefined || blog.calls.size > 0 || nowMs() !== from.openedAtMs) return false
-      riak.copyFrom(from.riak)
+      riak.copyFrom(other.riak)
       random.idCount = from.random.idCount
       return true
     },
   }
-  internals.set(blog, { riak, random, openedAtMs: nowMs() })
+  internals.set(blog, { random, openedAtMs: nowMs() })
   return blog
 }
 

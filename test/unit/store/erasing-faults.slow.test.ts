@@ -3,7 +3,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import { emptyUpdate, sharedDocuments } from '../../../buckets/legacy/shared-document.ts'
 import { OperationError } from '../../../src/common/errors.ts'
 import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import type { EraseFromSearch } from '../../../src/store/blog/erasure-operations.ts'
@@ -12,7 +11,7 @@ import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { SharedWindow } from '../../../src/testing/simulator/clients/shared-window.ts'
+import { loadSharedDocument, sharedPostId } from '../../support/shared-documents.ts'
 import { splitOff } from '../../support/partitioned-blogs.ts'
 import { findObjectsContaining } from '../../support/stored-bytes.ts'
 
@@ -168,54 +167,24 @@ describe('an erased person', () => {
     expect(await findObjectsContaining(riak, name)).toEqual([])
   })
 
-  async function typeWithBen() {
-    await blog.authors.add(account, by)
-    const post = (await blog.posts.read(postId))!
-    const [theirs, bens] = [new SharedWindow(name, post), new SharedWindow('ben', post)]
-    for (const [window, text] of [
-      [theirs, ' secret'],
-      [bens, ' above'],
-    ] as const) {
-      await window.exchange(blog)
-      window.typeBehind('sky', text)
-      await window.exchange(blog)
-    }
-    return { post, bens }
-  }
-
   test('is removed without losing the autosaves of co-authors if a revision read fails', async () => {
-    const { post } = await typeWithBen()
-    await blog.posts.save(postId, { summary: 'Blue' }, { by, ifMatch: '*', mode: 'change' })
+    await blog.authors.add(account, by)
+    await loadSharedDocument(riak, 'unsaved')
+    const { revision } = (await blog.posts.read(sharedPostId))!
+    await blog.posts.save(sharedPostId, { summary: 'Blue' }, { by, ifMatch: '*', mode: 'change' })
     await blog.settle()
     const server = await blogOn(interceptRiak(riak, hooks))
     hooks.beforeGet = ({ type, key }) => {
-      if (type === 'revisions' && key.endsWith(post.revision)) throw lost()
+      if (type === 'revisions' && key.endsWith(revision)) throw lost()
     }
     await Promise.allSettled([server.erasures.erase(person, by)])
     hooks.beforeGet = undefined
     await runBackgroundJobs()
     expect(await findObjectsContaining(riak, name)).toEqual([])
-    expect(await blog.drafts.read(postId, 'ben')).toMatchObject({
-      versions: [{ fields: { body: 'The sky above is blue.' } }],
-    })
-  })
-
-  test('is removed from collaborative documents, whose co-authors keep their changes as autosaves', async () => {
-    const { post, bens } = await typeWithBen()
-    await blog.erasures.erase(person, by)
-    bens.typeBehind('blue', '!')
-    expect((await bens.exchange(blog))?.shared?.isFull).toBe(true)
-    expect(await findObjectsContaining(riak, name)).toEqual([])
-    const stored = await riak.get({
-      type: 'sites',
-      bucket: 'blog',
-      key: `together/${postId}/${post.revision}`,
-    })
-    expect(stored?.siblings.map(({ value }) => sharedDocuments.parse(value))).toMatchObject([
-      { value: { update: emptyUpdate } },
-    ])
-    expect(await blog.drafts.read(postId, 'ben')).toMatchObject({
-      versions: [{ fields: { body: 'The sky above is blue.' } }],
+    expect(await blog.drafts.read(sharedPostId, 'ben')).toMatchObject({
+      versions: [
+        { fields: { body: 'The sky is blue.\n\nGrass is green and tall.\n\nSnow is white.\n' } },
+      ],
     })
   })
 })

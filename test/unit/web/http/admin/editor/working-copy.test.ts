@@ -1,6 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { SharedWindow } from '../../../../../../src/testing/simulator/clients/shared-window.ts'
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { overlapsMax } from '../../../../../../src/store/working-copies/overlaps/records.ts'
 import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
@@ -9,6 +8,7 @@ import type {
   SyncState,
 } from '../../../../../../src/common/collaboration/protocol.ts'
 import { buttonField, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import { loadSharedDocument, sharedPostId } from '../../../../../support/shared-documents.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
 import { plainText } from '../../../../../support/writers.ts'
@@ -676,18 +676,17 @@ describe('the form without JavaScript', () => {
   })
 })
 
-test('unsaved collaborative edits from an earlier release are offered once, only to their author', async () => {
-  const legacy = new SharedWindow('ben', await readPost())
-  await legacy.exchange(app.blog)
-  legacy.typeBehind('ends.', ' Leftover')
-  await legacy.exchange(app.blog)
-  expect(await show(path)).not.toContain('Leftover')
-  expect((await readForm(ben)).get('body')).not.toContain('Leftover')
+test('unsaved edits in a stored shared document are offered once, only to their author', async () => {
+  await loadSharedDocument(app.blog.riak, 'resumed')
+  id = sharedPostId
+  path = `/admin/posts/${id}`
+  expect(await show(path)).not.toContain('and cold')
+  expect((await readForm(ben)).get('body')).not.toContain('and cold')
   const take = /name="take" value="(\w+)"/.exec(await show(path, ben))![1]!
   await editByApi({ title: 'Renamed' })
   await submit({ take }, ben)
   expect((await openTab(ann)).capture()).toMatchObject({
-    body: `${body} Leftover`,
+    body: 'The sky is blue and wide.\n\nGrass is green and tall.\n\nSnow is white and cold.\n',
     title: 'Renamed',
   })
   expect(await show(path, ben)).not.toContain('name="take"')
