@@ -16,7 +16,7 @@ export interface OpenWindow {
   readonly account: string
   readonly count: number
   readonly atMs: number
-  /** The id of the legacy shared document that it shows, or empty. */
+  /** Written as empty and never read. The stored format requires it, and may hold the id of a shared document. */
   readonly text: string
   /** A Yjs relative position in the document that it shows, in base64. May be empty. */
   readonly caret: string

@@ -1,5 +1,6 @@
 /**
- * A shared document, in which earlier releases shared a post's body: a Yjs update with all edits since one revision.
+ * A shared document: a Yjs update with all edits to a post's body since one revision. The store creates none, and only
+ * reads and empties them.
  *
  *     sites/<site>/together/<post id>/<revision id>         SharedDocumentValue
  *     sites/<site>/together/<post id>/<revision id>-older   the same type: archived edits of a long session
@@ -37,7 +38,7 @@ export interface SharedDocumentValue {
   readonly atMs: number
   /** Describes the edits that were moved from `update` to the `-older` object. */
   readonly older?: ArchiveSummary | undefined
-  /** One of its writers was erased: the document accepts no more updates. A merge preserves the flag. */
+  /** It was emptied because one of its writers was erased. A merge preserves the flag. */
   readonly isClosed?: true
 }
 
@@ -96,7 +97,7 @@ const schema: z.ZodType<SharedDocumentValue> = z.looseObject({
   isClosed: z.literal(true).exactOptional(),
 })
 
-export const mergeArchiveSummaries: Merge<ArchiveSummary> = struct<ArchiveSummary>({
+const mergeArchiveSummaries: Merge<ArchiveSummary> = struct<ArchiveSummary>({
   clocks: map(Math.max),
   bytes: Math.max,
 })

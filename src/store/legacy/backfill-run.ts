@@ -1,4 +1,4 @@
-/** Finds what an earlier release may have saved since a backfill's last complete run, as during a rollback. */
+/** Finds the objects saved since a backfill's last complete run, which lack index entries after a rollback. */
 
 import type { Pace } from '../../common/background-pace.ts'
 import { readFullyDerivedMs } from '../backups/import-runs.ts'

@@ -1,8 +1,8 @@
 /**
  * Removes erased accounts from shared documents.
  *
- * Yjs retains deleted characters, and open editors resend whatever the store lacks. A document that an erased account
- * typed in is therefore emptied and closed. The other writers first get their unsaved text as an autosave.
+ * Yjs retains deleted characters, so a document that an erased account typed in is emptied and closed. The other
+ * writers first get their unsaved text as an autosave.
  */
 
 import { emptyUpdate, sharedDocuments } from '../../../buckets/legacy/shared-document.ts'

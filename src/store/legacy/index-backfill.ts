@@ -1,5 +1,5 @@
 /**
- * Adds the listing and index entries that earlier releases did not write. It runs at startup, before the first sweep.
+ * Adds the listing and index entries that stored posts and comments lack. It runs at startup, before the first sweep.
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
@@ -110,7 +110,7 @@ async function backfillListings(
     try {
       const read = await source.read(id, 'page')
       if (read?.merged === undefined) return false
-      // A post keeps its membership of a combined author page even if an older version removed the entry.
+      // A post keeps its membership of a combined author page even if the stored listing lacks its entry.
       return (
         !source.isComplete(read.merged) || authorKeys(read.merged.view.fields.author).length > 1
       )

@@ -1,6 +1,6 @@
 /**
- * Earlier releases kept a new post only in its working copy until it was saved, and listed it only for its owner. Such a
- * post is listed among its owner's drafts, and nobody else's, until the owner opens it and it gets a revision.
+ * A post can be stored as only a working copy, without a revision. It is listed among its owner's drafts, and nobody
+ * else's, until the owner opens it and it gets a revision.
  */
 
 import { limits } from '../../common/limits.ts'

@@ -41,7 +41,7 @@ export interface RoomOptions extends StoreCore {
   readonly source: PostSource
 }
 
-type Heartbeat = Omit<OpenWindow, 'atMs'> & { readonly window: string }
+type Heartbeat = Omit<OpenWindow, 'atMs' | 'text'> & { readonly window: string }
 
 type IsErasedAccount = (account: string) => boolean
 
@@ -139,13 +139,13 @@ export function openRooms(options: RoomOptions): Rooms {
 
   function recordPresence(
     room: Room,
-    { window, count, account, isClosed, text, caret }: Heartbeat,
+    { window, count, account, isClosed, caret }: Heartbeat,
   ): void {
     const before = room.windows.windows[window]
     const atMs = clock.nowMs()
-    const isUnchanged = before?.text === text && before.caret === caret && !before.isClosed
+    const isUnchanged = before?.caret === caret && !before.isClosed
     if (isClosed || !isUnchanged || atMs - before.atMs > heartbeatMs) {
-      const windows = { [window]: { account, count, atMs, text, caret, isClosed } }
+      const windows = { [window]: { account, count, atMs, text: '', caret, isClosed } }
       room.windows = mergePresence(room.windows, { schema: 1, windows })
     }
     const isDue = clock.monotonicMs() - room.polledAtMs > pollIntervalMs

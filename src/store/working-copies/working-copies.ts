@@ -233,7 +233,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         async change(state) {
           const isNew = state.document === undefined && room?.post === undefined
           await authorize(post?.post, isNew ? account : state.owner)
-          if (room !== undefined) rooms.recordPresence(room, { ...request, account, text: '' })
+          if (room !== undefined) rooms.recordPresence(room, { ...request, account })
           return state.receive(request, account)
         },
         respond(isReceived, current, isDeferred) {

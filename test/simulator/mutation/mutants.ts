@@ -23,7 +23,7 @@ const lastWriteWins = (pattern: RegExp, ...workloads: string[]): Mutant => ({
     : $&`,
 })
 
-/** One for each row of the table in `buckets/README.md`, unless its values are immutable or the latest write wins. */
+/** One for each row of the table in `buckets/README.md`, unless its values are immutable or no longer created, or the latest write wins. */
 const records = {
   posts: lastWriteWins(/^posts\//, 'posts'),
   drafts: lastWriteWins(/^drafts\//, 'writing'),
@@ -44,8 +44,7 @@ const records = {
   'other-sites': lastWriteWins(/^sites\/others/, 'site'),
   views: lastWriteWins(/^sites\/views\//, 'site'),
   'working-copies': lastWriteWins(/^sites\/together\/\w+\/copy/, 'workingCopies'),
-  'shared-documents': lastWriteWins(/^sites\/together\/\w+\/(?!copy|snapshot|windows)/, 'writing'),
-  presence: lastWriteWins(/^sites\/together\/\w+\/windows/, 'writing'),
+  presence: lastWriteWins(/^sites\/together\/\w+\/windows/, 'workingCopies'),
   'change-feed': lastWriteWins(/^sites\/changes\//, 'changes'),
   media: lastWriteWins(/^media\//, 'media'),
 }
