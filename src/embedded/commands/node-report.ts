@@ -29,8 +29,7 @@ export interface NodeReport extends FaultReport {
     readonly next: number
     readonly isUp: boolean
   }[]
-  /** A node of 0.3.0 does not report them. */
-  readonly bucketTypes?: readonly string[]
+  readonly bucketTypes: readonly string[]
   /** Partition → node. */
   readonly owners: readonly string[]
   /** Partitions that are being moved to a new owner. */

@@ -78,7 +78,7 @@ function listObstacles(nodes: readonly NodeState[]): readonly string[] {
 
 function findObstacle({
   members,
-  blocked = [],
+  blocked,
   isReady,
   hints,
   transfers,

@@ -18,7 +18,7 @@ export interface FaultTarget {
   listRunning(): readonly string[]
   /** Whether the node exists, but is not running. */
   isDown(name: string): boolean
-  /** @returns undefined if the node does not report them. */
+  /** @returns undefined if the node does not respond. */
   listBucketTypes(name: string): Promise<readonly string[] | undefined>
   print(message: string): void
   /** Formats a `ringpost riak` subcommand for this cluster. */
@@ -116,7 +116,7 @@ function describeDropping({ type, bucket, key, count }: DropOptions): string {
 export function describeFaults(
   report: FaultReport,
 ): readonly { readonly fault: FaultName; readonly text: string }[] {
-  const { lagMs, blocked = [], responseDelayMs = 0, dropping } = report
+  const { lagMs, blocked, responseDelayMs, dropping } = report
   const faults = [
     lagMs > 0 && { fault: 'lag' as const, text: `has ${lagMs} ms of lag` },
     blocked.length > 0 && {

@@ -31,12 +31,12 @@ export interface FaultReport {
   /** The nodes that a network partition separates from this one. */
   readonly cut: readonly string[]
   readonly lagMs: number
-  /** The nodes to which a one-way partition blocks its messages. A node of 0.3.0 reports none of the optional fields. */
-  readonly blocked?: readonly string[]
-  readonly responseDelayMs?: number
+  /** The nodes to which a one-way partition blocks its messages. */
+  readonly blocked: readonly string[]
+  readonly responseDelayMs: number
   /** `count` is the number that remain to be dropped. */
   readonly dropping?: DropOptions | undefined
-  readonly droppedResponses?: number
+  readonly droppedResponses: number
 }
 
 /** Makes a listener close the connection without responding. */

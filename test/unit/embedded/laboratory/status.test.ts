@@ -13,6 +13,10 @@ function nodeAt(id: number, overrides: Partial<NodeReport> = {}): DiscoveredNode
     isReady: true,
     cut: [],
     lagMs: 0,
+    blocked: [],
+    responseDelayMs: 0,
+    droppedResponses: 0,
+    bucketTypes: [],
     transfers: 0,
     members: names.map((member, n) => {
       const partitions = shares[n] ?? 0
