@@ -72,12 +72,7 @@ const synchronous = new Set([
   ...['posts.freshId', 'comments.cursorAt', 'comments.discard'],
   ...['reports.counted', 'reports.mayBeWaiting', 'reports.onDue', 'changes.isRecheckDue'],
 ])
-const iterables = new Set([
-  'postScan.changedSince',
-  'backups.walk',
-  'backups.walkUnchecked',
-  'backups.mediaChunks',
-])
+const iterables = new Set(['postScan.changedSince', 'backups.walk', 'backups.mediaChunks'])
 
 const exampleSettings: SiteSettings = {
   title: 'Ring of Keys',

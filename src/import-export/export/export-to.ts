@@ -180,7 +180,7 @@ class ExportRun {
 
   async *steps(): AsyncGenerator<ExportStep> {
     const { blog, addresses, listener } = this.#request
-    for await (const step of blog.backups.walkUnchecked({ addresses })) {
+    for await (const step of blog.backups.walk({ addresses })) {
       await this.#throttle()
       if (step.kind === 'gap') {
         this.#recordMissing(formatMissing(step.gap))

@@ -10,7 +10,7 @@ import {
 } from '../../../buckets/authors/passkeys.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
-import type { AuthorView, Passkeys } from '../blog/account-operations.ts'
+import type { Passkeys } from '../blog/account-operations.ts'
 import type { AccountSource } from './account-source.ts'
 import { isRevokedSince, toAuthorView } from './authors.ts'
 
@@ -39,28 +39,20 @@ function withPasskeys(account: AuthorValue, change: Partial<PasskeySet>): Author
 }
 
 export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
-  async function add(
-    name: string,
-    passkey: Parameters<Passkeys['add']>[1],
-    owner?: AuthorView,
-  ): Promise<boolean> {
-    const agent = passkey.agent.slice(0, limits.sessionAgentCharsMax)
-    const added = { ...passkey, agent, addedAtMs: clock.nowMs(), usedAtMs: 0 }
-    const stored = await accounts.update(name, (account) => {
-      if (isStored(account, added.id) || isFull(account) || isRevokedSince(account, owner))
-        return account
-      return withPasskeys(account, { live: [{ ...added, passwordIds: passwordIds(account) }] })
-    })
-    return livePasskeys(stored).some(({ id }) => id === added.id)
-  }
-
   return {
     list: async (name) =>
       livePasskeys(await accounts.readCurrent(name)).toSorted((a, b) => a.addedAtMs - b.addedAtMs),
 
-    add: (name, passkey) => add(name, passkey),
-
-    addOwn: (owner, passkey) => add(owner.name, passkey, owner),
+    async addOwn(owner, passkey) {
+      const agent = passkey.agent.slice(0, limits.sessionAgentCharsMax)
+      const added = { ...passkey, agent, addedAtMs: clock.nowMs(), usedAtMs: 0 }
+      const stored = await accounts.update(owner.name, (account) => {
+        if (isStored(account, added.id) || isFull(account) || isRevokedSince(account, owner))
+          return account
+        return withPasskeys(account, { live: [{ ...added, passwordIds: passwordIds(account) }] })
+      })
+      return livePasskeys(stored).some(({ id }) => id === added.id)
+    },
 
     async remove(name, id) {
       // An unknown id is recorded too: the passkey may not have reached this server yet.

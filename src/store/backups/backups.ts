@@ -104,13 +104,7 @@ export function openBackups(options: BackupOptions): Backups {
   return {
     count: () => scan.count(),
 
-    async *walk(request) {
-      await cluster.assertNoDataLoss('cannot export')
-      yield* scan.steps(request)
-      await cluster.assertNoDataLoss('cannot export')
-    },
-
-    walkUnchecked: (request) => scan.steps(request),
+    walk: (request) => scan.steps(request),
 
     steadyCluster() {
       const phase = cluster.phase()

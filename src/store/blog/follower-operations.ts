@@ -22,7 +22,7 @@ export interface ChangeBatch {
 export interface Checkpoint {
   /** The newest change of the last complete pass over a healthy cluster, or 0. */
   readonly throughMs: number
-  /** The last import or restore that this pass covered. Earlier releases did not record it. */
+  /** The last import or restore that this pass covered. A stored checkpoint may lack it. */
   readonly importedMs?: number | undefined
 }
 

@@ -7,6 +7,7 @@ import {
   createResetUrl,
 } from '../../../src/web/http/admin/users/invitation.ts'
 import type { AppContext } from '../../../src/web/http/context/app-context.ts'
+import { changeProfile, storePasskey } from '../../support/change-account.ts'
 import * as authenticator from '../../support/authenticator.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
 import { NotOffered, type HttpRequest, type User } from '../harness/user.ts'
@@ -267,7 +268,7 @@ const sessions = defineSubject({
   name: 'the sessions of an account',
   async setUp({ server: { blog } }) {
     await account.createAccount(blog)
-    await blog.passkeys.add(name, { id: passkeyId, publicKey: '', agent: '', counter: 0 })
+    await storePasskey(blog, name, { id: passkeyId, publicKey: '', agent: '', counter: 0 })
     return { ...(await account.signIn(blog, 'laptop')), phone: await account.signIn(blog, 'phone') }
   },
   read: async ({ server: { blog } }, laptop) => ({
@@ -386,7 +387,7 @@ const issuedLink = defineSubject<string>({
   name: 'a link that an administrator has issued',
   async setUp({ server: { blog, clock } }) {
     await blog.authors.add({ name, role: 'admin', email, password: passwords.old }, 'first')
-    const issuer = await blog.authors.change(name, { url: 'https://ana.example/' }, name)
+    const issuer = await changeProfile(blog, name, { url: 'https://ana.example/' })
     const invitee = await blog.authors.add({ name: 'zoe', role: 'admin' }, name)
     const web = { clock, config: { secret }, links: { absolute: (path: string) => path } }
     return createInvitationUrl(web as AppContext, invitee, issuer)

@@ -111,8 +111,6 @@ describe('while a node has lost data,', () => {
   test('scans of all keys fail with the remedy', async () => {
     const { blog, loseData } = await setUp()
     await loseData()
-    const steps = blog.backups.walk({ addresses: true })[Symbol.asyncIterator]()
-    await expect(steps.next()).rejects.toThrow(remedy)
     await expect(blog.jobs.verify()).rejects.toThrow(remedy)
     await expect(blog.jobs.rebuild()).rejects.toThrow(remedy)
   })

@@ -59,7 +59,7 @@ const issue = {
     Promise.resolve({ id: '', check: () => second.authors.verify('ana', password) }),
   async 'a passkey'() {
     const passkey = { id: 'key', publicKey: 'AA', counter: 0, agent: '' }
-    await first.passkeys.add('ana', passkey)
+    await first.passkeys.addOwn(ana, passkey)
     return { id: 'key', check: async () => (await second.passkeys.list('ana'))[0] }
   },
 }
@@ -104,7 +104,7 @@ test('valid credentials work in an outage after others were revoked and the prof
   for (const { check } of valid) await check()
   await revoke.revocation((await issue['an API token']()).id)
   await revoke['signing out']((await issue['a session']()).id)
-  await first.authors.change('ana', { displayName: 'Ana' }, 'ana')
+  await first.authors.changeOwn(ana, { displayName: 'Ana' })
   await poll(second)
   failReads()
   for (const { check } of valid) expect(await check()).toBeDefined()

@@ -1,5 +1,6 @@
 /** Accounts are closed, demoted and secured on one server while they are used and changed on another. */
 
+import type { AuthorView } from '../../../store/blog/blog.ts'
 import { toFailedDelivery, type Actor } from '../clients/actor.ts'
 import { bearer, createToken, signInRequest, tokenSchema } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
@@ -47,6 +48,8 @@ interface Credential {
 
 interface Account {
   readonly name: string
+  /** The account as it was created. */
+  readonly owner: AuthorView
   readonly history: History<Aspect>
   readonly settings: History<'review emails are on'>
   readonly passwords: string[]
@@ -60,18 +63,22 @@ const initialTokens = 6
 const passkey = { id: 'cGFzc2tleQ', publicKey: 'a2V5', agent: '', counter: 0 }
 
 async function addAccount({ client }: Fixture, name: string): Promise<Account> {
-  const grant = await client.store(async ({ authors, passkeys, apps }) => {
+  const { owner, grant } = await client.store(async ({ authors, passkeys, apps }) => {
     const account = await authors.add(
       { name, role: 'admin', password: initialPassword },
       administrator,
     )
-    await passkeys.add(name, passkey)
-    return apps.grant(account, { client: 'https://app.example.org/', grants: ['create'] })
+    await passkeys.addOwn(account, passkey)
+    return {
+      owner: account,
+      grant: await apps.grant(account, { client: 'https://app.example.org/', grants: ['create'] }),
+    }
   })
   const { cookies } = (await client.request(signInRequest(name, initialPassword))).assertSuccess()
   const app = bearer(grant?.token ?? '')
   return {
     name,
+    owner,
     history: new History(),
     settings: new History(),
     passwords: [initialPassword],
@@ -229,9 +236,9 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         )
       }),
       endSessions: administer({ do: 'end' }, { retracts: ['initial session and app work'] }),
-      changeProfile: onAccount((actor, { name }) =>
+      changeProfile: onAccount((actor, { owner }) =>
         actor.call(new Write(actor.label), ({ authors }) =>
-          authors.change(name, { displayName: actor.word }, name),
+          authors.changeOwn(owner, { displayName: actor.word }),
         ),
       ),
       promote: administer(

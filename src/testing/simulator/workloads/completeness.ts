@@ -3,6 +3,7 @@
 import { z } from 'zod'
 
 import { ignoreStoreError } from '../../../common/errors.ts'
+import { findIncompleteNodes } from '../../../store/blog/actions/data-loss.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
 import type { Client } from '../clients/client.ts'
@@ -42,14 +43,15 @@ async function createRecords(blog: Blog): Promise<void> {
     })
 }
 
-/** @returns undefined unless the export has no gap, and the cluster was settled throughout. */
-async function readCompleteExport({ backups, ring }: Blog): Promise<string | undefined> {
+/** @returns undefined unless the export has no gap, no node has lost data, and the cluster was settled throughout. */
+async function readCompleteExport(blog: Blog): Promise<string | undefined> {
+  if (await findIncompleteNodes(blog)) return undefined
   let text = ''
-  for await (const step of backups.walk({ addresses: true })) {
-    if (step.kind === 'gap' || !ring.state().isSettled) return undefined
+  for await (const step of blog.backups.walk({ addresses: true })) {
+    if (step.kind === 'gap' || !blog.ring.state().isSettled) return undefined
     if (step.kind === 'copy') text += step.copy.json
   }
-  return text
+  return (await findIncompleteNodes(blog)) ? undefined : text
 }
 
 function requireAll(

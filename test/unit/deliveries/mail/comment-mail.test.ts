@@ -14,6 +14,7 @@ import { EmailDeferred, EmailRejected } from '../../../../src/deliveries/mail/ma
 import type { JobGroup } from '../../../../src/common/job-runner.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { ClusterState } from '../../../../src/store/objects/cluster-state.ts'
+import { changeProfile } from '../../../support/change-account.ts'
 import { corruptObject } from '../../../support/corrupt-object.ts'
 import type { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
@@ -168,7 +169,7 @@ describe('the moderator notification', () => {
   })
 
   test('reaches the other moderators while an account is corrupt, and reaches its owner after the repair', async () => {
-    await blog.authors.change('ben', { email: 'ben@blog.example' }, 'tests')
+    await changeProfile(blog, 'ben', { email: 'ben@blog.example' })
     const repair = await corruptObject(riak, 'authors', 'ann')
     await comment('One.')
     await pollAfter(limits.mailPollMs)

@@ -6,6 +6,7 @@ import { createCommentMail } from '../../../../src/deliveries/mail/comment-mail.
 import type { EmailMessage } from '../../../../src/deliveries/mail/email-message.ts'
 import { EmailDeferred } from '../../../../src/deliveries/mail/mailer.ts'
 import type { Blog, PostInput, PostView, Role } from '../../../../src/store/blog/blog.ts'
+import { changeProfile } from '../../../support/change-account.ts'
 import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../support/partitioned-blogs.ts'
@@ -65,7 +66,7 @@ beforeEach(async () => {
 describe('the review email', () => {
   test('names the contributor and links to the post, once for a form that is submitted twice', async () => {
     const cy = await writerAt(createBlogServer(blog), blog, 'cy', 'contributor')
-    await blog.authors.change('cy', { displayName: 'Cy Lund' }, 'cy')
+    await changeProfile(blog, 'cy', { displayName: 'Cy Lund' })
     const path = `/admin/posts/${(await create({ title: '<b>Rye</b> & salt' })).id}`
     const form = sentForm(await (await cy.get(path)).text(), 'id="writing"')
     form.set('do', 'submit')

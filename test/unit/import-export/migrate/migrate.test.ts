@@ -9,6 +9,7 @@ import {
 } from '../../../../src/import-export/migrate/source.ts'
 import type { RiakKv } from '../../../../src/riak/riak-kv.ts'
 import type { Blog, PostInput } from '../../../../src/store/blog/blog.ts'
+import { changeProfile } from '../../../support/change-account.ts'
 import { dumpStore } from '../../../support/dump-store.ts'
 import { by, fillErasable, word } from '../../../support/erasable-blog.ts'
 import { interceptRiak, lost } from '../../../support/intercept-riak.ts'
@@ -133,7 +134,7 @@ describe('erasure and expiry between migration passes', () => {
       await pass()
       const blogs = { source: blog, target: await blogOn(target) }
       await edit(blogs[editedOn], fixture.id, { title: `${word} edited` })
-      await blogs[editedOn].authors.change(word, { displayName: `Dr ${word}` }, by)
+      await changeProfile(blogs[editedOn], word, { displayName: `Dr ${word}` })
       await blogs[erasedOn].erasures.erase({ kind: 'post', id: fixture.id }, by)
       await blogs[erasedOn].erasures.erase({ kind: 'person', id: `${word}@example.org` }, by)
       expect((await pass()).differences).toBe(0)

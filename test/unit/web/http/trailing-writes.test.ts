@@ -17,10 +17,7 @@ test('derived writes that outlast a save evict the home page, and the next reque
     const metrics = await server.read('/metrics')
     return Number(/^ringpost_page_cache_total\{result="miss"\} (\d+)$/m.exec(metrics)?.[1])
   }
-  const saved = await group.run(
-    blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' }),
-  )
-  expect(saved.isTrailing).toBe(true)
+  await group.run(blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' }))
   expect([await readHomeAndCountMisses(), await readHomeAndCountMisses()]).toEqual([1, 1])
   await release()
   await group.run(blog.settle())

@@ -21,8 +21,7 @@ beforeAll(async () => {
   const blog = await blogOn(riak)
   for (const name of ['ann', 'bob', 'carla']) {
     const email = `${name}@example.org`
-    await blog.authors.add({ name, role: 'admin', password }, 'operator')
-    await blog.authors.change(name, { email }, name)
+    await blog.authors.add({ name, role: 'admin', password, email }, 'operator')
     await blog.subscribers.importOne({ email, state: 'each', createdMs: undefined })
   }
   token = (await blog.tokens.create({ name: 'builder', scope: 'admin' })).token

@@ -2,6 +2,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 
 import { loginTries } from '../../../../../src/web/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
+import { changeProfile } from '../../../../support/change-account.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { testPassword } from '../../../../support/watched-blog.ts'
 
@@ -59,7 +60,7 @@ test('a known device can sign in by email address despite others’ failed attem
 
 test('a replaced email address stops working immediately', async () => {
   await signIn(known)
-  await app.blog.authors.change('ana', { email: 'new@example.org' }, 'ana')
+  await changeProfile(app.blog, 'ana', { email: 'new@example.org' })
   expect((await signIn(known)).status).toBe(401)
 })
 

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
+import { changeProfile } from '../../../../support/change-account.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { testPassword } from '../../../../support/watched-blog.ts'
@@ -57,7 +58,7 @@ test('a reset link expires after 30 minutes or when the email address changes', 
   app.clock.advance(1_800_001)
   expect((await reset(old)).status).toBe(410)
   const key = await mailedKey()
-  await app.blog.authors.change('ana', { email: 'new@example.org' }, 'ana')
+  await changeProfile(app.blog, 'ana', { email: 'new@example.org' })
   expect((await reset(key)).status).toBe(410)
 })
 
@@ -110,6 +111,6 @@ test('the dashboard asks for an email address if the account has none', async ()
   const session = await app.blog.signIn('ana')
   const dashboard = async () => (await app.get('/admin', session)).text()
   expect(await dashboard()).not.toContain('Add an email address')
-  await app.blog.authors.change('ana', { email: '' }, 'ana')
+  await changeProfile(app.blog, 'ana', { email: '' })
   expect(await dashboard()).toContain('Add an email address')
 })

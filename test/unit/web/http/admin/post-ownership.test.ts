@@ -5,6 +5,7 @@ import { OperationError } from '../../../../../src/common/errors.ts'
 import { limits } from '../../../../../src/common/limits.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { findRemainingPreviews } from '../../../../../src/store/blog/actions/remaining-access.ts'
+import { changeProfile } from '../../../../support/change-account.ts'
 import { blogOn } from '../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../support/partitioned-blogs.ts'
 import { patientClock } from '../../../../support/patient-clock.ts'
@@ -31,7 +32,7 @@ async function setUp() {
   const server = createBlogServer(blog)
   const owner = await writerAt(server, blog, 'owner', 'admin')
   const sam = await writerAt(server, blog, 'sam', 'author')
-  const rename = (displayName: string) => blog.authors.change('owner', { displayName }, 'owner')
+  const rename = (displayName: string) => changeProfile(blog, 'owner', { displayName })
   await rename('Sam')
   // Advances the clock.
   await heal()

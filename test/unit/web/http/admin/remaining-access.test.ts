@@ -4,6 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { reportRemainingAccess } from '../../../../../src/cli/commands/report-remaining-access.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
+import { storePasskey } from '../../../../support/change-account.ts'
 import { overrideLimits } from '../../../../support/limits.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
@@ -67,7 +68,7 @@ const listTokens = async (): Promise<string[]> =>
 const readRole = async () => (await app.blog.authors.read('bob'))?.role
 
 const addPasskey = (id: string) =>
-  app.blog.passkeys.add('bob', { id, publicKey: 'key', agent: 'w3m', counter: 0 })
+  storePasskey(app.blog, 'bob', { id, publicKey: 'key', agent: 'w3m', counter: 0 })
 
 /** @returns the post's id, and a function that tells whether its current preview link still works. */
 async function addDraft(by: string, fields = {}) {

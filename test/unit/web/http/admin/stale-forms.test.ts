@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 
 import { createApp } from '../../../../../src/web/http/app.tsx'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
+import { changeProfile } from '../../../../support/change-account.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { realClock } from '../../../../support/real-clock.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
@@ -217,9 +218,9 @@ test('a stale content type form skips a removed field and a cleared template, an
 describe('a stale profile form', () => {
   async function withClearedProfile(fields: Fields) {
     const { blog, open, submit } = await setUp()
-    await blog.authors.change('ana', { url: 'https://a.example/', email: 'ana@a.example' }, 'ana')
+    await changeProfile(blog, 'ana', { url: 'https://a.example/', email: 'ana@a.example' })
     const save = await open('/admin/account', 'name="displayName"', fields)
-    await blog.authors.change('ana', { url: '', email: '' }, 'ana')
+    await changeProfile(blog, 'ana', { url: '', email: '' })
     return { page: await save(), submit, read: () => blog.authors.read('ana') }
   }
   const expected = { displayName: 'Anna', url: '', email: '' }

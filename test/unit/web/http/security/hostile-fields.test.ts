@@ -15,6 +15,7 @@ import {
   hostileSlug,
   setHostileSettings,
 } from '../../../../support/hostile-blog.ts'
+import { changeProfile } from '../../../../support/change-account.ts'
 import { findUnsafeHtml } from '../../../../support/unsafe-html.ts'
 import { searchOn, withSearch } from '../../../../support/open-search.ts'
 import { payloads } from '../../../../support/payloads.ts'
@@ -75,7 +76,7 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
   // Remove the characters that validation would reject.
   const bare = text.replaceAll(/[\s@\p{Cc}]/gu, '')
   const profile = { displayName: text, email: `${bare}@x`, url: `https://x.example/${bare}` }
-  const account = await blog.authors.change('eve', profile, 'eve')
+  const account = await changeProfile(blog, 'eve', profile)
   await blog.sessions.start(account!, { agent: text })
   return { app, cookie: (await blog.signIn('eve')).cookie }
 }

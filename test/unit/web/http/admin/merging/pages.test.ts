@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Blog, PostInput, PostView } from '../../../../../../src/store/blog/blog.ts'
 import type { Fetched } from '../../../../../../src/riak/riak-kv.ts'
+import { changeProfile } from '../../../../../support/change-account.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
 import { interceptRiak, lost, type Hooks } from '../../../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../../../../support/open-blog.ts'
@@ -24,7 +25,7 @@ beforeEach(async () => {
   ana = await writerAt(server, blog, 'ana')
   ben = await writerAt(server, blog, 'ben')
   author = await writerAt(server, blog, 'cleo', 'author')
-  await blog.authors.change('ana', { displayName: 'Ana Lind' }, 'ana')
+  await changeProfile(blog, 'ana', { displayName: 'Ana Lind' })
 })
 
 const path = (post: PostView, page: string): string => `/admin/posts/${post.id}/${page}`

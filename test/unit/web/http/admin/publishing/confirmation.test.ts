@@ -4,6 +4,7 @@ import { newsletterKey, newsletters } from '../../../../../../buckets/subscriber
 import { createApp } from '../../../../../../src/web/http/app.tsx'
 import { OperationError } from '../../../../../../src/common/errors.ts'
 import type { Blog, PostInput } from '../../../../../../src/store/blog/blog.ts'
+import { changeProfile } from '../../../../../support/change-account.ts'
 import { apiToken } from '../../../../../support/app-client.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
@@ -187,7 +188,7 @@ describe('the publish step', () => {
   })
 
   test('sends a limited number of test emails to the publisher, and publishes nothing', async () => {
-    await blog.authors.change('ada', { email: 'ada@example.org' }, 'ada')
+    await changeProfile(blog, 'ada', { email: 'ada@example.org' })
     const id = await create()
     const step = await publish(id, { title: 'Unsaved' })
     const sendTest = async () => (await step.confirm({ step: 'test' })).text
