@@ -188,7 +188,7 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
   }
 
   async function convert(): Promise<void> {
-    const response = await postForm<{ markdown?: string; pattern?: string }>(
+    const response = await postForm<{ markdown: string; pattern: string } | { markdown?: never }>(
       '/admin/pasted',
       fields,
     ).catch(ignoreRequestError)
@@ -197,8 +197,7 @@ function formatHtml(inserted: TextRange, text: string, data: DataTransfer): void
     // The paste has been undone.
     if (!isIntact && range.from === range.to) return
     if (response?.markdown !== undefined) {
-      // An older server sends no pattern.
-      const { markdown, pattern = fields.text || text } = response
+      const { markdown, pattern } = response
       insertWithImages((converted) => insert(range, converted, pattern), markdown, files)
     } else if (response) {
       if (isIntact) formatHtmlText(range, text)

@@ -72,11 +72,9 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     : show(context, { created: { name: client, token: granted.token } })
 }
 
-/** Submitting a form twice with the same name creates one token. Forms from older servers have no `secret`. */
-function deriveSecret(context: AdminFormContext, client: string): string {
-  const { web, form, signedIn } = context
-  const nonce = form.get('secret') ?? freshSecret(context)
-  const seed = JSON.stringify(['manual app token', signedIn.sessionId, nonce, client])
+/** Submitting a form twice with the same name creates one token. */
+function deriveSecret({ web, field, signedIn }: AdminFormContext, client: string): string {
+  const seed = JSON.stringify(['manual app token', signedIn.sessionId, field('secret'), client])
   return createHmac('sha256', web.config.secret).update(seed).digest('base64url')
 }
 

@@ -29,10 +29,12 @@ export interface QueueView {
   readonly cursor: string | undefined
 }
 
+export type QueueSelection = CommentSelection & { readonly seen: string }
+
 export interface Decision {
   readonly to: CommentStatus
   /** The selected comments, possibly none. */
-  readonly picks: readonly CommentSelection[]
+  readonly picks: readonly QueueSelection[]
 }
 
 export const queuePath = '/admin/comments'
@@ -83,18 +85,17 @@ function parseStatus(text: string): CommentStatus {
 export function parseSelections(
   texts: readonly string[],
   { status }: QueueView,
-): readonly CommentSelection[] {
-  const picks = new Map<string, CommentSelection>()
+): readonly QueueSelection[] {
+  const picks = new Map<string, QueueSelection>()
   for (const text of texts) {
-    // A page that was opened before an upgrade sends no post id.
-    const [id = '', token = '', postId] = text.split('.')
-    if (id === '' || token === '') {
+    const [id = '', token = '', postId = ''] = text.split('.')
+    if (id === '' || token === '' || postId === '') {
       throw new WebError(
         'BLOG_BAD_PARAMETER',
-        'Each selected comment needs an id and a content hash.',
+        'Each selected comment needs an id, a content hash and a post id.',
       )
     }
-    picks.set(id, { id, seen: token, was: status, ...(postId === undefined ? {} : { postId }) })
+    picks.set(id, { id, seen: token, was: status, postId })
   }
   if (picks.size > queueSelectionMax) {
     throw new WebError('BLOG_BAD_PARAMETER', `Select at most ${queueSelectionMax} comments.`)
@@ -107,7 +108,7 @@ export interface ModerationOutcome {
   readonly from: CommentStatus
   readonly to: CommentStatus
   /** Comments that have the new status, each with its post and the last state that the moderator knows. */
-  readonly done: readonly CommentSelection[]
+  readonly done: readonly QueueSelection[]
   /** Ids of comments that someone else edited or moderated in the meantime. */
   readonly changed: readonly string[]
   readonly gone: readonly string[]
@@ -122,7 +123,7 @@ const purpose = 'comments moderated 2'
 
 export function buildOutcome(
   decided: readonly ModerationResult[],
-  picks: readonly CommentSelection[],
+  picks: readonly QueueSelection[],
   transition: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'>,
 ): ModerationOutcome {
   const ids = (outcome: ModerationResult['outcome']): readonly string[] =>

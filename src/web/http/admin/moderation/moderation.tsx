@@ -8,12 +8,7 @@
  * skipped and the page reports it. Everything works without JavaScript.
  */
 
-import type {
-  CommentSelection,
-  CommentStatus,
-  BoundedCount,
-  QueuePage,
-} from '../../../../store/blog/blog.ts'
+import type { CommentStatus, BoundedCount, QueuePage } from '../../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { trimmedParts } from '../../../../common/text.ts'
 import { postPath, replyPath } from '../../urls/links.ts'
@@ -34,6 +29,7 @@ import {
   statuses,
   encodeSelection,
   actions,
+  type QueueSelection,
 } from './moderation-form.ts'
 import { isRepliable, QueueEntry } from './queued-comment.tsx'
 import { ReplyForm } from './reply.tsx'
@@ -116,8 +112,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     const picks = undone.done.map((pick) => ({
       ...pick,
       was: undone.to,
-      // An older server's outcome has only the hash of the text.
-      ...(pick.seen?.includes('-') === true && { ifMatch: [pick.seen] }),
+      ifMatch: [pick.seen],
     }))
     const [only, another] = picks
     const next = another === undefined ? only?.id : undefined
@@ -133,7 +128,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
  * The id of the comment after the moderated one.
  * @param shown - all comments on the page.
  */
-function idAfter(shown: string, [decided]: readonly CommentSelection[]): string | undefined {
+function idAfter(shown: string, [decided]: readonly QueueSelection[]): string | undefined {
   const ids = trimmedParts(shown, /\s/).map((pick) => pick.replace(/\..*/, ''))
   return ids[ids.indexOf(decided?.id ?? '') + 1]
 }
@@ -141,7 +136,7 @@ function idAfter(shown: string, [decided]: readonly CommentSelection[]): string 
 async function moderate(
   { web, c, signedIn }: AdminFormContext,
   view: QueueView,
-  picks: readonly CommentSelection[],
+  picks: readonly QueueSelection[],
   /** `next` is the comment above which the outcome is shown; by default it is at the top. */
   transition: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'> & {
     readonly next: string | undefined
