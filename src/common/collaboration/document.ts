@@ -1,8 +1,8 @@
 /**
  * The stored format of a working copy's Yjs document: the texts `title` and `body`, and twelve maps and arrays.
  *
- * Their types say what is written. A faulty client can write anything, so readers validate. Earlier releases preserve
- * and ignore names that they do not know. The files named below are in `src/store/working-copies`.
+ * Their types say what is written. A faulty client can write anything, so readers validate. Unknown names are
+ * preserved and ignored. The files named below are in `src/store/working-copies`.
  */
 
 import { fromBase64, toBase64 } from 'lib0/buffer'
@@ -15,7 +15,7 @@ export type TextName = (typeof textNames)[number]
 
 export const isTextName = (name: string): name is TextName => name === 'title' || name === 'body'
 
-/** An entry from an earlier release, or from the start of an epoch, has no base. */
+/** An entry from the start of an epoch has no base, and other stored entries may lack one. */
 export type FieldEntry = readonly [name: string, value: string, base?: unknown]
 
 /** What an editor had seen when it changed a field. */

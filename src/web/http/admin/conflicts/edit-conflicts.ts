@@ -299,7 +299,7 @@ export async function readEditConflicts(
   ])
   const groups = groupConflicts(conflicts ?? [])
   const shared = findSharedPassages(groups)
-  // An earlier release may have joined both sides without recording an overlap.
+  // A stored working copy may have joined both sides without a record of the overlap.
   const open =
     conflicts &&
     omitOverlapped(groups, post, copy).filter((ends) =>

@@ -375,7 +375,7 @@ function mergeFormChanges(
   return {
     schema: {
       ...others,
-      // Earlier releases cannot edit a type that has this keyword, so the default is omitted.
+      // The stored schema omits this keyword if it has its default value.
       ...(pick('items')['x-kind'] === 'page' && { 'x-kind': 'page' }),
       title: pick('title').title,
       properties: Object.fromEntries(properties),

@@ -90,7 +90,7 @@ interface PostListProps {
   readonly months: readonly string[]
 }
 
-/** The user's private drafts, from the drafts API or an earlier release. */
+/** The user's private drafts, such as those of the drafts API. */
 function AutosaveList({ context, view, unsaved: { drafts, next } }: PostListProps): Child {
   const { admin } = context.locale
   const messages = admin.posts

@@ -38,7 +38,7 @@ interface Invitation {
   readonly untilMs: number
   /** Hash of the address to which it was mailed. */
   readonly mailedTo?: string
-  /** Absent in setup links, self-service reset links and links from earlier releases. */
+  /** Absent in setup links and self-service reset links, and optional in invitations. */
   readonly issuer?: { readonly name: string; readonly version: string }
 }
 
