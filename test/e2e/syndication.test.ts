@@ -106,6 +106,7 @@ describe.runIf(isFullRun)('syndicated posts during a network partition', () => {
       ...form,
       kind: 'post',
       was: tulips.revision,
+      copy: '',
       do: 'withdraw',
     })
     expect(withdrawn.status, await withdrawn.text()).toBe(303)

@@ -37,7 +37,6 @@ const exemptions: Readonly<Record<string, readonly string[]>> = {
     'POST /admin/library',
     'POST /admin/library/:id',
   ],
-  'only tabs of earlier releases use its protocol': ['POST /admin/posts/:id/together'],
 }
 
 /** Names the routes that can write, without the patterns of their parameters. */

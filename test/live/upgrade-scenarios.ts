@@ -219,6 +219,7 @@ async function* contributors({ first, second, admin }: Upgrade) {
         title: 'Submission',
         body: 'Text.',
         kind: 'post',
+        copy: '',
         do: action,
         was,
       })

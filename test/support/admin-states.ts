@@ -264,8 +264,11 @@ async function readWriting(fixture: Fixture, posts: Posts): Promise<void> {
     await press('keep', { writer: 'bob' }, more)
     await press('keep', { slug: 'page' }, more)
   }
-  const others = await app.get(`${path}/others`, { ...(await fixture.as('ed')), ...acceptJson })
-  await recordPage(fixture, 'others', others, headers)
+  const outdated = sentForm(await (await app.get(path, headers)).text(), 'id="writing"')
+  for (const more of [{}, acceptJson]) {
+    const response = await app.form(`${path}/removed`, outdated, { ...headers, ...more })
+    await recordPage(fixture, `outdated ${JSON.stringify(more)}`, response, headers)
+  }
   await visit(path)
 }
 

@@ -1,8 +1,19 @@
 /** Submits HTML forms as a browser would. */
 
 import { parseAttributes, sentForm } from '../../src/testing/simulator/clients/sent-form.ts'
+import type { Blog } from '../../src/store/blog/blog.ts'
+import { toPostsVersion } from '../../src/web/http/admin/common/displayed-version.ts'
 
 export { sentForm }
+
+/** What the post list submits for Publish if it displays these posts as they are now. */
+export async function bulkPublishForm(
+  { posts }: Pick<Blog, 'posts'>,
+  ...ids: string[]
+): Promise<Record<string, string>> {
+  const displayed = await Promise.all(ids.map(async (id) => (await posts.read(id))!))
+  return { do: 'published', every: ids.join(' '), seen: toPostsVersion(displayed) }
+}
 
 /** The field that the first button with this label submits. */
 export function buttonField(html: string, label: string): Record<string, string> {

@@ -191,7 +191,7 @@ const updateAfterDeletion = defineSubject<string>({
       ...update,
       name: 'update in the editor',
       prepare: (user, cookie) => pressUpdate(user.withCookie(cookie)),
-      isAcknowledged: ({ text }) => text.includes('"own":'),
+      isAcknowledged: ({ text }) => text.includes('"parts":'),
     },
   ],
 })
@@ -221,7 +221,7 @@ const unusedFootnote = defineSubject<string>({
       ...update,
       name: 'update in the editor',
       prepare: (user, cookie) => pressUpdate(user.withCookie(cookie)),
-      isAcknowledged: ({ text }) => text.includes('"own":'),
+      isAcknowledged: ({ text }) => text.includes('"parts":'),
       effect: { isMiddlePublic: true, isChanged: false },
     },
   ],
@@ -288,7 +288,7 @@ const privateDraft = defineSubject({
       effect: { C: 1 },
     },
     {
-      name: 'autosave in a tab of an earlier release',
+      name: 'upload a browser backup of form fields',
       async prepare(user) {
         const set = { title: 'D', version: 'd'.repeat(64) }
         const request = await user.fill(editorPath, 'id="writing"', { set })

@@ -261,7 +261,9 @@ export class BlogActivity {
     const submit = (fields: object) =>
       editor.request(path, { form: { every: ids.join(' '), ...fields } })
     await submit({ do: 'tag', tag: this.#name('notes') })
-    await editor.request(path, fillForm(await submit({ do: 'published' }), 'id="publish-step"'))
+    const seen = extract(await editor.request(`${path}?shelf=draft`), /name="seen" value="([^"]*)"/)
+    const step = await submit({ do: 'published', seen })
+    await editor.request(path, fillForm(step, 'id="publish-step"'))
     // Otherwise the time of the next poll would decide whether the retracted posts are emailed.
     await this.#cluster.advance(deliveryMs)
     await submit({ do: 'deleted', every: ids[0] })

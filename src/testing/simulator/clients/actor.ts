@@ -29,6 +29,8 @@ export interface Guaranteed {
   readonly what: string
   /** Whether the model explains this rejection, as a closed thread explains a 403. */
   readonly mayReject?: (response: HttpResponse) => boolean
+  /** Whether a successful response acknowledges the write. A request for confirmation does not. */
+  readonly isSaved?: (response: HttpResponse) => boolean
 }
 
 export interface Delivery<T> extends Pick<WriteAttempt, 'result' | 'detail'> {
@@ -103,7 +105,10 @@ export class Actor extends Client {
       const response = await this.request(request, server)
       const detail = String(response)
       const result = classifyResponse(response)
-      if (response.isSuccess) return { result, detail, value: response }
+      if (response.isSuccess) {
+        const isSaved = guaranteed?.isSaved?.(response) ?? true
+        return isSaved ? { result, detail, value: response } : { result: 'rejected', detail }
+      }
       if (guaranteed !== undefined && guaranteed.mayReject?.(response) !== true) {
         const isExcused =
           response.status > 500 &&

@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import type { SyncState } from '../../../common/collaboration/protocol.ts'
 import { unescapeHtml } from '../../../common/text.ts'
-import type { Client, HeaderMap, HttpResponse } from './client.ts'
+import type { Client, HeaderMap, HttpRequest, HttpResponse } from './client.ts'
 import { EditorTab, editorRequest, type Send } from './editor-tab.ts'
 import { sentForm } from './sent-form.ts'
 
@@ -12,6 +12,24 @@ type Fields = Readonly<Record<string, string>>
 
 const publishStep = 'id="publish-step"'
 const askedSchema = z.object({ confirm: z.boolean().default(false) })
+
+/** What the publish step submits, if the response is one. */
+export function readPublishStep(response: HttpResponse | undefined): Fields | undefined {
+  if (response?.text.includes(publishStep) !== true) return undefined
+  return Object.fromEntries(sentForm(response.text, publishStep))
+}
+
+/** Sends a request of the editor's script. If it leads to a publish step with the same version, confirms that. */
+export async function submitAndConfirm(
+  send: Send,
+  request: HttpRequest,
+): Promise<HttpResponse | undefined> {
+  const response = await send(request)
+  if (response?.parse(askedSchema).confirm !== true) return response
+  const { accept: _accept, ...headers } = request.headers ?? {}
+  const form = readPublishStep(await send({ ...request, headers }))
+  return form && form['copy'] === request.form?.['copy'] ? send({ ...request, form }) : response
+}
 
 export class EditorPage {
   readonly #session: HeaderMap
@@ -59,7 +77,7 @@ export class EditorPage {
     send: Send,
     response: HttpResponse | undefined,
   ): Promise<HttpResponse | undefined> {
-    if (response?.text.includes(publishStep) !== true) return response
-    return this.submit(send, Object.fromEntries(sentForm(response.text, publishStep)))
+    const form = readPublishStep(response)
+    return form ? this.submit(send, form) : response
   }
 }

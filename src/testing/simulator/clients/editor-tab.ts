@@ -22,6 +22,10 @@ export function editorRequest(
   return { to: `POST /admin/posts/${path}`, headers, form }
 }
 
+/** Whether the editor's script is told that its form was saved, rather than to confirm or to reopen the editor. */
+export const isSaved = (response: HttpResponse | undefined): boolean =>
+  response?.text.startsWith('{"parts":') === true
+
 /** Sends requests as edits, which the availability guarantee covers. */
 export const asEdit =
   (actor: Actor, mayReject = (): boolean => false): Send =>

@@ -181,13 +181,14 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     }
 
   const administer = (form: Record<string, string>, effect: Effect<Aspect>) =>
-    onAccount((actor, { name, history }) =>
-      actor.send(history.add(actor.label, effect), {
+    onAccount(async (actor, { name, history }) => {
+      const shown = effect.restores && (await actor.store(({ authors }) => authors.read(name)))
+      await actor.send(history.add(actor.label, effect), {
         to: 'POST /admin/people',
         headers: fixture.session,
-        form: { ...form, name },
-      }),
-    )
+        form: { ...form, name, seen: shown?.roleVersion ?? '' },
+      })
+    })
 
   const demoteTo = (role: string) =>
     administer({ do: 'role', role }, { retracts: ['account is an administrator'] })

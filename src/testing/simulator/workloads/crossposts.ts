@@ -124,7 +124,7 @@ export const crossposts: Workload<World> = defineWorkload(
     const submitButton = ({ original, button }: Target): HttpRequest => ({
       to: 'POST /admin/library',
       headers: session,
-      form: { site: 'blog', post: original.value.id, seen: button.value, confirmed: 'form' },
+      form: { site: 'blog', post: original.value.id, seen: button.value },
     })
     const parseCreatedId = (headers?: Headers): string | undefined =>
       /\btaken=(\w+)/.exec(headers?.get('location') ?? '')?.[1]

@@ -8,7 +8,8 @@ import { z } from 'zod'
 import { defaultFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { Actor } from '../clients/actor.ts'
 import { eraseRequest, postSchema } from '../clients/api.ts'
-import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
+import { submitAndConfirm } from '../clients/editor-page.ts'
+import { asEdit, EditorTab, editorRequest, isSaved } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { saveFromTab } from './resolve-overlaps.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
@@ -59,16 +60,17 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
       post.change = { status, isAcknowledged: await submit(actor, post) }
     }
   const submit = (actor: Actor, { id }: NewPost, fields: Record<string, string>) => {
-    const form = { ...fields, confirmed: 'form', audience: 'web' }
-    return asEdit(actor)(editorRequest(session, id, form))
+    const form = { ...fields, audience: 'web' }
+    return submitAndConfirm(asEdit(actor), editorRequest(session, id, form))
   }
   const submitPlainForm = (action: string) => async (actor: Actor, post: NewPost) => {
     const response = await submit(actor, post, {
       title: `Post ${actor.word}`,
       kind: 'post',
+      copy: '',
       do: action,
     })
-    return response?.parse(z.object({ own: z.string().optional() })).own !== undefined
+    return isSaved(response)
   }
   const pressButton = (action: string) => async (actor: Actor, post: NewPost) => {
     const tab = actor.choose.one(post.tabs)
@@ -139,7 +141,7 @@ export const firstEdits: Workload = defineWorkload(weights, async (fixture) => {
       },
       publish: changeStatus('published', pressButton('publish')),
       delete: changeStatus('deleted', pressButton('delete')),
-      // Like a server of an earlier release, these create a first revision of their own.
+      // These forms name no version of the working copy, so they create a first revision of their own.
       publishPlainForm: changeStatus('published', submitPlainForm('publish')),
       deletePlainForm: changeStatus('deleted', submitPlainForm('delete')),
       erase: changeStatus('erased', async (actor, { id }) => {

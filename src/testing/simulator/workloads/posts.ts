@@ -13,6 +13,8 @@ import {
   type PostFields,
 } from '../clients/api.ts'
 import type { HeaderMap, HttpRequest } from '../clients/client.ts'
+import { readPublishStep } from '../clients/editor-page.ts'
+import { isSaved } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { findMarkers, initialBody, paragraphCount } from '../model/text.ts'
 import { PostModel, signature, type Version } from './post-model.ts'
@@ -77,8 +79,7 @@ function editorRequest(
       language: flags.language,
       math: flags.math ? 'yes' : 'no',
       was: base.revision,
-      confirmed: 'form',
-      audience: 'email',
+      copy: '',
       do: button ?? (status === base.status ? 'keep' : editorButtons[status]),
     },
   }
@@ -182,6 +183,7 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
     const response = await actor.send(model.recordSave(actor.label, base, change), request, {
       what: isEditor ? 'a save in the editor' : `a save by ${request.to.replace(/ .*/, '')}`,
       mayReject: ({ status }) => status < 500 && model.history.mayBeRetracted('post exists'),
+      ...(isEditor && { isSaved }),
     })
     if (response === undefined) return
     const { post } = isEditor ? await reload(actor, model) : model.observe(actor.server, response)
@@ -267,10 +269,8 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
         const write = model.history.add(actor.label, { base: clock, restores: ['post is public'] })
         const form = { every: post.id, seen: toVersion(post.revision.split('.')), do: 'published' }
         const request = { to: 'POST /admin/posts', headers: session, form }
-        const page = (await actor.send(write, request))?.text ?? ''
-        const confirmed = /name="confirmed" value="([^"]*)"/.exec(page)?.[1]
-        if (confirmed !== undefined)
-          await actor.send(write, { ...request, form: { ...form, confirmed } })
+        const step = readPublishStep(await actor.send(write, request))
+        if (step) await actor.send(write, { ...request, form: step })
       },
       toggleUnlisted: saving(({ unlisted }) => ({ unlisted: !unlisted })),
       toggleComments: saving(({ commentsClosed }) => ({ commentsClosed: !commentsClosed })),

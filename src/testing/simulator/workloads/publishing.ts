@@ -5,6 +5,7 @@
 
 import { z } from 'zod'
 
+import { toVersion } from '../../../../buckets/displayed-version.ts'
 import type { Blog, PostInput } from '../../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
@@ -15,6 +16,7 @@ import {
   type Post,
 } from '../clients/api.ts'
 import type { Client, HeaderMap, HttpRequest, HttpResponse } from '../clients/client.ts'
+import { readPublishStep } from '../clients/editor-page.ts'
 import { History, Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, initialPassword, type Workload } from './workload.ts'
@@ -43,7 +45,7 @@ function formRequest(headers: HeaderMap, post: Post, fields: Record<string, stri
   return {
     to: `POST /admin/posts/${id}`,
     headers,
-    form: { title, body, kind: 'post', was: revision, ...fields },
+    form: { title, body, kind: 'post', was: revision, copy: '', ...fields },
   }
 }
 
@@ -75,14 +77,14 @@ function listAdminForms(
   { id, first, conflictIds }: PrivatePost,
   { title, revision: was }: Post,
 ): readonly (readonly [path: string, form: Record<string, string>])[] {
-  const editor = { title, body: privateText, kind: 'post' }
+  const editor = { title, body: privateText, kind: 'post', copy: '' }
   const choices = Object.fromEntries(conflictIds.map((each) => [`answer-${each}`, 'hidden']))
   return [
     [`/${id}/history`, { was, restore: first }],
     [`/${id}/conflicts`, { was, ...choices }],
     [`/${id}`, { ...editor, was: first, do: 'publish' }],
-    [`/${id}`, { ...editor, was, copy: '', store: 'yes' }],
-    ['', { every: id, do: 'published' }],
+    [`/${id}`, { ...editor, was, store: 'yes' }],
+    ['', { every: id, seen: toVersion(was.split('.')), do: 'published' }],
     ['', { every: id, do: 'tag', tag: 'retagged' }],
   ]
 }
@@ -147,6 +149,12 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     const form = { body: `${post.body}\n\n${actor.word}`, do: actor.choose.one(buttons) }
     return actor.sendUntracked(formRequest(cookies, post, form))
   }
+  /** @returns a function that confirms the step as Web only. */
+  const openPublishStep = async (actor: Actor, post: Post) => {
+    const request = formRequest(session, post, { do: 'publish', audience: 'web' })
+    const form = readPublishStep(await actor.sendUntracked(request))
+    return async () => form && actor.sendUntracked({ ...request, form })
+  }
   /** Always based on the first revision, so no choice has seen another. */
   const schedule = (isWebOnly: boolean) => async (actor: Actor) => {
     const write = contested.history.add(actor.label, {
@@ -181,9 +189,8 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     operations: {
       async publishWebOnly(actor) {
         const post = actor.choose.one(webOnly)
-        const form = { do: 'publish', confirmed: 'form', audience: 'web' }
         if (actor.choose.oneIn(2)) await patch(actor, post, { status: 'published', webOnly: true })
-        else await actor.sendUntracked(formRequest(session, post, form))
+        else await (await openPublishStep(actor, post))()
       },
       // A client that does not know the field.
       replace: onPost(
@@ -226,12 +233,9 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       async confirmAfterContribution(actor) {
         const post = opened.get(untouched.pop() ?? '')
         if (post === undefined) return
-        const publish = (fields = {}) =>
-          actor.sendUntracked(formRequest(session, post, { do: 'publish', ...fields }))
-        const [, confirmed] =
-          /name="confirmed" value="([^"]*)"/.exec((await publish())?.text ?? '') ?? []
+        const confirm = await openPublishStep(actor, post)
         await contribute(actor, post, ['draft'])
-        if (confirmed !== undefined) await publish({ confirmed, audience: 'web' })
+        await confirm()
       },
       async read(actor) {
         requireReviewed(actor, await actor.get(`/api/posts/${actor.choose.one(submissions)}`))

@@ -110,13 +110,14 @@ export const readers: Workload<World> = defineWorkload(
           ),
         ),
         // Restoring may reverse a drop, but never an unsubscribe or an erasure.
-        restore: onReader({}, (actor, write, { key }) =>
-          actor.send(write, {
+        restore: onReader({}, async (actor, write, { key }) => {
+          const shown = await actor.store(({ subscribers }) => subscribers.read(key))
+          await actor.send(write, {
             to: 'POST /admin/subscribers',
             headers: session,
-            form: { restore: actor.choose.one([key, 'all']) },
-          }),
-        ),
+            form: { restore: actor.choose.one([key, 'all']), seen: shown?.version ?? '' },
+          })
+        }),
         enableReplyEmail: onReader(
           { restores: ['reader gets reply email'] },
           chooseReplyEmail('mail'),

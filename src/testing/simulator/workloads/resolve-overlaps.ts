@@ -5,17 +5,13 @@ import { z } from 'zod'
 import type { Overlap } from '../../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
 import type { Client, HttpResponse } from '../clients/client.ts'
-import { asEdit, type EditorTab } from '../clients/editor-tab.ts'
+import { asEdit, isSaved, type EditorTab } from '../clients/editor-tab.ts'
 import { administrator } from './workload.ts'
 
 type Captured = ReturnType<EditorTab['client']['capture']>
 
 const attemptsMax = 3
-const saveSchema = z.union([
-  z.object({ own: z.string() }),
-  z.object({ isBlocked: z.literal(true) }),
-  z.object({ confirm: z.literal(true) }),
-])
+const stoppedSchema = z.object({ isBlocked: z.boolean().default(false) })
 
 /**
  * Resolves the overlaps that are open now.
@@ -35,23 +31,24 @@ export function resolveOverlaps(
 /**
  * Presses a button in a tab. If the server stops or asks, the author reviews the latest text and presses it again.
  *
- * @returns the saved revision, and the form that the tab showed.
+ * @returns the form that the tab showed, if it was saved.
  */
 export async function saveFromTab(
   actor: Actor,
   postId: string,
   tab: EditorTab,
   submit: (shown: Captured) => Promise<HttpResponse | undefined>,
-): Promise<(Captured & { readonly revision: string }) | undefined> {
+): Promise<Captured | undefined> {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     // As in the browser, the form is captured before the last sync.
     const shown = tab.client.capture()
     if (!(await tab.sync(asEdit(actor)))) break
-    const result = (await submit(shown))?.parse(saveSchema)
-    if (result === undefined) break
-    if ('own' in result) return { ...shown, revision: result.own }
-    actor.trace('isBlocked' in result ? 'stopped by an overlap' : 'asked to confirm')
-    if ('isBlocked' in result) await resolveOverlaps(actor, postId)
+    const response = await submit(shown)
+    if (response === undefined) break
+    if (isSaved(response)) return shown
+    const { isBlocked } = response.parse(stoppedSchema)
+    actor.trace(isBlocked ? 'stopped by an overlap' : 'asked to confirm')
+    if (isBlocked) await resolveOverlaps(actor, postId)
     await tab.sync(asEdit(actor))
   }
   return undefined

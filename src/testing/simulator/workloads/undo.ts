@@ -2,6 +2,7 @@
 
 import type { Actor } from '../clients/actor.ts'
 import { createPost, postSchema, savePostRequest, type Post } from '../clients/api.ts'
+import { readPublishStep } from '../clients/editor-page.ts'
 import { History } from '../model/history.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
@@ -41,10 +42,8 @@ export const undo: Workload = defineWorkload(
               ) ?? undefined
             return
           }
-          const form = { undo: target.undo }
-          const page = (await submit(actor, target, form))?.text ?? ''
-          const confirmed = /name="confirmed" value="([^"]*)"/.exec(page)?.[1]
-          if (confirmed !== undefined) await submit(actor, target, { ...form, confirmed })
+          const step = readPublishStep(await submit(actor, target, { undo: target.undo }))
+          if (step) await submit(actor, target, step)
         },
         async delete(actor) {
           const target = actor.choose.one(targets)

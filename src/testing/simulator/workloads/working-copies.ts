@@ -7,6 +7,7 @@ import { includesVersion } from '../../../store/working-copies/versions.ts'
 import type { Actor } from '../clients/actor.ts'
 import { conflictsSchema, createPost, postSchema, savePostRequest } from '../clients/api.ts'
 import type { HttpRequest, HttpResponse } from '../clients/client.ts'
+import { submitAndConfirm } from '../clients/editor-page.ts'
 import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
@@ -184,6 +185,22 @@ class SharedPost {
   }
 }
 
+/** Whether one of these revisions or of their ancestors has the body, or cannot be read. */
+async function mayHaveSaved(
+  { posts }: Blog,
+  id: string,
+  heads: readonly string[],
+  body: string,
+): Promise<boolean> {
+  const revisionIds = new Set(heads)
+  for (const revisionId of revisionIds) {
+    const revision = await posts.revisionAt(id, revisionId).catch(ignoreStoreError)
+    if (revision === undefined || revision.fields.body === body) return true
+    for (const parent of revision.parents) revisionIds.add(parent)
+  }
+  return false
+}
+
 export const workingCopies: Workload = defineWorkload(weights, async (fixture) => {
   const { client, token, world } = fixture
   const post = new SharedPost(fixture, (await createPost(client, token, 'working-copy')).id)
@@ -231,23 +248,29 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
           what: 'an edit',
           mayReject: ({ status }: HttpResponse) => status === 409 && discards > 0,
         }
-        const saved = await saveFromTab(actor, post.id, tab, (shown) => {
+        let heads: readonly string[] = []
+        const saved = await saveFromTab(actor, post.id, tab, async (shown) => {
           for (const word of findMarkers([shown.body, shown['tags']].join()))
             post.submitted.add(word)
           post.submittedVersions.add(shown.copy)
-          const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
-          return actor.sendUntracked(post.request(form), guarantee)
+          const response = await submitAndConfirm(
+            (request) => actor.sendUntracked(request, guarantee),
+            post.request({ ...shown, do: 'keep', audience: 'web' }),
+          )
+          heads =
+            /ringpost_seen=\w+\.([\w.]+)/
+              .exec(response?.cookies['cookie'] ?? '')?.[1]
+              ?.split('.') ?? []
+          return response
         })
         if (saved === undefined) return
-        const stored = await actor.store(({ posts }) =>
-          posts.revision(post.id, saved.revision).catch(ignoreStoreError),
-        )
         // A save stores nothing if its author has already saved a later version.
         const mayBeSuperseded = [...post.submittedVersions].some(
           (each) => each !== saved.copy && includesVersion(each, saved.copy),
         )
         actor.report.require(
-          (stored?.body ?? saved.body) === saved.body || mayBeSuperseded,
+          mayBeSuperseded ||
+            (await actor.store((blog) => mayHaveSaved(blog, post.id, heads, saved.body))),
           'durability',
           'a save stores exactly the text that was shown',
           `The save by ${actor.label} stored different text than its editor showed.`,

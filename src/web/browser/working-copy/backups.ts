@@ -19,7 +19,7 @@ export interface Backup {
   readonly content: DocumentUpdate[] | LegacyBackup
 }
 
-/** A backup written by the editor of an earlier release. It is uploaded as a private draft. */
+/** A backup of form fields, stored under a `ringpost text` key. It is uploaded as a private draft. */
 interface LegacyBackup {
   readonly typed: Fields
   readonly was: string
@@ -83,14 +83,7 @@ async function upload(writer: string, backup: Backup): Promise<void> {
     }
   } else {
     const { typed, was, held, version = randomHex(64) } = content
-    await postForm(`/admin/posts/${postId}/typing`, {
-      ...typed,
-      was,
-      held,
-      version,
-      writer,
-      left: '1',
-    })
+    await postForm(`/admin/posts/${postId}/typing`, { ...typed, was, held, version, writer })
   }
   removeBackup(backup)
 }

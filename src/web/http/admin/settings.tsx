@@ -63,7 +63,7 @@ interface SettingsState {
   readonly hashes: ShownHashes
   /** The comment origins as they were first shown. Each is added or removed separately. */
   readonly seenOrigins: readonly string[]
-  readonly displayedVersion: string | undefined
+  readonly displayedVersion: string
   /** Changes that would have replaced a value that the form did not display. */
   readonly skipped?: Submitted
   readonly errors?: FieldErrors

@@ -51,7 +51,7 @@ async function get(url: string): Promise<string> {
 const readSaved = async () => (await blog.posts.read(post.id))?.canonicalUrl
 const openForm = async (url = path) => sentForm(await (await ann.get(url)).text(), 'id="writing"')
 
-/** @param changes - null removes a field, as in the form of an earlier release. */
+/** @param changes - null removes a field. */
 async function update(changes: Readonly<Record<string, string | null>>): Promise<Response> {
   const form = await openForm()
   form.set('do', 'keep')
@@ -171,7 +171,7 @@ describe('the canonical URL is unchanged by', () => {
   test.each([
     ['with its document', {}],
     ['without its document', { displayed: null }],
-    ['without a working copy', { copy: null }],
+    ['without a working copy', { copy: '' }],
   ])('a form that lacks it, %s', async (_, source) => {
     await update({ body: 'First.' })
     await update({ ...source, body: 'Second.', canonicalUrl: null })

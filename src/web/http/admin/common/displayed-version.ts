@@ -12,9 +12,8 @@ const revisionsSearched = 20
 
 const strictness = { published: 0, draft: 1, deleted: 2 } as const
 
-/** @returns undefined for a page that an older server rendered. */
-export const readDisplayedVersion = (form: URLSearchParams): string | undefined =>
-  form.get('seen') ?? undefined
+/** A form without a version has seen no retraction. */
+export const readDisplayedVersion = (form: URLSearchParams): string => form.get('seen') ?? ''
 
 export const toPostsVersion = (posts: readonly Pick<PostView, 'revision'>[]): string =>
   toVersion(posts.flatMap(getHeads))

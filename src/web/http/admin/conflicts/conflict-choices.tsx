@@ -144,8 +144,6 @@ interface ConflictProps {
   readonly postId: string
   readonly post: PostView | undefined
   readonly conflict: EditConflict
-  /** Where the buttons submit the form, if not to its own URL. */
-  readonly formAction?: string
 }
 
 function Explanation({ postId, post, conflict }: ConflictProps): Child {
@@ -174,7 +172,6 @@ export function ConflictChoices(props: ConflictProps): Child {
         name="resolve"
         value={JSON.stringify(action)}
         id={id}
-        formaction={props.formAction}
         aria-describedby={describedBy}
       >
         {label}

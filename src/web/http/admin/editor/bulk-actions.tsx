@@ -204,13 +204,6 @@ async function readForPublishing(
   const target = await readTarget(context, [id, { status: 'published' }, displayedVersion])
   if (target?.post === undefined || target.isSkipped) return target
   const { post } = target
-  // Without a version, only the list of deleted posts is known to have displayed a deletion.
-  if (
-    displayedVersion === undefined &&
-    post.status === 'deleted' &&
-    context.c.req.query('shelf') !== 'deleted'
-  )
-    return { post, isSkipped: true }
   const { current, copy } = await readCurrentContent(context.web, post, { isStrict: true })
   if (current.title.trim() === '') return { ...target, isUntitled: true }
   if (copy === undefined) return target
@@ -294,7 +287,7 @@ async function changeEach(
   undo.push(...autosaved)
   failed += results.filter((saved) => saved === undefined).length
   // The response to a repeated confirmation also counts the posts that the first one published.
-  const repeated = (readPlan(context) ?? []).filter(({ id }) =>
+  const repeated = readPlan(context).filter(({ id }) =>
     targets.some((target) => target?.post?.id === id && target.post.status === 'published'),
   )
   const deferred = saves.filter(({ post }, at) => post === undefined && results[at] !== undefined)

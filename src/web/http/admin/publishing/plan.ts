@@ -49,9 +49,8 @@ export type Plan = readonly PlannedPost[]
 export const sealPlan = ({ web }: AdminContext, plan: Plan): string =>
   seal(purpose, plan, web.config.secret)
 
-/** @returns undefined if the form has none, as on the step of an older server. An invalid plan approves no post. */
-export function readPlan({ web, field }: AdminFormContext): Plan | undefined {
-  if (field('plan') === '') return undefined
+/** A missing or invalid plan approves no post. */
+export function readPlan({ web, field }: AdminFormContext): Plan {
   return (openSealed(purpose, field('plan'), web.config.secret) as Plan | undefined) ?? []
 }
 
@@ -111,7 +110,7 @@ export function isPublishedSinceStep(
   context: AdminFormContext,
   posts: readonly Consequences[],
 ): boolean {
-  const [planned, ...others] = readPlan(context) ?? []
+  const [planned, ...others] = readPlan(context)
   const [current] = posts
   if (planned === undefined || others.length > 0 || current?.save.post === undefined) return false
   if (!isPublic(current.save.post, context.web.clock.nowMs())) return false

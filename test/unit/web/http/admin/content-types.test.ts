@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { sentForm } from '../../../../support/sent-form.ts'
+import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 let app: TestApp
@@ -158,7 +158,7 @@ describe('the content types page', () => {
     expect((await app.blog.settings()).kinds).toEqual([])
     const html = await read(`/admin/posts/${post.id}`)
     expect(html).toContain('this content type has been removed')
-    const form = { was: post.revision, writer: 'ann', kind: 'recipe', title: 'Good soup' }
+    const form = { was: post.revision, copy: '', writer: 'ann', kind: 'recipe', title: 'Good soup' }
     await send(`/admin/posts/${post.id}`, form)
     expect(await app.blog.posts.read(post.id)).toMatchObject({ title: 'Good soup', data })
   })
@@ -172,18 +172,21 @@ describe('a post with a custom content type', () => {
     title: 'Soup',
     zone: 'UTC',
     do: 'publish',
-    confirmed: 'form',
+    copy: '',
   }
 
   test('exposes its fields in the page, JSON-LD, feed and API', async () => {
     await addStarterType('recipe')
     const id = app.blog.posts.freshId()
-    const saved = await send(`/admin/posts/${id}`, {
+    const step = await send(`/admin/posts/${id}`, {
       ...form,
       'data.recipe.cookTime': '20',
       'data.recipe.recipeIngredient': 'a leek\r\n\r\n <b>salt</b> \r\n',
       'data.event.location': 'not of this kind',
     })
+    const saved = await confirmIfAsked(step, (fields) =>
+      send(`/admin/posts/${id}`, Object.fromEntries(fields)),
+    )
     expect(saved.status).toBe(303)
     const page = await read('/posts/soup')
     expect(page).toContain('<dt>Cook time (minutes)</dt><dd dir="auto">20</dd>')
@@ -225,6 +228,7 @@ describe('a post with a custom content type', () => {
     await send(`/admin/posts/${post.id}`, {
       ...{
         was: post.revision,
+        copy: '',
         writer: 'ann',
         kind: 'event',
         title: 'Party',

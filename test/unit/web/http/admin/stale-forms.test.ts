@@ -8,7 +8,7 @@ import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { changeProfile } from '../../../../support/change-account.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { realClock } from '../../../../support/real-clock.ts'
-import { sentForm } from '../../../../support/sent-form.ts'
+import { bulkPublishForm, sentForm } from '../../../../support/sent-form.ts'
 import { addFromLibrary, sendAs, severalSites, signIn } from '../../../../support/several-sites.ts'
 import {
   plainText,
@@ -92,7 +92,7 @@ describe('bulk actions on posts', () => {
 
   test('only a list that displays a deleted post restores it', async () => {
     const { blog, post, open, submit, undo } = await setUp('draft')
-    const published = await submit('/admin/posts', { 'post[]': post.id, do: 'published' })
+    const published = await submit('/admin/posts', await bulkPublishForm(blog, post.id))
     const fields = { every: post.id, do: 'draft' }
     const unpublish = await open('/admin/posts', 'post[]', fields)
     await blog.posts.save(post.id, { status: 'deleted' }, byBen)

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { confirmIfAsked } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, confirmIfAsked } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 
 let app: TestApp
@@ -83,7 +83,7 @@ test.each(['draft', 'published'] as const)(
       { title: 'Next', status, publishedAt: '2999-01-01' },
       { by: 'ed' },
     )
-    const done = await submit({ every: post.id, do: 'published' })
+    const done = await submit(await bulkPublishForm(app.blog, post.id))
     const html = await (await app.get(location(done), headers)).text()
     expect(html).toContain('1 post is scheduled')
     expect(html).not.toContain('No posts were updated')

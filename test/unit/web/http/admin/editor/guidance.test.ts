@@ -18,7 +18,7 @@ const publish = async (body: string, accept = 'text/html'): Promise<string> =>
   (
     await app.form(
       `/admin/posts/${app.blog.posts.freshId()}`,
-      { title: 'Rye', body, do: 'publish', was: '' },
+      { title: 'Rye', body, do: 'publish', was: '', copy: '' },
       { ...session, accept },
     )
   ).text()

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
 import { OperationError } from '../../../../../../src/common/errors.ts'
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
-import { sentForm } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 
 type Fields = Record<string, string>
@@ -115,8 +115,10 @@ test.each(['draft', 'delete'])(
     const bens = await (await openTab('ben'))({ body: withPhone })
     const anns = await (await openTab('ann'))({ body: `${withPhone} Stir.` })
     await submit({ ...bens, do: his }, 'ben')
-    await submit({ ...anns, do: 'publish', confirmed: 'form' })
-    expect((await readPost()).status).toBe('draft')
+    await confirmIfAsked(await submit({ ...anns, do: 'publish' }), (step) =>
+      submit(Object.fromEntries(step)),
+    )
+    expect((await readPost()).status).toBe(his === 'draft' ? 'draft' : 'deleted')
   },
 )
 
@@ -306,7 +308,11 @@ describe('an open overlap', () => {
     const step = await submit({ ...(await openForm()), do: 'publish' })
     await submit({ ...(await editPrice()), store: 'yes' })
     expect((await confirm(step)).headers.get('location')).toContain('?blocked')
-    const bulk = await app.form('/admin/posts', { every: id, do: 'published' }, sessions['ann'])
+    const bulk = await app.form(
+      '/admin/posts',
+      await bulkPublishForm(app.blog, id),
+      sessions['ann'],
+    )
     const list = await app.get(bulk.headers.get('location')!, sessions['ann'])
     expect(await list.text()).toContain('was not published because it has an edit conflict')
     expect((await readPost()).status).toBe('draft')
@@ -353,7 +359,7 @@ describe('an unused footnote', () => {
 
   async function publishInList(): Promise<void> {
     const send = (fields: Fields) => app.form('/admin/posts', fields, sessions['ann'])
-    await send(await readForm(await send({ do: 'published', 'post[]': id }), 'publish-step'))
+    await send(await readForm(await send(await bulkPublishForm(app.blog, id)), 'publish-step'))
   }
 
   const update = async (text = typed) =>
@@ -380,13 +386,13 @@ describe('an unused footnote', () => {
     ['the editor', typeInTab, expectOnlyInCopy],
     ['a form without JavaScript', typeInForm, expectOnlyInCopy],
     [
-      'a form of 0.2.0',
+      'a form without its document',
       async () => ({ ...(await typeInForm()), displayed: '' }),
       expectOnlyInSnapshot,
     ],
     [
-      'a form of 0.1.0',
-      async () => ({ title: 'Post', body: typed, was: (await readPost()).revision }),
+      'a form without a version',
+      async () => ({ title: 'Post', body: typed, was: (await readPost()).revision, copy: '' }),
       expectOnlyInSnapshot,
     ],
   ])('in %s', (source, type, expectKept) => {
@@ -403,7 +409,7 @@ describe('an unused footnote', () => {
         'publish-step',
       )
       for (const each of [step, step]) expect((await submit(each)).status).toBe(303)
-      await (source === 'a form of 0.1.0' ? expectOnlyInSnapshot() : expectOnlyInCopy())
+      await (source === 'a form without a version' ? expectOnlyInSnapshot() : expectOnlyInCopy())
     })
   })
 

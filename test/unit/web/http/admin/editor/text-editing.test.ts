@@ -1,7 +1,7 @@
 /** The editor's text operations. */
 
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import {
   insertFootnote,
@@ -13,8 +13,8 @@ import {
 import { nextMarker } from '../../../../../../src/web/browser/markdown/lists.ts'
 import { countWords, WordCounter } from '../../../../../../src/web/browser/markdown/word-count.ts'
 import { findChange } from '../../../../../../src/web/browser/shared/text-change.ts'
-import type { Patch } from '../../../../../../buckets/text/patches.ts'
-import { computePatches } from '../../../../../../src/web/http/admin/editor/text-patches.ts'
+import { splitLines, stepsMax } from '../../../../../../buckets/text/hunks.ts'
+import { refinePatch, type Patch } from '../../../../../../buckets/text/patches.ts'
 import { maskNewLabels } from '../../../../../support/headless-editor.ts'
 
 const replay = (text: string, patches: readonly Patch[]): string =>
@@ -22,36 +22,6 @@ const replay = (text: string, patches: readonly Patch[]): string =>
 
 const line = fc.constantFrom('', 'a', 'b', 'one two', 'one too', '😀', '😁', '    code')
 const text = fc.array(line, { maxLength: 12 }).map((lines) => lines.join('\n'))
-
-describe('text patches', () => {
-  test('turn the submitted text into the stored text', () => {
-    fc.assert(
-      fc.property(text, text, (sent, stored) => {
-        expect(replay(sent, computePatches(sent, stored))).toBe(stored)
-      }),
-    )
-  })
-
-  test('never split a surrogate pair', () => {
-    fc.assert(
-      fc.property(text, text, (sent, stored) => {
-        for (const [from, to, put] of computePatches(sent, stored)) {
-          expect(put).not.toMatch(/\p{Surrogate}/u)
-          expect(sent.slice(from, to)).not.toMatch(/\p{Surrogate}/u)
-        }
-      }),
-    )
-  })
-
-  test('cover only the changed characters', () => {
-    const sent = 'one\ntwo\nthree\nfour\n'
-    expect(computePatches(sent, 'one\n2wo\nthree\nfour more\n')).toEqual([
-      [4, 5, '2'],
-      [18, 18, ' more'],
-    ])
-    expect(computePatches(sent, sent)).toEqual([])
-  })
-})
 
 test('findChange turns one text into another without splitting a surrogate pair', () => {
   fc.assert(
@@ -77,7 +47,10 @@ test('the incremental word count equals a complete recount', () => {
     fc.property(fc.array(text), (versions) => {
       const counter = new WordCounter('')
       for (const [index, version] of versions.entries()) {
-        const patches = computePatches(versions[index - 1] ?? '', version)
+        const before = versions[index - 1] ?? ''
+        const patches = refinePatch(splitLines, before, [0, before.length, version], {
+          steps: stepsMax,
+        })
         counter.apply(patches.map(([from, to, insert]) => ({ from, to, insert })))
         expect(counter.total).toBe(countWords(version))
       }

@@ -11,7 +11,7 @@ import {
   runTestExport,
   runTestRestore,
 } from '../../../../../support/round-trip.ts'
-import { confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 
 type Fields = Record<string, string>
@@ -82,7 +82,7 @@ describe.each([
   test('keeps its kind when its working copy is published from the list', async () => {
     await createEvent({ kind, status: 'draft' })
     await submit(await fillEditor({ body: 'Rides.', store: 'yes' }))
-    await submit({ 'post[]': id, do: 'published' }, '/admin/posts')
+    await submit(await bulkPublishForm(app.blog, id), '/admin/posts')
     expect(await readItem()).toMatchObject({ ...kept, body: 'Rides.', status: 'published' })
   })
 

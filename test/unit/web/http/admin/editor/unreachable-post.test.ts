@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { blogOn } from '../../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
-import { sentForm } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, sentForm } from '../../../../../support/sent-form.ts'
 import { createBlogServer, writerAt } from '../../../../../support/writers.ts'
 
 /** Ana opens her post on side A. Side B has the accounts, but no replica of the post. */
@@ -110,10 +110,7 @@ test('discarding the changes to an unreachable post fails instead of emptying it
 test('bulk Publish skips a draft whose working copy may be unreachable', async () => {
   const { sides, ana } = await setUp('editor')
   const { post } = await sides.b.posts.create({ title: 'Outline' }, { by: 'ana' })
-  const response = await ana.post(
-    '/admin/posts',
-    new URLSearchParams({ 'post[]': post.id, do: 'published' }),
-  )
+  const response = await ana.post('/admin/posts', await bulkPublishForm(sides.b, post.id))
   expect(response.status).toBe(303)
   expect((await sides.b.posts.read(post.id))?.status).toBe('draft')
 })

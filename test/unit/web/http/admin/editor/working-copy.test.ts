@@ -7,7 +7,12 @@ import type {
   EditorSyncResponse,
   SyncState,
 } from '../../../../../../src/common/collaboration/protocol.ts'
-import { buttonField, confirmIfAsked, sentForm } from '../../../../../support/sent-form.ts'
+import {
+  bulkPublishForm,
+  buttonField,
+  confirmIfAsked,
+  sentForm,
+} from '../../../../../support/sent-form.ts'
 import { loadSharedDocument, sharedPostId } from '../../../../../support/shared-documents.ts'
 import { openTestApp, type TestApp } from '../../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../../support/validate-html.ts'
@@ -50,8 +55,8 @@ const readForm = async (as = ann, url = path) => sentForm(await show(url, as), '
 const readPost = async () => (await app.blog.posts.read(id))!
 const editByApi = (input: PostInput) =>
   app.blog.posts.save(id, input, { ifMatch: '*', mode: 'change', by: 'api' })
-const submit = (fields: Record<string, string> | URLSearchParams, as = ann) =>
-  app.form(path, { ...Object.fromEntries(new URLSearchParams(fields)), confirmed: 'form' }, as)
+const submit = async (fields: Record<string, string> | URLSearchParams, as = ann) =>
+  confirmIfAsked(await app.form(path, fields, as), (step) => app.form(path, step, as))
 
 async function openTab(as: Session): Promise<SyncClient<EditorSyncResponse>> {
   const state = /data-sync="([^"]*)"/.exec(await show(path, as))![1]!.replaceAll('&quot;', '"')
@@ -578,7 +583,7 @@ test('text that a co-author pasted over can be restored from the history', async
 describe('a draft', () => {
   const send = (form: URLSearchParams) => app.form('/admin/posts', form, ann)
   const publishInBulk = async () =>
-    confirmIfAsked(await send(new URLSearchParams({ 'post[]': id, do: 'published' })), send)
+    confirmIfAsked(await send(new URLSearchParams(await bulkPublishForm(app.blog, id))), send)
   beforeEach(() => editByApi({ status: 'draft' }))
 
   test('is listed, previewed, duplicated and bulk-published from its working copy', async () => {
@@ -631,7 +636,7 @@ describe('a new post', () => {
   })
 
   test('can be restored from the history after it was discarded', async () => {
-    await submit({ title: 'Greeting', author: 'Cho', kind: 'post', do: 'draft' }, cho)
+    await submit({ title: 'Greeting', author: 'Cho', kind: 'post', copy: '', do: 'draft' }, cho)
     await submit({ discard: 'yes', copy: (await append(cho, 'Hello')).capture().copy }, cho)
     const revert = /snapshot=(\w+)">Discarded/.exec(await show(`${path}/history`, cho))![1]!
     const html = await show(`${path}/changes?snapshot=${revert}`, cho)
@@ -648,7 +653,9 @@ describe('a new post', () => {
     for (const page of ['', '/changes', '/history'])
       expect((await app.get(path + page, cho)).status).toBe(403)
     expect((await submit({ discard: 'yes', copy }, cho)).status).toBe(403)
-    expect((await submit({ title: 'Mine', kind: 'post', do: 'draft' }, cho)).status).toBe(403)
+    expect((await submit({ title: 'Mine', kind: 'post', copy: '', do: 'draft' }, cho)).status).toBe(
+      403,
+    )
   })
 })
 
@@ -696,12 +703,10 @@ describe('the sync endpoint', () => {
   test('rejects users who lack or have lost access to the post', async () => {
     const sync = JSON.stringify((await append(ben, ' Secret')).closingRequest())
     await app.blog.authors.setRole('ben', 'author', 'ann')
-    for (const page of ['/sync', '/together']) {
-      const responses = [ben, cho, { ...ann, cookie: '' }].map((as) =>
-        app.form(path + page, { sync }, { ...as, ...json }),
-      )
-      expect((await Promise.all(responses)).map(({ status }) => status)).toEqual([401, 403, 401])
-    }
+    const responses = [ben, cho, { ...ann, cookie: '' }].map((as) =>
+      app.form(`${path}/sync`, { sync }, { ...as, ...json }),
+    )
+    expect((await Promise.all(responses)).map(({ status }) => status)).toEqual([401, 403, 401])
   })
 
   test.each([
@@ -725,13 +730,5 @@ describe('the sync endpoint', () => {
       { ...ben, ...json },
     )
     expect(await show(path)).toContain('Unpublished changes by Ben')
-  })
-
-  test('at the legacy URL tells tabs running an earlier release to stop syncing', async () => {
-    const response = await app.form(`${path}/together`, {}, { ...ann, ...json })
-    expect(await response.json()).toMatchObject({
-      revision: (await readPost()).revision,
-      shared: { isFull: true },
-    })
   })
 })

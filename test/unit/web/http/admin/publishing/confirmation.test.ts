@@ -9,7 +9,7 @@ import { apiToken } from '../../../../../support/app-client.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../../support/partitioned-blogs.ts'
 import { realClock } from '../../../../../support/real-clock.ts'
-import { sentForm } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, sentForm } from '../../../../../support/sent-form.ts'
 import { plainText, writerAt, type Server, type Writer } from '../../../../../support/writers.ts'
 
 let riak: ReturnType<typeof memoryRiak>
@@ -208,7 +208,7 @@ describe('the publish step', () => {
     const ids = [await create(), await create()] as const
     const step = await submit(
       '/admin/posts',
-      new URLSearchParams({ do: 'published', every: ids.join(' ') }),
+      new URLSearchParams(await bulkPublishForm(blog, ...ids)),
     )
     await blog.posts.save(ids[0], { title: 'Changed' }, { ifMatch: '*', mode: 'change', by: 'ada' })
     const again = await step.confirm({ audience: 'web' })

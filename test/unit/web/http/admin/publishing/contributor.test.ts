@@ -4,7 +4,7 @@ import type { Blog, PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { appToken, metaWeblogClient, micropubClient } from '../../../../../support/app-client.ts'
 import type { MemoryRiakKv } from '../../../../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../../../../support/open-blog.ts'
-import { sentForm } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, sentForm } from '../../../../../support/sent-form.ts'
 import { splitOff } from '../../../../../support/partitioned-blogs.ts'
 import {
   createBlogServer,
@@ -44,7 +44,7 @@ describe('a contributor', () => {
     const ada = await writerAt(server, blog, 'ada')
     expect(await readPage(ada, '/admin')).toContain('Posts awaiting review: 1')
     expect(plainText(await readPage(ada, '/admin/posts?shelf=review'))).toContain('Bread')
-    await submitAndConfirm(ada, '/admin/posts', { do: 'published', every: id })
+    await submitAndConfirm(ada, '/admin/posts', await bulkPublishForm(blog, id))
     expect(await blog.posts.read(id)).toMatchObject({ status: 'published' })
     expect(await blog.posts.read(id)).not.toHaveProperty('inReview')
   })
@@ -52,7 +52,7 @@ describe('a contributor', () => {
   test('cannot publish from the editor, in bulk, from the history or by crossposting', async () => {
     const { id, revision } = await create({ status: 'published' })
     const was = (await blog.posts.save(id, { status: 'deleted' }, byEditor))!.post.revision
-    const form = { title: 'Bread', kind: 'post', do: 'publish', confirmed: 'form', audience: 'web' }
+    const form = { title: 'Bread', kind: 'post', do: 'publish', copy: '', audience: 'web' }
     for (const [path, fields] of [
       [`/admin/posts/${blog.posts.freshId()}`, form],
       [`/admin/posts/${id}`, { ...form, was }],
@@ -80,6 +80,7 @@ describe('a contributor', () => {
           body: 'Unreviewed text',
           kind: 'post',
           was,
+          copy: '',
           do: action,
         })
         expect([action, response.status]).toEqual([action, 403])

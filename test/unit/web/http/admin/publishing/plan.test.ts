@@ -8,7 +8,7 @@ import type { Blog, PostInput } from '../../../../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../../../../src/common/collaboration/client.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../../support/open-blog.ts'
 import { patientClock } from '../../../../../support/patient-clock.ts'
-import { sentForm } from '../../../../../support/sent-form.ts'
+import { bulkPublishForm, sentForm } from '../../../../../support/sent-form.ts'
 import { plainText, writerAt, type Server, type Writer } from '../../../../../support/writers.ts'
 
 type Fields = Record<string, string>
@@ -84,8 +84,8 @@ const openForm = async (id: string): Promise<Fields> =>
 const press = (id: string, form: Fields) => submit(`/admin/posts/${id}`, { do: 'publish', ...form })
 const publish = async (id: string, fields: Fields = {}) =>
   press(id, { ...(await openForm(id)), ...fields })
-const publishAll = (...ids: string[]) =>
-  submit('/admin/posts', { do: 'published', every: ids.join(' ') })
+const publishAll = async (...ids: string[]) =>
+  submit('/admin/posts', await bulkPublishForm(blog, ...ids))
 
 const follow = async ({ location }: { location: string }) =>
   plainText(await (await ada.get(location)).text())
@@ -295,12 +295,10 @@ describe('the editor’s publish step', () => {
     expect((await blog.posts.revisions(id, { limit: 9 }))?.revisions).toHaveLength(1)
   })
 
-  test('of an older server, which has no plan, is checked for removals and stores its audience', async () => {
-    const id = await create({ body: 'Call 5550199', publishedAt: inHours(5) })
-    const step = await publish(id)
-    await type(id, { body: 'Call' })
-    await (await step.confirm({ plan: '' })).confirm({ plan: '' })
-    expect(await read(id)).toMatchObject({ status: 'published', body: 'Call', webOnly: true })
+  test('publishes nothing without its plan', async () => {
+    const id = await create()
+    await (await publish(id)).confirm({ plan: '' })
+    expect(await read(id)).toMatchObject({ status: 'draft' })
   })
 })
 
