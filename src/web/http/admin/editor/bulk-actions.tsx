@@ -13,6 +13,7 @@ import { toVersion } from '../../../../../buckets/displayed-version.ts'
 import { mapConcurrent } from '../../../../common/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import { foundObject } from '../../../../common/lookup.ts'
 import { limits } from '../../../../common/limits.ts'
 import { isId } from '../../../../common/ids.ts'
 import type { PostInput, PostView, SaveOptions } from '../../../../store/blog/blog.ts'
@@ -47,6 +48,7 @@ import {
 } from '../common/displayed-version.ts'
 import { readPostName } from '../common/post-name.ts'
 import { buildInput } from './build-input.ts'
+import { findEmptyRevision } from './first-edit.ts'
 import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
 
 /** The maximum number of posts on a page of the list. */
@@ -184,12 +186,12 @@ async function readTarget(
   const isTagging = status === undefined
   if (post === 'unreachable' || (post && isTagging && (await lacksListedRevision(context, post))))
     return { post: undefined, isSkipped: false }
-  return (
-    post && {
-      post,
-      isSkipped: await reversesUnseenStatus(context.web.blog.posts, post, status, displayedVersion),
-    }
-  )
+  if (post === undefined) return undefined
+  const isSkipped =
+    (await reversesUnseenStatus(context.web.blog.posts, post, status, displayedVersion)) &&
+    // The list can show a draft before it has its empty first revision, which retracts nothing.
+    foundObject(await findEmptyRevision(context, post)) !== post.revision
+  return { post, isSkipped }
 }
 
 /**
