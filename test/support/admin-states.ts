@@ -206,7 +206,7 @@ async function createPosts({ app, as }: Fixture): Promise<Posts> {
     page: await add('page', { kind: 'page', status: 'published' }),
     clash: clash!.post,
   }
-  const typed = { fields: { title: '', body: 'Σκέψη' }, basedOn: [], replaces: [], keeps: [] }
+  const typed = { fields: { title: '', body: 'Σκέψη' }, basedOn: [], replaces: [] }
   await drafts.save(posts.freshId(), 'ann', typed)
   await drafts.save(created.draft.id, 'ann', { ...typed, basedOn: [created.draft.revision] })
   await drafts.save(created.draft.id, 'ed', { ...typed, basedOn: [created.draft.revision] })

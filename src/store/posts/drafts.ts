@@ -88,13 +88,12 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       const post = await options.source.read(postId, 'page').catch(ignoreStoreError)
       if (isErased(post)) throw new ErasedPostError(postId)
       const fields = { ...withoutMetadata(post?.merged?.view.fields ?? defaultFields), ...checked }
-      const { id, basedOn, replaces, keeps = [], mark } = save
+      const { id, basedOn, replaces } = save
       const owner = { postId, author }
       const value = await write(
         postId,
         author,
-        (before, now) =>
-          autosave(owner, before, { id, fields, basedOn, replaces, keeps, mark, ...now }),
+        (before, now) => autosave(owner, before, { id, fields, basedOn, replaces, ...now }),
         tuning,
       )
       return toDraftView(value) ?? { ...owner, versions: [] }
@@ -162,13 +161,12 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   }
 }
 
-function toDraftVersion({ id, fields, basedOn, savedAtMs, mark }: StoredVersion): DraftVersion {
+function toDraftVersion({ id, fields, basedOn, savedAtMs }: StoredVersion): DraftVersion {
   return {
     id,
     fields,
     basedOn,
     savedAt: new Date(savedAtMs).toISOString(),
-    ...(mark ? { mark } : {}),
   }
 }
 
@@ -183,13 +181,12 @@ function toDraftView(value: DraftValue): DraftView | undefined {
  * @throws InvalidInputError
  */
 function checkDraftSave(postId: string, save: DraftSave): Partial<EditableFields> {
-  const { id, fields, basedOn, replaces, keeps = [] } = save
+  const { id, fields, basedOn, replaces } = save
   const issues = new Issues()
   if (!isId(postId)) issues.add('postId', 'not a ULID')
   if (id !== undefined) checkHashes(issues, 'id', [id])
   checkHashes(issues, 'basedOn', basedOn)
   checkHashes(issues, 'replaces', replaces)
-  checkHashes(issues, 'keeps', keeps)
   const checked = checkAutosave(issues, fields)
   issues.throwIfAny()
   return checked

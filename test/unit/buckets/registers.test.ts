@@ -587,7 +587,8 @@ describe('drafts', () => {
       const replaces = value === undefined ? [] : activeAutosaves(value).map(({ id }) => id)
       const fields = { ...defaultFields, body }
       const now = { clock: at, savedAtMs: at }
-      return autosave(identity, value, { replaces, keeps: replaces, fields, basedOn: [], ...now })
+      const before = value && archiveVersions(identity, value, { versions: replaces, ...now })
+      return autosave(identity, before, { replaces, fields, basedOn: [], ...now })
     }
     let value: DraftValue | undefined
     for (let at = 1; at <= 15; at++) value = startSession(value, `sitting ${at}`, at)
