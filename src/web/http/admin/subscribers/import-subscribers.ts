@@ -2,7 +2,10 @@
 
 import { hashEmail } from '../../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../../buckets/subscribers/subscriber.ts'
-import type { SubscriberFile } from '../../../../import-export/import/csv/subscriber-csv.ts'
+import {
+  openSubscriberFile,
+  type SubscriberFile,
+} from '../../../../import-export/import/csv/subscriber-csv.ts'
 import { createLogEntry } from '../../../../import-export/import/run/import-run.ts'
 import { SourceError } from '../../../../import-export/import/source/import-source.ts'
 import { prefetch, retryWhileBusy } from '../../../../common/async.ts'
@@ -75,8 +78,6 @@ async function* selectRows(files: readonly SubscriberFile[], getsEmail: boolean)
 export async function importSubscribers({ web, c }: AdminContext): Promise<SubscriberImport> {
   const { blog, clock } = web
   const boundary = parseBoundary(c.req.raw.headers.get('content-type')) ?? ''
-  const { openSubscriberFile } =
-    await import('../../../../import-export/import/csv/subscriber-csv.ts')
   const files: SubscriberFile[] = []
   const body = await readBody(c.req.raw, filesBytesMax)
   for (const { fileName, bytes } of await parseMultipart(body, boundary)) {

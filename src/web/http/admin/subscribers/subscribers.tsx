@@ -20,6 +20,10 @@ import {
   UnreadableRecords,
 } from '../common/components.tsx'
 import { emailSetupPath } from './email-setup.tsx'
+import {
+  subscriberColumns,
+  subscriberLine,
+} from '../../../../import-export/import/csv/subscriber-csv.ts'
 import { Form } from '../../pages/form.tsx'
 import { readDisplayedVersion } from '../common/displayed-version.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
@@ -289,8 +293,6 @@ export async function exportSubscribers(context: AdminContext): Promise<Response
   const others = c.req.query('all') === undefined ? [] : (['left', 'dropped'] as const)
 
   const unread: string[] = []
-  const { subscriberColumns, subscriberLine } =
-    await import('../../../../import-export/import/csv/subscriber-csv.ts')
   const lines = [subscriberColumns]
   for (const state of ['each', 'weekly', ...others] as const) {
     for await (const each of web.blog.subscribers.list(state, undefined, unread))
