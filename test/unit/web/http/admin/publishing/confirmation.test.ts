@@ -250,18 +250,15 @@ describe('undoing a bulk Unpublish', () => {
 })
 
 describe('web only', () => {
-  test('is recorded for older versions when a post is scheduled, and can still be changed', async () => {
+  test('can be changed while a post is scheduled, even if a placeholder announcement is stored', async () => {
     const publishedAt = new Date(Date.now() + 86_400_000).toISOString()
     const id = await create({ status: 'published', webOnly: true, publishedAt })
-    await expect
-      .poll(
-        async () => {
-          const found = await riak.get({ type: 'sites', bucket: 'blog', key: newsletterKey }, {})
-          return newsletters.parse(found!.siblings[0]!.value)
-        },
-        { timeout: 30_000 },
-      )
-      .toMatchObject({ value: { posts: [{ id, isMailed: false }] } })
+    const at = { type: newsletters.type, bucket: 'blog', key: newsletterKey }
+    const { context, siblings } = (await riak.get(at))!
+    const stored = JSON.parse(Buffer.from(siblings[0]!.value).toString()) as object
+    const posts = [{ id, atMs: Date.now(), isMailed: false, isPlaceholder: true }]
+    const value = Buffer.from(JSON.stringify({ ...stored, posts }))
+    await riak.put(at, { value, contentType: 'application/json' }, { context })
     await blog.posts.save(
       id,
       { webOnly: false, publishedAt: null },
@@ -293,10 +290,10 @@ describe('web only', () => {
     expect(page).toContain(webOnly ? 'This post is web only' : 'Pending')
   })
 
-  test('is recorded with the announcements, where older versions find it', async () => {
+  test('is final once the post is public', async () => {
     const id = await create({ status: 'published', webOnly: true })
-    await blog.settle()
-    expect((await blog.newsletter.read()).posts).toMatchObject([{ id, isMailed: false }])
+    await blog.posts.save(id, { webOnly: false }, { ifMatch: '*', mode: 'change', by: 'ada' })
+    expect(await isEmailed(id)).toBe(false)
   })
 
   test.each([-60_000, 60_000])(
