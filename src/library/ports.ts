@@ -6,7 +6,7 @@ export interface StorePorts {
   readonly clock: Clock
   readonly log: Log
   /** Without it, images are served in their original size. */
-  readonly pictures?: ImageScaler
+  readonly imageScaler?: ImageScaler
   /** Called on the first search. Closing the store stops the result. */
   readonly startSearch: () => Promise<Search>
   /** Called once, after the last call has ended. */

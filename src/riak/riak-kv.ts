@@ -198,7 +198,7 @@ export interface NodeHealth {
   /** Why its last probe failed; empty while it is up. */
   readonly reason: string
   /** The node responds but is excluded, because it belongs to a different cluster. */
-  readonly isStranger?: boolean
+  readonly isForeignNode?: boolean
 }
 
 export interface RiakHealth {
@@ -209,7 +209,7 @@ export interface RiakHealth {
   /** Absent where the backend has no addresses. */
   readonly nodes?: readonly NodeHealth[]
   /** Why an embedded node's disk is not writable. Cleared by the next successful write. */
-  readonly refusal?: string
+  readonly rejectionReason?: string
 }
 
 /** A node's recent latencies in ms, measured by the client. Absent if there are too few samples. */

@@ -68,7 +68,7 @@ export interface SearchIndexerDeps {
 
 export interface SearchIndexerState extends IndexState {
   /** Whether all posts have been indexed. If `isFull`, the oldest are indexed without their text. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
   /** The number of posts written since the initial build that are not searchable yet. */
   readonly unread: number
   /** The approximate number of posts in the blog, if known. */
@@ -144,7 +144,7 @@ export class SearchIndexer {
     const unread = this.#isComplete ? this.#unread : 0
     return {
       ...this.#index,
-      isWhole: this.#isComplete && unread === 0,
+      isComplete: this.#isComplete && unread === 0,
       unread,
       archive: this.#totalPosts,
     }

@@ -47,9 +47,9 @@ describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 1
       await page.getByText('Tag added to 1 post.').waitFor()
       await checkbox.press('Space')
       await press(page, 'Unpublish')
-      await page.locator('.shelf.draft').waitFor()
+      await page.locator('.status-badge.draft').waitFor()
       await press(page, 'Undo')
-      await page.locator('.shelf.draft').waitFor({ state: 'detached' })
+      await page.locator('.status-badge.draft').waitFor({ state: 'detached' })
       expect(await fixture.readPost(id)).toMatchObject({ status: 'published', tags: ['sea'] })
       await closeContext(context)
     },

@@ -70,7 +70,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await page.click('#do-publish')
     await page.waitForSelector('#confirm')
     await page.click('#confirm')
-    await page.waitForSelector('.shelf.published')
+    await page.waitForSelector('.status-badge.published')
     await page.goto(`${fixture.url}/posts/by-fox`)
     expect(await page.$eval('.prose strong', (word) => word.textContent)).toBe('bold')
   })

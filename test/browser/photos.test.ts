@@ -57,7 +57,7 @@ describe.skipIf(!hasBrowser)('photos', { timeout: 120_000 }, () => {
     browser = await openBrowser()
     app = openTestApp({
       publicUrl: `http://127.0.0.1${basePath}`,
-      pictures: sharpImageScaler({ write: () => undefined }),
+      imageScaler: sharpImageScaler({ write: () => undefined }),
     })
     server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))

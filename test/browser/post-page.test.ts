@@ -28,8 +28,8 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
 
   beforeAll(async () => {
     browser = await openBrowser()
-    const pictures = sharpImageScaler({ write: () => undefined })
-    app = openTestApp({ publicUrl: `http://127.0.0.1${basePath}`, pictures })
+    const imageScaler = sharpImageScaler({ write: () => undefined })
+    app = openTestApp({ publicUrl: `http://127.0.0.1${basePath}`, imageScaler })
     const [wide, tall] = [await uploadPhoto(1_300, 700), await uploadPhoto(400, 600)]
     for (const [title, body] of [
       ['Ebb', `It goes.\n\n${tall}`],

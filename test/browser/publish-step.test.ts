@@ -34,7 +34,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     ;[browser, fixture] = await Promise.all([
       openBrowser(),
-      startBlogFixture({ sendLetter: () => Promise.resolve() }),
+      startBlogFixture({ sendEmail: () => Promise.resolve() }),
     ])
     const { authors, newsletter, subscribers } = fixture.blog
     await authors.add({ name: 'dora', role: 'admin', password, email: 'dora@example.org' }, 'tests')
@@ -172,7 +172,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await page.locator('#confirm:focus').press('Enter')
     await page.locator('#said:focus').getByText('Post published.').waitFor()
     await page.goBack()
-    await page.locator('.shelf.published').waitFor()
+    await page.locator('.status-badge.published').waitFor()
     await fixture.blog.newsletter.setEnabled(true, 'dora')
     await closeContext(page.context())
   })

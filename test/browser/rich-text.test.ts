@@ -89,7 +89,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     buffer = await sharp(Buffer.from(loaf)).png().toBuffer()
     ;[browser, fixture] = await Promise.all([
       openBrowser(),
-      startBlogFixture({ sendLetter: () => Promise.resolve() }),
+      startBlogFixture({ sendEmail: () => Promise.resolve() }),
     ])
     const { authors, newsletter, subscribers } = fixture.blog
     await authors.add({ name: 'dora', role: 'admin', password }, 'tests')

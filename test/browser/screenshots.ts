@@ -24,7 +24,7 @@ import { captureLab, captureSimulationReport } from './lab-screenshots.ts'
 const folder = fileURLToPath(new URL('../../.github/', import.meta.url))
 const width = 1200
 const height = 870
-const pictures = sharpImageScaler({ write: () => undefined })
+const imageScaler = sharpImageScaler({ write: () => undefined })
 const decodeVisibleImages =
   'Promise.all([...document.images].filter((each) => each.getBoundingClientRect().top < innerHeight).map((each) => each.decode()))'
 
@@ -134,14 +134,14 @@ const browser = await openBrowser()
 // Populate all blogs first, because sharp stops loading SVG once the image scaler has run.
 const themeBlogs = new Map<string, TestApp>()
 for (const name of ['quiet', 'magazine', 'workshop', 'poster', 'letter']) {
-  const each = openTestApp({ publicUrl: 'http://127.0.0.1', pictures, sendsMail: true })
+  const each = openTestApp({ publicUrl: 'http://127.0.0.1', imageScaler, sendsMail: true })
   await fillDemoBlog(each, name)
   await useFrontPage(each)
   themeBlogs.set(name, each)
 }
 const app = openTestApp({
   publicUrl: 'http://127.0.0.1',
-  pictures,
+  imageScaler,
   sendsMail: true,
   spam: { check: scriptedCheck(), mode: 'act' },
 })

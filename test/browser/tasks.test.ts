@@ -85,7 +85,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await dateField.fill(`${new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)}T09:30`)
     await press(button(page, 'Schedule').first())
     await press(page.locator('#confirm'))
-    await page.locator('.shelf.scheduled').waitFor()
+    await page.locator('.status-badge.scheduled').waitFor()
   },
   async 'Restore an earlier version'({ page, fixture, press }) {
     const post = await fixture.post({ title: 'Twice', body: 'First words.' })

@@ -39,7 +39,7 @@ async function write(page: Page, { url }: BlogFixture, picture: ImageFile): Prom
   await page.fill('#at', '2090-01-01T09:30')
   await button(page, 'Publish').first().click()
   await confirmPublication(page)
-  await page.locator('.shelf.scheduled').waitFor()
+  await page.locator('.status-badge.scheduled').waitFor()
   await page.fill('#at', '2020-01-01T09:30')
   await button(page, 'Update').first().click()
   await page.locator('#confirm').click()

@@ -60,7 +60,7 @@ export function describeSearchContract(start: StartSearch): void {
     await until(
       'the index is built',
       waitMs,
-      async () => (await search.find('the', at)).state.isWhole,
+      async () => (await search.find('the', at)).state.isComplete,
     )
     // A cold JVM can exceed the time limit of a search.
     const find = (query: string, options: Partial<SearchOptions> = {}) =>
@@ -252,7 +252,7 @@ export function describeSearchContract(start: StartSearch): void {
         .join(' ')
         .slice(0, limits.searchQueryCharsMax)
       for (const query of [longest, `"${longest}"`, 'a.'.repeat(100), '\ud800 \0'])
-        expect((await find(query)).state.isWhole).toBe(true)
+        expect((await find(query)).state.isComplete).toBe(true)
     })
   })
 

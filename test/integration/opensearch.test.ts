@@ -190,7 +190,7 @@ describe.skipIf(!hasOpenSearch)(
         alias: indexes.alias,
       })
       const stale = await until('a response', waitMs, () => later.find('otter', firstPage))
-      expect([titlesOf(stale), stale.state.isWhole]).toEqual([['A'], false])
+      expect([titlesOf(stale), stale.state.isComplete]).toEqual([['A'], false])
       await block(false)
       await waitForHits(search, 'otter', ['A', 'B'])
     })

@@ -32,7 +32,7 @@ test('the search worker builds and saves its index, and loads it on the next sta
   const machine = { clock, log: recordingLog(), threads: workerThreads(), memory: defaultMemory }
   const open = async (): Promise<Search> => {
     const search = startSearch(blog, { site: 'blog', dataFolder }, machine, () => 0)
-    await until('all posts are indexed', 60_000, () => search.state().isWhole)
+    await until('all posts are indexed', 60_000, () => search.state().isComplete)
     return search
   }
   const first = await open()

@@ -91,7 +91,7 @@ test('syndicated posts converge after edits and withdrawals on both sides of a p
     for (const name of names) {
       const { blog } = side.site(name)
       expect(await blog.jobs.verify()).toEqual([])
-      expect((await blog.adminPosts.page({ shelf: 'conflict', limit: 5 })).posts).toEqual([])
+      expect((await blog.adminPosts.page({ statusFilter: 'conflict', limit: 5 })).posts).toEqual([])
     }
   }
 })

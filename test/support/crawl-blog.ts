@@ -45,7 +45,7 @@ export async function crawlBlog(
   const log = recordingLog()
   const search = searchOn(blog, { log })
   search.start()
-  await until('the search index is complete', indexTimeoutMs, () => search.state().isWhole)
+  await until('the search index is complete', indexTimeoutMs, () => search.state().isComplete)
   const config = { publicUrl: origin, trustProxy: 0, secret: 'a secret of tests' }
   const app = createApp({ blog, clock, log, config, search })
   const questions = (options.questions ?? []).map((q) => `/search?q=${encodeURIComponent(q)}`)

@@ -28,7 +28,7 @@ export async function renderNewsletter(
     blog,
     clock: realClock(),
     log,
-    pictures: sharpImageScaler(log),
+    imageScaler: sharpImageScaler(log),
   })
   const emailFor = await createSubscriberEmails({ blog, rendered, url, secret: 'secret' }).posts([
     post,

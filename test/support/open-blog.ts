@@ -76,7 +76,7 @@ export async function blogOn(
     readonly eraseFromSearch?: BlogOptions['eraseFromSearch']
     readonly isHandoffPending?: BlogOptions['isHandoffPending']
     /** Off by default, because the real check takes a second to load. */
-    readonly judgePassword?: CheckPasswordStrength
+    readonly checkPasswordStrength?: CheckPasswordStrength
   } = {},
 ): Promise<Blog> {
   const blog = await openBlog({
@@ -85,7 +85,9 @@ export async function blogOn(
     random: seededRandom(options.seed ?? nextSeed()),
     log: options.log ?? recordingLog(),
     passwords: options.passwords ?? cheapPasswords(),
-    ...(options.judgePassword === undefined ? {} : { judgePassword: options.judgePassword }),
+    ...(options.checkPasswordStrength === undefined
+      ? {}
+      : { checkPasswordStrength: options.checkPasswordStrength }),
     site: options.site ?? 'blog',
     centre: options.centre,
     ...(options.url === undefined ? {} : { url: options.url }),

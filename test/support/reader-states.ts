@@ -77,7 +77,7 @@ function openFixture(language: string): Fixture {
     total: 0,
     isLoose: false,
     meant: undefined,
-    state: { isWhole: true, known: 0, archive: 0, unread: 0 } as SearchResponse['state'],
+    state: { isComplete: true, known: 0, archive: 0, unread: 0 } as SearchResponse['state'],
   }
   const search: Search = {
     start: () => undefined,
@@ -213,7 +213,7 @@ async function readSearch(fixture: Fixture): Promise<void> {
   const piece = [{ text: 'Λέξη', isMatch: true }]
   const results = [{ post, title: piece, text: piece }] as unknown as SearchResponse['results']
   const state = (more: object) =>
-    ({ isWhole: false, known: 3, unread: 0, ...more }) as SearchResponse['state']
+    ({ isComplete: false, known: 3, unread: 0, ...more }) as SearchResponse['state']
   const responses: Record<string, Fixture['found']> = {
     nothing: {},
     one: { results, total: 1 },

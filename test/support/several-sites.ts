@@ -59,7 +59,7 @@ export async function severalSites(
       first: { name: 'blog', url: siteUrl('blog') },
       others: () => others,
       open: ({ name }) => open(name),
-      rolesAt: (name, requested) => first.authors.sitesOf(name, requested),
+      rolesAt: (name, requested) => first.authors.listSites(name, requested),
       ask: async ({ name, url }, path) => {
         const site = sites.get(name) ?? (await start(name, sites.get('blog')?.app))
         sites.set(name, site)

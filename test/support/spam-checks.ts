@@ -47,7 +47,8 @@ export function scriptedCheck(): ScriptedCheck {
     },
     verifyKey: async () => ({ kind: 'valid' }),
     state: () => scripted.is,
-    refusal: () => (scripted.is === 'refused' ? 'Akismet does not take the key' : undefined),
+    rejectionReason: () =>
+      scripted.is === 'refused' ? 'Akismet does not take the key' : undefined,
     stop: () => undefined,
   }
   return scripted

@@ -120,7 +120,7 @@ const inactiveState: ReturnType<Search['state']> = {
   known: 0,
   bytes: 0,
   isFull: false,
-  isWhole: false,
+  isComplete: false,
   unread: 0,
   archive: undefined,
 }

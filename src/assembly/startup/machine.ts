@@ -17,8 +17,8 @@ import { limitConcurrency } from '../../common/async.ts'
 export interface Machine extends SystemPorts {
   readonly downloads: PublicWeb
   readonly passwords: Passwords
-  readonly pictures: ImageScaler
-  readonly judgePassword: CheckPasswordStrength
+  readonly imageScaler: ImageScaler
+  readonly checkPasswordStrength: CheckPasswordStrength
 }
 
 export function systemMachine(logLevel: LogLevel, memoryMb?: number): Machine {
@@ -27,8 +27,8 @@ export function systemMachine(logLevel: LogLevel, memoryMb?: number): Machine {
     ...ports,
     downloads: publicDownloads(),
     passwords: scryptPasswords(ports.random),
-    pictures: sharpImageScaler(ports.log),
-    judgePassword: createPasswordChecker(ports),
+    imageScaler: sharpImageScaler(ports.log),
+    checkPasswordStrength: createPasswordChecker(ports),
   }
 }
 

@@ -109,7 +109,7 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
   ): Promise<boolean> => {
     const { comment } = published
     if (!comment.wantsAnswers) return true
-    if (!needsConfirmation(comment, await notifications.choicesOf(comment.reader), clock.nowMs()))
+    if (!needsConfirmation(comment, await notifications.readChoices(comment.reader), clock.nowMs()))
       return true
     const message = await templates.confirmation(published)
     if (!(await trySend(published, message, comment.email, signal))) return false
@@ -125,7 +125,7 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
   ): Promise<boolean> => {
     const { answered } = published
     if (answered === undefined || !answered.wantsAnswers) return true
-    const choices = await notifications.choicesOf(answered.reader)
+    const choices = await notifications.readChoices(answered.reader)
     // The commenter may still confirm.
     if (choices.wants === undefined) return !shouldNotify(published, { ...choices, wants: true })
     if (!shouldNotify(published, choices)) return true

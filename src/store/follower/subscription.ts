@@ -225,9 +225,9 @@ export class Subscription implements ChangeSubscription {
       this.#isLateRecheckDue() ? lateMs : Infinity,
     )
     const isImported = importedMs > Math.max(0, checkpoint.importedMs ?? resumeMs)
-    const isWhole = isImported || (faultAgeMs !== undefined && this.#consumer.comparesEntries)
+    const isComplete = isImported || (faultAgeMs !== undefined && this.#consumer.comparesEntries)
     return {
-      sinceMs: isWhole === true ? 0 : Math.min(usualMs, recheckFromMs),
+      sinceMs: isComplete === true ? 0 : Math.min(usualMs, recheckFromMs),
       recheckFromMs,
       isImported,
     }

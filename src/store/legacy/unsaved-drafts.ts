@@ -14,12 +14,12 @@ export function includeUnsavedDrafts(
   workingCopies: Pick<WorkingCopies, 'listByWriter'>,
 ): AdminPostList {
   async function readUnsaved({
-    shelf,
+    statusFilter,
     by,
     viewer,
     cursor,
   }: Omit<AdminPostQuery, 'limit'>): Promise<readonly PostView[]> {
-    if (shelf !== 'draft' || cursor !== undefined) return []
+    if (statusFilter !== 'draft' || cursor !== undefined) return []
     if (viewer === undefined || (by ?? viewer) !== viewer) return []
     const page = { limit: limits.queueSearchedMax, isNew: true }
     const { copies } = await workingCopies.listByWriter(viewer, page)
@@ -37,10 +37,10 @@ export function includeUnsavedDrafts(
         .map((post) => ({ ...withoutBody(post), savedBy: '', conflicts: 0 }))
       return { ...page, posts: [...entries, ...page.posts] }
     },
-    async count(shelf, by, viewer) {
+    async count(statusFilter, by, viewer) {
       const [saved, unsaved] = await Promise.all([
-        list.count(shelf, by),
-        readUnsaved({ shelf, by, viewer }),
+        list.count(statusFilter, by),
+        readUnsaved({ statusFilter, by, viewer }),
       ])
       return { ...saved, count: saved.count + unsaved.length }
     },

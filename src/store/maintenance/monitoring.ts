@@ -21,9 +21,9 @@ const countedPostsMax = 100
 
 export async function checkHealth({ riak, cluster }: StoreCore): Promise<BlogHealth> {
   const ping = riak.ping().then(() => true)
-  const answers = (await ping.catch(ignoreStoreError)) === true
-  const { refusal } = riak.health()
-  return { answers, isSettled: answers && cluster.isSettled(), refusal }
+  const isResponding = (await ping.catch(ignoreStoreError)) === true
+  const { rejectionReason } = riak.health()
+  return { isResponding, isSettled: isResponding && cluster.isSettled(), rejectionReason }
 }
 
 function classifyRing(
@@ -43,12 +43,12 @@ export function openMonitoring(
   const { riak, site, clock, objects } = core
   return {
     status() {
-      const { up, nodes = [], refusal } = riak.health()
+      const { up, nodes = [], rejectionReason } = riak.health()
       return {
         state: up === 0 ? 'unreachable' : classifyRing(ring.state(), core.cluster.phase()),
         nodes,
         reachableNodes: up,
-        isReadOnly: refusal !== undefined,
+        isReadOnly: rejectionReason !== undefined,
       }
     },
 

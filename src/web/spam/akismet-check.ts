@@ -122,7 +122,7 @@ export function createAkismetCheck(options: {
 
     state: () => breaker.state(clock.monotonicMs()),
 
-    refusal: () => (accountProblem === '' ? undefined : accountProblem),
+    rejectionReason: () => (accountProblem === '' ? undefined : accountProblem),
 
     stop: () => calls.stop(),
   }

@@ -46,8 +46,8 @@ export interface SpamClassification {
 export interface SpamClassifier {
   /** Never throws, and resolves within `akismetCheckMs`. */
   judge(input: CommentInput, sender: CommentSender): Promise<SpamClassification>
-  /** See `SpamCheck.refusal`. */
-  refusal(): string | undefined
+  /** See `SpamCheck.rejectionReason`. */
+  rejectionReason(): string | undefined
 }
 
 export interface SpamClassifierOptions {
@@ -101,7 +101,7 @@ export function createSpamClassifier(options: SpamClassifierOptions): SpamClassi
       return { verdict, check: record }
     },
 
-    refusal: () => check.refusal?.(),
+    rejectionReason: () => check.rejectionReason?.(),
   }
 }
 

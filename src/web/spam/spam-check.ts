@@ -49,7 +49,7 @@ export interface SpamCheck {
    */
   state(): CheckState
   /** Describes the account problem that makes the service reject calls, if there is one. */
-  refusal?(): string | undefined
+  rejectionReason?(): string | undefined
   /** Aborts running calls. Idempotent. */
   stop(): void
 }
@@ -60,6 +60,6 @@ export const unsetCheck: SpamCheck = {
   report: () => Promise.resolve('later'),
   verifyKey: () => Promise.resolve({ kind: 'unset' }),
   state: () => 'unset',
-  refusal: () => undefined,
+  rejectionReason: () => undefined,
   stop: () => undefined,
 }

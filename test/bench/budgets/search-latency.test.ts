@@ -8,7 +8,7 @@ test('finds a post from another server within two seconds', async () => {
   const search = searchOn(await blogOn(riak))
   onTestFinished(() => search.stop())
   search.start()
-  await until('the index is complete', 10_000, () => search.state().isWhole)
+  await until('the index is complete', 10_000, () => search.state().isComplete)
   const writer = await blogOn(riak)
   const post = { title: 'Otter', status: 'published', publishedAt: '2020-01-01T00:00:00Z' } as const
   await writer.posts.create(post, { by: 'ann' })

@@ -63,7 +63,7 @@ export class Server implements Connection {
       clock: this.clock,
       log,
       spam: { check: scriptedCheck(), mode: 'act' },
-      sendLetter: () => Promise.resolve(),
+      sendEmail: () => Promise.resolve(),
       webhookClient: { isBlocked: () => Promise.resolve(false), post: () => Promise.resolve(204) },
       config: { publicUrl, trustProxy: 0, secret, sendsMail: true },
     }))

@@ -216,7 +216,7 @@ const replyPreferences = defineSubject({
     return toMailLink(added.comment.id)
   },
   async read({ server: { blog } }) {
-    const { wants, stopped } = await blog.replyNotifications.choicesOf(reader)
+    const { wants, stopped } = await blog.replyNotifications.readChoices(reader)
     return { forThisPost: wants === true && !stopped.has(postId), forOtherPosts: wants === true }
   },
   operations: [

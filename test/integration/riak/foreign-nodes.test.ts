@@ -68,7 +68,7 @@ describe('foreign node detection', () => {
     expect(riak.health().nodes).toContainEqual({
       address: two.address,
       isDown: true,
-      isStranger: true,
+      isForeignNode: true,
       reason,
     })
     expect(lines).toContainEqual({
@@ -110,7 +110,7 @@ describe('foreign node detection', () => {
     await until(
       'the node is detected as foreign',
       10_000,
-      () => riak.health().nodes?.[1]?.isStranger,
+      () => riak.health().nodes?.[1]?.isForeignNode,
     )
     const before = countPuts(one)
     await until('writes continue', 5_000, () => countPuts(one) > before + 20)
@@ -141,7 +141,7 @@ describe('foreign node detection', () => {
     setIdentity(restarted, 'd2', 'd2', { hasTypes: false })
     await until('the node is detected as foreign', 10_000, async () => {
       await riak.put(at, content)
-      return riak.health().nodes?.[1]?.isStranger
+      return riak.health().nodes?.[1]?.isForeignNode
     })
     expect(countPuts(restarted)).toBe(0)
   })

@@ -80,7 +80,7 @@ async function startServer(
 }
 
 const waitUntilIndexed = ({ search }: Server): Promise<boolean> =>
-  until('the index is complete', 10_000, () => search.state().isWhole)
+  until('the index is complete', 10_000, () => search.state().isComplete)
 
 const waitForResults = (
   running: Server,
@@ -117,7 +117,7 @@ describe('the initial search index build', () => {
     expect(running.search.state()).toMatchObject({
       posts: 40,
       known: 40,
-      isWhole: true,
+      isComplete: true,
       archive: 40,
     })
     expect(await running.find('x17')).toEqual(['Post 17'])
@@ -240,7 +240,7 @@ describe('search after a write', () => {
       const state = local.search.state()
       return state.unread > 0 && state.posts > 0 && state
     })
-    expect(behind.isWhole).toBe(false)
+    expect(behind.isComplete).toBe(false)
     expect(behind.posts + behind.unread).toBeLessThanOrEqual(300)
     await until('all are found', 15_000, () => local.search.state().posts === 300)
     await waitUntilIndexed(local)
@@ -287,7 +287,7 @@ describe('the search indexer on restart', () => {
     await until('it has caught up', 10_000, async () => (await second.find('marten')).length === 2)
     const read = new Set(second.reads)
     expect(read).toEqual(new Set([ids[7], fresh]))
-    expect(second.search.state()).toMatchObject({ posts: 41, isWhole: true })
+    expect(second.search.state()).toMatchObject({ posts: 41, isComplete: true })
   })
 
   test('loads a complete snapshot without the store', async () => {
@@ -323,7 +323,7 @@ describe('the search indexer on restart', () => {
     await until('some are read', 10_000, () => first.search.state().known >= 16)
     await first.stop()
     const known = first.search.state().known
-    expect(first.search.state().isWhole).toBe(false)
+    expect(first.search.state().isComplete).toBe(false)
     const second = await startServer(riak, { file })
     await waitUntilIndexed(second)
     expect(second.search.state().posts).toBe(100)

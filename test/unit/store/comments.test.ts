@@ -146,7 +146,7 @@ describe('ofPost while nodes are down or recovering', () => {
     await blog.comments.add(post.id, guestComment('hello'), { ...approved, postIsKnown: true })
     riak.setHealth(2, 3)
     const found = await blog.comments.ofPost(post.id, { limit: 5, all: 'found' })
-    expect(found).toMatchObject({ comments: [{ body: 'hello' }], next: null, isWhole: false })
+    expect(found).toMatchObject({ comments: [{ body: 'hello' }], next: null, isComplete: false })
     await expect(blog.comments.ofPost(post.id, { limit: 5, all: true })).rejects.toMatchObject({
       code: 'BLOG_UNSETTLED',
     })

@@ -112,7 +112,7 @@ describe('an erased post', () => {
     expect([all.total, ...all.entries.map((entry) => entry.id)]).toEqual([1, other])
     expect(await blog.listings.tags()).toEqual([{ tag: 'fish', name: 'fish', count: 1 }])
     expect(await blog.listings.months()).toMatchObject([{ count: 1 }])
-    expect((await blog.adminPosts.page({ shelf: 'deleted', limit: 9 })).posts).toEqual([])
+    expect((await blog.adminPosts.page({ statusFilter: 'deleted', limit: 9 })).posts).toEqual([])
     expect((await blog.comments.queue({ status: 'deleted', limit: 9 })).comments).toEqual([])
     expect((await blog.comments.ofPost(id, { limit: 9, all: true })).comments).toEqual([])
     expect(await blog.jobs.verify()).toEqual([])

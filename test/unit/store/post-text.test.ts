@@ -45,7 +45,11 @@ describe.each(fields)('text in %s', (name, withText) => {
 
   test('is found in the admin post list', async () => {
     const { blog, post } = await publish()
-    const page = await blog.adminPosts.page({ shelf: 'published', find: 'catamaran', limit: 10 })
+    const page = await blog.adminPosts.page({
+      statusFilter: 'published',
+      find: 'catamaran',
+      limit: 10,
+    })
     expect(page.posts).toMatchObject([{ id: post.id }])
   })
 

@@ -219,7 +219,7 @@ describe('saving and reading posts', () => {
     await expect(blog.posts.read('01HZ0000000000000000000000')).rejects.toMatchObject(unsettled)
     await expect(blog.posts.bySlug('none')).rejects.toMatchObject(unsettled)
     await expect(page).rejects.toMatchObject(unsettled)
-    await expect(blog.health()).resolves.toEqual({ answers: true, isSettled: false })
+    await expect(blog.health()).resolves.toEqual({ isResponding: true, isSettled: false })
   })
 
   test('a post with a newer schema is reported as unreadable and not overwritten', async () => {

@@ -30,7 +30,7 @@ async function start() {
   onTestFinished(stop)
   const count = async (word: string): Promise<number> => {
     await group.advance(3_000)
-    while (!search.state().isWhole) await group.advance(250)
+    while (!search.state().isComplete) await group.advance(250)
     return (await group.run(search.find(word, { offset: 0, limit: 10 }))).total
   }
   return { ...running, stop, count }

@@ -710,7 +710,7 @@ describe('with Riak security enabled', () => {
         { kind: 'fail', error: denial },
       )
       const { blog, events } = await open()
-      const diagnose = () => assessSettled({ answers: true, ...blog.ring.state() })
+      const diagnose = () => assessSettled({ isResponding: true, ...blog.ring.state() })
       await advance(minuteMs)
       expect(events().filter((event) => /denies|preflists/.test(event))).toEqual([
         'Riak denies the ring probes',

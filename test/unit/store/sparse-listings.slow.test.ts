@@ -157,7 +157,7 @@ describe('a listing of posts', () => {
       expect(await read({ limit: 3 })).toEqual(remaining.slice(0, 3))
     }
     expect(toIds((await blog.listings.query({ limit: 3 })).posts)).toEqual(remaining.slice(0, 3))
-    const admin = await blog.adminPosts.page({ shelf: 'published', limit: 6 })
+    const admin = await blog.adminPosts.page({ statusFilter: 'published', limit: 6 })
     expect(toIds(admin.posts).sort()).toEqual(remaining.toSorted())
   })
 

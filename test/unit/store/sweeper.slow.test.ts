@@ -204,10 +204,10 @@ describe('the sweeper', () => {
     await removeIndex(riak, { type: 'posts', bucket: 'blog', key: post.id }, 'desk_bin')
     clock.advance(30 * 86_400_000)
     const blog = await open()
-    expect((await blog.adminPosts.page({ shelf: 'draft', limit: 5 })).posts).toEqual([])
+    expect((await blog.adminPosts.page({ statusFilter: 'draft', limit: 5 })).posts).toEqual([])
     blog.sweeper.start()
     await advance(clock, 10_000)
-    expect((await blog.adminPosts.page({ shelf: 'draft', limit: 5 })).posts).toHaveLength(1)
+    expect((await blog.adminPosts.page({ statusFilter: 'draft', limit: 5 })).posts).toHaveLength(1)
   })
 
   test('completes the writes of another, crashed server within two minutes', async () => {

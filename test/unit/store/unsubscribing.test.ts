@@ -47,7 +47,7 @@ test('opting out of reply notifications wins over a concurrent opt-in with a lat
   await replyNotifications.choose(reader, 'none', undefined)
   await other.replyNotifications.choose(reader, 'mail', 'A')
   await heal()
-  const { wants, stopped } = await replyNotifications.choicesOf(reader)
+  const { wants, stopped } = await replyNotifications.readChoices(reader)
   expect([wants, [...stopped.keys()]]).toEqual([false, ['A']])
   const after = await replyNotifications.choose(reader, 'mail', 'A')
   expect([after.wants, after.stopped.size]).toEqual([true, 0])
@@ -70,7 +70,7 @@ test.each([false, true])(
     const readAll = () =>
       Promise.all([
         subscribers.read(reader),
-        replyNotifications.choicesOf(reader),
+        replyNotifications.readChoices(reader),
         newsletter.read(),
       ])
     await optOut()

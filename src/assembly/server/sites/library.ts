@@ -25,7 +25,7 @@ export interface LibraryOptions {
   readonly others: () => readonly OtherSite[] | undefined
   /** Opens a site's blog without starting background work. */
   readonly open: (site: OtherSite) => Promise<Blog>
-  readonly rolesAt: Blog['authors']['sitesOf']
+  readonly rolesAt: Blog['authors']['listSites']
   readonly ask: Library['ask']
   readonly clock: Clock
 }
@@ -67,7 +67,7 @@ export function openLibrary(options: LibraryOptions): Library {
     open: getBlog,
     ask,
 
-    async sitesOf(account) {
+    async listSites(account) {
       const all = sites()
       const names = await roles.getOrLoad(account, () => {
         const names = all.map(({ name }) => name)

@@ -25,7 +25,7 @@ export async function discardPageCopies(
   try {
     const files = new Set(await readdir(join(dataFolder, 'pages')).catch(ignoreMissing))
     const withCopies = sites.filter(({ name }) => files.has(`${name}.json`))
-    if (withCopies.length === 0 || !(await blog.health()).answers) return
+    if (withCopies.length === 0 || !(await blog.health()).isResponding) return
     for (const { name } of withCopies) await rm(pageCopiesPath(dataFolder, name), { force: true })
   } catch (error) {
     log.write('warn', 'page copies of closed sites could not be deleted', { error: String(error) })

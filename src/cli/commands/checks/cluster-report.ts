@@ -85,7 +85,7 @@ async function buildReport(
     isEmbedded: store.isEmbedded,
     nodes: reported,
     members: stats.find(
-      (found, index) => found !== undefined && reported[index]?.isStranger !== true,
+      (found, index) => found !== undefined && reported[index]?.isForeignNode !== true,
     )?.members,
     transfers,
     handoff: store.isEmbedded ? { state: 'none' } : toHandoffStatus(transfers),
@@ -115,7 +115,7 @@ function describeNode(
   const times = riak.times?.().find((candidate) => candidate.address === address)
   const { node: name, version, roundTripMs } = node
   const health = riak.health().nodes?.find((candidate) => candidate.address === address)
-  const foreignFlag = health?.isStranger === true ? { isStranger: true } : {}
+  const foreignFlag = health?.isForeignNode === true ? { isForeignNode: true } : {}
   const details = { address, name, version, roundTripMs, numbers, ...foreignFlag }
   return { ...details, reads: times?.reads, writes: times?.writes }
 }

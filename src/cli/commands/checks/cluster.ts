@@ -235,8 +235,8 @@ function findSameNamePairs<T extends { readonly node: string }>(
 
 export function assessCluster(cluster: ClusterObservations): Findings {
   const { facts: all, unreachable, isOne, admin } = cluster
-  const { strangers, ours: facts } = findForeignNodes(all, admin)
-  const findings = [...assessNames(all, isOne), ...strangers]
+  const { foreignNodes, ours: facts } = findForeignNodes(all, admin)
+  const findings = [...assessNames(all, isOne), ...foreignNodes]
   const members = [...new Set(facts.flatMap(ownersSeenBy))]
   if (members.length === 0) return [...findings, reportUnknownMembership(facts)]
   const idle = facts.filter(({ node }) => !members.includes(node))
@@ -392,8 +392,11 @@ function findForeignNodes(facts: readonly ClusterFacts[], admin: string) {
   const verdicts = classifyNodes(facts.map(toRingReport))
   const ours = facts.filter((_, at) => verdicts[at] === undefined)
   const members = [...new Set(ours.flatMap((view) => ringMembers(toRingReport(view))))].sort()
-  const strangers = facts.filter((_, at) => verdicts[at] !== undefined)
-  return { ours, strangers: strangers.map((view) => reportForeignNode(view, members, ours, admin)) }
+  const foreignNodes = facts.filter((_, at) => verdicts[at] !== undefined)
+  return {
+    ours,
+    foreignNodes: foreignNodes.map((view) => reportForeignNode(view, members, ours, admin)),
+  }
 }
 
 function reportForeignNode(

@@ -29,7 +29,7 @@ export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
 }
 
 interface SettledFacts {
-  readonly answers: boolean
+  readonly isResponding: boolean
   readonly isSettled: boolean
   readonly denial?: string | undefined
   readonly isRebalancing?: boolean
@@ -40,7 +40,7 @@ interface SettledFacts {
 
 /** Whether a node is down, or was in the last minutes. */
 export function assessSettled(facts: SettledFacts): Findings {
-  if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
+  if (!facts.isResponding) return [wrong('the store is unreachable', 'see the node findings')]
   if (facts.denial !== undefined) {
     const advice = 'run: npx ringpost riak bucket-types | cluster/grants.sh USER --apply'
     return [wrong(`Riak denies the ring probes: ${facts.denial}`, advice)]

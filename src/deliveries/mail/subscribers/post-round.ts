@@ -144,13 +144,13 @@ export class PostRound {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
       // This detects a second holder, as after a partition.
-      this.#hasLease &&= await newsletter.postWork.acquire()
+      this.#hasLease &&= await newsletter.postLease.acquire()
       await this.#saveState()
       await this.#saveCounts()
       const { isOn, posts, isConfirmed } = await newsletter.lookUp()
       this.#isStopped ||= !isOn
       const schedule = await readSchedule(this.#options, posts)
-      return { ...schedule, isConfirmed: isConfirmed && (await newsletter.postWork.confirm()) }
+      return { ...schedule, isConfirmed: isConfirmed && (await newsletter.postLease.confirm()) }
     })
   }
 

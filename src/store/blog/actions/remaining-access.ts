@@ -70,7 +70,9 @@ export async function findRemainingPreviews(
 ): Promise<RemainingPreviews> {
   const query = { by: scope === 'own' ? name : undefined, limit: limits.previewResetPostsMax }
   const pages = await Promise.all(
-    (['draft', 'scheduled'] as const).map((shelf) => blog.adminPosts.page({ ...query, shelf })),
+    (['draft', 'scheduled'] as const).map((statusFilter) =>
+      blog.adminPosts.page({ ...query, statusFilter }),
+    ),
   )
   const postIds = await mapConcurrent(
     pages.flatMap(({ posts }) => posts),

@@ -156,7 +156,7 @@ export const readers: Workload<World> = defineWorkload(
           report.requireAspect(reader, 'reader is subscribed', subscribed.includes(reader.name))
           report.requireAspect(reader, 'email address is stored', stored.includes(reader.name))
           const choices = await observer.findInStore(({ replyNotifications }) =>
-            replyNotifications.choicesOf(reader.key),
+            replyNotifications.readChoices(reader.key),
           )
           report.requireAspect(reader, 'reader gets reply email', choices?.wants === true)
           const erasures = reader.history.retractions('email address is stored')

@@ -99,7 +99,7 @@ async function readDashboard(context: AdminContext) {
         : []),
       ...toAlert(messages.pendingComments, waiting, '/admin/comments'),
       ...site,
-      ...(web.sendLetter !== undefined && signedIn.account.email === ''
+      ...(web.sendEmail !== undefined && signedIn.account.email === ''
         ? [{ message: messages.noEmail, path: accountPath }]
         : []),
     ],

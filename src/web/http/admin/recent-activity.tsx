@@ -64,7 +64,7 @@ function CommentRow({ comment }: { comment: QueuedComment }): Child {
         <bdi>{commenterName(comment, useMessages())}</bdi>
       </a>{' '}
       {status === 'pending' ? (
-        <span class="shelf scheduled">{messages.statuses.pending}</span>
+        <span class="status-badge scheduled">{messages.statuses.pending}</span>
       ) : null}
       <p dir="auto">{excerpt(text, commentExcerptChars)}</p>
       <small>
@@ -92,18 +92,21 @@ function SubscriberRow({ email, state, createdMs }: Subscriber): Child {
 }
 
 /** Editors see everyone's posts, and other users see their own. */
-async function readPosts(context: AdminContext, shelf: 'draft' | 'review'): Promise<Child[]> {
+async function readPosts(
+  context: AdminContext,
+  statusFilter: 'draft' | 'review',
+): Promise<Child[]> {
   const { web, signedIn } = context
   const by = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
   // Posts in review are also drafts, but have a list of their own.
   const page = await web.blog.adminPosts.page({
-    shelf,
+    statusFilter,
     by,
     viewer: signedIn.name,
     limit: 2 * limit,
   })
   const posts = page.posts
-    .filter((post) => shelf === 'review' || post.inReview !== true)
+    .filter((post) => statusFilter === 'review' || post.inReview !== true)
     .slice(0, limit)
   const copies = await readChangedCopies(context, posts)
   return posts
@@ -145,12 +148,12 @@ async function readSubscribers({ web }: AdminContext): Promise<Child[]> {
 /** The lists that the user's role permits. */
 function selectLists(context: AdminContext): readonly ActivityList[] {
   const { posts, menu, moderation, subscribers } = context.locale.admin
-  const postList = (shelf: 'draft' | 'review'): ActivityList => ({
-    id: shelf,
-    title: posts[shelf],
-    path: withQuery(postsPath, { shelf }),
-    emptyMessage: posts.empty[shelf],
-    read: () => readPosts(context, shelf),
+  const postList = (statusFilter: 'draft' | 'review'): ActivityList => ({
+    id: statusFilter,
+    title: posts[statusFilter],
+    path: withQuery(postsPath, { shelf: statusFilter }),
+    emptyMessage: posts.empty[statusFilter],
+    read: () => readPosts(context, statusFilter),
   })
   const restricted: readonly ActivityList[] = [
     {

@@ -90,14 +90,14 @@ export async function storeUnavailablePage(
   limitEscaping(form)
   const { web, c, locale } = context
   const messages = locale.admin.resubmit
-  const { refusal } = await web.blog.health()
+  const { rejectionReason } = await web.blog.health()
   return barePage(context, {
     title: messages.databaseUnavailable,
     status: 503,
     children: (
       <>
         <p role="alert">{messages.databaseUnavailableHint}</p>
-        {refusal !== undefined && <p lang="en">{refusal}</p>}
+        {rejectionReason !== undefined && <p lang="en">{rejectionReason}</p>}
         <ResubmitForm path={c.req.path} form={form} />
       </>
     ),

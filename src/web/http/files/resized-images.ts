@@ -25,11 +25,11 @@ type VariantStore = Pick<Media, 'open' | 'readResized' | 'storeResized'>
 interface Deps {
   readonly blog: { readonly media: VariantStore }
   readonly log: Log
-  readonly pictures?: ImageScaler
+  readonly imageScaler?: ImageScaler
 }
 
 /** Creates a single-flight resize function, which returns undefined if the image cannot be resized. */
-function createResizer({ blog: { media }, log, pictures }: Deps) {
+function createResizer({ blog: { media }, log, imageScaler }: Deps) {
   const inFlight = new Map<string, Promise<Uint8Array | undefined>>()
   /** Resizes run one at a time, because each holds a whole file in memory. */
   const enqueue = limitConcurrency(1)
@@ -65,13 +65,13 @@ function createResizer({ blog: { media }, log, pictures }: Deps) {
     width: number,
     format: 'jpeg' | undefined,
   ): Promise<Uint8Array | undefined> => {
-    if (pictures === undefined || !(await pictures.canScale())) return undefined
+    if (imageScaler === undefined || !(await imageScaler.canScale())) return undefined
     const key = `${mediaId}/${width}${format ?? ''}`
     const pending = inFlight.get(key)
     if (pending !== undefined) return pending
     // defence: image-queue-limit
     if (inFlight.size >= resizeQueueMax) return undefined
-    const job = enqueue(() => resize(pictures, mediaId, width, format))
+    const job = enqueue(() => resize(imageScaler, mediaId, width, format))
     inFlight.set(key, job)
     return job.finally(() => inFlight.delete(key))
   }

@@ -71,7 +71,7 @@ interface ImageInfo {
 export function createImageSizer(deps: {
   readonly media: Pick<Media, 'beginning'>
   readonly log: Log
-  readonly pictures?: ImageScaler
+  readonly imageScaler?: ImageScaler
 }): ImageSizer {
   const cache = createLruCache<ImageInfo>(cachedSizesMax)
 
@@ -99,7 +99,7 @@ export function createImageSizer(deps: {
         return hash === undefined ? [] : [{ tag, hash, isLocal: host === undefined }]
       })
       if (found.length === 0) return { html, isComplete: true }
-      const canScale = (await deps.pictures?.canScale()) ?? false
+      const canScale = (await deps.imageScaler?.canScale()) ?? false
       const unknown = new Map<string, ImageRef>()
       for (const image of found) {
         const needsLookup = !hasSize.test(image.tag) || (canScale && !hasSrcset.test(image.tag))

@@ -47,7 +47,7 @@ async function respond(
       c,
       emailPreferencesPage(web, { key, choices, comment, isResult: choice !== undefined }, status),
     )
-  if (choice === undefined) return show(await replyNotifications.choicesOf(reader))
+  if (choice === undefined) return show(await replyNotifications.readChoices(reader))
   if (choice === 'none') await subscribers.choose(reader, 'left', systemActors.author)
   try {
     return await show(
@@ -55,7 +55,7 @@ async function respond(
     )
   } catch (error) {
     if (!(error instanceof UnseenRetractionError)) throw error
-    return show(await replyNotifications.choicesOf(reader), 409)
+    return show(await replyNotifications.readChoices(reader), 409)
   }
 }
 

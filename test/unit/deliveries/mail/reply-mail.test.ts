@@ -406,11 +406,11 @@ test('a reply is emailed although a stale read showed it as unpublished', async 
 
 test('unreachable preferences delay only the emails to that commenter', async () => {
   const parent = await addConfirmedComment()
-  const choicesOf = blog.replyNotifications.choicesOf.bind(blog.replyNotifications)
+  const readChoices = blog.replyNotifications.readChoices.bind(blog.replyNotifications)
   const unreachable = vi
-    .spyOn(blog.replyNotifications, 'choicesOf')
+    .spyOn(blog.replyNotifications, 'readChoices')
     .mockImplementation((reader) =>
-      reader === hashEmail(ben) ? Promise.reject(unsettled('a record')) : choicesOf(reader),
+      reader === hashEmail(ben) ? Promise.reject(unsettled('a record')) : readChoices(reader),
     )
   const id = await comment({ email: ben, parent, wantsAnswers: true })
   clock.advance(1_000)
@@ -446,9 +446,9 @@ test('only one of several servers sends a reply notification', async () => {
 test('erasing a person removes their email preferences', async () => {
   await addConfirmedComment()
   const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
-  expect((await blog.replyNotifications.choicesOf(reader)).wants).toBe(true)
+  expect((await blog.replyNotifications.readChoices(reader)).wants).toBe(true)
   await blog.erasures.erase({ kind: 'person', id: ana }, 'ann')
-  expect((await blog.replyNotifications.choicesOf(reader)).wants).toBeUndefined()
+  expect((await blog.replyNotifications.readChoices(reader)).wants).toBeUndefined()
 })
 
 test('markSent with a timestamp schedules a retry for that time', async () => {

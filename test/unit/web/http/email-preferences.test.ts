@@ -72,7 +72,7 @@ describe('the reply notification checkbox', () => {
 describe('the email preferences link', () => {
   let path: string
   let comment: MailedComment
-  const wants = async () => (await app.blog.replyNotifications.choicesOf(comment.reader)).wants
+  const wants = async () => (await app.blog.replyNotifications.readChoices(comment.reader)).wants
   const press = async (choice: string): Promise<Response> =>
     app.form(
       path,
@@ -113,7 +113,7 @@ describe('the email preferences link', () => {
   test.each(['post', 'none'])(
     'does not reverse the opt-out "%s" from a stale page',
     async (choice) => {
-      const read = () => app.blog.replyNotifications.choicesOf(comment.reader)
+      const read = () => app.blog.replyNotifications.readChoices(comment.reader)
       const optIn = sentForm(await (await app.get(path)).text(), '/mail?', {
         button: ['choice', 'mail'],
       })

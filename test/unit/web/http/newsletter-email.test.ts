@@ -9,7 +9,7 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 let app: TestApp
 beforeEach(() => {
-  app = openTestApp({ pictures: sharpImageScaler(recordingLog()) })
+  app = openTestApp({ imageScaler: sharpImageScaler(recordingLog()) })
 })
 
 const render = (body: string) => renderNewsletter(app.blog, { body })

@@ -24,7 +24,7 @@ let server: Server
 let postId: string
 let commentId: string
 
-const start = () => group.start({ copies: { file, version: '1' } })
+const start = () => group.start({ pageSnapshots: { file, version: '1' } })
 const readAll = async (from: Server): Promise<string> =>
   (await Promise.all(paths.map((path) => from.read(path)))).join()
 

@@ -30,7 +30,7 @@ type Settings = Omit<NonNullable<Parameters<typeof openTestApp>[0]>, 'copies'> &
 
 /** Starts a server with the sample blog and no recent writes. */
 async function startServer({ version = '1.0.0', ...more }: Settings = {}): Promise<TestApp> {
-  const app = openTestApp({ ...withSearch, ...more, copies: { file, version } })
+  const app = openTestApp({ ...withSearch, ...more, pageSnapshots: { file, version } })
   await fillSampleBlog(app.blog)
   app.clock.advance(limits.listingLagMs)
   await app.start()
@@ -161,7 +161,7 @@ describe('a server restarted during a store outage', () => {
     const before = await startServer()
     await requestRepeatedly(before, '/posts/short')
     await before.close()
-    const after = openTestApp({ copies: { file, version: '1.0.0' } })
+    const after = openTestApp({ pageSnapshots: { file, version: '1.0.0' } })
     await fillSampleBlog(after.blog)
     after.clock.advance(pageSnapshotAgeMsMax + pageStaleMs)
     await after.start()

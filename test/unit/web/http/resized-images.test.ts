@@ -59,14 +59,14 @@ describe('a page with an uploaded image', () => {
     [1_000, '', false],
     [1_600, ' width="400"', false],
   ])('marks a %i px image%s as wide: %s', async (width, stated, isWide) => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(width))
     const html = await postWith(app, `<img src="/media/${hash}/boat.jpg" alt=""${stated}>`)
     expect(html).toContain(isWide ? '<picture class="wide">' : '<picture>')
   })
 
   test('offers widths up to the original’s, with the original as the fallback', async () => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(1_000))
     const html = await postWith(app, `![A boat](/media/${hash}/boat.jpg)`)
     expect(html).toContain(
@@ -79,7 +79,7 @@ describe('a page with an uploaded image', () => {
   })
 
   test('has no srcset for small files or without a scaler', async () => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, png)
     expect(await postWith(app, `![A](/media/${hash}/a.png)`)).not.toContain('<source')
     const without = openTestApp()
@@ -88,7 +88,7 @@ describe('a page with an uploaded image', () => {
   })
 
   test('uses absolute srcset URLs in feeds', async () => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(1_000))
     await postWith(app, `![A boat](/media/${hash}/boat.jpg)`)
     const feed = await (await app.get('/feed.atom')).text()
@@ -99,7 +99,7 @@ describe('a page with an uploaded image', () => {
 
 describe('a short media URL', () => {
   test('serves every width and does not shadow imported aliases', async () => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(1_000))
     const name = (await app.blog.media.open(hash))?.shortName ?? ''
     const html = await postWith(app, `![A boat](/media/${name})`)
@@ -125,8 +125,8 @@ describe('a short media URL', () => {
 
 describe('a resized image', () => {
   test('is generated on first request and stored', async () => {
-    const pictures = scaler()
-    const app = openTestApp({ pictures })
+    const imageScaler = scaler()
+    const app = openTestApp({ imageScaler })
     const hash = await upload(app, photo(2_000))
     const sendRequest = () => app.get(`/media/${hash}/480/boat.jpg`)
     const [one, two] = await Promise.all([sendRequest(), sendRequest()])
@@ -135,16 +135,16 @@ describe('a resized image', () => {
     expect([await one.text(), await two.text(), await (await sendRequest()).text()]).toEqual(
       Array(3).fill('a picture of 480'),
     )
-    expect(pictures.asked).toEqual([480])
+    expect(imageScaler.asked).toEqual([480])
     const tag = one.headers.get('etag') ?? ''
     const again = await app.get(`/media/${hash}/480/boat.jpg`, { 'if-none-match': tag })
     expect(again.status).toBe(304)
   })
 
   test('redirects to the original if resizing fails', async () => {
-    const pictures = scaler()
-    pictures.fault = new Error('it is damaged')
-    const app = openTestApp({ pictures })
+    const imageScaler = scaler()
+    imageScaler.fault = new Error('it is damaged')
+    const app = openTestApp({ imageScaler })
     const hash = await upload(app, photo(2_000))
     for (const from of [app, openWithoutScaler(app)]) {
       const response = await from.get(`/media/${hash}/480/a%20boat.jpg`)
@@ -154,24 +154,24 @@ describe('a resized image', () => {
   })
 
   test('is served even if storing it fails', async () => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(2_000))
     app.blog.failing.set('media.storeResized', new Error('away'))
     expect(await (await app.get(`/media/${hash}/480/a.jpg`)).text()).toBe('a picture of 480')
   })
 
   test('is a 404 for an unsupported width or a missing file', async () => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, photo(2_000))
     expect((await app.get(`/media/${hash}/481/a.jpg`)).status).toBe(404)
     expect((await app.get(`/media/${'0'.repeat(64)}/480/a.jpg`)).status).toBe(404)
   })
 
   test('redirects to the original when the resize queue is full', async () => {
-    const pictures = scaler()
+    const imageScaler = scaler()
     let go: () => void = () => undefined
-    pictures.wait = new Promise<void>((resolve) => (go = resolve))
-    const app = openTestApp({ pictures })
+    imageScaler.wait = new Promise<void>((resolve) => (go = resolve))
+    const app = openTestApp({ imageScaler })
     const hashes: string[] = []
     for (let n = 0; n <= resizeQueueMax; n++) hashes.push(await upload(app, photo(2_000, n)))
     const responses = hashes.map((hash) => app.get(`/media/${hash}/480/a.jpg`))
@@ -205,7 +205,7 @@ describe('og:image', () => {
   })
 
   test.each(['webp', 'avif'])('is a JPEG version of a small %s upload', async (extension) => {
-    const app = openTestApp({ pictures: scaler() })
+    const app = openTestApp({ imageScaler: scaler() })
     const hash = await upload(app, png)
     const url = findImage(await postWith(app, `![](/media/${hash}/a.${extension})`))
     expect((await app.get(url ?? '')).headers.get('content-type')).toBe('image/jpeg')

@@ -107,7 +107,7 @@ beforeAll(async () => {
   await blog.settle()
   search = searchOn(blog, { clock })
   search.start()
-  await until('the search has read the archive', 60_000, () => search.state().isWhole)
+  await until('the search has read the archive', 60_000, () => search.state().isComplete)
   const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
   app = createApp({ blog, clock, log: recordingLog(), config, search })
 }, 120_000)

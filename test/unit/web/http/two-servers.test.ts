@@ -341,8 +341,8 @@ test('saving home page snapshots sends no index queries', async () => {
     read: () => Promise.resolve(undefined),
     replace: () => Promise.resolve(void (saved += 1)),
   }
-  const copies = { file, version: '1' }
-  const app = createApp({ blog: here.blog, clock, log: recordingLog(), config, copies })
+  const pageSnapshots = { file, version: '1' }
+  const app = createApp({ blog: here.blog, clock, log: recordingLog(), config, pageSnapshots })
   await app.start()
   queries = 0
   await advance(10_000)

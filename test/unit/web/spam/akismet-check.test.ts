@@ -176,7 +176,7 @@ describe('the Akismet check with account alerts and errors', () => {
     expect(await held()).toContain(expected)
     expect(akismet.calls).toHaveLength(1)
     expect(check.state()).toBe('refused')
-    expect(check.refusal?.()).toContain(expected)
+    expect(check.rejectionReason?.()).toContain(expected)
     expect(errors()).toEqual([expect.stringContaining(expected)])
 
     clock.advance(akismetRefusedMs)
@@ -184,7 +184,7 @@ describe('the Akismet check with account alerts and errors', () => {
     akismet.respondWith(undefined)
     clock.advance(akismetRefusedMs)
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
-    expect(check.refusal?.()).toBeUndefined()
+    expect(check.rejectionReason?.()).toBeUndefined()
   })
 
   test('distinguishes an unpaid key from an invalid one', async () => {
@@ -198,7 +198,7 @@ describe('the Akismet check with account alerts and errors', () => {
     expect(await held()).toContain('missing-required-field')
     akismet.respondWith({ body: 'Missing required field: user_ip.' })
     for (let n = 0; n < 5; n++) expect(await held()).toContain('misses something')
-    expect([check.state(), check.refusal?.()]).toEqual(['well', undefined])
+    expect([check.state(), check.rejectionReason?.()]).toEqual(['well', undefined])
   })
 
   test('holds ham that needs a recheck, but accepts a spam verdict', async () => {

@@ -122,9 +122,9 @@ describe('the spam classifier', () => {
     expect(heard).toEqual([])
   })
 
-  test('accepts a custom check that does not implement refusal()', () => {
-    const { refusal, ...check } = scriptedCheck()
-    expect(refusal).toBeDefined()
+  test('accepts a custom check that does not implement rejectionReason()', () => {
+    const { rejectionReason, ...check } = scriptedCheck()
+    expect(rejectionReason).toBeDefined()
     const blog = { comments: { discard: () => undefined } }
     const clock = fakeClock()
     const classifier = createSpamClassifier({
@@ -134,7 +134,7 @@ describe('the spam classifier', () => {
       blog,
       onChecked: () => undefined,
     })
-    expect(classifier.refusal()).toBeUndefined()
+    expect(classifier.rejectionReason()).toBeUndefined()
   })
 
   test('truncates the user agent and referrer before storing or sending them', async () => {

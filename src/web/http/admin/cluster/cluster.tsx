@@ -88,7 +88,7 @@ export async function show(context: AdminContext): Promise<Response> {
   const { web, locale } = context
   const { menu, cluster: messages } = locale.admin
   const state = web.blog.ring.state()
-  const { answers } = await web.blog.health()
+  const { isResponding } = await web.blog.health()
   const report = await web.cluster?.()
   const [backupMs, verifiedMs, job] = await Promise.all([
     web.blog.backups.exportedAtMs().catch(ignoreStoreError),
@@ -117,7 +117,7 @@ export async function show(context: AdminContext): Promise<Response> {
   const isRebalancing = web.blog.monitoring.status().state === 'rebalancing'
   const dataLoss = explainDataLoss(context)
   const isHealthy =
-    answers &&
+    isResponding &&
     dataLoss === undefined &&
     (state.isSettled || isRebalancing) &&
     report?.nodes.some(isUnreachable) !== true &&
@@ -128,7 +128,7 @@ export async function show(context: AdminContext): Promise<Response> {
     children: (
       <>
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
-          <p>{answers ? messages.responding : messages.notResponding}</p>
+          <p>{isResponding ? messages.responding : messages.notResponding}</p>
           {isRebalancing ? <p>{messages.rebalancingNotice}</p> : null}
           {dataLoss === undefined ? null : <p>{dataLoss}</p>}
           <p>{isRebalancing ? messages.rebalancing : describeRingState(locale, state, report)}</p>
@@ -237,7 +237,7 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
                 {node.name === undefined ? (
                   <strong class="error"> {messages.nodeNotResponding}</strong>
                 ) : null}
-                {node.isStranger === true ? (
+                {node.isForeignNode === true ? (
                   <strong class="error"> {messages.noRequests}</strong>
                 ) : null}{' '}
                 {node.name === undefined ? null : <small>{node.address}</small>}

@@ -87,7 +87,7 @@ export function EmailField(props: {
       hint={`${accountFields.emailHint} ${account.emailHint}`}
       type="email"
       autocomplete="email"
-      isRequired={web.sendLetter !== undefined}
+      isRequired={web.sendEmail !== undefined}
     />
   )
 }

@@ -20,8 +20,8 @@ function listChoiceTexts({ field, base, versions }: Dispute): ChoiceTexts {
   const [earlier = '', later = ''] = versions.map(({ text }) => text)
   if ([base, earlier, later].some(({ length }) => length > passageCharsMax)) return undefined
   const choices = mergeChoices({ base, earlier, later })
-  const isWhole = choices.earlier === earlier && choices.later === later
-  return isWhole ? undefined : [choices.earlier, choices.later]
+  const isComplete = choices.earlier === earlier && choices.later === later
+  return isComplete ? undefined : [choices.earlier, choices.later]
 }
 
 /** Later typing can collide with a whole side, but still fit into the result of each choice. */

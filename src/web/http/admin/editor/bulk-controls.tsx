@@ -21,7 +21,7 @@ export function BulkActionBar(props: {
   const { view, ids, mayPublish } = props
   const locale = useLocale()
   const { posts: messages, editorBar, moderation } = useAdminMessages()
-  const isDeleted = view.shelf === 'deleted'
+  const isDeleted = view.statusFilter === 'deleted'
   return (
     <fieldset class="bar">
       <legend class="unseen">{moderation.bulkActions}</legend>

@@ -13,7 +13,11 @@ export async function findLinkTargets({ web, c, field }: AdminFormContext): Prom
   const { find } = view
   const page =
     (await fromSearch(web, view)) ??
-    (await web.blog.adminPosts.page({ shelf: 'published', find, limit: limits.adminPagePosts }))
+    (await web.blog.adminPosts.page({
+      statusFilter: 'published',
+      find,
+      limit: limits.adminPagePosts,
+    }))
   const posts = sortTitleMatchesFirst(page.posts, find)
     .filter((post) => isPublic(post, web.clock.nowMs()) && post.unlisted !== true)
     .slice(0, targetsMax)

@@ -153,7 +153,7 @@ function Filter({ context, view, months }: PostListProps): Child {
   const monthChoices = known.map((month) => [month, dates.month(month)] as const)
   return (
     <form role="search" action={postsPath}>
-      <Hidden shelf={view.shelf} sort={view.sort} />
+      <Hidden shelf={view.statusFilter} sort={view.sort} />
       <div class="find">
         <label for="find" class="unseen">
           {messages.searchLabel}
@@ -244,24 +244,24 @@ function Entry(props: EntryProps): Child {
         <a href={editorPath(post.id)} dir="auto" lang={contentLanguage(props.context)}>
           {post.title}
         </a>{' '}
-        {isPublished || status === view.shelf ? null : (
-          <span class={`shelf ${status}`}>{editorBar.statuses[status]}</span>
+        {isPublished || status === view.statusFilter ? null : (
+          <span class={`status-badge ${status}`}>{editorBar.statuses[status]}</span>
         )}{' '}
         {status === 'draft' && post.inReview === true ? (
-          <span class="shelf scheduled">{messages.review}</span>
+          <span class="status-badge scheduled">{messages.review}</span>
         ) : null}{' '}
-        {post.kind === 'page' ? <span class="shelf">{messages.page}</span> : null}{' '}
+        {post.kind === 'page' ? <span class="status-badge">{messages.page}</span> : null}{' '}
         {Object.values(
           mapCheckboxes((name) =>
             post[name] === true ? (
               <>
-                <span class="shelf">{diff.titles[name]}</span>{' '}
+                <span class="status-badge">{diff.titles[name]}</span>{' '}
               </>
             ) : null,
           ),
         )}
         {conflicts === 0 ? null : (
-          <a class="shelf conflicted" href={`${editorPath(post.id)}/conflicts`}>
+          <a class="status-badge conflicted" href={`${editorPath(post.id)}/conflicts`}>
             {formatPlural(locale, messages.conflicts, conflicts)}
           </a>
         )}
@@ -331,10 +331,10 @@ const isUnfiltered = (view: ListView): boolean =>
 function Empty({ view }: Pick<PostListProps, 'view'>): Child {
   const messages = useAdminMessages().posts
   const notFound =
-    view.shelf === 'all'
+    view.statusFilter === 'all'
       ? messages.noneFound
-      : fill(messages.notFound, { shelf: messages[view.shelf] })
-  return <p class="empty">{isUnfiltered(view) ? messages.empty[view.shelf] : notFound}</p>
+      : fill(messages.notFound, { status: messages[view.statusFilter] })
+  return <p class="empty">{isUnfiltered(view) ? messages.empty[view.statusFilter] : notFound}</p>
 }
 
 function PostList(props: PostListProps): Child {
@@ -344,7 +344,7 @@ function PostList(props: PostListProps): Child {
   const ids = page.posts.flatMap(({ id, carries }) => (carries === undefined ? [id] : []))
   const lists = [
     'all',
-    ...selectVisibleLists(statusFilters, view.shelf as StatusFilter, { counts, isSteady }),
+    ...selectVisibleLists(statusFilters, view.statusFilter as StatusFilter, { counts, isSteady }),
   ] as const
   const isShort = page.posts.length <= shortListMax && page.next === null
   const messages = useAdminMessages().posts
@@ -361,15 +361,16 @@ function PostList(props: PostListProps): Child {
       <AutosaveList {...props} />
       <Tabs
         label={messages.statusFilter}
-        tabs={lists.map((shelf) => {
-          const found = shelf === 'all' ? undefined : counts.get(shelf)
+        tabs={lists.map((statusFilter) => {
+          const found = statusFilter === 'all' ? undefined : counts.get(statusFilter)
           // The date order omits pages and unlisted posts, so only a long list opens in it.
-          const isByDate = shelf === 'published' && (found?.count ?? 0) > shortListMax
-          const sort = shelf === view.shelf ? view.sort : isByDate ? 'date' : undefined
+          const isByDate = statusFilter === 'published' && (found?.count ?? 0) > shortListMax
+          const sort =
+            statusFilter === view.statusFilter ? view.sort : isByDate ? 'date' : undefined
           return {
-            path: listPath({ ...view, shelf, sort, cursor: undefined }),
-            label: messages[shelf],
-            isCurrent: shelf === view.shelf,
+            path: listPath({ ...view, statusFilter, sort, cursor: undefined }),
+            label: messages[statusFilter],
+            isCurrent: statusFilter === view.statusFilter,
             count: found === undefined || found.count === 0 ? undefined : formatCount(found),
           }
         })}
@@ -382,7 +383,7 @@ function PostList(props: PostListProps): Child {
       )}
       {isShort && isUnfiltered(view) && view.sort === undefined ? null : <SortLinks view={view} />}
       <Notes {...props} />
-      <h2 class="unseen">{messages[view.shelf]}</h2>
+      <h2 class="unseen">{messages[view.statusFilter]}</h2>
       {page.posts.length === 0 && page.next === null ? <Empty view={view} /> : null}
       {first === undefined ? null : (
         <Form action={listPath(view)} class="many">
@@ -431,8 +432,8 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
   const unreadAutosaves: string[] = []
   const [page, counts, unsaved, months = []] = await Promise.all([
     web.layoutCache.load().then(() => findPosts(context, view)),
-    countAll(statusFilters, (shelf) =>
-      web.blog.adminPosts.count(shelf, getOwnerFilter(context, view), signedIn.name),
+    countAll(statusFilters, (statusFilter) =>
+      web.blog.adminPosts.count(statusFilter, getOwnerFilter(context, view), signedIn.name),
     ),
     web.blog.drafts.listByAuthor(
       signedIn.name,

@@ -20,7 +20,7 @@ export function SortLinks({ view }: { view: ListView }): Child {
     <nav class="sort" aria-labelledby="sort-label">
       <span id="sort-label">{messages.sortBy}</span> {link(undefined, messages.lastSaved)}{' '}
       {link('date', messages.publicationDate)}
-      {view.shelf === 'all' ? <p class="hint">{messages.draftsFirstHint}</p> : null}
+      {view.statusFilter === 'all' ? <p class="hint">{messages.draftsFirstHint}</p> : null}
       {view.sort === undefined ? null : <p class="hint">{messages.byDateHint}</p>}
     </nav>
   )

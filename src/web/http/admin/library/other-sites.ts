@@ -43,7 +43,7 @@ export async function openIfAllowed(
 
 /** Other sites where this person has a role. */
 export async function allowedSites({ web, signedIn }: AdminContext): Promise<readonly OtherSite[]> {
-  const sites = (await web.library?.sitesOf(signedIn.name)) ?? []
+  const sites = (await web.library?.listSites(signedIn.name)) ?? []
   return sites.filter(({ name }) => name !== web.blog.site)
 }
 

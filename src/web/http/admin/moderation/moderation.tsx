@@ -171,7 +171,7 @@ interface ModerationPageProps {
 
 function ModerationPage(props: ModerationPageProps): Child {
   const { context, view, page, names, counts, outcome, isSteady } = props
-  const accountError = context.web.spam.refusal()
+  const accountError = context.web.spam.rejectionReason()
   const failed = new Set(outcome?.failed)
   const isComplete = view.find === '' && view.cursor === undefined && page.next === null
   const isShort = isComplete && page.comments.length <= shortListMax

@@ -170,7 +170,7 @@ function Audience(props: Props): Child {
 function TestSend({ context: { web, signedIn, locale } }: Props): Child {
   const messages = locale.admin.publishing
   const { email } = signedIn.account
-  if (web.sendLetter === undefined) return null
+  if (web.sendEmail === undefined) return null
   const account = (text: Child): Child => (
     <a href={accountPath} target="_blank">
       {text}

@@ -42,10 +42,10 @@ export async function sendTestEmails(
   { web, signedIn, locale }: AdminContext,
   emails: readonly EmailMessage[],
 ): Promise<StepNotice | undefined> {
-  const { sendLetter, clock } = web
+  const { sendEmail, clock } = web
   const { email } = signedIn.account
   const messages = locale.admin.publishing
-  if (sendLetter === undefined || email === '') return undefined
+  if (sendEmail === undefined || email === '') return undefined
   if (web.testEmails.take(signedIn.name) > 0) return { text: messages.testLimit, isBad: true }
   const sending = emails.map(({ id, subject, leave: _unsubscribeUrl, ...content }) => {
     // Email clients hide a message whose id they have seen.
@@ -53,7 +53,7 @@ export async function sendTestEmails(
       id: `test.${clock.nowMs()}.${id}`,
       subject: fill(messages.testSubject, { subject }),
     }
-    return sendLetter({ ...content, ...test }, email)
+    return sendEmail({ ...content, ...test }, email)
   })
   let failure = messages.testDelayed
   const result = await waitAtMost(clock, sendMsMax, Promise.all(sending), (error) => {

@@ -117,12 +117,12 @@ export async function emailInvitation(
   { email, hasPassword }: AuthorView,
   url: string,
 ): Promise<boolean | undefined> {
-  if (web.sendLetter === undefined || email === '' || hasPassword) return undefined
+  if (web.sendEmail === undefined || email === '' || hasPassword) return undefined
   const messages = locale.admin.accounts.invite
   const blog = web.layoutCache.cached().settings.title
   const subject = fill(messages.subject, { site: blog })
   const text = `${subject}\n\n${messages.body}\n\n${url}\n`
-  const sending = web.sendLetter({ id: `invitation.${shortHash(url)}`, blog, subject, text }, email)
+  const sending = web.sendEmail({ id: `invitation.${shortHash(url)}`, blog, subject, text }, email)
   const { kind } = await waitAtMost(web.clock, sendMsMax, sending, (error) => {
     web.log.write('warn', 'failed to send an invitation', { error: String(error) })
   })

@@ -43,7 +43,7 @@ export function createResetHandler(web: AppContext): (context: GuestContext) => 
     const { c, locale } = context
     const form = await readForm(c, limits.loginFormBytesMax)
     const identifier = (form.get('name') ?? '').trim()
-    if (web.sendLetter === undefined) return forgottenPage(context)
+    if (web.sendEmail === undefined) return forgottenPage(context)
     const wait = addressLimit.take(identifySender(c, web.config.trustProxy).addressGroup)
     // defence: reset-limit-per-ip
     if (wait > 0) return forgottenPage(context, wait)
@@ -92,7 +92,7 @@ async function sendResetLink(
     subject: `${messages.title}: ${blog}`,
     text,
   }
-  await web.sendLetter?.(email, account.email)
+  await web.sendEmail?.(email, account.email)
 }
 
 /** @param wait - seconds until this IP address may retry. */
@@ -107,7 +107,7 @@ export function forgottenPage(context: GuestContext, wait = 0): Promise<Response
       <div class="narrow">
         <Notice>{isSent ? messages.sent : undefined}</Notice>
         <Notice isBad>{wait > 0 ? formatWaitMessage(locale, wait) : undefined}</Notice>
-        {web.sendLetter === undefined || isSent ? null : (
+        {web.sendEmail === undefined || isSent ? null : (
           <Form action={forgottenPath} autocomplete="on">
             <Field name="name" label={messages.name} autocomplete="username" isRequired isFirst />
             <Submit label={messages.send} />

@@ -13,12 +13,12 @@ import { recordingLog } from '../../../../support/open-blog.ts'
 test.each([
   ['deleted while the store is reachable', true, ['blog.json']],
   ['retained during an outage', false, ['blog.json', 'garden.json']],
-])('the page snapshots of a closed site are %s', async (_name, answers, remaining) => {
+])('the page snapshots of a closed site are %s', async (_name, isResponding, remaining) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'ringpost-pages-'))
   onTestFinished(() => rm(dataFolder, { recursive: true }))
   for (const site of ['blog', 'garden'])
     await atomicFile(pageCopiesPath(dataFolder, site)).replace(Buffer.from('{}'))
-  const blog = { health: () => Promise.resolve({ answers, isSettled: answers }) }
+  const blog = { health: () => Promise.resolve({ isResponding, isSettled: isResponding }) }
   await discardPageCopies([{ name: 'garden', url: 'https://garden.example' }], {
     dataFolder,
     blog,

@@ -39,8 +39,8 @@ describe('doctor administrator check', () => {
     const blog = await blogOn(riak)
     const subject = { blog, isEmbedded: false } as unknown as CheckContext
     expect(await checkAdministrators(subject)).toMatchObject([{ state: 'note' }])
-    const health = (): Promise<{ answers: boolean; isSettled: boolean }> =>
-      Promise.resolve({ answers: true, isSettled: false })
+    const health = (): Promise<{ isResponding: boolean; isSettled: boolean }> =>
+      Promise.resolve({ isResponding: true, isSettled: false })
     const unsettled = { ...subject, blog: { ...blog, health } }
     expect(await checkAdministrators(unsettled)).toEqual([])
     await blog.stop()

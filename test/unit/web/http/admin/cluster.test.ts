@@ -63,7 +63,10 @@ test('the ring diagram starts no AsyncLocalStorage, which would slow all later p
 })
 
 test('the cluster page flags a foreign node as not receiving requests', async () => {
-  const nodes = [up, { ...up, address: '10.0.0.3:8087', name: 'riak@10.0.0.3', isStranger: true }]
+  const nodes = [
+    up,
+    { ...up, address: '10.0.0.3:8087', name: 'riak@10.0.0.3', isForeignNode: true },
+  ]
   const html = await page(() => Promise.resolve({ ...report, nodes }))
   expect(html.match(/not receiving requests/g)).toHaveLength(1)
   expect(html).toMatch(/riak@10\.0\.0\.3<strong class="error"> not receiving requests/)

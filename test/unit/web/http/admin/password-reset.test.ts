@@ -16,7 +16,7 @@ beforeEach(() => {
   emails = []
   app = openTestApp({
     trustProxy: 1,
-    sendLetter: ({ text }, to) => Promise.resolve(void emails.push({ to, text })),
+    sendEmail: ({ text }, to) => Promise.resolve(void emails.push({ to, text })),
   })
   app.blog.addAccount('ana', 'admin')
   app.blog.addAccount('bob', 'author')

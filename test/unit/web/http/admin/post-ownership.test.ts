@@ -276,7 +276,7 @@ test('erasing a user keeps and names the posts that may be somebody else’s', a
     counts: { posts: 3 },
     postsKept: kept.toSorted().map((id) => ({ id })),
   })
-  const { posts } = await blog.adminPosts.page({ shelf: 'draft', limit: 10 })
+  const { posts } = await blog.adminPosts.page({ statusFilter: 'draft', limit: 10 })
   expect(posts.map(({ id }) => id).sort()).toEqual(kept.toSorted())
 })
 

@@ -18,7 +18,7 @@ async function upload(key: string): Promise<Response> {
 
 beforeEach(async () => {
   app = openTestApp({
-    pictures: { canScale: () => Promise.resolve(true), scale: () => Promise.resolve(png) },
+    imageScaler: { canScale: () => Promise.resolve(true), scale: () => Promise.resolve(png) },
   })
   file = (await (await upload('first')).json()) as typeof file
 })

@@ -153,7 +153,7 @@ describe('successful responses match the OpenAPI document', () => {
     }
     await call('listTags', { token: 'none' })
     await call('listPostsOfTag', { params: { tag: 'A' }, token: 'none' })
-    await until('the search has read the post', 20_000, () => search.state().isWhole)
+    await until('the search has read the post', 20_000, () => search.state().isComplete)
     await call('search', { query: '?q=hello', token: 'none' })
     await call('walkGraph', { query: '?from=tag:a&follow=tagged', token: 'none' })
     const gone = await call('deletePost', { params, headers: { 'if-match': '*' } })

@@ -73,7 +73,7 @@ test('cursors from earlier releases still work', async () => {
   const { blog, walk } = await openFilledBlog()
   const listed = await blog.listings.page({ kind: 'all' }, { limit: 6 })
   expect(await walk(`cursor=${listed.next}`)).toEqual(['b', 'a'])
-  const saved = await blog.adminPosts.page({ shelf: 'published', limit: 6 })
+  const saved = await blog.adminPosts.page({ statusFilter: 'published', limit: 6 })
   expect(await walk(`status=published&cursor=${saved.next}`)).toEqual(['b', 'a'])
 })
 

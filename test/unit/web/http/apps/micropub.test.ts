@@ -304,7 +304,7 @@ describe('Micropub tokens', () => {
   })
 
   test('803 to 805 must be present, valid, sufficient and unambiguous', async () => {
-    const before = (await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts
+    const before = (await blog.adminPosts.page({ statusFilter: 'published', limit: 1 })).posts
     const sendAs = async (other: string): Promise<string> =>
       statusAndError(await micropubClient(server, other).send('content=No'))
     expect(await sendAs('')).toBe('401 unauthorized')
@@ -312,7 +312,9 @@ describe('Micropub tokens', () => {
     expect(await sendAs(await apiToken(blog, 'read'))).toBe('401 insufficient_scope')
     const twice = await app.send(`content=No&access_token=${await apiToken(blog)}`)
     expect([twice.status, await twice.text()]).toEqual([400, ''])
-    expect((await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts).toEqual(before)
+    expect((await blog.adminPosts.page({ statusFilter: 'published', limit: 1 })).posts).toEqual(
+      before,
+    )
   })
 
   test('are verified before a large body is read in full', async () => {

@@ -63,7 +63,7 @@ function setUp(options: { readonly bytesMax?: number } = {}): Fixture {
 
 async function startSearch(fixture: Fixture): Promise<Fixture> {
   fixture.search.start()
-  await until('the index is built', 10_000, () => fixture.search.state().isWhole)
+  await until('the index is built', 10_000, () => fixture.search.state().isComplete)
   return fixture
 }
 
@@ -217,7 +217,7 @@ describe('/search', () => {
     const find = fixture.search.find.bind(fixture.search)
     fixture.search.find = async (...args) => {
       const answer = await find(...args)
-      return { ...answer, state: { ...answer.state, isWhole: false, unread: 1_049 } }
+      return { ...answer, state: { ...answer.state, isComplete: false, unread: 1_049 } }
     }
     expect((await fixture.page('?q=heron')).html).toContain(
       '1,049 new posts are still being indexed',

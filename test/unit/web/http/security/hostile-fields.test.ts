@@ -184,7 +184,7 @@ describe('XSS payloads in search results', () => {
     stops.push(async () => opened.search?.stop())
     await fillHostileBlog(app.blog)
     opened.search?.start()
-    await until('the archive is read', 10_000, () => opened.search?.state().isWhole === true)
+    await until('the archive is read', 10_000, () => opened.search?.state().isComplete === true)
     expect(await (await app.get('/search?q=pwned')).text()).toContain('<mark>pwned</mark>')
     const words = ['pwned', 'script', 'onerror', 'img src', 'javascript', 'shared', 'T1 B1', 'a']
     for (const input of [...words, ...payloads]) {

@@ -110,11 +110,15 @@ test('post search uses the index instead of scanning published posts, and ranks 
   await write('Other')
   search?.start()
   await until('the index is complete', 30_000, () =>
-    Promise.resolve(search?.state().isWhole === true),
+    Promise.resolve(search?.state().isComplete === true),
   )
   const walked = vi.spyOn(app.blog.adminPosts, 'page')
   expect(await titles('?find=old+harbour')).toEqual(['Old harbour', 'Begun'])
-  expect(walked.mock.calls.map(([{ shelf }]) => shelf)).toEqual(['draft', 'scheduled', 'unlisted'])
+  expect(walked.mock.calls.map(([{ statusFilter }]) => statusFilter)).toEqual([
+    'draft',
+    'scheduled',
+    'unlisted',
+  ])
   expect(await titles('?find=arbou'), 'a part of a word').toEqual(['Old harbour', 'Begun'])
   await search?.stop()
 })

@@ -16,7 +16,7 @@ let riak: ReturnType<typeof memoryRiak>
 let blog: Blog
 let server: Server
 let ada: Writer
-const sendLetter = vi.fn<(email: object, to: string) => Promise<void>>()
+const sendEmail = vi.fn<(email: object, to: string) => Promise<void>>()
 
 beforeEach(async () => {
   const clock = realClock()
@@ -26,10 +26,10 @@ beforeEach(async () => {
     secret: 'secret',
     sendsMail: true,
   }
-  sendLetter.mockReset().mockResolvedValue()
+  sendEmail.mockReset().mockResolvedValue()
   riak = memoryRiak()
   blog = await blogOn(riak, { isSingleNode: true })
-  server = createApp({ blog, clock, log: recordingLog(), config, sendLetter })
+  server = createApp({ blog, clock, log: recordingLog(), config, sendEmail })
   ada = await writerAt(server, blog, 'ada')
   await blog.newsletter.setEnabled(true, 'ada')
   for (const state of ['each', 'weekly', 'left'] as const)
@@ -192,12 +192,12 @@ describe('the publish step', () => {
     const id = await create()
     const step = await publish(id, { title: 'Unsaved' })
     const sendTest = async () => (await step.confirm({ step: 'test' })).text
-    sendLetter.mockRejectedValueOnce(new Error('554 No'))
+    sendEmail.mockRejectedValueOnce(new Error('554 No'))
     expect(await sendTest()).toContain('Mail server: 554 No')
     for (let count = 0; count < 4; count++) expect(await sendTest()).toContain('Test email sent')
     expect(await sendTest()).toContain('Too many test emails')
-    expect(sendLetter).toHaveBeenCalledTimes(5)
-    expect(sendLetter.mock.lastCall).toMatchObject([
+    expect(sendEmail).toHaveBeenCalledTimes(5)
+    expect(sendEmail.mock.lastCall).toMatchObject([
       { subject: '[Test] Unsaved' },
       'ada@example.org',
     ])
