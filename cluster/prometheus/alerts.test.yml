@@ -408,7 +408,7 @@ tests:
         eval_time: 20m
         exp_samples: []
 
-  - name: a server without build information is upgraded late
+  - name: one server is upgraded late
     interval: 1m
     input_series:
       - series: up{job="ringpost", instance="a"}
@@ -417,6 +417,8 @@ tests:
         values: 1x200
       - series: ringpost_build_info{job="ringpost", instance="a", build="new"}
         values: 1x200
+      - series: ringpost_build_info{job="ringpost", instance="b", build="old"}
+        values: 1x129 stale
       - series: ringpost_build_info{job="ringpost", instance="b", build="new"}
         values: _x130 1x20
     promql_expr_test:
