@@ -29,7 +29,7 @@ beforeEach(async () => {
 
 async function poll(blog: Blog): Promise<void> {
   clock.advance(tokenCacheMs)
-  await blog.changes.poll?.()
+  await blog.changes.poll()
 }
 
 const failReads = () => riak.faults.inject({ call: 'get', times: Infinity }, failure)

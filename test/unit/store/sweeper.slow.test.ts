@@ -339,9 +339,9 @@ describe('the sweeper', () => {
     await here.posts.save(post.id, { title: 'From here' }, save)
     await advance(clock, 1_000)
     // The change watcher reports each save twice.
-    await here.changes.poll?.()
+    await here.changes.poll()
     await advance(clock, 5_000)
-    await here.changes.poll?.()
+    await here.changes.poll()
     const updates: string[] = []
     here.events.on('seen', ({ update }) =>
       updates.push(`${update.post.title}: ${update.post.body}`),

@@ -147,7 +147,7 @@ test('the position of a moved post does not depend on its former custom fields',
 test('cached lists vary by custom field filter, and follow an edit of the field', async () => {
   const { walk, edit, soup, clock, blog } = await openRecipes()
   clock.advance(limits.listingLagMs)
-  await blog.changes.poll?.()
+  await blog.changes.poll()
   expect(await walk('type=recipe&data.minutes=20')).toEqual(['soup'])
   expect(await walk('type=recipe&data[minutes]=0')).toEqual(['pie'])
   expect(await walk('type=recipe')).toHaveLength(3)

@@ -13,7 +13,7 @@ async function openCachingBlog() {
   /** Caches a response, and checks that it is cached. */
   async function warm(path: string, headers: Record<string, string> = {}): Promise<Response> {
     site.clock.advance(limits.listingLagMs)
-    await site.blog.changes.poll?.()
+    await site.blog.changes.poll()
     const response = await site.request(path, { headers })
     queries.mockClear()
     await site.request(path, { headers })
@@ -55,7 +55,7 @@ test.each(['this', 'another'])(
     const site = await openCachingBlog()
     await site.warm('/api/posts?slug=a')
     await (server === 'this' ? site : await openQueryBlog(site)).edit(site.id, { status: 'draft' })
-    if (server === 'another') await site.blog.changes.poll?.()
+    if (server === 'another') await site.blog.changes.poll()
     expect(await site.walk('slug=a')).toEqual([])
   },
 )
@@ -111,7 +111,7 @@ test('an expired list is not served during an outage', async () => {
   const { warm, request, blog, clock, queries } = await openCachingBlog()
   await warm('/api/posts')
   clock.advance(freshOnlyMs)
-  await blog.changes.poll?.()
+  await blog.changes.poll()
   queries.mockRejectedValue(new OperationError('BLOG_UNAVAILABLE', 'no node'))
   expect((await request('/api/posts')).status).toBe(503)
 })

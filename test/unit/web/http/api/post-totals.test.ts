@@ -80,7 +80,7 @@ test('a cached total and its ETag follow changes on other pages', async () => {
   const dueMs = clock.nowMs() + limits.listingLagMs + 500
   await publish('scheduled', { publishedAt: new Date(dueMs).toISOString() })
   clock.advance(limits.listingLagMs)
-  await blog.changes.poll?.()
+  await blog.changes.poll()
   let etag = ''
   const revalidate = async (): Promise<unknown> => {
     const headers = { 'if-none-match': etag }
