@@ -12,7 +12,7 @@
  */
 
 import { z } from 'zod'
-import { hashPattern, isHash, isId } from '../src/common/ids.ts'
+import { hashPattern, isHash, isId } from '../src/common/encoding/ids.ts'
 import { assertEncodable, canonicalBytes, canonicalJson } from './canonical-json.ts'
 import { timeMsMax } from './lattice.ts'
 

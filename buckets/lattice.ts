@@ -11,8 +11,8 @@
  * Source: Shapiro, Preguiça, Baquero, Zawirski 2011, "Conflict-free Replicated Data Types".
  */
 
-import { systemActors } from '../src/common/reserved-names.ts'
-import { compareText } from '../src/common/text.ts'
+import { systemActors } from '../src/common/blog/reserved-names.ts'
+import { compareText } from '../src/common/encoding/text.ts'
 import { canonicalJson } from './canonical-json.ts'
 
 /** A last-write-wins register. */

@@ -9,7 +9,7 @@
  */
 
 import { conflictFieldNames } from '../buckets/posts/fields/post-fields.ts'
-import type { Location } from '../src/common/location.ts'
+import type { Location } from '../src/common/cluster/location.ts'
 import { ringpostModuleName, type MapName } from './ringpost-mapreduce.ts'
 import {
   parseNotFound,
@@ -19,7 +19,7 @@ import {
   type UnresolvedRow,
 } from './rows.ts'
 import { isClock, isId, isText, isTime } from './stored-values.ts'
-import { isJsonObject, type JsonValue } from '../src/common/json.ts'
+import { isJsonObject, type JsonValue } from '../src/common/encoding/json.ts'
 import { pieces as comments } from './javascript/comments.js'
 import { pieces as posts } from './javascript/posts.js'
 import { pieces as shared } from './javascript/shared.js'

@@ -14,7 +14,7 @@
  * re-reduces its output.
  */
 
-import type { Location } from '../src/common/location.ts'
+import type { Location } from '../src/common/cluster/location.ts'
 import {
   commentRows,
   postRows,
@@ -28,8 +28,8 @@ import {
   type UnresolvedRow,
 } from './rows.ts'
 import { readComment, readPost, readSlug } from './stored-values.ts'
-import type { JsonValue } from '../src/common/json.ts'
-import { compareText } from '../src/common/text.ts'
+import type { JsonValue } from '../src/common/encoding/json.ts'
+import { compareText } from '../src/common/encoding/text.ts'
 
 export type Row = PostRow | CommentRow | ClaimRow | UnresolvedRow
 

@@ -8,7 +8,7 @@
  * for posts and comments, 5 for slugs and 4 for unresolved objects.
  */
 
-import type { Location } from '../src/common/location.ts'
+import type { Location } from '../src/common/cluster/location.ts'
 import { authorKeys } from '../buckets/names.ts'
 import { commentClock, commentVersion, effectiveStatus } from '../buckets/comments/bucket.ts'
 import type { CommentValue } from '../buckets/comments/schema.ts'
@@ -19,7 +19,7 @@ import { latestSlugClaims } from '../buckets/posts/bucket.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
 import { isText } from './stored-values.ts'
-import { isJsonObject } from '../src/common/json.ts'
+import { isJsonObject } from '../src/common/encoding/json.ts'
 
 export type ClaimRow = readonly [
   kind: 'slug',

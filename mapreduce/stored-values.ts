@@ -15,8 +15,8 @@ import { timeMsMax } from '../buckets/lattice.ts'
 import { conflictFieldNames, type PostFields } from '../buckets/posts/fields/post-fields.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
-import { isJsonObject } from '../src/common/json.ts'
-import { isHash as isSha256 } from '../src/common/ids.ts'
+import { isJsonObject } from '../src/common/encoding/json.ts'
+import { isHash as isSha256 } from '../src/common/encoding/ids.ts'
 
 export type JsonObject = Readonly<Record<string, unknown>>
 

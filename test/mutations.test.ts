@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { groupBy } from '../src/common/group-by.ts'
+import { groupBy } from '../src/common/collections/group-by.ts'
 import { defences } from './security/defences.ts'
 import { findMarkedDefences } from './security/markers.ts'
 import { removeDefence } from './security/mutate.ts'

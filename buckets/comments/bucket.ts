@@ -1,6 +1,6 @@
 /** Merges comments: the latest text, check and report win; decisions follow `decisions.ts`; an erasure wins over all. */
 
-import { systemActors } from '../../src/common/reserved-names.ts'
+import { systemActors } from '../../src/common/blog/reserved-names.ts'
 import { commentType } from '../bucket-types.ts'
 import {
   jsonCodec,

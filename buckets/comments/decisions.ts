@@ -6,7 +6,7 @@
  * and takes precedence.
  */
 
-import { systemActors } from '../../src/common/reserved-names.ts'
+import { systemActors } from '../../src/common/blog/reserved-names.ts'
 import { mergeRetractable, writeRetractable, type Retractable } from '../retractable.ts'
 import type { CommentStatus, CommentValue, Decision, Moderation } from './schema.ts'
 import { isAsSubmitted, pickOverSubmission } from './submissions.ts'

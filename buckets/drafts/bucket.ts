@@ -6,7 +6,7 @@
 
 import { z } from 'zod'
 
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { draftType } from '../bucket-types.ts'
 import {
   clockSchema,

@@ -33,7 +33,7 @@ import {
   sortKey,
   findMisplacedEntries,
 } from './listing.ts'
-import { groupBy } from '../../src/common/group-by.ts'
+import { groupBy } from '../../src/common/collections/group-by.ts'
 
 export interface Relocation<D> {
   /** Step 1: to be merged into the segments with the same `from`. */

@@ -15,7 +15,7 @@
  * Source: Lehman, Yao 1981, "Efficient locking for concurrent operations on B-trees".
  */
 
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { hashId } from '../canonical-json.ts'
 import { joinedByKey, largerJson, later, timeMsMax, unionBy } from '../lattice.ts'
 import { keyed, largerString, same, struct } from '../merge-rules.ts'

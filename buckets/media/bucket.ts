@@ -30,7 +30,7 @@ import {
   type Merge,
 } from '../merge-rules.ts'
 import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
-import { sha256 } from '../../src/common/ids.ts'
+import { sha256 } from '../../src/common/encoding/ids.ts'
 import { toShortHash } from './urls.ts'
 
 export interface MediaValue {

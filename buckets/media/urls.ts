@@ -10,7 +10,7 @@
  * million files is one in two million. `bucket.ts` describes how collisions are handled.
  */
 
-import { decodeUri } from '../../src/common/text.ts'
+import { decodeUri } from '../../src/common/encoding/text.ts'
 import { slugify } from '../names.ts'
 import { contentTypeFromName, fileExtensions } from './file-types.ts'
 

@@ -12,7 +12,7 @@
  * Invariant: S and D are merged with nothing before M, because S contains guesses for the fields that were not sent.
  */
 
-import { systemActors } from '../../src/common/reserved-names.ts'
+import { systemActors } from '../../src/common/blog/reserved-names.ts'
 import { defaultFields, type PostFields } from './fields/post-fields.ts'
 import { applyEdit, type RevisionContent } from './edit.ts'
 import { toSide } from './merge-fields.ts'

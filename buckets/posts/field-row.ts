@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 
-import { tryParseJson } from '../../src/common/json.ts'
-import { compareText } from '../../src/common/text.ts'
+import { tryParseJson } from '../../src/common/encoding/json.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { dataValueSchema, type DataValue, type PostFields } from './fields/post-fields.ts'
 
 /** Null stands for a value that was omitted because of its length. */

@@ -11,7 +11,7 @@
  * Source: git's merge-base algorithm (commit-reach.c) for the idea of dominated candidates.
  */
 
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { byClock, joinLineage, toLineage, type Lineage } from '../lattice.ts'
 import type { Revision, PostValue } from './schema.ts'
 

@@ -2,7 +2,7 @@
 
 import { assert } from '../../src/common/errors.ts'
 import { limits } from '../../src/common/limits.ts'
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import type { Lineage } from '../lattice.ts'
 import { defaultFields } from './fields/post-fields.ts'

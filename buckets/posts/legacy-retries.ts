@@ -3,7 +3,7 @@
  * parents, author and content as the other one. Pure.
  */
 
-import { groupBy } from '../../src/common/group-by.ts'
+import { groupBy } from '../../src/common/collections/group-by.ts'
 import type { Lineage } from '../lattice.ts'
 import { collectAncestors, type Graph } from './graph.ts'
 import { isEdited } from './retractions.ts'

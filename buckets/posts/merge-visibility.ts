@@ -1,6 +1,6 @@
 /** Merges the fields that decide who sees a post. A retraction wins over a side that has not seen it. Pure. */
 
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { isEdited, isPublishedLater, isRetractedSince, type Retraction } from './retractions.ts'
 import type { RevisionFields } from './schema.ts'
 

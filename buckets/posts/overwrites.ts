@@ -11,7 +11,7 @@
  * conflict (`overwritten-conflicts.ts`). Its other fields are merged as usual.
  */
 
-import { groupBy } from '../../src/common/group-by.ts'
+import { groupBy } from '../../src/common/collections/group-by.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { unionBy, type Lineage } from '../lattice.ts'
 import type { TextMerge } from '../text/merge-text.ts'

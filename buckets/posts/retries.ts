@@ -11,10 +11,10 @@
  * Invariant: a retraction that only some attempts have is not in V, so the merge keeps it.
  */
 
-import { groupBy } from '../../src/common/group-by.ts'
-import { sha256 } from '../../src/common/ids.ts'
-import { isJsonObject } from '../../src/common/json.ts'
-import { compareText } from '../../src/common/text.ts'
+import { groupBy } from '../../src/common/collections/group-by.ts'
+import { sha256 } from '../../src/common/encoding/ids.ts'
+import { isJsonObject } from '../../src/common/encoding/json.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { byClock, sortedUnique, type Lineage } from '../lattice.ts'
 import { joinFields, splitFields } from './field-parts.ts'

@@ -6,7 +6,7 @@
  * added it. The base must be the text that they saw.
  */
 
-import { systemActors } from '../../src/common/reserved-names.ts'
+import { systemActors } from '../../src/common/blog/reserved-names.ts'
 import type { Revision } from './schema.ts'
 
 /**

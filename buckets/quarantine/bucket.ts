@@ -4,12 +4,12 @@
  *     quarantine/<site>/<SHA-256 of location and bytes, hex>   QuarantineValue
  */
 
-import type { Location } from '../../src/common/location.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import { z } from 'zod'
 
 import { quarantineType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket, type JsonCodec } from '../bucket.ts'
-import { sha256 } from '../../src/common/ids.ts'
+import { sha256 } from '../../src/common/encoding/ids.ts'
 import { largerBytes } from '../lattice.ts'
 import { largerString, same, struct, type Merge } from '../merge-rules.ts'
 

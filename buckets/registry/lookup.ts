@@ -1,6 +1,6 @@
 /** Queries on the registry. A key without a kind was written by a newer version, and callers must preserve it. */
 
-import type { Location } from '../../src/common/location.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import type { Bucket } from '../bucket.ts'
 import { KeyPattern, type KeyParts } from './key-pattern.ts'
 import { recordKinds } from './kinds.ts'

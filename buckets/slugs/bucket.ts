@@ -8,7 +8,7 @@
 import { z } from 'zod'
 
 import { limits } from '../../src/common/limits.ts'
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { slugType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { largerJson } from '../lattice.ts'

@@ -15,7 +15,7 @@
  * Invariant: each part shows successive lines of one side, because a stored conflict names lines of revisions.
  */
 
-import { groupBy } from '../../src/common/group-by.ts'
+import { groupBy } from '../../src/common/collections/group-by.ts'
 import type { Alignment, Unit } from './alignment.ts'
 import { listIndexes, rangeSize, type Range } from './hunks.ts'
 import type { Outcome } from './merge-units.ts'

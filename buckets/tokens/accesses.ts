@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { compareText } from '../../src/common/text.ts'
+import { compareText } from '../../src/common/encoding/text.ts'
 import { clockSchema } from '../bucket.ts'
 import { later, unionBy } from '../lattice.ts'
 

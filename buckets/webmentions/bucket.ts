@@ -8,7 +8,7 @@
 
 import { z } from 'zod'
 
-import { sha256 } from '../../src/common/ids.ts'
+import { sha256 } from '../../src/common/encoding/ids.ts'
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { later } from '../lattice.ts'

@@ -51,5 +51,5 @@ export {
 } from './commands/program.ts'
 export type { Host, Tenant } from './commands/host.ts'
 export type { MapInput } from './mapreduce/flow.ts'
-export type { LabConflict, LabText } from '../common/lab-api.ts'
+export type { LabConflict, LabText } from '../common/cluster/lab-api.ts'
 export type { LabQuorums, LabTexts, LabCollaboration } from './laboratory/lab-app.ts'

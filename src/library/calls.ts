@@ -1,6 +1,6 @@
 /** Tracks a store's calls in progress, so that closing it can wait for them. */
 
-import { Listeners } from '../common/async.ts'
+import { Listeners } from '../common/concurrency/async.ts'
 import { OperationError } from '../common/errors.ts'
 
 export class Calls {

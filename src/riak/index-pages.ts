@@ -1,9 +1,9 @@
 /** Paginated iteration over secondary indexes, which avoids Riak's expensive list-keys operation. */
 
-import type { BucketLocation } from '../common/location.ts'
+import type { BucketLocation } from '../common/cluster/location.ts'
 import type { IndexPage, IndexQuery, RiakKv } from './riak-kv.ts'
-import { pacedPages, unpaced, type Pace } from '../common/background-pace.ts'
-import { ChecksumTable, checksum } from '../common/checksum-table.ts'
+import { pacedPages, unpaced, type Pace } from '../common/jobs/background-pace.ts'
+import { ChecksumTable, checksum } from '../common/collections/checksum-table.ts'
 import { limits } from '../common/limits.ts'
 
 export function pageKeys(

@@ -6,8 +6,8 @@
  */
 
 import type { StoreErrorCode } from '../common/errors.ts'
-import type { BucketLocation, Location } from '../common/location.ts'
-import type { JsonValue } from '../common/json.ts'
+import type { BucketLocation, Location } from '../common/cluster/location.ts'
+import type { JsonValue } from '../common/encoding/json.ts'
 
 declare const brand: unique symbol
 

@@ -1,7 +1,7 @@
 /** The cursors and snippets of search results, for the API and the library. */
 
 import { limits } from '../common/limits.ts'
-import { escapeHtml } from '../common/text.ts'
+import { escapeHtml } from '../common/encoding/text.ts'
 import type { SearchOptions, SearchResult } from './search.ts'
 
 /** An offset into the results. New posts may shift them between two pages. */

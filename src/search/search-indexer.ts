@@ -12,10 +12,10 @@
  * An interrupted build resumes without rereading indexed posts.
  */
 
-import { Listeners, toBatches, waitAtMost } from '../common/async.ts'
-import { backoffMs, type Backoff } from '../common/backoff.ts'
+import { Listeners, toBatches, waitAtMost } from '../common/concurrency/async.ts'
+import { backoffMs, type Backoff } from '../common/concurrency/backoff.ts'
 import { StoreError } from '../common/errors.ts'
-import type { Job, JobRun } from '../common/job-runner.ts'
+import type { Job, JobRun } from '../common/jobs/job-runner.ts'
 import { limits } from '../common/limits.ts'
 import type { Clock, Log, Threads, AtomicFile } from '../common/ports.ts'
 import type {
@@ -25,7 +25,11 @@ import type {
   Checkpoint,
   PostUpdate,
 } from '../store/blog/blog.ts'
-import { PaceStopped, proportionalPace, type StoppablePace } from '../common/background-pace.ts'
+import {
+  PaceStopped,
+  proportionalPace,
+  type StoppablePace,
+} from '../common/jobs/background-pace.ts'
 import type { IndexState } from './engine.ts'
 import { batchSearchPosts, toSearchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'

@@ -1,6 +1,6 @@
 /** Shows a test the emails and webhooks that the servers send. */
 
-import { parseUrl } from '../common/text.ts'
+import { parseUrl } from '../common/encoding/text.ts'
 import type { World } from './simulator/world/world.ts'
 import type { Outgoing, SentWebhook } from './types.ts'
 

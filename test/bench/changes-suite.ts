@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 
-import { mapConcurrent } from '../../src/common/async.ts'
+import { mapConcurrent } from '../../src/common/concurrency/async.ts'
 import { median } from './statistics.ts'
 import type { Context, Suite } from './suite.ts'
 

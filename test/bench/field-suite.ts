@@ -1,6 +1,6 @@
 /** `api.range.*`: a range query with a sort and a total. The baseline is an unfiltered page of the same content type. */
 
-import { mapConcurrent } from '../../src/common/async.ts'
+import { mapConcurrent } from '../../src/common/concurrency/async.ts'
 import { makeText, seeded } from './blog-data.ts'
 import type { HttpLoad } from './http-load.ts'
 import { measureWithBaseline } from './measure.ts'

@@ -8,7 +8,7 @@
 
 import { openBlog } from '../../src/store/open-blog.ts'
 import type { Clock } from '../../src/common/ports.ts'
-import type { Location } from '../../src/common/location.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import type { Content, Fetched, PutOptions } from '../../src/riak/riak-kv.ts'
 import { cheapPasswords } from '../../src/testing/simulator/world/cheap-passwords.ts'
 import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'

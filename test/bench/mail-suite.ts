@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import { SMTPServer } from 'smtp-server'
 
-import { mapConcurrent } from '../../src/common/async.ts'
+import { mapConcurrent } from '../../src/common/concurrency/async.ts'
 import { openBulkMailer } from '../../src/deliveries/mail/mailer.ts'
 import { cpuMs } from './machine.ts'
 import { residentMib } from './memory.ts'

@@ -6,7 +6,7 @@
  */
 
 import type { SourceItem, SourcePost } from '../../src/import-export/import/source/import-source.ts'
-import { derivedId } from '../../src/common/ids.ts'
+import { derivedId } from '../../src/common/encoding/ids.ts'
 import { type RandomInt, drawPostLength, makeText, seeded } from './blog-data.ts'
 
 const firstMs = Date.UTC(2004, 0, 1)

@@ -8,7 +8,7 @@
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { dayMs } from '../../src/common/time-zone.ts'
+import { dayMs } from '../../src/common/time/time-zone.ts'
 import { systemClock } from '../../src/common/adapters/system-clock.ts'
 import type { HttpLoad } from './http-load.ts'
 import { makeStore } from './generate-store.ts'

@@ -5,7 +5,7 @@
  * Neither npm nor Debian has a maintained feed validator, so these follow the specifications directly.
  */
 
-import { parseUrl } from '../../src/common/text.ts'
+import { parseUrl } from '../../src/common/encoding/text.ts'
 import { parseXml, type XmlElement } from '../support/xml.ts'
 
 const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/

@@ -1,8 +1,8 @@
 /** MapReduce jobs and counters: the same on every backend that has them. */
 
 import { describe, expect, test } from 'vitest'
-import type { JsonValue } from '../../src/common/json.ts'
-import type { Location } from '../../src/common/location.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import type { RegisteredModule } from '../../src/embedded/mapreduce/flow.ts'
 import type { MapReducePhase } from '../../src/riak/riak-kv.ts'
 import { text, type Suite } from './suite.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { causalContext } from '../../src/riak/client/requests.ts'
-import type { Location } from '../../src/common/location.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import { limits } from '../../src/common/limits.ts'
 import type { Fetched, RiakKv } from '../../src/riak/riak-kv.ts'
 import { text, values, type Suite } from './suite.ts'

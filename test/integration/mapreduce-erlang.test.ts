@@ -5,7 +5,7 @@ import { ringpostModule, type MapName } from '../../mapreduce/ringpost-mapreduce
 import { compileErlang, whyNoErlang, type ErlangJobs } from '../support/erlang-jobs.ts'
 import { damagedObject, validObject } from '../support/mapreduce-arbitraries.ts'
 import { mapCases, mapNames, reduceCases, sortedRows } from '../support/mapreduce-cases.ts'
-import type { JsonValue } from '../../src/common/json.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
 
 describe.skipIf(whyNoErlang !== undefined)(
   `golden table: Erlang${whyNoErlang === undefined ? '' : ` (skipped: ${whyNoErlang})`}`,

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 
-import { unescapeHtml } from '../../src/common/text.ts'
+import { unescapeHtml } from '../../src/common/encoding/text.ts'
 import { SyncClient } from '../../src/common/collaboration/client.ts'
 import type { SyncResponse, SyncState } from '../../src/common/collaboration/protocol.ts'
 import { FormBrowser } from '../support/form-browser.ts'

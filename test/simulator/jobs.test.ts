@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 
-import { jobTable } from '../../src/common/job-table.ts'
+import { jobTable } from '../../src/common/jobs/job-table.ts'
 import { startCluster } from '../support/start-cluster.ts'
 
 test('a server starts every job in the table that its configuration and work require', async () => {

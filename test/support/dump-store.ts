@@ -1,7 +1,7 @@
 /** Reads a whole store through list-keys, independently of the migration's own comparison. */
 
 import { bucketTypes } from '../../buckets/bucket-types.ts'
-import { sha256 } from '../../src/common/ids.ts'
+import { sha256 } from '../../src/common/encoding/ids.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
 /** @param mode - `content` omits what differs between equivalent clusters. `exact` detects every write. */

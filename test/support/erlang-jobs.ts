@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { MapName, MappedObject } from '../../mapreduce/ringpost-mapreduce.ts'
 import { buildPhaseArgs } from './mapreduce-cases.ts'
-import type { JsonValue } from '../../src/common/json.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
 
 const sources = [
   '../../mapreduce/ringpost_mapreduce.erl',

@@ -12,7 +12,7 @@ import { jobInputs, jobPhases, type JobLanguage } from '../../mapreduce/job.ts'
 import { ringpostModule, type MappedObject } from '../../mapreduce/ringpost-mapreduce.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { mapCases, mapNames } from './mapreduce-cases.ts'
-import type { JsonValue } from '../../src/common/json.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
 
 export const goldenCases: number = mapCases.length
 

@@ -1,7 +1,7 @@
 /** A blog with an XSS payload in every displayed field. */
 
 import { limits } from '../../src/common/limits.ts'
-import { oneLine } from '../../src/common/text.ts'
+import { oneLine } from '../../src/common/encoding/text.ts'
 import { payloads } from './payloads.ts'
 import { openTestApp, type TestApp } from './test-app.ts'
 import type { WatchedBlog } from './watched-blog.ts'

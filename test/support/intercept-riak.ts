@@ -6,7 +6,7 @@
  */
 
 import { OperationError } from '../../src/common/errors.ts'
-import type { Location } from '../../src/common/location.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import type { Clock } from '../../src/common/ports.ts'
 import { checkTimeout } from '../../src/riak/client/connect-riak.ts'
 import {

@@ -1,6 +1,6 @@
 /** Stores one bucket type of a blog in a `SmallCluster`, whose messages a test delivers in any order. */
 
-import { utf8 } from '../../src/common/bytes.ts'
+import { utf8 } from '../../src/common/encoding/bytes.ts'
 import type { Clock } from '../../src/common/ports.ts'
 import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
 import { decodeVclock, encodeVclock } from '../../src/embedded/objects/vclock.ts'

@@ -1,4 +1,4 @@
-import { createJobRunner, type JobRunner } from '../../src/common/job-runner.ts'
+import { createJobRunner, type JobRunner } from '../../src/common/jobs/job-runner.ts'
 import type { Clock } from '../../src/common/ports.ts'
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 

@@ -2,7 +2,7 @@
 
 import { catalogs } from '../../buckets/indexes/bucket.ts'
 import { encodeWatermarks } from '../../buckets/indexes/coordination.ts'
-import { monitoringBucket } from '../../src/common/location.ts'
+import { monitoringBucket } from '../../src/common/cluster/location.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
 /** Records a value that one disk canary does not have. @returns a function that repairs the canary. */

@@ -10,7 +10,7 @@ import type {
 } from '../../src/embedded/mapreduce/flow.ts'
 import { captureNames, readCapture } from './captures.ts'
 import { bytes, bucketId, withType } from './open-embedded.ts'
-import type { JsonValue } from '../../src/common/json.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
 
 export interface CapturedJob {
   /** The capture number, e.g. `002`. */

@@ -6,7 +6,7 @@
 
 import { readFileSync } from 'node:fs'
 import type { MapName, MappedObject } from '../../mapreduce/ringpost-mapreduce.ts'
-import type { JsonValue } from '../../src/common/json.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
 
 export const mapNames: readonly MapName[] = [
   'map_posts',

@@ -2,7 +2,7 @@
 
 import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
 import { newQuickJSWASMModuleFromVariant, type QuickJSSyncVariant } from 'quickjs-emscripten-core'
-import type { JsonValue } from '../../src/common/json.ts'
+import type { JsonValue } from '../../src/common/encoding/json.ts'
 
 export interface JavascriptPhase {
   /** @throws if the phase throws. */

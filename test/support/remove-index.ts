@@ -1,4 +1,4 @@
-import type { Location } from '../../src/common/location.ts'
+import type { Location } from '../../src/common/cluster/location.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
 /** Rewrites an object without one secondary index, as an older version would have stored it. */

@@ -2,7 +2,7 @@
 
 import { createApp } from '../../src/web/http/app.tsx'
 import type { Blog, Role } from '../../src/store/blog/blog.ts'
-import { unescapeHtml } from '../../src/common/text.ts'
+import { unescapeHtml } from '../../src/common/encoding/text.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { confirmIfAsked, sentForm } from './sent-form.ts'

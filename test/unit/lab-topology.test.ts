@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import type { LabNode, LabReplica, LabView } from '../../src/common/lab-api.ts'
+import type { LabNode, LabReplica, LabView } from '../../src/common/cluster/lab-api.ts'
 import { runAction } from '../../src/web/browser/lab/api.ts'
 import { listChanges, summarise } from '../../src/web/browser/lab/messages.ts'
 import { canHandOff, chooseNode, formatSides } from '../../src/web/browser/lab/topology.ts'

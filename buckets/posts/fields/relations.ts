@@ -10,8 +10,8 @@
  * `findPostLinks`. The store derives the backlinks.
  */
 
-import { parseBasePath } from '../../../src/common/base-path.ts'
-import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/text.ts'
+import { parseBasePath } from '../../../src/common/blog/base-path.ts'
+import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/encoding/text.ts'
 import { codeRanges, isInside, type Range } from '../../../src/content/syntax/markdown-code.ts'
 import { findUrlEnd } from '../../../src/content/syntax/url-end.ts'
 import { isSlug, slugKey, tagKey } from '../../names.ts'

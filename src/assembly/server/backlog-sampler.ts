@@ -4,7 +4,7 @@ import type { Metrics } from '../../web/http/app.tsx'
 import { logStoreError } from '../../common/errors.ts'
 import type { Machine } from '../startup/machine.ts'
 import type { BacklogCounters } from '../../deliveries/mail/backlog.ts'
-import type { JobGroup, JobRun, JobRunner } from '../../common/job-runner.ts'
+import type { JobGroup, JobRun, JobRunner } from '../../common/jobs/job-runner.ts'
 
 interface BacklogSamplerOptions extends Pick<Machine, 'log'> {
   readonly jobRunner: JobRunner

@@ -8,7 +8,7 @@ import {
   postPath,
 } from '../../web/http/app.tsx'
 import { createReplyEmails } from '../../web/http/comments/reply-emails.ts'
-import { sleep } from '../../common/async.ts'
+import { sleep } from '../../common/concurrency/async.ts'
 import type { Clock, WebhookClient } from '../../common/ports.ts'
 import { emailBacklogCounters } from '../../deliveries/mail/backlog.ts'
 import { observeMailer } from '../../deliveries/mail/email-results.ts'
@@ -22,7 +22,7 @@ import {
   type MailAccount,
   type Mailer,
 } from '../../deliveries/mail/mailer.ts'
-import { combineJobs, type JobGroup } from '../../common/job-runner.ts'
+import { combineJobs, type JobGroup } from '../../common/jobs/job-runner.ts'
 import { createPostMail } from '../../deliveries/mail/subscribers/post-mail.ts'
 import { createConfirmationMail } from '../../deliveries/mail/subscribers/confirmation-mail.ts'
 import type { Blog } from '../../store/blog/blog.ts'

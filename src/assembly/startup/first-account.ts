@@ -19,7 +19,7 @@ import type { Blog } from '../../store/blog/blog.ts'
 import type { Environment } from './environment.ts'
 import type { Machine } from './machine.ts'
 import type { Clock, Random } from '../../common/ports.ts'
-import { sha256 } from '../../common/ids.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
 
 /** The lifetime of the link. */
 export const setupLinkMs = 3_600_000

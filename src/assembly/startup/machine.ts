@@ -12,7 +12,7 @@ import { scryptPasswords } from '../../common/adapters/scrypt-passwords.ts'
 import { sharpImageScaler } from '../../common/adapters/sharp-images.ts'
 import { systemPorts, type SystemPorts } from '../../common/adapters/system-ports.ts'
 import { extname } from 'node:path'
-import { limitConcurrency } from '../../common/async.ts'
+import { limitConcurrency } from '../../common/concurrency/async.ts'
 
 export interface Machine extends SystemPorts {
   readonly downloads: PublicWeb

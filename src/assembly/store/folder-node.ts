@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 
-import { limitConcurrency } from '../../common/async.ts'
+import { limitConcurrency } from '../../common/concurrency/async.ts'
 import { StoreError } from '../../common/errors.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'

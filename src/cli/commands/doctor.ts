@@ -1,6 +1,6 @@
 /** `ringpost doctor`: checks the configuration, the cluster and the stored data, and suggests fixes. */
 
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { errorMessage, StoreError } from '../../common/errors.ts'
 import type { KeyVerification } from '../../web/spam/spam-check.ts'
 import {

@@ -2,8 +2,8 @@
 
 import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
-import { pluralise } from '../../common/text.ts'
-import { systemActors } from '../../common/reserved-names.ts'
+import { pluralise } from '../../common/encoding/text.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import type {
   Blog,
   ErasureCounts,

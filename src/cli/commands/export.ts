@@ -1,6 +1,6 @@
 /** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
 
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import {
   DataLossError,
   exportTo,

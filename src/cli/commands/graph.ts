@@ -15,7 +15,7 @@ import {
   type GraphTable,
 } from '../../import-export/export/graph/graph-export.ts'
 import { encodeLines } from '../../import-export/export/lines.ts'
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { publicUrl } from '../../assembly/startup/environment.ts'
 import { assertBlogExists, withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'

@@ -1,6 +1,6 @@
 /** `ringpost index rebuild` and `ringpost index verify`. */
 
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { rebuildSearchIndex } from './rebuild-search.ts'

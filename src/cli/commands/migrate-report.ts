@@ -6,7 +6,7 @@ import { join } from 'node:path'
 
 import type { Environment } from '../../assembly/startup/environment.ts'
 import { ignoreMissing } from '../../common/errors.ts'
-import { formatInteger, pluralise } from '../../common/text.ts'
+import { formatInteger, pluralise } from '../../common/encoding/text.ts'
 import type { MigrationReport } from '../../import-export/migrate/migrate.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { quoteShellArgument } from '../../common/terminal/terminal.ts'

@@ -2,9 +2,9 @@
 
 import { connect } from '../../assembly/store/connect.ts'
 import { readTargetLogin } from '../startup/target-login.ts'
-import { sleep } from '../../common/async.ts'
+import { sleep } from '../../common/concurrency/async.ts'
 import { StoreError } from '../../common/errors.ts'
-import { trimmedParts } from '../../common/text.ts'
+import { trimmedParts } from '../../common/encoding/text.ts'
 import { MigrationError } from '../../import-export/migrate/errors.ts'
 import {
   migrate,

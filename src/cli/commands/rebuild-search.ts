@@ -1,8 +1,8 @@
 /** The part of `ringpost index rebuild` that replaces the OpenSearch index. */
 
 import { findSearchCluster, openSiteIndexes } from '../../assembly/startup/search-cluster.ts'
-import { sleep } from '../../common/async.ts'
-import { pluralise } from '../../common/text.ts'
+import { sleep } from '../../common/concurrency/async.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { OpenSearchError } from '../../search/opensearch/connection.ts'
 import { OpenSearchFeeder } from '../../search/opensearch/feeder.ts'
 import type { SiteIndex, SiteIndexes } from '../../search/opensearch/site-indexes.ts'

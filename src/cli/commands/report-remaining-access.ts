@@ -2,7 +2,7 @@
 
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import type { AuthorView, Blog } from '../../store/blog/blog.ts'
 import {
   findRemainingPreviews,

@@ -1,6 +1,6 @@
 /** Warns about unreadable records that a list command has skipped. */
 
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 
 export function reportUnread(terminal: Terminal, unread: readonly string[]): void {

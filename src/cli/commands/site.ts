@@ -1,6 +1,6 @@
 /** `ringpost site`: manages a server's additional sites. */
 
-import { systemActors } from '../../common/reserved-names.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { BlogCommand } from '../../assembly/store/open-store.ts'
 

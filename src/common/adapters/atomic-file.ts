@@ -3,7 +3,7 @@
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
-import { limitConcurrency } from '../async.ts'
+import { limitConcurrency } from '../concurrency/async.ts'
 import type { AtomicFile } from '../ports.ts'
 import { ignoreMissing, systemCode } from '../errors.ts'
 

@@ -2,10 +2,10 @@
 
 import type { ServerResponse, IncomingMessage } from 'node:http'
 import { setTimeout } from 'node:timers/promises'
-import { Interruption } from '../async.ts'
+import { Interruption } from '../concurrency/async.ts'
 import { limits } from '../limits.ts'
 import type { HttpResponse } from '../ports.ts'
-import { noBytes } from '../bytes.ts'
+import { noBytes } from '../encoding/bytes.ts'
 
 export interface SendOptions {
   /** Close the connection after the response. */

@@ -25,7 +25,7 @@ import {
   type Db,
   type LevelOptions,
 } from './open-level.ts'
-import { noBytes } from '../bytes.ts'
+import { noBytes } from '../encoding/bytes.ts'
 import { compactLevel, firstKey, type CompactionSizes } from './compact-level.ts'
 
 /** Reads of up to this many keys are synchronous. */

@@ -7,11 +7,11 @@
  * faster than buffers.
  */
 
-import { firstNotBelow } from '../binary-search.ts'
+import { firstNotBelow } from '../collections/binary-search.ts'
 import { setImmediate } from 'node:timers/promises'
 import { OperationError } from '../errors.ts'
 import type { Disk, DiskChange, DiskRange } from '../ports.ts'
-import { latin1, noBytes } from '../bytes.ts'
+import { latin1, noBytes } from '../encoding/bytes.ts'
 
 const blockEntriesMax = 128
 /** A long scan yields to the event loop after this many entries. */

@@ -12,7 +12,7 @@
  */
 
 import { scrypt, timingSafeEqual, type ScryptOptions } from 'node:crypto'
-import { limitConcurrency } from '../async.ts'
+import { limitConcurrency } from '../concurrency/async.ts'
 import type { Random, Passwords } from '../ports.ts'
 import { promisify } from 'node:util'
 

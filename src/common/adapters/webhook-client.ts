@@ -4,7 +4,7 @@ import { isIPv6 } from 'node:net'
 import { setTimeout } from 'node:timers/promises'
 
 import type { WebhookClient } from '../ports.ts'
-import { parseUrl } from '../text.ts'
+import { parseUrl } from '../encoding/text.ts'
 import { isPrivateHost, postWithoutRedirects, type DownloadOptions } from './public-downloads.ts'
 
 const responseTimeoutMs = 15_000

@@ -3,7 +3,7 @@
 import { CommanderError, type Command } from 'commander'
 import { packageVersion } from '../package-version.ts'
 import { errorMessage, StoreError } from '../errors.ts'
-import { keepAlive } from '../keep-alive.ts'
+import { keepAlive } from '../concurrency/keep-alive.ts'
 import { CommandError } from './command-error.ts'
 import { isLongRunning } from './shutdown.ts'
 import { systemTerminal, type Terminal } from './terminal.ts'

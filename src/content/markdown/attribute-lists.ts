@@ -1,6 +1,6 @@
 import type { MarkedExtension, Token, Tokens } from 'marked'
 
-import { escapeHtml } from '../../common/text.ts'
+import { escapeHtml } from '../../common/encoding/text.ts'
 import { lineStart } from './extensions.ts'
 
 export const blockAttributes: RegExp =

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import type { HLJSApi, LanguageFn } from 'highlight.js'
 import type { Tokens } from 'marked'
 
-import { escapeHtml } from '../../common/text.ts'
+import { escapeHtml } from '../../common/encoding/text.ts'
 
 /** Longer code blocks are not highlighted. */
 const highlightCharsMax = 65_536

@@ -5,7 +5,7 @@
  *     <video><source src="a.mp4">Not supported.</video>                    ──▶  <video src="a.mp4"></video>
  */
 
-import { escapeHtml, oneLine, unescapeHtml } from '../../common/text.ts'
+import { escapeHtml, oneLine, unescapeHtml } from '../../common/encoding/text.ts'
 import { findEmbedCard } from './embeds.ts'
 
 const embedElement =

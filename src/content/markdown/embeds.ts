@@ -8,7 +8,7 @@
 
 import type { MarkedExtension } from 'marked'
 
-import { parseUrl, escapeHtml } from '../../common/text.ts'
+import { parseUrl, escapeHtml } from '../../common/encoding/text.ts'
 import { lineStart } from './extensions.ts'
 
 export interface EmbedCard {

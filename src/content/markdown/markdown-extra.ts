@@ -2,7 +2,7 @@
 
 import type { MarkedExtension, Parser, Token, Tokens } from 'marked'
 
-import { escapeHtml, unescapeHtml } from '../../common/text.ts'
+import { escapeHtml, unescapeHtml } from '../../common/encoding/text.ts'
 import { footnoteMarker, noteLinesMax, readNoteLines } from '../syntax/note-content.ts'
 import { lineStart } from './extensions.ts'
 

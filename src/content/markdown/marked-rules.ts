@@ -2,7 +2,7 @@
 
 import type { MarkedExtension, Tokens } from 'marked'
 
-import { upperFirst, escapeHtml, unescapeHtml } from '../../common/text.ts'
+import { upperFirst, escapeHtml, unescapeHtml } from '../../common/encoding/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
 import { matchesOutsideCode } from '../syntax/fences.ts'
 import { isListNumbering } from '../syntax/list-numbers.ts'

@@ -5,7 +5,7 @@
  * `footnotes.test.ts` compares the result with the renderer's.
  */
 
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { applyEdits } from './fences.ts'
 import { findNoteStarts, htmlTagSource, splitMarkdownBlocks } from './markdown-blocks.ts'
 import { codeRanges, isInside } from './markdown-code.ts'

@@ -1,7 +1,7 @@
 /** Finds code in Markdown, in linear time: for formulas, search, backlinks, the editor and the importers. */
 
-import { firstNotBelow } from '../../common/binary-search.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { firstNotBelow } from '../../common/collections/binary-search.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import {
   htmlTagSource,
   splitMarkdownBlocks,

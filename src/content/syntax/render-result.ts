@@ -1,6 +1,6 @@
 /** The result of rendering a post, which the editor's preview and the import's content check both report. */
 
-import { decodeUri, parseUrl } from '../../common/text.ts'
+import { decodeUri, parseUrl } from '../../common/encoding/text.ts'
 
 export interface RenderWarning {
   /** An invalid TeX formula, a removed HTML element, or a code block without a closing fence. */

@@ -16,7 +16,7 @@ import {
   type Notification,
 } from './notify-moderator.ts'
 import { createReviewMail } from './review-mail.ts'
-import { warnOnError, type JobGroup, type JobRun } from '../../common/job-runner.ts'
+import { warnOnError, type JobGroup, type JobRun } from '../../common/jobs/job-runner.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 import { hasFullCoverage } from '../../store/blog/actions/data-loss.ts'
 

@@ -1,6 +1,6 @@
 /** Sends emails concurrently, so that one slow recipient does not block the others. */
 
-import { waitAtMost } from '../../common/async.ts'
+import { waitAtMost } from '../../common/concurrency/async.ts'
 import type { Clock } from '../../common/ports.ts'
 
 /** An email that takes longer than this no longer counts towards the concurrency limit. */

@@ -2,7 +2,7 @@
 
 import type { Transporter } from 'nodemailer'
 
-import { isLoopback } from '../../common/text.ts'
+import { isLoopback } from '../../common/encoding/text.ts'
 import type { EmailMessage } from './email-message.ts'
 import { isMailboxMissing } from './smtp-replies.ts'
 

@@ -1,7 +1,7 @@
 /** The emails about new comments and submitted posts. They are plain text, so user input cannot inject markup. */
 
-import { sha256 } from '../../common/ids.ts'
-import { pluralise, compareText, quoteForEmail } from '../../common/text.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
+import { pluralise, compareText, quoteForEmail } from '../../common/encoding/text.ts'
 import type { QueuedComment } from '../../store/blog/blog.ts'
 import type { Submission } from '../../store/blog/comment-operations.ts'
 import type { EmailMessage } from './email-message.ts'

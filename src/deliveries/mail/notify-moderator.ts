@@ -1,6 +1,6 @@
 /** Sends a moderator one email about the comments or submissions that they have not received, and records the result. */
 
-import { hasRole } from '../../common/roles.ts'
+import { hasRole } from '../../common/blog/roles.ts'
 import type { ModeratorTopic } from '../../../buckets/subscribers/reader.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Log } from '../../common/ports.ts'

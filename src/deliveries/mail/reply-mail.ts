@@ -9,9 +9,9 @@
  * email is retried. A possibly stale read never cancels an email.
  */
 
-import { KeyedQueue } from '../../common/async.ts'
+import { KeyedQueue } from '../../common/concurrency/async.ts'
 import { isSingleObjectError, type StoreError } from '../../common/errors.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
 import { limits } from '../../common/limits.ts'
 import type {
   ReplyNotifications,
@@ -21,7 +21,12 @@ import type {
 } from '../../store/blog/blog.ts'
 import type { ReplyTemplates, EmailMessage } from './email-message.ts'
 import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
-import { warnOnError, type JobGroup, type JobRun, type JobRunner } from '../../common/job-runner.ts'
+import {
+  warnOnError,
+  type JobGroup,
+  type JobRun,
+  type JobRunner,
+} from '../../common/jobs/job-runner.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 import { isAboutMailbox } from './smtp-replies.ts'

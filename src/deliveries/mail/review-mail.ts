@@ -1,6 +1,6 @@
 /** Emails editors and administrators about posts that were submitted for review. A step of the job in `comment-mail.ts`. */
 
-import type { JobRun } from '../../common/job-runner.ts'
+import type { JobRun } from '../../common/jobs/job-runner.ts'
 import { limits } from '../../common/limits.ts'
 import type { AuthorView } from '../../store/blog/blog.ts'
 import type { Submission } from '../../store/blog/comment-operations.ts'

@@ -2,7 +2,7 @@
 
 import type { StoredWebhook } from '../../../buckets/webhooks/bucket.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import type { JobGroup } from '../../common/job-runner.ts'
+import type { JobGroup } from '../../common/jobs/job-runner.ts'
 import { createSender, type SenderOptions } from './sender.ts'
 
 /** Limits `once`, so that a slow receiver does not hold up the maintenance of other sites. */

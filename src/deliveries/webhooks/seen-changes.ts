@@ -4,7 +4,7 @@
  */
 
 import type { Outbox } from '../../../buckets/webhooks/bucket.ts'
-import { shortHash } from '../../common/ids.ts'
+import { shortHash } from '../../common/encoding/ids.ts'
 import type { ChangeEntry, ChangePage } from '../../store/blog/blog.ts'
 
 /** In addition to those of a fault. */

@@ -17,7 +17,7 @@ import { parseBackupCommand } from './backup.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeEnvironment } from './host.ts'
 import { readNodeFileAt, readNodeFiles, type NodeFile, parseNodeName } from './node-file.ts'
-import { tryParseJson, isJsonObject } from '../../common/json.ts'
+import { tryParseJson, isJsonObject } from '../../common/encoding/json.ts'
 
 /** A node never sends a larger response. */
 const responseBytesMax = 16_777_216

@@ -8,9 +8,9 @@
 
 import { resolve } from 'node:path'
 import { z } from 'zod'
-import { limitConcurrency } from '../../common/async.ts'
+import { limitConcurrency } from '../../common/concurrency/async.ts'
 import { errorMessage } from '../../common/errors.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 import { CommandError, type ExitCode } from '../../common/terminal/command-error.ts'
 import {
   formatCliCommand,

@@ -10,7 +10,7 @@ import { describePropError, type BucketPropsMap, type PropValue } from '../ring/
 import type { BucketTypeChange, BucketTypes } from '../ring/bucket-types.ts'
 import { failed, ok, usage, type ConsoleResult } from './result.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
-import { tryParseJson, isJsonObject } from '../../common/json.ts'
+import { tryParseJson, isJsonObject } from '../../common/encoding/json.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /** @param argv - the arguments after `bucket-type`. */

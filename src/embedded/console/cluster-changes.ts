@@ -4,7 +4,7 @@
  * Source: basho/riak_core src/riak_core_console.erl, basho/riak_kv src/riak_kv_console.erl.
  */
 
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { printAtom } from '../terms/print-term.ts'
 import type { ClaimantError, StagedChange } from '../ring/staged-changes.ts'
 import { ClaimantUnreachableError } from '../ring/membership.ts'
@@ -12,7 +12,7 @@ import type { RingManager } from '../ring/ring-manager.ts'
 import { getMemberStatus, futureState, type RingState } from '../ring/ring-state.ts'
 import { failed, ok, usage, type ConsoleResult } from './result.ts'
 import { invalid, type CliqueOptions } from './clique.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import type { Change, Plan, Transition } from '../ring/claimant.ts'
 import { columns, memberTable, rule, titled } from './table.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }

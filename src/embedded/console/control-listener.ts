@@ -16,7 +16,7 @@ import { limits } from '../../common/limits.ts'
 import type { Clock, Connection, Log, Network, Listening } from '../../common/ports.ts'
 import { failed, type ConsoleResult } from './result.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 
 /** The maximum number of concurrent riak-admin connections. */
 export const controlConnectionsMax = 64

@@ -19,8 +19,8 @@ import type { RingSurvey } from '../ring/membership.ts'
 import { failed, ok, type ConsoleResult } from './result.ts'
 import { byStatus, memberTable, rule, share, titled } from './table.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
-import { groupBy } from '../../common/group-by.ts'
-import { sortedEntries } from '../../common/text.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /**

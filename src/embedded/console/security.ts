@@ -18,10 +18,10 @@ import { chars, atom, tuple, type Term } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { failed, ok, usage, type ConsoleResult } from './result.ts'
 import { securityCommands, getSecurityUsage } from './usage.ts'
-import { compareText, unique } from '../../common/text.ts'
+import { compareText, unique } from '../../common/encoding/text.ts'
 import { effectiveGrants, type Grant } from '../security/permissions.ts'
 import { table, wrapNames, type Column } from './table.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 
 type Options = Role['options']
 

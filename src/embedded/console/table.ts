@@ -2,7 +2,7 @@
  * Formatting helpers for reports: tables with borders, the table of members, times and sizes.
  * Source: basho/riak_core src/riak_core_console_table.erl; basho/clique src/clique_table.erl.
  */
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import {
   futureState,
   ringMembers,

@@ -3,7 +3,7 @@
  * Source: basho/riak_core src/riak_core_console.erl `transfers/1`, `transfer_limit/1`, riak_core_format.erl.
  */
 
-import { sortedEntries } from '../../common/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import { printAtom } from '../terms/print-term.ts'
 import type { ActiveHandoff } from '../handoff/handoff-manager.ts'
 import { ringIndex } from '../ring/preflist.ts'

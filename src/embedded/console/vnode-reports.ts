@@ -11,7 +11,7 @@ import { ringIndex } from '../ring/preflist.ts'
 import type { VnodeIdentity } from '../vnode/actor.ts'
 import { ok, type ConsoleResult } from './result.ts'
 import { centred, humanTime, rule, titled } from './table.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
 import type { RiakNode } from '../node/node.ts'
 

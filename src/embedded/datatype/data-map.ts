@@ -56,8 +56,8 @@ import {
   type Register,
 } from './map-fields.ts'
 import { readDictionary } from './stored-terms.ts'
-import { latin1, toBytes } from '../../common/bytes.ts'
-import { compareText, sortedEntries } from '../../common/text.ts'
+import { latin1, toBytes } from '../../common/encoding/bytes.ts'
+import { compareText, sortedEntries } from '../../common/encoding/text.ts'
 
 interface FieldStates {
   readonly counter: FieldCounter

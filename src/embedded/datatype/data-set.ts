@@ -10,7 +10,7 @@
  * INRIA RR-8083 (2012).
  */
 
-import { sortedEntries } from '../../common/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import {
   atom,
   isAtomNamed,
@@ -38,7 +38,7 @@ import {
   NotPresentError,
 } from './version-vector.ts'
 import { readDictionary } from './stored-terms.ts'
-import { latin1, toBytes } from '../../common/bytes.ts'
+import { latin1, toBytes } from '../../common/encoding/bytes.ts'
 
 export interface DataSet {
   readonly clock: VersionVector

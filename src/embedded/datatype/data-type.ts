@@ -39,7 +39,7 @@ import {
 } from './hyperloglog.ts'
 import { emptyCounter, incrementCounter, mergeCounters, type PnCounter } from './pn-counter.ts'
 import { readTerm } from './stored-terms.ts'
-import { latin1, toBytes } from '../../common/bytes.ts'
+import { latin1, toBytes } from '../../common/encoding/bytes.ts'
 
 type GSet = ReadonlySet<string>
 

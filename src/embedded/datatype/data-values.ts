@@ -23,7 +23,7 @@ import {
   type Decoded,
 } from './data-type.ts'
 import { type VersionVector, encodeContext } from './version-vector.ts'
-import { latin1 } from '../../common/bytes.ts'
+import { latin1 } from '../../common/encoding/bytes.ts'
 import { mapValue, type MapEntry } from './data-map.ts'
 import { setValue } from './data-set.ts'
 import { hyperLogLogValue } from './hyperloglog.ts'

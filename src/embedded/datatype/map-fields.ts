@@ -7,7 +7,7 @@
  * Source: basho/riak_dt src/riak_dt_emcntr.erl, riak_dt_od_flag.erl, riak_dt_lwwreg.erl.
  */
 
-import { sortedEntries } from '../../common/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import {
   atom,
   isAtomNamed,
@@ -35,7 +35,7 @@ import {
   type VersionVector,
 } from './version-vector.ts'
 import { readDictionary } from './stored-terms.ts'
-import { latin1, toBytes } from '../../common/bytes.ts'
+import { latin1, toBytes } from '../../common/encoding/bytes.ts'
 
 /** The operations of a field type. `S` is its state and `V` the value that clients read. */
 export interface FieldType<S, V> {

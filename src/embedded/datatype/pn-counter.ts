@@ -11,7 +11,7 @@
  * Source: basho/riak_dt src/riak_dt_pncounter.erl; Shapiro et al., INRIA RR-7506 (2011), §3.1.3.
  */
 
-import { compareBytes, equalBytes } from '../../common/bytes.ts'
+import { compareBytes, equalBytes } from '../../common/encoding/bytes.ts'
 
 export interface CounterEntry {
   /** The vnode's actor id, as in the object's clock. */

@@ -21,8 +21,8 @@ import {
   atom,
 } from '../terms/external-term.ts'
 import { readDictionary, readTerm } from './stored-terms.ts'
-import { latin1, toBytes } from '../../common/bytes.ts'
-import { sortedEntries } from '../../common/text.ts'
+import { latin1, toBytes } from '../../common/encoding/bytes.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import { printTerm } from '../terms/print-term.ts'
 
 /** Maps each actor to the counter of its latest event, which is at least 1. */

@@ -11,10 +11,10 @@
  */
 
 import { z } from 'zod'
-import { toBatches } from '../../common/async.ts'
-import { utf8 } from '../../common/bytes.ts'
+import { toBatches } from '../../common/concurrency/async.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import type { Disk, DiskChange, Log } from '../../common/ports.ts'
-import { recurring, type Recurring } from '../../common/recurring.ts'
+import { recurring, type Recurring } from '../../common/jobs/recurring.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import { PeerError, type Peers, service } from '../peers/peers.ts'
 import type { Ring } from '../ring/ring.ts'

@@ -9,7 +9,7 @@
  * Source: basho/riak_kv src/riak_kv_index_hashtree.erl.
  */
 
-import { nextTurn } from '../../common/async.ts'
+import { nextTurn } from '../../common/concurrency/async.ts'
 import type { Clock } from '../../common/ports.ts'
 import { firstPrimary, hashKey } from '../ring/preflist.ts'
 import type { Buckets } from '../ring/buckets.ts'

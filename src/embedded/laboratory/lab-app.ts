@@ -13,9 +13,9 @@
 
 import { readFile } from 'node:fs/promises'
 import { z } from 'zod'
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import { errorMessage, StoreError } from '../../common/errors.ts'
-import { jsonBytes } from '../../common/json.ts'
+import { jsonBytes } from '../../common/encoding/json.ts'
 import {
   labChoices,
   labOperations,
@@ -24,10 +24,10 @@ import {
   type LabSide,
   type LabText,
   type LabView,
-} from '../../common/lab-api.ts'
-import type { Location } from '../../common/location.ts'
+} from '../../common/cluster/lab-api.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../common/ports.ts'
-import { parseUrl } from '../../common/text.ts'
+import { parseUrl } from '../../common/encoding/text.ts'
 
 /** Without a quorum, the tenant uses its defaults. */
 export type LabQuorums = Readonly<Partial<Record<'r' | 'pr' | 'w' | 'pw', number>>>

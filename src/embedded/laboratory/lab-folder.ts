@@ -24,7 +24,7 @@ import { readFile, rm, mkdir, writeFile } from 'node:fs/promises'
 import { z } from 'zod'
 import { explainFolderError } from '../../common/terminal/folder-errors.ts'
 import type { Random } from '../../common/ports.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 
 const labFolder = './lab'
 

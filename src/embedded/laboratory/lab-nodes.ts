@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { OperationError } from '../../common/errors.ts'
-import type { LabNode, LabOperation, LabReplica, LabView } from '../../common/lab-api.ts'
+import type { LabNode, LabOperation, LabReplica, LabView } from '../../common/cluster/lab-api.ts'
 import { limits } from '../../common/limits.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeCommandContext } from '../commands/host.ts'

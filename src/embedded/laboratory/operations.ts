@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { wipeDisk } from '../node/wipe-disk.ts'
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { NodeCommandContext } from '../commands/host.ts'
 import {

@@ -21,7 +21,7 @@ import { describeFaults } from './fault-table.ts'
 import { isPaused } from './node-process.ts'
 import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './lab-folder.ts'
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 
 /** A command reports a node as unresponsive after this long. */
 const reportMsMax = 10_000

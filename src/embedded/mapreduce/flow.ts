@@ -16,8 +16,8 @@ import type { VnodeTransport } from '../vnode/vnode-transport.ts'
 import type { Rows } from './rows.ts'
 import type { CompilePattern } from './key-filters.ts'
 import { JobFailedError } from './job-errors.ts'
-import type { Location } from '../../common/location.ts'
-import type { JsonValue } from '../../common/json.ts'
+import type { Location } from '../../common/cluster/location.ts'
+import type { JsonValue } from '../../common/encoding/json.ts'
 import type { Clock } from '../../common/ports.ts'
 
 export interface JobResults {

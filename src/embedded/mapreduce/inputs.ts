@@ -4,7 +4,7 @@
  */
 
 import { ringIndex } from '../ring/preflist.ts'
-import { toBatches } from '../../common/async.ts'
+import { toBatches } from '../../common/concurrency/async.ts'
 import { atom, chars, isList, tuple, type Term } from '../terms/external-term.ts'
 import type { BucketId } from '../objects/requests.ts'
 import { ErlangError, inputFailed, inputsFailed } from './job-errors.ts'

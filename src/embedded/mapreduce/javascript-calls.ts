@@ -17,11 +17,11 @@ import type { JavascriptCode } from './phase-functions.ts'
 import { readObjects } from './read-objects.ts'
 import { bucketTerm, undefinedTerm, type InputKey } from './job.ts'
 import { isUtf8 } from 'node:buffer'
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import { encodeVclock } from '../objects/vclock.ts'
 import { parseIntTerm } from '../objects/index-entries.ts'
 import type { ObjectValue, RiakObject } from '../objects/riak-object.ts'
-import type { JsonValue } from '../../common/json.ts'
+import type { JsonValue } from '../../common/encoding/json.ts'
 import { endOfString } from './json-reader.ts'
 
 /** A JavaScript call ends at most this long after its job. */

@@ -9,7 +9,7 @@
  * Source: basho/riak_kv src/riak_kv_mrc_pipe.erl (types of a job).
  */
 
-import { noBytes, compareBytes } from '../../common/bytes.ts'
+import { noBytes, compareBytes } from '../../common/encoding/bytes.ts'
 import { defaultType } from '../ring/preflist.ts'
 import {
   atom,

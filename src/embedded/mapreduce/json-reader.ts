@@ -15,8 +15,8 @@
 import { isUtf8 } from 'node:buffer'
 import { atom, tuple, type Term, integer } from '../terms/external-term.ts'
 import { struct } from './proplists.ts'
-import { latin1, utf8 } from '../../common/bytes.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { latin1, utf8 } from '../../common/encoding/bytes.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 
 /** Maximum nesting depth of a request. */
 const mapReduceJsonDepthMax = 256

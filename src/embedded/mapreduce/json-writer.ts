@@ -13,7 +13,7 @@
  */
 
 import { isUtf8 } from 'node:buffer'
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import {
   atom,
   chars,

@@ -11,7 +11,7 @@
  * Source: basho/riak_kv src/riak_kv_mapred_filters.erl.
  */
 
-import { utf8, latin1, toBytes } from '../../common/bytes.ts'
+import { utf8, latin1, toBytes } from '../../common/encoding/bytes.ts'
 import {
   atom,
   integer,
@@ -24,7 +24,7 @@ import {
 } from '../terms/external-term.ts'
 import { ErlangError } from './job-errors.ts'
 import { compareTerms, termId } from './term-order.ts'
-import { unquote } from '../../common/text.ts'
+import { unquote } from '../../common/encoding/text.ts'
 import { printTerm } from '../terms/print-term.ts'
 import type { Clock } from '../../common/ports.ts'
 import { InvalidQueryError, termFilter } from '../query/term-filter.ts'

@@ -6,7 +6,7 @@
  * Source: basho/riak_kv src/riak_kv_mrc_map.erl, riak_kv_pipe_get.erl.
  */
 
-import { utf8, equalBytes } from '../../common/bytes.ts'
+import { utf8, equalBytes } from '../../common/encoding/bytes.ts'
 import { errorMessage } from '../../common/errors.ts'
 import { atom, isAtomNamed, tuple, type Term } from '../terms/external-term.ts'
 import type { JavascriptFunction } from '../javascript/javascript-engine.ts'
@@ -25,9 +25,9 @@ import { objectTerm } from './object-term.ts'
 import type { MapCall, PhaseCall } from './phase-functions.ts'
 import { readObjects, nextReadCount } from './read-objects.ts'
 import { asTerms, termToJson, jsonToTerm } from './rows.ts'
-import { prefetch } from '../../common/async.ts'
+import { prefetch } from '../../common/concurrency/async.ts'
 import { writeJson } from './json-writer.ts'
-import type { JsonValue } from '../../common/json.ts'
+import type { JsonValue } from '../../common/encoding/json.ts'
 
 /** Batch limits for one JavaScript call: number of inputs and JSON length. */
 const mapReduceJavascriptInputs = 64

@@ -8,7 +8,7 @@
  * Source: basho/riak_kv src/riak_kv_mapred_json.erl `parse_request/1`.
  */
 
-import { utf8, latin1 } from '../../common/bytes.ts'
+import { utf8, latin1 } from '../../common/encoding/bytes.ts'
 import { defaultType } from '../ring/preflist.ts'
 import {
   atom,

@@ -5,7 +5,7 @@
  * `validate_arg/1`, riak_kv_w_reduce.erl `reduce_compat/1`.
  */
 
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import {
   atom,
   isAtomNamed,

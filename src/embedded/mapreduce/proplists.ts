@@ -3,7 +3,7 @@
  * Source: Erlang/OTP stdlib proplists.erl `get_value/3`.
  */
 
-import { latin1 } from '../../common/bytes.ts'
+import { latin1 } from '../../common/encoding/bytes.ts'
 import {
   isAtomNamed,
   pairElements,

@@ -29,7 +29,7 @@ import { jsonArgument, thrownTerm } from './map-phase.ts'
 import type { PhaseCall } from './phase-functions.ts'
 import { getMember, getOption, structMembers } from './proplists.ts'
 import { asTerms, asTexts, asValues, jsonToTerm, estimateRowBytes, type Rows } from './rows.ts'
-import type { JsonValue } from '../../common/json.ts'
+import type { JsonValue } from '../../common/encoding/json.ts'
 
 /** Inputs for one call of a reduce function (mapred_reduce_phase_batch_size). */
 const mapReduceBatch = 20

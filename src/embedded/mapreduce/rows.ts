@@ -10,7 +10,7 @@
  * Pure. Source: basho/riak_kv src/riak_kv_mapred_json.erl `jsonify_not_found/1`.
  */
 
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import {
   atom,
   isAtom,
@@ -25,7 +25,7 @@ import {
 } from '../terms/external-term.ts'
 import { writeJson } from './json-writer.ts'
 import { getMember, struct, structMembers } from './proplists.ts'
-import type { JsonValue } from '../../common/json.ts'
+import type { JsonValue } from '../../common/encoding/json.ts'
 
 export type Rows =
   | { readonly kind: 'terms'; readonly list: readonly Term[] }

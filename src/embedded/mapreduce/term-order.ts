@@ -8,8 +8,8 @@
  * Source: Erlang/OTP reference manual, "Term Comparisons".
  */
 
-import { compareBytes, latin1 } from '../../common/bytes.ts'
-import { compareText } from '../../common/text.ts'
+import { compareBytes, latin1 } from '../../common/encoding/bytes.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import {
   encodeTerm,
   isAtom,

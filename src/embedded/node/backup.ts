@@ -12,8 +12,8 @@
  * Source: basho/riak_kv src/riak_kv_backup.erl.
  */
 
-import { prefetch, toBatches } from '../../common/async.ts'
-import { utf8 } from '../../common/bytes.ts'
+import { prefetch, toBatches } from '../../common/concurrency/async.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import type { EmbeddedRiakNode } from './node.ts'
 import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 import { RiakError, type BucketId } from '../objects/requests.ts'

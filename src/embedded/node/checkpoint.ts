@@ -11,7 +11,7 @@
  * Source: basho/riak_kv src/riak_kv_vnode_status_mgr.erl; basho/riak_kv#679; LevelDB's snapshots.
  */
 
-import { noBytes } from '../../common/bytes.ts'
+import { noBytes } from '../../common/encoding/bytes.ts'
 import type { Disk, DiskChange, DiskRange } from '../../common/ports.ts'
 import { entryValue } from '../vnode/backend.ts'
 import { rangeUnder } from '../objects/disk-keys.ts'

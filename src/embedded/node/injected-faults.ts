@@ -5,8 +5,8 @@
  */
 
 import { z } from 'zod'
-import { utf8 } from '../../common/bytes.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { BucketId } from '../objects/requests.ts'
 import type { Peers } from '../peers/peers.ts'

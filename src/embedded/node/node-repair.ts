@@ -12,8 +12,8 @@
  * Source: basho/riak_kv src/riak_client.erl; OpenRiak/riak_kv docs/OperationsAndTroubleshootingGuide.md.
  */
 
-import { mapConcurrent } from '../../common/async.ts'
-import { noBytes } from '../../common/bytes.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
+import { noBytes } from '../../common/encoding/bytes.ts'
 import type { Clock, Disk, Log, Timer } from '../../common/ports.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import { metaKeys } from '../objects/meta-keys.ts'

@@ -11,7 +11,7 @@
  */
 
 import { defaultMemory } from '../../common/memory-budget.ts'
-import { noBytes } from '../../common/bytes.ts'
+import { noBytes } from '../../common/encoding/bytes.ts'
 import { decodeVclock, type Vclock } from '../objects/vclock.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { atom, tuple } from '../terms/external-term.ts'

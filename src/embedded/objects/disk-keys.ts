@@ -13,7 +13,7 @@
  * Source: basho/riak_kv src/riak_kv_eleveldb_backend.erl `to_object_key/2`, `to_index_key/4` (sext).
  */
 
-import { noBytes } from '../../common/bytes.ts'
+import { noBytes } from '../../common/encoding/bytes.ts'
 import type { DiskRange } from '../../common/ports.ts'
 import type { BucketId } from './requests.ts'
 

@@ -7,7 +7,7 @@
  * Source: basho/riak_kv src/riak_index.erl `parse_object_hook/1`, `diff_specs/2`.
  */
 
-import { latin1 } from '../../common/bytes.ts'
+import { latin1 } from '../../common/encoding/bytes.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import { encodeIntTerm, intTermBytesMax, type IndexTerm } from './disk-keys.ts'
 import type { ObjectContent, RiakObject } from './riak-object.ts'

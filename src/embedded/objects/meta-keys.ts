@@ -15,9 +15,9 @@
  * Source: basho/riak_kv src/riak_kv_vnode_status_mgr.erl; riak_core src/riak_core_metadata.erl.
  */
 
-import { latin1 } from '../../common/bytes.ts'
+import { latin1 } from '../../common/encoding/bytes.ts'
 import { OperationError } from '../../common/errors.ts'
-import { jsonBytes, parseJsonBytes } from '../../common/json.ts'
+import { jsonBytes, parseJsonBytes } from '../../common/encoding/json.ts'
 import type { DiskRange } from '../../common/ports.ts'
 import type { BucketId } from './requests.ts'
 import { KeyReader, rangeUnder } from './disk-keys.ts'

@@ -26,7 +26,7 @@ import {
 } from '../terms/external-term.ts'
 import { vclockFromTerm, vclockToTerm, dotTerm, dotFromTerm } from './vclock.ts'
 import type { ObjectValue, RiakObject } from './riak-object.ts'
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 
 /** Thrown for bytes that are not a valid version 1 object. */
 export class ObjectCodecError extends Error {

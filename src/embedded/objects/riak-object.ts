@@ -16,7 +16,7 @@
  * Source: basho/riak_kv src/riak_object.erl `update/5`, `syntactic_merge/2`, `reconcile/2`.
  */
 
-import { compareBytes, equalBytes } from '../../common/bytes.ts'
+import { compareBytes, equalBytes } from '../../common/encoding/bytes.ts'
 import {
   descends,
   descendsDot,
@@ -28,7 +28,7 @@ import {
   type Vclock,
 } from './vclock.ts'
 import { assert } from '../../common/errors.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { mergeDataValues, updateDataValues, type DataOp } from '../datatype/data-values.ts'
 
 /** What a client stores, besides the clock. Undefined is the same as absent. */

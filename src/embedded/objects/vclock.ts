@@ -10,7 +10,7 @@
  */
 
 import { inflateRawSync } from 'node:zlib'
-import { compareBytes, equalBytes } from '../../common/bytes.ts'
+import { compareBytes, equalBytes } from '../../common/encoding/bytes.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
 import {

@@ -12,7 +12,7 @@
 
 import type { Clock, Connection, Timer } from '../../common/ports.ts'
 import { FrameDecoder } from '../../riak/protocol/frame.ts'
-import { equalBytes, noBytes } from '../../common/bytes.ts'
+import { equalBytes, noBytes } from '../../common/encoding/bytes.ts'
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
 

@@ -29,7 +29,7 @@ import type {
   Timer,
   Connection,
 } from '../../common/ports.ts'
-import { Listeners } from '../../common/async.ts'
+import { Listeners } from '../../common/concurrency/async.ts'
 import { nonceBytes, type Side, PeerLink, linkCodes, type LinkOwner } from './peer-link.ts'
 
 /** Inbound connections beyond this limit are closed. */

@@ -9,7 +9,7 @@
  * Source: basho/riak_kv src/riak_kv_keys_fsm.erl, riak_kv_buckets_fsm.erl, riak_kv_coverage_filter.erl.
  */
 
-import { noBytes, latin1 } from '../../common/bytes.ts'
+import { noBytes, latin1 } from '../../common/encoding/bytes.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { BucketSettings } from '../ring/bucket-props.ts'
 import { firstPrimary, hashKey, type IsUp } from '../ring/preflist.ts'

@@ -13,7 +13,7 @@
  * Source: basho/riak_kv src/riak_index.erl, riak_kv_index_fsm.erl, riak_kv_pb_index.erl.
  */
 
-import { compareBytes, utf8, latin1 } from '../../common/bytes.ts'
+import { compareBytes, utf8, latin1 } from '../../common/encoding/bytes.ts'
 import {
   TermError,
   atom,

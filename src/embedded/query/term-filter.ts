@@ -10,7 +10,7 @@
  */
 
 import { Script, createContext, type Context } from 'node:vm'
-import { latin1 } from '../../common/bytes.ts'
+import { latin1 } from '../../common/encoding/bytes.ts'
 import type { Clock } from '../../common/ports.ts'
 import { RiakError } from '../objects/requests.ts'
 

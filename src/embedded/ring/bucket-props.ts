@@ -9,12 +9,12 @@
  * Source: basho/riak_core src/riak_core_bucket_props.erl, riak_kv src/riak_kv_bucket.erl.
  */
 
-import { sortedEntries } from '../../common/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import type { MergeRules } from '../objects/riak-object.ts'
 import { printTerm } from '../terms/print-term.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import type { PruneLimits } from '../objects/vclock.ts'
-import { toBytes } from '../../common/bytes.ts'
+import { toBytes } from '../../common/encoding/bytes.ts'
 
 /** A number, boolean, string, {module,function} pair or list of hooks. */
 export type PropValue =

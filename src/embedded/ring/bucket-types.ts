@@ -21,7 +21,7 @@ import {
   type PropValue,
 } from './bucket-props.ts'
 import type { ClusterMetadata } from './cluster-metadata.ts'
-import { limitConcurrency } from '../../common/async.ts'
+import { limitConcurrency } from '../../common/concurrency/async.ts'
 
 export type BucketTypeStatus =
   | { readonly kind: 'undefined' }

@@ -7,7 +7,7 @@
  * Source: basho/riak_core src/riak_core_bucket.erl.
  */
 
-import { latin1, utf8 } from '../../common/bytes.ts'
+import { latin1, utf8 } from '../../common/encoding/bytes.ts'
 import { RiakError, type BucketId } from '../objects/requests.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 import {
@@ -23,7 +23,7 @@ import {
 import { BucketTypes } from './bucket-types.ts'
 import { isDefaultType } from './preflist.ts'
 import type { ClusterMetadata } from './cluster-metadata.ts'
-import { limitConcurrency } from '../../common/async.ts'
+import { limitConcurrency } from '../../common/concurrency/async.ts'
 
 /** Invalid bucket properties. Protocol Buffers uses the message, and HTTP the individual errors. */
 export class BucketPropsError extends RiakError {

@@ -16,8 +16,8 @@
  */
 
 import { assert } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
-import { compareText } from '../../common/text.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
+import { compareText } from '../../common/encoding/text.ts'
 
 const targetN = 4
 const replicas = 3

@@ -14,7 +14,7 @@
  * Source: basho/riak_core src/riak_core_claimant.erl.
  */
 
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { claim, type ChooseClaim } from './claim.ts'
 import {
   tickClock,

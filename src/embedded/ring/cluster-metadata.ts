@@ -26,8 +26,8 @@ import {
   type MetadataEntry,
   metadataEntrySchema,
 } from './metadata-entry.ts'
-import { limitConcurrency, Listeners } from '../../common/async.ts'
-import { latin1, toBytes } from '../../common/bytes.ts'
+import { limitConcurrency, Listeners } from '../../common/concurrency/async.ts'
+import { latin1, toBytes } from '../../common/encoding/bytes.ts'
 
 /** Long enough for a healthy member to write a record, and short enough for an operator to wait. */
 const callTimeoutMs = 2_000

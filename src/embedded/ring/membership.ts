@@ -8,7 +8,7 @@ import type { Clock, NetworkAddress, Random, Disk, Log } from '../../common/port
 import type { ChooseClaim } from './claim.ts'
 import type { ClusterTimers } from './cluster-timers.ts'
 import { type Peers, type Service, bytesSchema, service } from '../peers/peers.ts'
-import { sortedEntries } from '../../common/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import { hash } from 'node:crypto'
 import { isReady, ringMembers, type RingState, type MemberStatus } from './ring-state.ts'
 import type { ClaimantRequest, ClaimantResponse } from './staged-changes.ts'

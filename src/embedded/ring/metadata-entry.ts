@@ -14,7 +14,7 @@
  */
 
 import { z } from 'zod'
-import { compareText, sortedEntries } from '../../common/text.ts'
+import { compareText, sortedEntries } from '../../common/encoding/text.ts'
 import { mergeClocks, tickClock, type RingClock } from './ring-state.ts'
 import { sortedProps, type BucketPropsMap, type PropValue } from './bucket-props.ts'
 

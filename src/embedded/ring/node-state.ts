@@ -8,7 +8,7 @@
  */
 
 import { OperationError } from '../../common/errors.ts'
-import { jsonBytes } from '../../common/json.ts'
+import { jsonBytes } from '../../common/encoding/json.ts'
 import type { NetworkAddress, Random, Disk, DiskChange } from '../../common/ports.ts'
 import type { PropValue } from './bucket-props.ts'
 import { entryToJson, overwriteEntry } from './metadata-entry.ts'

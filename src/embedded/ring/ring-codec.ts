@@ -9,8 +9,8 @@
  */
 
 import { z } from 'zod'
-import { utf8 } from '../../common/bytes.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 import type { RingClock, Member, MemberStatus, RingState } from './ring-state.ts'
 import { isRingSize } from './ring.ts'
 

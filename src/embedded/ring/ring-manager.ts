@@ -17,7 +17,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { Listeners, sleep } from '../../common/async.ts'
+import { Listeners, sleep } from '../../common/concurrency/async.ts'
 import type { NetworkAddress, Timer } from '../../common/ports.ts'
 import {
   joiningRecord,

@@ -15,7 +15,7 @@
 
 import { assert } from '../../common/errors.ts'
 import type { NetworkAddress } from '../../common/ports.ts'
-import { sortedEntries } from '../../common/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import { makeRing, type Ring } from './ring.ts'
 
 /** `invalid` is a tombstone for a former member, so that stale gossip cannot re-add it. */

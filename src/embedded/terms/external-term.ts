@@ -12,7 +12,7 @@
 
 import { ByteWriter, ByteFieldsError, ByteReader } from './byte-fields.ts'
 import { assert } from '../../common/errors.ts'
-import { toBatches } from '../../common/async.ts'
+import { toBatches } from '../../common/concurrency/async.ts'
 
 export interface Atom {
   readonly atom: string

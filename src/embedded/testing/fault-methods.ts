@@ -1,6 +1,6 @@
 /** The rows of the fault table, as methods of `startRiak`'s result. */
 
-import { throwLater } from '../../common/async.ts'
+import { throwLater } from '../../common/concurrency/async.ts'
 import { describeCluster, type ClusterStatus } from '../laboratory/cluster-status.ts'
 import { faultTable, type FaultName } from '../laboratory/fault-table.ts'
 import type { DropOptions } from '../node/drop-options.ts'

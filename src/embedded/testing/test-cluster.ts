@@ -1,7 +1,7 @@
 /** Applies the fault table to in-process nodes. */
 
 import { CommandError } from '../../common/terminal/command-error.ts'
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { shortName } from '../commands/node-file.ts'
 import type { FaultTarget } from '../laboratory/fault-table.ts'
 import type { InProcessNode } from './test-node.ts'

@@ -16,7 +16,7 @@
 
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { equalBytes } from '../../common/bytes.ts'
+import { equalBytes } from '../../common/encoding/bytes.ts'
 import type { Dot, Vclock } from '../objects/vclock.ts'
 import { AssertionError, assert, OperationError } from '../../common/errors.ts'
 import type { Random, Disk, DiskChange } from '../../common/ports.ts'

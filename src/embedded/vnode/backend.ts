@@ -7,7 +7,7 @@
  * Source: basho/riak_kv src/riak_kv_backend.erl, riak_kv_eleveldb_backend.erl.
  */
 
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import type { Disk, DiskChange, DiskRange, Log } from '../../common/ports.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import {

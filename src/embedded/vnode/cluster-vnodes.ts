@@ -9,7 +9,7 @@
  */
 
 import { z } from 'zod'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import { decodeObject, encodeObject } from '../objects/object-codec.ts'
 import { RiakError } from '../objects/requests.ts'

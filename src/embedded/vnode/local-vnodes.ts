@@ -15,7 +15,7 @@ import { equalVclocks, prune, startEpoch, type Vclock } from '../objects/vclock.
 import { assert, DiskRefusalError, errorMessage } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, DiskChange, Log } from '../../common/ports.ts'
-import { KeyedQueue, Listeners } from '../../common/async.ts'
+import { KeyedQueue, Listeners } from '../../common/concurrency/async.ts'
 import { NotPresentError } from '../datatype/version-vector.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
 import { hasAmnesia, highestActor, type VnodeActors } from './actor.ts'

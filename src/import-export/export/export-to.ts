@@ -15,7 +15,7 @@
 import { appendFileSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 
-import { sha256, Sha256 } from '../../common/ids.ts'
+import { sha256, Sha256 } from '../../common/encoding/ids.ts'
 import { copies, isCopyKey } from '../../../buckets/collaboration/copies.ts'
 import { toShortHash, findMediaUrls } from '../../../buckets/media/urls.ts'
 import { joinPostText } from '../../../buckets/posts/fields/post-text.ts'
@@ -23,7 +23,7 @@ import { media as mediaBucket, type MediaValue } from '../../../buckets/media/bu
 import { StoreError, assert } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
-import { decodeUri } from '../../common/text.ts'
+import { decodeUri } from '../../common/encoding/text.ts'
 import type {
   Blog,
   ExportRecord,
@@ -47,7 +47,7 @@ import {
   type Layout,
   type Manifest,
 } from './format.ts'
-import { sleep, peekable, type Peekable } from '../../common/async.ts'
+import { sleep, peekable, type Peekable } from '../../common/concurrency/async.ts'
 import { encodeLines, hashChunks } from './lines.ts'
 import { OutageWatch, type Outage } from './outage-watch.ts'
 import { formatPostFile, type ExportedPost } from './post-file.ts'

@@ -2,7 +2,7 @@
 
 import { limits } from '../../common/limits.ts'
 import { ArchiveError } from './archive.ts'
-import type { Sha256 } from '../../common/ids.ts'
+import type { Sha256 } from '../../common/encoding/ids.ts'
 
 /** The maximum line length, enough for a maximum-size object in base64. */
 const exportLineCharsMax = 4_194_304

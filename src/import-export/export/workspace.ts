@@ -21,7 +21,7 @@ import { readManifestAt } from './archive-reader.ts'
 import { hasAllPosts } from './compare-posts.ts'
 import type { Manifest } from './format.ts'
 import { ignoreMissing } from '../../common/errors.ts'
-import { tryParseJson } from '../../common/json.ts'
+import { tryParseJson } from '../../common/encoding/json.ts'
 
 export interface Workspace {
   /** Path to write the export to; does not exist yet. */

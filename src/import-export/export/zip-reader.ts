@@ -14,7 +14,7 @@ import { isUtf8 } from 'node:buffer'
 import { crc32 } from 'node:zlib'
 import { Entry, getFileNameLowLevel, openPromise, validateFileName, type ZipFile } from 'yauzl'
 
-import { pluralise } from '../../common/text.ts'
+import { pluralise } from '../../common/encoding/text.ts'
 import { limits } from '../../common/limits.ts'
 import { ArchiveError, readArchiveChunks, toArchiveError, type ArchiveReader } from './archive.ts'
 

@@ -3,8 +3,8 @@
  * recorded before it is sent. After an interruption, it is sent again only if the counter has not moved.
  */
 
-import { sleep } from '../../common/async.ts'
-import { formatLocation, type Location } from '../../common/location.ts'
+import { sleep } from '../../common/concurrency/async.ts'
+import { formatLocation, type Location } from '../../common/cluster/location.ts'
 import type { CompareContext, Comparison } from './compare-object.ts'
 import { requestTimeoutMs } from './raw-objects.ts'
 import type { CounterReceipt } from './target.ts'

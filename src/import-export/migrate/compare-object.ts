@@ -1,6 +1,6 @@
 /** A three-way comparison of an object in the source, in the target and at the last pass. See the table in README.md. */
 
-import type { Location } from '../../common/location.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { Content, Sibling } from '../../riak/riak-kv.ts'
 import { assertSameHistory } from './identity.ts'

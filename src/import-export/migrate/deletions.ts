@@ -24,7 +24,7 @@ import {
 } from '../../../buckets/subscribers/subscriber.ts'
 import { tokens } from '../../../buckets/tokens/bucket.ts'
 import { webhookRegistry } from '../../../buckets/webhooks/bucket.ts'
-import type { Location } from '../../common/location.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { Sibling } from '../../riak/riak-kv.ts'
 import { readObject, type RiakReader } from './raw-objects.ts'

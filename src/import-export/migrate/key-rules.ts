@@ -3,7 +3,7 @@
 import { resolveSiblings } from '../../../buckets/bucket.ts'
 import { findKind, loadBucket } from '../../../buckets/registry/lookup.ts'
 import { subscribers, subscriptionState } from '../../../buckets/subscribers/subscriber.ts'
-import type { Location } from '../../common/location.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { Content, Sibling } from '../../riak/riak-kv.ts'
 
 type KeyTest = (at: Location) => boolean

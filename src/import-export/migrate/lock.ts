@@ -6,11 +6,11 @@
  */
 
 import { siteType } from '../../../buckets/bucket-types.ts'
-import { sleep } from '../../common/async.ts'
-import { equalBytes, utf8 } from '../../common/bytes.ts'
+import { sleep } from '../../common/concurrency/async.ts'
+import { equalBytes, utf8 } from '../../common/encoding/bytes.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { Clock } from '../../common/ports.ts'
-import { recurring } from '../../common/recurring.ts'
+import { recurring } from '../../common/jobs/recurring.ts'
 import type { RiakKv, Sibling } from '../../riak/riak-kv.ts'
 import { MigrationError } from './errors.ts'
 import { allReplicas, readObject, type RawObject } from './raw-objects.ts'

@@ -1,9 +1,9 @@
 /** One pass of a migration: compare all objects, apply the differences, then compare them again. */
 
 import { bucketTypes, counterType, mediaType, revisionType } from '../../../buckets/bucket-types.ts'
-import { prefetch, retryWhileBusy } from '../../common/async.ts'
-import { freshId } from '../../common/ids.ts'
-import type { Location } from '../../common/location.ts'
+import { prefetch, retryWhileBusy } from '../../common/concurrency/async.ts'
+import { freshId } from '../../common/encoding/ids.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { Clock, Random } from '../../common/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'

@@ -1,8 +1,8 @@
 /** Reads and compares objects without parsing them. Every request involves all primary replicas. */
 
-import { peekable, retryWhileBusy } from '../../common/async.ts'
-import { sha256 } from '../../common/ids.ts'
-import type { Location } from '../../common/location.ts'
+import { peekable, retryWhileBusy } from '../../common/concurrency/async.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { Clock } from '../../common/ports.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type {

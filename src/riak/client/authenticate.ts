@@ -16,7 +16,7 @@ import type { RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../protocol/messages.ts'
 import { ResponseDecoder } from './connection.ts'
 import { ConnectError } from './node-failure.ts'
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import type { Message } from '../protocol/fields.ts'
 
 export interface AuthOptions {

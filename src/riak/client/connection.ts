@@ -4,7 +4,7 @@
  */
 
 import type { EventEmitter } from 'node:events'
-import { utf8 } from '../../common/bytes.ts'
+import { utf8 } from '../../common/encoding/bytes.ts'
 import { StoreError } from '../../common/errors.ts'
 import type { Message } from '../protocol/fields.ts'
 import { messageCodes, decodeMessage, nameOfCode } from '../protocol/messages.ts'

@@ -5,7 +5,7 @@
  */
 
 import { OperationError } from '../../common/errors.ts'
-import type { Location } from '../../common/location.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { Message } from '../protocol/fields.ts'
 import {
   type Messages,
@@ -17,8 +17,8 @@ import {
   decodeQuorum,
 } from '../protocol/messages.ts'
 import type { PbRequest } from './connection.ts'
-import { utf8, noBytes } from '../../common/bytes.ts'
-import { type JsonValue, tryParseJson } from '../../common/json.ts'
+import { utf8, noBytes } from '../../common/encoding/bytes.ts'
+import { type JsonValue, tryParseJson } from '../../common/encoding/json.ts'
 import type * as kv from '../riak-kv.ts'
 
 type Bucket = Pick<Location, 'type' | 'bucket'>

@@ -9,8 +9,8 @@
  */
 
 import { LRUCache } from 'lru-cache'
-import { firstNotBelow } from '../../common/binary-search.ts'
-import { compareText } from '../../common/text.ts'
+import { firstNotBelow } from '../../common/collections/binary-search.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
 import { distanceWithin } from './edit-distance.ts'

@@ -8,8 +8,8 @@
  * into a post without changing its time.
  */
 
-import { nextTurn, sleep, toBatches } from '../../common/async.ts'
-import { unpaced, type Pace } from '../../common/background-pace.ts'
+import { nextTurn, sleep, toBatches } from '../../common/concurrency/async.ts'
+import { unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { Blog, ChangeBatch } from '../../store/blog/blog.ts'
 import type { SearchPost } from '../index/search-index.ts'

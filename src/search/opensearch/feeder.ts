@@ -5,9 +5,9 @@
  *     sync-search-index    catches up from the index's checkpoint; builds a new index and then switches the alias
  */
 
-import { sha256 } from '../../common/ids.ts'
-import { combineJobs, type JobGroup, type JobRun } from '../../common/job-runner.ts'
-import type { JobName } from '../../common/job-table.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
+import { combineJobs, type JobGroup, type JobRun } from '../../common/jobs/job-runner.ts'
+import type { JobName } from '../../common/jobs/job-table.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import type { Blog, ChangeBatch, ChangeSubscription } from '../../store/blog/blog.ts'
 import { primaryLanguage } from '../text/stems.ts'

@@ -1,6 +1,6 @@
 /** Finds the words of a post that match a query. OpenSearch cannot say, because it stores no text. Pure. */
 
-import { fold } from '../../common/text.ts'
+import { fold } from '../../common/encoding/text.ts'
 import { escapeRegExp, type HighlightTerms } from '../query/passages.ts'
 import type { QueryTerm } from '../query/query-term.ts'
 import type { SpacingVariant } from '../query/spacing.ts'

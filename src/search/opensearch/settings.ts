@@ -1,6 +1,6 @@
 /** Where OpenSearch is, and how to sign in. */
 
-import { parseUrl, trimmedParts, tryDecodeUri } from '../../common/text.ts'
+import { parseUrl, trimmedParts, tryDecodeUri } from '../../common/encoding/text.ts'
 
 export interface OpenSearchAddress {
   /** URLs without credentials, so that messages may name them. */

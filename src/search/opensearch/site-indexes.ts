@@ -10,7 +10,7 @@
 
 import { z } from 'zod'
 
-import { sha256 } from '../../common/ids.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
 import type { Checkpoint } from '../../store/blog/blog.ts'
 import { isRejection, OpenSearchError, type Send } from './connection.ts'
 import { indexDefinition, type PostMarker } from './documents.ts'

@@ -1,6 +1,6 @@
 /** The query syntax of both the built-in search and OpenSearch: words, and phrases in quotes. Pure. */
 
-import { fold } from '../../common/text.ts'
+import { fold } from '../../common/encoding/text.ts'
 import { tokens, type Token } from '../text/tokens.ts'
 import { exactTerm, type QueryTerm } from './query-term.ts'
 import { listSpacingVariants, type SpacingVariant } from './spacing.ts'

@@ -8,10 +8,10 @@
  */
 
 import { limits } from '../../common/limits.ts'
-import { fold } from '../../common/text.ts'
+import { fold } from '../../common/encoding/text.ts'
 import { prepareMarkdown, removeFormatting, softBreaks } from '../text/readable-text.ts'
 import { isDense, toHiragana, tokens, type Token } from '../text/tokens.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 
 /** The query terms to find and highlight. */
 export interface HighlightTerms {

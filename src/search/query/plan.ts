@@ -9,7 +9,7 @@
  * Fuzzy matching is used only if very few posts contain the word. Pure.
  */
 
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { openCursor } from '../index/postings.ts'
 import type { SearchIndex } from '../index/search-index.ts'
 import type { FuzzyMatch } from '../index/vocabulary.ts'

@@ -1,6 +1,6 @@
 /** Removes the parts of a post's Markdown that its page does not show, in linear time. Code stays as it is. */
 
-import { unescapeHtml } from '../../common/text.ts'
+import { unescapeHtml } from '../../common/encoding/text.ts'
 import { applyEdits, type Edit } from '../../content/syntax/fences.ts'
 import { removeUnusedFootnotes } from '../../content/syntax/footnotes.ts'
 import { inline, knownTags, nonTextTags } from '../../content/syntax/html-elements.ts'

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 
 import { stem as stemEnglish } from 'porter2'
 
-import { fold } from '../../common/text.ts'
+import { fold } from '../../common/encoding/text.ts'
 
 type Stemmer = (word: string) => string
 

@@ -10,7 +10,7 @@
  * Scripts without spaces are split into overlapping bigrams. Pure.
  */
 
-import { fold } from '../../common/text.ts'
+import { fold } from '../../common/encoding/text.ts'
 
 /** Longer words, such as checksums, are not indexed. */
 const searchTermCharsMax = 39

@@ -5,7 +5,7 @@
  *     <hashes of the role's writes>.<hash of the username>-<rank>-<clock in base 36>
  */
 
-import { roleRanks } from '../../common/roles.ts'
+import { roleRanks } from '../../common/blog/roles.ts'
 import { readRole, type AuthorValue, type Role } from '../../../buckets/authors/bucket.ts'
 import {
   joinVersions,

@@ -19,9 +19,9 @@ import {
   tokens as tokenBucket,
   type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
-import { freshId, isHash } from '../../common/ids.ts'
+import { freshId, isHash } from '../../common/encoding/ids.ts'
 import type { AuthorView, SessionView, Sessions } from '../blog/blog.ts'
 import type { AccountSource } from './account-source.ts'
 import { toAuthorView } from './authors.ts'

@@ -43,8 +43,8 @@ import {
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../common/errors.ts'
-import { systemActors } from '../../common/reserved-names.ts'
-import { sha256, isId } from '../../common/ids.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
+import { sha256, isId } from '../../common/encoding/ids.ts'
 import type {
   RestoreOutcome,
   Backups,

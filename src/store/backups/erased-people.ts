@@ -8,7 +8,7 @@ import {
   subscribers,
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { isIdSince } from '../../common/ids.ts'
+import { isIdSince } from '../../common/encoding/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /**

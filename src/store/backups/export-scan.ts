@@ -35,11 +35,16 @@ import {
   type RecordKind,
 } from '../../../buckets/registry/record-kind.ts'
 import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
-import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../common/async.ts'
+import {
+  prefetch,
+  peekable,
+  retryWhileBusy,
+  type Peekable,
+} from '../../common/concurrency/async.ts'
 import { assert, ignoreUnsettled, isUnsettledError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import type { BucketLocation, Location } from '../../common/location.ts'
-import { compareText } from '../../common/text.ts'
+import type { BucketLocation, Location } from '../../common/cluster/location.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { PostView } from '../blog/blog.ts'

@@ -12,9 +12,9 @@ import {
   subscribersPrefix,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { mapConcurrent, retryWhileBusy } from '../../common/async.ts'
+import { mapConcurrent, retryWhileBusy } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
-import { systemActors } from '../../common/reserved-names.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import type { ImportUndoCounts } from '../blog/backup-operations.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'

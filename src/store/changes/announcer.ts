@@ -10,8 +10,13 @@
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { isPostSource, type FeedRecord } from '../../../buckets/changes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { limitConcurrency, mapConcurrent, sleep, toBatches } from '../../common/async.ts'
-import { PaceStopped } from '../../common/background-pace.ts'
+import {
+  limitConcurrency,
+  mapConcurrent,
+  sleep,
+  toBatches,
+} from '../../common/concurrency/async.ts'
+import { PaceStopped } from '../../common/jobs/background-pace.ts'
 import { isSingleObjectError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { ReadTuning, WriteTuning } from '../blog/blog.ts'

@@ -9,7 +9,7 @@ import {
   type FeedIndex,
   type FeedRecord,
 } from '../../../buckets/changes/bucket.ts'
-import { sleep } from '../../common/async.ts'
+import { sleep } from '../../common/concurrency/async.ts'
 import type { ChangeAudience, ReadTuning, WriteTuning } from '../blog/blog.ts'
 import type { ClusterPhase, PhasePolicy } from '../objects/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'

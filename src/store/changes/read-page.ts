@@ -2,7 +2,7 @@
 
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { isPostSource, type FeedRecord } from '../../../buckets/changes/bucket.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { OperationError, StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { ChangeEntry, ChangePage, ChangeRequest } from '../blog/blog.ts'

@@ -1,9 +1,9 @@
 /** Schedules the scans that keep one feed up to date. Reads of the feed trigger them, so an unused feed needs none. */
 
-import { throwLater, waitAtMost } from '../../common/async.ts'
-import { PaceStopped } from '../../common/background-pace.ts'
+import { throwLater, waitAtMost } from '../../common/concurrency/async.ts'
+import { PaceStopped } from '../../common/jobs/background-pace.ts'
 import { logStoreError, StoreError } from '../../common/errors.ts'
-import { dayMs } from '../../common/time-zone.ts'
+import { dayMs } from '../../common/time/time-zone.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
 import type { ClusterPhase } from '../objects/cluster-phase.ts'
 import type { FeedContext } from './observe.ts'

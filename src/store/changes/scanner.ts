@@ -1,10 +1,10 @@
 /** Passes objects whose records may be out of date to the announcer: those that the follower delivers, and due records. */
 
 import { timeMsMax } from '../../../buckets/lattice.ts'
-import { sleep } from '../../common/async.ts'
-import { PaceStopped } from '../../common/background-pace.ts'
+import { sleep } from '../../common/concurrency/async.ts'
+import { PaceStopped } from '../../common/jobs/background-pace.ts'
 import { limits } from '../../common/limits.ts'
-import { dayMs } from '../../common/time-zone.ts'
+import { dayMs } from '../../common/time/time-zone.ts'
 import type { ChangeBatch, ChangeFollower, ChangeSubscription, SourceType } from '../blog/blog.ts'
 import { Announcer } from './announcer.ts'
 import type { IndexEntry, Position } from './feed-store.ts'

@@ -12,7 +12,7 @@ import {
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentCheck, CommentValue } from '../../../buckets/comments/schema.ts'
 import { listOtherBodies } from '../../../buckets/comments/edits.ts'
-import { containsAll, parseSearchTerms } from '../../common/text.ts'
+import { containsAll, parseSearchTerms } from '../../common/encoding/text.ts'
 import type { Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'

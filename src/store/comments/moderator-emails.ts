@@ -12,10 +12,10 @@
 
 import { awaitsModeratorEmail, withModeratorsEmailed } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
-import { unique } from '../../common/text.ts'
-import { dayMs } from '../../common/time-zone.ts'
+import { unique } from '../../common/encoding/text.ts'
+import { dayMs } from '../../common/time/time-zone.ts'
 import type { ChangeFollower, ModeratorEmails, QueuedComment } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'

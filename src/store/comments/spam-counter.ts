@@ -9,7 +9,7 @@ import { counterType } from '../../../buckets/bucket-types.ts'
 import type { CommentStatus } from '../../../buckets/comments/schema.ts'
 import { ignoreStoreError, logStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import type { Location } from '../../common/location.ts'
+import type { Location } from '../../common/cluster/location.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 export const spamCounterKey = 'spam-killed'

@@ -16,7 +16,7 @@ import {
 } from '../../../buckets/comments/report.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { mapConcurrent, Listeners } from '../../common/async.ts'
+import { mapConcurrent, Listeners } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
 import type { DueReport, SpamReports } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -8,7 +8,7 @@ import {
   unverifiedIndex,
   type ErasureValue,
 } from '../../../buckets/erasures/bucket.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { ignoreStoreError, collectUnread } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { pageIndex } from '../../riak/index-pages.ts'

@@ -1,7 +1,7 @@
 /** Finds what to erase even while nodes are down, when secondary index queries fail but single keys can still be read. */
 
 import { heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { ignoreStoreError, isUnsettledError, type StoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { CommentSource } from '../comments/comment-source.ts'

@@ -21,8 +21,8 @@ import {
   shortNameKey,
 } from '../../../buckets/media/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { mapConcurrent } from '../../common/async.ts'
-import { mapPaced, unpaced, type Pace } from '../../common/background-pace.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
+import { mapPaced, unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { ignoreUnsettled } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'

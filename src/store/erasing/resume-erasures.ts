@@ -2,9 +2,9 @@
 
 import { accountId } from '../../../buckets/authors/bucket.ts'
 import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { type Pace } from '../../common/background-pace.ts'
+import { type Pace } from '../../common/jobs/background-pace.ts'
 import { logStoreError } from '../../common/errors.ts'
-import type { Job } from '../../common/job-runner.ts'
+import type { Job } from '../../common/jobs/job-runner.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
 import {
   ErasureAttempt,

@@ -6,8 +6,8 @@
  */
 
 import { limits } from '../../common/limits.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
-import { dayMs } from '../../common/time-zone.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
+import { dayMs } from '../../common/time/time-zone.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { ChangedKey, SourceType } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

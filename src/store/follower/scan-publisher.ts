@@ -6,7 +6,7 @@ import {
   type SharedChange,
 } from '../../../buckets/changes/shared-scan.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { freshId } from '../../common/ids.ts'
+import { freshId } from '../../common/encoding/ids.ts'
 import { ChangeWindow } from './change-window.ts'
 import type { FollowerContext } from './subscription.ts'
 

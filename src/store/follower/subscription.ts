@@ -13,12 +13,12 @@
  * change that was delivered. Neither a fault nor an idle period with a wrong clock can move it past a write.
  */
 
-import { pacedPages, unpaced, type Pace } from '../../common/background-pace.ts'
+import { pacedPages, unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { failedItemsMax } from '../../common/failed-items.ts'
+import { failedItemsMax } from '../../common/jobs/failed-items.ts'
 import { limits } from '../../common/limits.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
-import { dayMs } from '../../common/time-zone.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
+import { dayMs } from '../../common/time/time-zone.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type {
   CatchUpOptions,

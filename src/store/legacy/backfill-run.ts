@@ -1,6 +1,6 @@
 /** Finds the objects saved since a backfill's last complete run, which lack index entries after a rollback. */
 
-import type { Pace } from '../../common/background-pace.ts'
+import type { Pace } from '../../common/jobs/background-pace.ts'
 import { readFullyDerivedMs } from '../backups/import-runs.ts'
 import type { ChangeConsumer, ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -4,7 +4,7 @@
  */
 
 import { limits } from '../../common/limits.ts'
-import { parseSearchTerms } from '../../common/text.ts'
+import { parseSearchTerms } from '../../common/encoding/text.ts'
 import type { AdminPostList, AdminPostQuery, PostView, WorkingCopies } from '../blog/blog.ts'
 import { withWorkingCopy } from '../blog/actions/current-draft.ts'
 import { matchesSearch, withoutBody } from '../posts/admin-post-list.ts'

@@ -15,9 +15,9 @@ import {
   importStepsPrefix,
   isCreation,
 } from '../../../buckets/imports/bucket.ts'
-import { toBatches, mapConcurrent } from '../../common/async.ts'
+import { toBatches, mapConcurrent } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
-import { freshId } from '../../common/ids.ts'
+import { freshId } from '../../common/encoding/ids.ts'
 import { packageVersion } from '../../common/package-version.ts'
 import type {
   ImportLog,

@@ -32,10 +32,10 @@ import {
   sortTime,
   findMisplacedEntries,
 } from '../../../buckets/listings/listing.ts'
-import { mapConcurrent, prefetch } from '../../common/async.ts'
-import { isId } from '../../common/ids.ts'
+import { mapConcurrent, prefetch } from '../../common/concurrency/async.ts'
+import { isId } from '../../common/encoding/ids.ts'
 import { limits } from '../../common/limits.ts'
-import { foundObject, type Lookup } from '../../common/lookup.ts'
+import { foundObject, type Lookup } from '../../common/cluster/lookup.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'

@@ -11,7 +11,7 @@ import type { Entry } from '../../../buckets/listings/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listings/listing.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import type { Clock } from '../../common/ports.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import type { Posts } from '../blog/blog.ts'
 import type { RelatedEntry, Relations } from '../blog/post-view.ts'
 import { assertCursor, type ListingReader } from './listing-reader.ts'
@@ -24,7 +24,7 @@ import {
   type Relation,
 } from '../../../buckets/posts/fields/relations.ts'
 import { deriveMemberships } from '../../../mapreduce/rows.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 
 /** Maximum number of parts listed on a series page. */
 const seriesPartsMax = 100

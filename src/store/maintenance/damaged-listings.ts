@@ -1,5 +1,5 @@
 import { logStoreError } from '../../common/errors.ts'
-import type { Job } from '../../common/job-runner.ts'
+import type { Job } from '../../common/jobs/job-runner.ts'
 import type { IndexJobs } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -7,8 +7,8 @@
 
 import { postListings } from '../../../buckets/indexes/bucket.ts'
 import { compareFreshness, entryKey } from '../../../buckets/listings/listing.ts'
-import { mapPaced, pacedPages } from '../../common/background-pace.ts'
-import { ChecksumTable, checksum } from '../../common/checksum-table.ts'
+import { mapPaced, pacedPages } from '../../common/jobs/background-pace.ts'
+import { ChecksumTable, checksum } from '../../common/collections/checksum-table.ts'
 import { StoreError } from '../../common/errors.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'

@@ -4,8 +4,8 @@
  */
 
 import { threads as threadBucket, filledField } from '../../../buckets/threads/bucket.ts'
-import { peekable } from '../../common/async.ts'
-import { pacedPages, type Pace } from '../../common/background-pace.ts'
+import { peekable } from '../../common/concurrency/async.ts'
+import { pacedPages, type Pace } from '../../common/jobs/background-pace.ts'
 import { groupIntoRanges, pageIndex, pageKeys } from '../../riak/index-pages.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import {

@@ -21,9 +21,9 @@ import type {
   IndexSchedulerState,
   LeasedJob,
 } from '../blog/blog.ts'
-import { type Pace } from '../../common/background-pace.ts'
-import { dayMs } from '../../common/time-zone.ts'
-import type { Job } from '../../common/job-runner.ts'
+import { type Pace } from '../../common/jobs/background-pace.ts'
+import { dayMs } from '../../common/time/time-zone.ts'
+import type { Job } from '../../common/jobs/job-runner.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Start of the nightly window, as an offset from midnight UTC. */

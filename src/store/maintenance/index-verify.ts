@@ -3,8 +3,8 @@
  * because MapReduce sees only one replica and a derived write may be in progress.
  */
 
-import { sleep } from '../../common/async.ts'
-import { mapPaced } from '../../common/background-pace.ts'
+import { sleep } from '../../common/concurrency/async.ts'
+import { mapPaced } from '../../common/jobs/background-pace.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
 import { libraryDifferences } from '../media/media-library.ts'

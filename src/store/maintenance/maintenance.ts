@@ -14,7 +14,7 @@
 import type { LRUCache } from 'lru-cache'
 
 import { latestJobKey } from '../../../buckets/indexes/jobs.ts'
-import { unpaced, type Pace } from '../../common/background-pace.ts'
+import { unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { limits } from '../../common/limits.ts'
 import type { ChangeFollower, IndexJobs, IndexScheduler } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'

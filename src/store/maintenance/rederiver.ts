@@ -5,7 +5,7 @@ import type { Clock, Log } from '../../common/ports.ts'
 import { logStoreError } from '../../common/errors.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { mapConcurrent, sleep } from '../../common/async.ts'
+import { mapConcurrent, sleep } from '../../common/concurrency/async.ts'
 
 export type SourceType = 'posts' | 'comments'
 

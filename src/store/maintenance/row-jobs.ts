@@ -25,11 +25,11 @@ import {
 import type { MapName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import type { ClaimRow, CommentRow, PostRow } from '../../../mapreduce/rows.ts'
 import { JobRefusedError, StoreError } from '../../common/errors.ts'
-import type { JsonValue } from '../../common/json.ts'
+import type { JsonValue } from '../../common/encoding/json.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { toBatches } from '../../common/async.ts'
+import { toBatches } from '../../common/concurrency/async.ts'
 import type { JobTotals } from '../blog/maintenance-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 

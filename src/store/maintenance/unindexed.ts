@@ -2,8 +2,8 @@
 
 import { comments as commentBucket, queueField } from '../../../buckets/comments/bucket.ts'
 import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'
-import { mapPaced, type Pace } from '../../common/background-pace.ts'
-import { formatLocation } from '../../common/location.ts'
+import { mapPaced, type Pace } from '../../common/jobs/background-pace.ts'
+import { formatLocation } from '../../common/cluster/location.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import { idOfKey } from '../objects/keys.ts'

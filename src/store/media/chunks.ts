@@ -7,8 +7,8 @@ import { OperationError } from '../../common/errors.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/objects.ts'
 import { isSiblingLimit } from '../objects/sibling-stats.ts'
-import { equalBytes } from '../../common/bytes.ts'
-import { Sha256 } from '../../common/ids.ts'
+import { equalBytes } from '../../common/encoding/bytes.ts'
+import { Sha256 } from '../../common/encoding/ids.ts'
 
 export async function readChunk(
   objects: Objects,

@@ -3,7 +3,7 @@
 import { toShortHash, isMediaId, buildShortName } from '../../../buckets/media/urls.ts'
 import { shortNameKey, shortNames } from '../../../buckets/media/bucket.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { isHash } from '../../common/ids.ts'
+import { isHash } from '../../common/encoding/ids.ts'
 
 /**
  * @param fileId - a hash prefix from a URL, or a full hash, which is returned unchanged.

@@ -8,13 +8,13 @@ import {
   shortNames,
   type MediaValue,
 } from '../../../buckets/media/bucket.ts'
-import { mapConcurrent, nextTurn } from '../../common/async.ts'
+import { mapConcurrent, nextTurn } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readCurrent } from '../objects/current-value.ts'
 import type { Objects } from '../objects/objects.ts'
-import { Sha256 } from '../../common/ids.ts'
+import { Sha256 } from '../../common/encoding/ids.ts'
 import { putChunk } from './chunks.ts'
 import { readShortNameHolder } from './short-names.ts'
 

@@ -1,8 +1,8 @@
 import type { Clock, Random, Log } from '../../common/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
-import type { KeyedQueue } from '../../common/async.ts'
-import type { ClockCheck, JobRunner } from '../../common/job-runner.ts'
+import type { KeyedQueue } from '../../common/concurrency/async.ts'
+import type { ClockCheck, JobRunner } from '../../common/jobs/job-runner.ts'
 import type { EventStream } from './event-stream.ts'
 import type { Objects } from './objects.ts'
 

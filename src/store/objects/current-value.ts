@@ -1,7 +1,7 @@
 /** The read before a write that has no effect on a stale value, and whose request does not name the current one. */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { foundObject } from '../../common/lookup.ts'
+import { foundObject } from '../../common/cluster/lookup.ts'
 import type { StoreCore } from './core.ts'
 import type { MergedObject } from './merged-object.ts'
 import { isConfirmed } from './replica-reader.ts'

@@ -1,4 +1,4 @@
-import { Listeners } from '../../common/async.ts'
+import { Listeners } from '../../common/concurrency/async.ts'
 import type { ContentListeners, EventListener, StoreEvent, StoreEvents } from '../blog/blog.ts'
 
 type AnyListener = (event: StoreEvent) => void

@@ -9,13 +9,13 @@
 
 import { isTermWithPrefix, rangeEndSince, termRange } from '../../../buckets/bucket.ts'
 import { isSingleObjectError } from '../../common/errors.ts'
-import { PromiseCache } from '../../common/promise-cache.ts'
+import { PromiseCache } from '../../common/concurrency/promise-cache.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { IndexQuery, RiakKv } from '../../riak/riak-kv.ts'
 import type { BoundedCount } from '../blog/blog.ts'
 import { unknownCursor } from './keys.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 
 const countCacheSize = 100
 /** Counting stops here, and the page shows "more than". */

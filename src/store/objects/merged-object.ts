@@ -1,9 +1,9 @@
 /** An object as it was read: its siblings merged into one value, and whether that must be written back. */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { equalBytes } from '../../common/bytes.ts'
+import { equalBytes } from '../../common/encoding/bytes.ts'
 import { OperationError } from '../../common/errors.ts'
-import { formatLocation, type Location } from '../../common/location.ts'
+import { formatLocation, type Location } from '../../common/cluster/location.ts'
 import type { CausalContext, IndexEntry, Sibling } from '../../riak/riak-kv.ts'
 
 /** An object as it was returned by a read or a put. */

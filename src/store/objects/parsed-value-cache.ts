@@ -8,7 +8,7 @@
 
 import { LRUCache } from 'lru-cache'
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { equalBytes } from '../../common/bytes.ts'
+import { equalBytes } from '../../common/encoding/bytes.ts'
 import type { Fetched } from '../../riak/riak-kv.ts'
 import type { MergedObject } from './merged-object.ts'
 

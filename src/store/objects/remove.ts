@@ -8,7 +8,7 @@
 import { findKind } from '../../../buckets/registry/lookup.ts'
 import { assert } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { StoreCore } from './core.ts'
 

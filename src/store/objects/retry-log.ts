@@ -1,6 +1,6 @@
 /** Logs retried writes at most once a minute, because a busy store can fail hundreds of writes together. */
 
-import { formatLocation, type Location } from '../../common/location.ts'
+import { formatLocation, type Location } from '../../common/cluster/location.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 
 const intervalMs = 60_000

@@ -6,7 +6,7 @@
  */
 
 import { StoreError } from '../../common/errors.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
 import { limits } from '../../common/limits.ts'
 import type { Log } from '../../common/ports.ts'
 import type { SiblingState } from '../blog/blog.ts'

@@ -26,10 +26,10 @@ import {
 import { nextClock } from '../../../buckets/lattice.ts'
 import { defaultFields, type EditableFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { withoutMetadata } from '../../../buckets/posts/schema.ts'
-import { mapConcurrent } from '../../common/async.ts'
-import { Issues } from '../../common/input-issues.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
+import { Issues } from '../../common/validation/input-issues.ts'
 import { limits } from '../../common/limits.ts'
-import { isHash, isId } from '../../common/ids.ts'
+import { isHash, isId } from '../../common/encoding/ids.ts'
 import type {
   DraftSave,
   DraftVersion,

@@ -8,9 +8,9 @@ import {
   type Claim,
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { isId } from '../../common/ids.ts'
+import { isId } from '../../common/encoding/ids.ts'
 import { limits } from '../../common/limits.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'

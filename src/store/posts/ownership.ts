@@ -13,8 +13,8 @@ import {
   type Revision,
 } from '../../../buckets/posts/schema.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
-import { systemActors } from '../../common/reserved-names.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'

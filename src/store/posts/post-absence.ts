@@ -2,7 +2,7 @@
 
 import { revisions } from '../../../buckets/posts/schema.ts'
 import { OperationError } from '../../common/errors.ts'
-import { isId } from '../../common/ids.ts'
+import { isId } from '../../common/encoding/ids.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 

@@ -24,7 +24,7 @@ import {
 } from '../../../buckets/slugs/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.ts'
-import { mapConcurrent, sleep, type KeyedQueue } from '../../common/async.ts'
+import { mapConcurrent, sleep, type KeyedQueue } from '../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'

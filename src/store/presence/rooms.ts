@@ -9,7 +9,7 @@ import {
   type PresenceValue,
 } from '../../../buckets/collaboration/presence.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 import type { MergedPost } from '../posts/merged-post.ts'

@@ -12,12 +12,12 @@
  * Source: OpenRiak/riak_kv src/riak_kv_put_fsm.erl (`n_val`, the choice of the coordinator).
  */
 
-import { throwLater, waitAtMost } from '../../common/async.ts'
-import { findMajoritySkew } from '../../common/clock-skew.ts'
+import { throwLater, waitAtMost } from '../../common/concurrency/async.ts'
+import { findMajoritySkew } from '../../common/cluster/clock-skew.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import type { ClockCheck, JobGroup, JobRunner } from '../../common/job-runner.ts'
+import type { ClockCheck, JobGroup, JobRunner } from '../../common/jobs/job-runner.ts'
 import { limits } from '../../common/limits.ts'
-import { monitoringBucket, type Location } from '../../common/location.ts'
+import { monitoringBucket, type Location } from '../../common/cluster/location.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import type { Fetched, RiakKv } from '../../riak/riak-kv.ts'
 

@@ -12,7 +12,7 @@
 
 import { limits } from '../../common/limits.ts'
 import type { Clock, Log } from '../../common/ports.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import type { RemoteDataCentre } from '../blog/blog.ts'
 import type { Watermarks } from '../objects/watermark.ts'
 

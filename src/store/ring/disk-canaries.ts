@@ -18,9 +18,9 @@
  */
 
 import { StoreError, ignoreStoreError } from '../../common/errors.ts'
-import { monitoringBucket, type Location } from '../../common/location.ts'
+import { monitoringBucket, type Location } from '../../common/cluster/location.ts'
 import { limits } from '../../common/limits.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import type { CausalContext } from '../../riak/riak-kv.ts'
 import type { Watermarks } from '../objects/watermark.ts'
 import type { StoreCore } from '../objects/core.ts'

@@ -1,7 +1,7 @@
 /** Logs the course of a fault in a few lines, however many requests it affects. */
 
 import type { StoreErrorCode } from '../../common/errors.ts'
-import { formatSettleTime } from '../../common/unsettled.ts'
+import { formatSettleTime } from '../../common/cluster/unsettled.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { hasFault } from '../objects/cluster-trust.ts'
 

@@ -12,9 +12,9 @@ import {
   type HeartbeatRecord,
 } from '../../../buckets/indexes/coordination.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { throwLater, waitAtMost } from '../../common/async.ts'
+import { throwLater, waitAtMost } from '../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { jobTable } from '../../common/job-table.ts'
+import { jobTable } from '../../common/jobs/job-table.ts'
 import type { ServerIdentity, ServerRegistry } from '../blog/monitoring-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 

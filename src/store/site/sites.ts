@@ -24,11 +24,11 @@ import {
   type ContentTypeChange,
   type StoredContentType,
 } from '../../../buckets/sites/content-types.ts'
-import { isSameData } from '../../common/json.ts'
+import { isSameData } from '../../common/encoding/json.ts'
 import { limits } from '../../common/limits.ts'
-import { systemActors } from '../../common/reserved-names.ts'
-import { defaultSiteName } from '../../common/site-names.ts'
-import { foundObject } from '../../common/lookup.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
+import { defaultSiteName } from '../../common/blog/site-names.ts'
+import { foundObject } from '../../common/cluster/lookup.ts'
 import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
 import type {
   Blog,

@@ -5,7 +5,7 @@ import {
   deliveryKey,
   type DeliveryCounts,
 } from '../../../buckets/subscribers/delivery.ts'
-import { mapConcurrent } from '../../common/async.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { DeliveryRecords, Newsletter } from '../blog/subscriber-operations.ts'

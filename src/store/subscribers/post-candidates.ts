@@ -13,7 +13,7 @@ import {
   posts,
   scheduledFrom,
 } from '../../../buckets/posts/bucket.ts'
-import { mapPaced, pacedPages, type Pace } from '../../common/background-pace.ts'
+import { mapPaced, pacedPages, type Pace } from '../../common/jobs/background-pace.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { ChangeBatch, ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'

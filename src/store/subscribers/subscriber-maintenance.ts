@@ -10,7 +10,7 @@ import {
   unconfirmedRetentionMs,
   withoutPersonalData,
 } from '../../../buckets/subscribers/subscriber.ts'
-import type { Pace } from '../../common/background-pace.ts'
+import type { Pace } from '../../common/jobs/background-pace.ts'
 import type { Subscribers } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'

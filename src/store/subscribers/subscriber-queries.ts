@@ -8,7 +8,7 @@ import {
   subscriberObjectKey,
   subscribers,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { mapConcurrent, prefetch } from '../../common/async.ts'
+import { mapConcurrent, prefetch } from '../../common/concurrency/async.ts'
 import { collectUnread } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type {

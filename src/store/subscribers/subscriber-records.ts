@@ -16,7 +16,7 @@ import {
   type SubscriberValue,
   type Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { prefetch, retryWhileBusy } from '../../common/async.ts'
+import { prefetch, retryWhileBusy } from '../../common/concurrency/async.ts'
 import { OperationError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { pageIndex } from '../../riak/index-pages.ts'

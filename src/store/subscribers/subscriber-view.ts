@@ -7,7 +7,7 @@ import {
   subscriptionState,
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { systemActors } from '../../common/reserved-names.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import type { Subscriber } from '../blog/subscriber-operations.ts'
 
 /** Somebody who was imported as undeliverable may also have unsubscribed at the previous provider. */

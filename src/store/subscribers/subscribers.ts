@@ -10,12 +10,12 @@ import {
   subscribers,
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { Listeners } from '../../common/async.ts'
+import { Listeners } from '../../common/concurrency/async.ts'
 import { UnseenRetractionError } from '../../common/errors.ts'
-import { Issues } from '../../common/input-issues.ts'
+import { Issues } from '../../common/validation/input-issues.ts'
 import { limits } from '../../common/limits.ts'
-import { systemActors } from '../../common/reserved-names.ts'
-import { isPlainEmailAddress } from '../../common/text.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
+import { isPlainEmailAddress } from '../../common/encoding/text.ts'
 import type { Subscribers } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { openDeliveryState } from './delivery-state.ts'

@@ -16,12 +16,12 @@ import {
   type Ranking,
   type Tally,
 } from '../../../buckets/views/bucket.ts'
-import { limitConcurrency, mapConcurrent, waitAtMost } from '../../common/async.ts'
+import { limitConcurrency, mapConcurrent, waitAtMost } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
 import type { Journal, Journals } from '../../common/ports.ts'
-import { compareText } from '../../common/text.ts'
-import { wallMs, dayMs } from '../../common/time-zone.ts'
-import { freshId } from '../../common/ids.ts'
+import { compareText } from '../../common/encoding/text.ts'
+import { wallMs, dayMs } from '../../common/time/time-zone.ts'
+import { freshId } from '../../common/encoding/ids.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 

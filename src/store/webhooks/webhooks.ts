@@ -1,13 +1,13 @@
 /** Creates, lists and deletes webhooks. */
 
 import type { StoredWebhook } from '../../../buckets/webhooks/bucket.ts'
-import { Listeners } from '../../common/async.ts'
+import { Listeners } from '../../common/concurrency/async.ts'
 import { ignoreStoreError, InvalidInputError, OperationError } from '../../common/errors.ts'
-import { reason } from '../../common/faults.ts'
-import { derivedId, isId, sha256 } from '../../common/ids.ts'
-import { Issues } from '../../common/input-issues.ts'
+import { reason } from '../../common/validation/faults.ts'
+import { derivedId, isId, sha256 } from '../../common/encoding/ids.ts'
+import { Issues } from '../../common/validation/input-issues.ts'
 import { limits } from '../../common/limits.ts'
-import { parseUrl } from '../../common/text.ts'
+import { parseUrl } from '../../common/encoding/text.ts'
 import type { ChangeLog } from '../blog/blog.ts'
 import {
   defaultEventTypes,

@@ -11,7 +11,7 @@ import {
   sentMentions,
   type MentionProgress,
 } from '../../../buckets/webmentions/bucket.ts'
-import { systemActors } from '../../common/reserved-names.ts'
+import { systemActors } from '../../common/blog/reserved-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { PostView, SentMentions } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'

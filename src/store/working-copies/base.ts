@@ -24,8 +24,8 @@ import {
   type PostFields,
 } from '../../../buckets/posts/fields/post-fields.ts'
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
-import type { Heads } from '../../common/heads.ts'
-import { sha256 } from '../../common/ids.ts'
+import type { Heads } from '../../common/blog/heads.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
 import { getBases, getSteps, textNames } from '../../common/collaboration/document.ts'
 import { toFormValues, type PostFormValues } from '../blog/input/form-values.ts'
 import type { Vector } from './versions.ts'

@@ -7,7 +7,7 @@ import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
-import { compress, decompress } from '../../common/compression.ts'
+import { compress, decompress } from '../../common/encoding/compression.ts'
 import { encodeUpdate, encodeVector } from '../../common/collaboration/document.ts'
 
 /** A new checkpoint is due when the changes have grown by this many base64 characters. */

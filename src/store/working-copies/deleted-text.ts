@@ -8,7 +8,7 @@ import { z } from 'zod'
 
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { getStepDeletions, getSteps } from '../../common/collaboration/document.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { listWinningSteps } from './base.ts'
 
 /** Successive characters, with the Yjs id of the first one and whether a step had inserted them. */

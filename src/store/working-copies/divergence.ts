@@ -7,7 +7,7 @@
 
 import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { listNonBlankTokens } from './merge-base.ts'
 
 interface BodyChange {

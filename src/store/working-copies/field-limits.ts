@@ -2,11 +2,11 @@
 
 import { optionalCharLimits } from '../../../buckets/posts/fields/optional-fields.ts'
 import { InvalidInputError } from '../../common/errors.ts'
-import { reason, type Reason } from '../../common/faults.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { reason, type Reason } from '../../common/validation/faults.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { limits } from '../../common/limits.ts'
-import { parseTagList } from '../../common/tag-list.ts'
-import { trimmedParts } from '../../common/text.ts'
+import { parseTagList } from '../../common/blog/tag-list.ts'
+import { trimmedParts } from '../../common/encoding/text.ts'
 import type { FieldEntry } from '../../common/collaboration/document.ts'
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
 

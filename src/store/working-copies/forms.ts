@@ -38,7 +38,7 @@ import {
 } from '../../common/collaboration/document.ts'
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
 import { InvalidInputError } from '../../common/errors.ts'
-import { sha256 } from '../../common/ids.ts'
+import { sha256 } from '../../common/encoding/ids.ts'
 import type { FormDocument, SubmittedForm } from '../blog/blog.ts'
 import { formatBase, readBase } from './base.ts'
 import type { CopyDocument } from './copy-document.ts'

@@ -17,7 +17,7 @@ import { simpleDiffString } from 'lib0/diff'
 import { diffTokens, splitLines, splitWords, stepsMax } from '../../../buckets/text/hunks.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { isBlank } from '../../../buckets/text/tokens.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 
 export interface AttributedText {
   readonly text: string

@@ -7,9 +7,9 @@ import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { defaultFields, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergePostFields, type Side } from '../../../buckets/posts/merge-fields.ts'
 import { statedRetractions, tagRetractions } from '../../../buckets/posts/retractions.ts'
-import { groupBy } from '../../common/group-by.ts'
-import { trimmedParts } from '../../common/text.ts'
-import { zoneName } from '../../common/time-zone.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
+import { trimmedParts } from '../../common/encoding/text.ts'
+import { zoneName } from '../../common/time/time-zone.ts'
 import {
   hashFieldValue,
   readFieldBase,

@@ -2,7 +2,7 @@
 
 import { normaliseText, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { applyEdits } from '../../content/syntax/fences.ts'
 import {
   findFootnotes,

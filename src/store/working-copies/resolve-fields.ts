@@ -4,7 +4,7 @@ import type * as Y from 'yjs'
 
 import { removeFieldEntries, writeFieldEntries } from '../../common/collaboration/document.ts'
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { formatBase, type Base } from './base.ts'
 import type { FieldMerge } from './merge-entries.ts'
 

@@ -13,7 +13,7 @@ import {
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupBy } from '../../common/collections/group-by.ts'
 import { findFootnotes } from '../../content/syntax/footnotes.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'

@@ -12,7 +12,7 @@ import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 
 import { epochPattern } from '../../../buckets/collaboration/copies.ts'
-import { compareText } from '../../common/text.ts'
+import { compareText } from '../../common/encoding/text.ts'
 
 export type Vector = ReadonlyMap<number, number>
 

@@ -11,18 +11,18 @@ import {
   snapshots,
   type CopyValue,
 } from '../../../buckets/collaboration/copies.ts'
-import { mapConcurrent } from '../../common/async.ts'
-import { mapPaced, type Pace } from '../../common/background-pace.ts'
+import { mapConcurrent } from '../../common/concurrency/async.ts'
+import { mapPaced, type Pace } from '../../common/jobs/background-pace.ts'
 import {
   ErasedPostError,
   ignoreStoreError,
   logStoreError,
   OperationError,
 } from '../../common/errors.ts'
-import { getHeads } from '../../common/heads.ts'
+import { getHeads } from '../../common/blog/heads.ts'
 import { limits } from '../../common/limits.ts'
-import { createLruCache } from '../../common/promise-cache.ts'
-import { foundObject, lookUp } from '../../common/lookup.ts'
+import { createLruCache } from '../../common/concurrency/promise-cache.ts'
+import { foundObject, lookUp } from '../../common/cluster/lookup.ts'
 import type { WorkingCopies } from '../blog/blog.ts'
 import { openRooms, type RoomOptions } from '../presence/rooms.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'

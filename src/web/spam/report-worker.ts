@@ -10,7 +10,7 @@
 
 import { logStoreError } from '../../common/errors.ts'
 import type { Clock, Log } from '../../common/ports.ts'
-import type { JobGroup, JobRun, JobRunner } from '../../common/job-runner.ts'
+import type { JobGroup, JobRun, JobRunner } from '../../common/jobs/job-runner.ts'
 import type { DueReport, SpamReports } from '../../store/blog/blog.ts'
 import type { SpamCheck, Submission } from './spam-check.ts'
 

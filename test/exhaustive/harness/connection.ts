@@ -1,7 +1,7 @@
 /** A server's `RiakKv` on a `Store`. Every request passes through `intercept`, which can delay, fail or redirect it. */
 
 import { JobRefusedError, OperationError } from '../../../src/common/errors.ts'
-import type { Location } from '../../../src/common/location.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
 import type { Clock } from '../../../src/common/ports.ts'
 import { noCalls, type RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Store } from './store.ts'

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 
-import type { JobGroup } from '../../../src/common/job-runner.ts'
+import type { JobGroup } from '../../../src/common/jobs/job-runner.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { runOnFallbacks, type RiakRequest } from './connection.ts'
 import { faults, inject, type Fault } from './faults.ts'

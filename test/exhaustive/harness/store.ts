@@ -1,6 +1,6 @@
 /** One replica of every key, with Riak's rules for siblings. Objects are immutable, so a copy of the store is cheap. */
 
-import type { Location } from '../../../src/common/location.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
 import type * as kv from '../../../src/riak/riak-kv.ts'
 
 interface StoredObject {

@@ -1,6 +1,6 @@
 /** Builds the requests of a user who is connected to one server. A request can be sent repeatedly, to any server. */
 
-import { unescapeHtml } from '../../../src/common/text.ts'
+import { unescapeHtml } from '../../../src/common/encoding/text.ts'
 import { sentForm } from '../../support/sent-form.ts'
 import { publicUrl, type Server } from './world.ts'
 

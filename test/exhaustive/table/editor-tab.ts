@@ -7,7 +7,7 @@ import type {
   SyncResponse,
   SyncState,
 } from '../../../src/common/collaboration/protocol.ts'
-import { unescapeHtml } from '../../../src/common/text.ts'
+import { unescapeHtml } from '../../../src/common/encoding/text.ts'
 import type { Operation } from '../harness/subject.ts'
 import type { Fields, HttpRequest, HttpResponse, User } from '../harness/user.ts'
 import { editorPath } from './post-fixture.ts'

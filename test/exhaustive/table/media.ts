@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 
 import { mediaPath } from '../../../buckets/media/urls.ts'
-import { sha256 } from '../../../src/common/ids.ts'
+import { sha256 } from '../../../src/common/encoding/ids.ts'
 import { defineSubject, type Facts, type Operation } from '../harness/subject.ts'
 import type { User } from '../harness/user.ts'
 import { createFileForm } from './file-form.ts'

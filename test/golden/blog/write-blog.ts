@@ -10,7 +10,7 @@
 import { createServer } from 'node:http'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Location } from '../../../src/common/location.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
 import type * as Client from '../../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'

@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest'
 
-import { derivedId } from '../../../src/common/ids.ts'
+import { derivedId } from '../../../src/common/encoding/ids.ts'
 import { limits } from '../../../src/common/limits.ts'
 import { moderatorEmailIntervalMs } from '../../../src/deliveries/mail/comment-mail.ts'
 import type { PostView } from '../../../src/store/blog/blog.ts'

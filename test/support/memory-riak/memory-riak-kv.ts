@@ -1,7 +1,7 @@
 /** The `RiakKv` used by store tests: an in-memory embedded node with fault injection. */
 
 import { OperationError, type StoreError } from '../../../src/common/errors.ts'
-import type { Location } from '../../../src/common/location.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
 import type { Clock, Random, Disk } from '../../../src/common/ports.ts'
 import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { type CallKind, noCalls } from '../../../src/riak/riak-kv.ts'

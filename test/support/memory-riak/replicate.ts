@@ -4,8 +4,8 @@
  * Source: OpenRiak/riak_kv src/riak_client.erl `repl_push/4` (a put with `asis`).
  */
 
-import { utf8 } from '../../../src/common/bytes.ts'
-import type { Location } from '../../../src/common/location.ts'
+import { utf8 } from '../../../src/common/encoding/bytes.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
 import { bkeyName, KeyReader, rangeUnder } from '../../../src/embedded/objects/disk-keys.ts'
 import { decodeObject } from '../../../src/embedded/objects/object-codec.ts'
 import { descends } from '../../../src/embedded/objects/vclock.ts'

@@ -1,7 +1,7 @@
 /** The production save and merge code on a map of objects: one side of a partition, without a cluster. */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { KeyedQueue } from '../../../src/common/async.ts'
+import { KeyedQueue } from '../../../src/common/concurrency/async.ts'
 import { ignoreUnsettled } from '../../../src/common/errors.ts'
 import type { Posts } from '../../../src/store/blog/blog.ts'
 import { unsettled, type ClusterState } from '../../../src/store/objects/cluster-state.ts'

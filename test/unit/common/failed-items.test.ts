@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { OperationError, type StoreErrorCode } from '../../../src/common/errors.ts'
-import { FailedItems } from '../../../src/common/failed-items.ts'
+import { FailedItems } from '../../../src/common/jobs/failed-items.ts'
 import { recordingLog } from '../../support/open-blog.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 

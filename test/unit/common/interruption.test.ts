@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm'
 
 import { describe, expect, test } from 'vitest'
 
-import { Interruption } from '../../../src/common/async.ts'
+import { Interruption } from '../../../src/common/concurrency/async.ts'
 
 const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 const never = new Promise<string>(() => undefined)

@@ -4,8 +4,12 @@ import { once } from 'node:events'
 import { beforeEach, expect, test } from 'vitest'
 
 import { OperationError } from '../../../src/common/errors.ts'
-import { stopGraceMs, type JobDefinition, type JobRun } from '../../../src/common/job-runner.ts'
-import { jobTable, type JobName } from '../../../src/common/job-table.ts'
+import {
+  stopGraceMs,
+  type JobDefinition,
+  type JobRun,
+} from '../../../src/common/jobs/job-runner.ts'
+import { jobTable, type JobName } from '../../../src/common/jobs/job-table.ts'
 import { limits } from '../../../src/common/limits.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, recordingLog } from '../../support/open-blog.ts'

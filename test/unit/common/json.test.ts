@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isSameData } from '../../../src/common/json.ts'
+import { isSameData } from '../../../src/common/encoding/json.ts'
 
 test('isSameData compares JSON values structurally', () => {
   fc.assert(

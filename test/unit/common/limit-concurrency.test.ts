@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { limitConcurrency } from '../../../src/common/async.ts'
+import { limitConcurrency } from '../../../src/common/concurrency/async.ts'
 
 /** Tasks that the test completes manually. */
 interface Work {

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
 
-import { isBlank, oneLine, normaliseWebUrl, normaliseUrlOrPath } from '../../../src/common/text.ts'
+import {
+  isBlank,
+  oneLine,
+  normaliseWebUrl,
+  normaliseUrlOrPath,
+} from '../../../src/common/encoding/text.ts'
 
 describe('normaliseWebUrl', () => {
   test.each([

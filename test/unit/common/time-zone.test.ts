@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { localTimeToUtc } from '../../../src/common/time-zone.ts'
+import { localTimeToUtc } from '../../../src/common/time/time-zone.ts'
 
 test.each([
   ['Europe/Berlin', '2013-03-11T16:00:00', '2013-03-11T15:00:00.000Z'],

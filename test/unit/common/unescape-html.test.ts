@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { renderPostMarkdown } from '../../../src/content/markdown/markdown.ts'
-import { unescapeHtml } from '../../../src/common/text.ts'
+import { unescapeHtml } from '../../../src/common/encoding/text.ts'
 
 test.each(['&constructor;', '&toString;', '&__proto__;', '?a=1&copy=2'])(
   'unescapeHtml leaves %s unchanged',

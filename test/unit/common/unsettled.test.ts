@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 
 import { OperationError } from '../../../src/common/errors.ts'
-import { warnOnError } from '../../../src/common/job-runner.ts'
+import { warnOnError } from '../../../src/common/jobs/job-runner.ts'
 import { fakeRing, onRing } from '../../support/fake-ring.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 

@@ -13,7 +13,7 @@ import {
   buildPhaseArgs,
 } from '../../support/mapreduce-cases.ts'
 import { openPhase } from '../../support/quickjs.ts'
-import type { JsonValue } from '../../../src/common/json.ts'
+import type { JsonValue } from '../../../src/common/encoding/json.ts'
 
 test('golden cases have unique names', () => {
   expect(new Set(mapCases.map(({ name }) => name)).size).toBe(mapCases.length)

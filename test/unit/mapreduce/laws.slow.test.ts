@@ -17,7 +17,7 @@ import {
   buildPhaseArgs,
 } from '../../support/mapreduce-cases.ts'
 import { openPhase } from '../../support/quickjs.ts'
-import type { JsonValue } from '../../../src/common/json.ts'
+import type { JsonValue } from '../../../src/common/encoding/json.ts'
 
 /** The function for objects of each bucket type. */
 const mapByType: Readonly<Record<string, MapName>> = {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { fold } from '../../../src/common/text.ts'
+import { fold } from '../../../src/common/encoding/text.ts'
 import { toPositions } from '../../../src/search/opensearch/documents.ts'
 import { parseQuery, searchWordsMax } from '../../../src/search/query/parse-query.ts'
 import { prepareMarkdown } from '../../../src/search/text/readable-text.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { fold } from '../../../src/common/text.ts'
+import { fold } from '../../../src/common/encoding/text.ts'
 import { listTerms, tokens } from '../../../src/search/text/tokens.ts'
 
 const terms = (text: string): string[] => [...tokens(text)].flatMap(listTerms)

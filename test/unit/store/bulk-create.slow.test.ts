@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, CommentToImport } from '../../../src/store/blog/blog.ts'
-import { derivedId } from '../../../src/common/ids.ts'
+import { derivedId } from '../../../src/common/encoding/ids.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { rounds } from '../../support/rounds.ts'

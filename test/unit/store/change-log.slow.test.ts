@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/common/limits.ts'
-import { dayMs } from '../../../src/common/time-zone.ts'
+import { dayMs } from '../../../src/common/time/time-zone.ts'
 import type { Blog, ChangeAudience, ChangeEntry, PostInput } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { readerObjectKey, hashEmail, readers } from '../../../buckets/subscribers/reader.ts'
-import { KeyedQueue } from '../../../src/common/async.ts'
+import { KeyedQueue } from '../../../src/common/concurrency/async.ts'
 import { writeTombstones } from '../../../src/store/erasing/person-tombstones.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import type { StoreCore } from '../../../src/store/objects/core.ts'

@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { limits } from '../../../src/common/limits.ts'
-import { dayMs } from '../../../src/common/time-zone.ts'
+import { dayMs } from '../../../src/common/time/time-zone.ts'
 import type { Blog, ChangeConsumer } from '../../../src/store/blog/blog.ts'
 import { recentObjects } from '../../../src/store/follower/recent-range.ts'
 import { findPhase } from '../../../src/store/objects/cluster-phase.ts'

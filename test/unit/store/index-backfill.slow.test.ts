@@ -2,9 +2,9 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { sleep } from '../../../src/common/async.ts'
-import type { Location } from '../../../src/common/location.ts'
-import { dayMs } from '../../../src/common/time-zone.ts'
+import { sleep } from '../../../src/common/concurrency/async.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
+import { dayMs } from '../../../src/common/time/time-zone.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn } from '../../support/open-blog.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { JsonValue } from '../../../src/common/json.ts'
+import type { JsonValue } from '../../../src/common/encoding/json.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { IndexPage } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 
 import { checkProfile } from '../../../src/store/blog/input/account-input.ts'
 import { checkCommentInput } from '../../../src/store/blog/input/comment-input.ts'
-import { Issues } from '../../../src/common/input-issues.ts'
+import { Issues } from '../../../src/common/validation/input-issues.ts'
 import { checkSettings } from '../../../src/store/site/site-input.ts'
 import { commentAuthor } from '../../../src/import-export/import/html/post-html.ts'
 

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Clock } from '../../../src/common/ports.ts'
-import { monthIn } from '../../../src/common/time-zone.ts'
+import { monthIn } from '../../../src/common/time/time-zone.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { requests } from '../../support/filled-blog.ts'

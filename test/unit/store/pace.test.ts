@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { limits } from '../../../src/common/limits.ts'
-import { PaceStopped, proportionalPace } from '../../../src/common/background-pace.ts'
+import { PaceStopped, proportionalPace } from '../../../src/common/jobs/background-pace.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 
 async function settle(): Promise<void> {

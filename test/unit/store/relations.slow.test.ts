@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
-import { derivedId } from '../../../src/common/ids.ts'
+import { derivedId } from '../../../src/common/encoding/ids.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'

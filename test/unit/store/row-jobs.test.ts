@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { JobRefusedError, OperationError, type StoreError } from '../../../src/common/errors.ts'
-import type { JsonValue } from '../../../src/common/json.ts'
+import type { JsonValue } from '../../../src/common/encoding/json.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { MapReduceJob, RiakKv } from '../../../src/riak/riak-kv.ts'
 import { RowJobs, postJob, jobKeysMin } from '../../../src/store/maintenance/row-jobs.ts'

@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { canonicalBytes } from '../../../buckets/canonical-json.ts'
 import type { Directory } from '../../../buckets/listings/listing-schema.ts'
-import { parseJsonBytes } from '../../../src/common/json.ts'
+import { parseJsonBytes } from '../../../src/common/encoding/json.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { paginateByIndex } from '../../../src/store/objects/index-pagination.ts'
 import { realClock } from '../../support/real-clock.ts'

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import type { CausalContext } from '../../../src/riak/riak-kv.ts'
 import { limits } from '../../../src/common/limits.ts'
-import type { Location } from '../../../src/common/location.ts'
+import type { Location } from '../../../src/common/cluster/location.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { corruptObject } from '../../support/corrupt-object.ts'

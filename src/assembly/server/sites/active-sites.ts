@@ -8,7 +8,7 @@
  * site with a request or import in progress stays open.
  */
 
-import { sleep } from '../../../common/async.ts'
+import { sleep } from '../../../common/concurrency/async.ts'
 import { OperationError, logStoreError } from '../../../common/errors.ts'
 import type { Clock, Log } from '../../../common/ports.ts'
 import type { OtherSite } from '../../../store/blog/blog.ts'

@@ -6,9 +6,9 @@
  */
 
 import { OperationError } from '../../../common/errors.ts'
-import { PromiseCache, createLruCache } from '../../../common/promise-cache.ts'
+import { PromiseCache, createLruCache } from '../../../common/concurrency/promise-cache.ts'
 import { limits } from '../../../common/limits.ts'
-import { Listeners } from '../../../common/async.ts'
+import { Listeners } from '../../../common/concurrency/async.ts'
 import type { Clock } from '../../../common/ports.ts'
 import type { Library } from '../../../web/http/app.tsx'
 import type { Blog, OtherSite, PostView } from '../../../store/blog/blog.ts'

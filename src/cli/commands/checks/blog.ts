@@ -1,12 +1,12 @@
 /** Checks the blog's accounts, pending comments, last export and additional sites. */
 
 import { ignoreUnsettled } from '../../../common/errors.ts'
-import { pluralise } from '../../../common/text.ts'
-import { reservedNames } from '../../../common/reserved-names.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
+import { reservedNames } from '../../../common/blog/reserved-names.ts'
 import type { AuthorView, BoundedCount, OtherSite } from '../../../store/blog/blog.ts'
 import type { CheckContext } from './check.ts'
 import { limits } from '../../../common/limits.ts'
-import { parseHostName } from '../../../common/site-names.ts'
+import { parseHostName } from '../../../common/blog/site-names.ts'
 import { note, ok, wrong, type Finding, formatAge, type Findings } from './finding.ts'
 
 /** Changes by an account with a reserved name are indistinguishable from system actions. */

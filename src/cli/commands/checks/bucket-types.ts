@@ -27,7 +27,7 @@ import {
   type Findings,
 } from './finding.ts'
 import type { Random } from '../../../common/ports.ts'
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 
 type PropertyValue = string | number | boolean | undefined
 

@@ -5,7 +5,7 @@
  */
 
 import type { Clock, Random, AtomicFile } from '../../../common/ports.ts'
-import type { Location } from '../../../common/location.ts'
+import type { Location } from '../../../common/cluster/location.ts'
 import type { Content, RiakKv, RiakLogin } from '../../../riak/riak-kv.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { ReachableNode, ProbedNode } from './probe-nodes.ts'

@@ -9,13 +9,13 @@
  * order concurrent edits.
  */
 
-import { findMajoritySkew } from '../../../common/clock-skew.ts'
-import { formatMs } from '../../../common/text.ts'
+import { findMajoritySkew } from '../../../common/cluster/clock-skew.ts'
+import { formatMs } from '../../../common/encoding/text.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Clock, Random } from '../../../common/ports.ts'
 import type { ReachableNode } from './probe-nodes.ts'
 import { withProbe, type CheckContext, probeContent, createProbeLocation } from './check.ts'
-import type { Location } from '../../../common/location.ts'
+import type { Location } from '../../../common/cluster/location.ts'
 import { formatNodes, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** Clock skew above this is a `note`. */

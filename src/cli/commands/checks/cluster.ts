@@ -15,12 +15,12 @@
 import { postType, bucketTypes } from '../../../../buckets/bucket-types.ts'
 import { ignoreStoreError, StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import type { Location } from '../../../common/location.ts'
+import type { Location } from '../../../common/cluster/location.ts'
 import type { Random } from '../../../common/ports.ts'
 import { classifyNodes, ringMembers, type RingReport } from '../../../riak/cluster-identity.ts'
 import type { GetOptions, RiakKv } from '../../../riak/riak-kv.ts'
-import { mapConcurrent } from '../../../common/async.ts'
-import { formatSettleTime } from '../../../common/unsettled.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
+import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
 import type { ReachableNode } from './probe-nodes.ts'
 import {
   probeBucket,

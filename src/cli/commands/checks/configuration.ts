@@ -2,8 +2,8 @@
 
 import { X509Certificate } from 'node:crypto'
 import { readFile, stat, statfs } from 'node:fs/promises'
-import { dayMs } from '../../../common/time-zone.ts'
-import { isLoopback } from '../../../common/text.ts'
+import { dayMs } from '../../../common/time/time-zone.ts'
+import { isLoopback } from '../../../common/encoding/text.ts'
 import {
   assertWritable,
   diagnoseWriteFailure,

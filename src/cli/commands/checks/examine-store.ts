@@ -1,8 +1,8 @@
 /** Runs the checks of a store. Their findings are reported in the order of these lists. */
 
-import { throwLater, waitAtMost } from '../../../common/async.ts'
+import { throwLater, waitAtMost } from '../../../common/concurrency/async.ts'
 import { StoreError, type StoreErrorCode } from '../../../common/errors.ts'
-import { formatSettleTime } from '../../../common/unsettled.ts'
+import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
 import type { Environment } from '../../../assembly/startup/environment.ts'
 import type { Machine } from '../../../assembly/startup/machine.ts'

@@ -1,6 +1,6 @@
 /** Check results and their formatting. */
 
-import { joinWithAnd } from '../../../common/text.ts'
+import { joinWithAnd } from '../../../common/encoding/text.ts'
 import { limits } from '../../../common/limits.ts'
 
 /** For `--json`: these names must not change. */

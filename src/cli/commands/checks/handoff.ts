@@ -2,7 +2,7 @@
 
 import type { CommandOutput } from '../../../common/ports.ts'
 import type { HandoffStatus } from '../../../web/http/app.tsx'
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 import type { CheckContext } from './check.ts'
 import { note, ok, withOutageRole, type Findings } from './finding.ts'
 import { parseTransfers, runTransfersCommand } from '../../../assembly/store/transfers-command.ts'

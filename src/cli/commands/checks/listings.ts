@@ -3,13 +3,13 @@
  * last verified them.
  */
 
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Blog, IndexDifference, PostEntry } from '../../../store/blog/blog.ts'
-import { mapConcurrent, waitAtMost } from '../../../common/async.ts'
+import { mapConcurrent, waitAtMost } from '../../../common/concurrency/async.ts'
 import type { CheckContext } from './check.ts'
-import { dayMs } from '../../../common/time-zone.ts'
+import { dayMs } from '../../../common/time/time-zone.ts'
 import {
   formatAge,
   withCheckName,

@@ -1,10 +1,10 @@
 /** Checks that each node in RIAK_NODES is reachable and runs a supported Riak version. */
 
-import { formatMs } from '../../../common/text.ts'
+import { formatMs } from '../../../common/encoding/text.ts'
 import type { StoreError } from '../../../common/errors.ts'
 import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
 import type { CheckContext } from './check.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import {
   ok,
   withOutageRole,

@@ -1,7 +1,7 @@
 /** Reports a node that is down as one finding, instead of one for each check that it affects. */
 
 import type { StoreError } from '../../../common/errors.ts'
-import { joinWithAnd } from '../../../common/text.ts'
+import { joinWithAnd } from '../../../common/encoding/text.ts'
 import type { NamedFinding, OutageRole } from './finding.ts'
 
 /** Whether a node that is down or hung can cause this error in a request to another node. */

@@ -1,10 +1,10 @@
 /** Checks that the ring places the replicas of a key on distinct nodes, as far as the number of nodes allows. */
 
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { StoreError } from '../../../common/errors.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import { limits } from '../../../common/limits.ts'
-import { monitoringBucket } from '../../../common/location.ts'
+import { monitoringBucket } from '../../../common/cluster/location.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import { RingView } from '../../../store/ring/ring-view.ts'
 import type { CheckContext } from './check.ts'

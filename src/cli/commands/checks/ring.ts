@@ -1,6 +1,6 @@
 /** Checks based on the ring monitor (`src/store/ring`). */
 
-import { formatSettleTime } from '../../../common/unsettled.ts'
+import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import { formatRefillCommand } from '../../../store/blog/actions/data-loss.ts'

@@ -10,16 +10,16 @@
 import { bucketTypes } from '../../../../buckets/bucket-types.ts'
 import { resolveSiblings } from '../../../../buckets/bucket.ts'
 import { findKind, loadBucket } from '../../../../buckets/registry/lookup.ts'
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Random } from '../../../common/ports.ts'
 import { pageKeys } from '../../../riak/index-pages.ts'
 import type { RiakKv, Sibling } from '../../../riak/riak-kv.ts'
 import type { CheckContext } from './check.ts'
-import { groupBy } from '../../../common/group-by.ts'
-import type { Location } from '../../../common/location.ts'
-import { pluralise, joinWithAnd } from '../../../common/text.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
+import type { Location } from '../../../common/cluster/location.ts'
+import { pluralise, joinWithAnd } from '../../../common/encoding/text.ts'
 import {
   toSingleLine,
   formatNames,

@@ -7,8 +7,8 @@ import { StoreError } from '../../../common/errors.ts'
 import type { Random } from '../../../common/ports.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
-import { mapConcurrent } from '../../../common/async.ts'
-import { formatSettleTime } from '../../../common/unsettled.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
+import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
 import {
   withProbe,
   type CheckContext,

@@ -9,9 +9,9 @@
  */
 
 import { bucketTypes } from '../../../../buckets/bucket-types.ts'
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { ignoreStoreError, QuorumUnmetError } from '../../../common/errors.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Quorum, RiakKv } from '../../../riak/riak-kv.ts'
 import { adviseBucketReset } from './bucket-types.ts'

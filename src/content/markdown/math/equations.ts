@@ -1,6 +1,6 @@
 /** Numbers a post's equations and resolves references to them. Temml leaves both to a script in the browser. */
 
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import {
   aliasBuiltIn,
   listChildren,

@@ -4,9 +4,9 @@
  *     source ──extract──▶ placeholders ──marked, sanitize──▶ HTML ──render──▶ HTML with Temml's MathML
  */
 
-import { sha256 } from '../../../common/ids.ts'
+import { sha256 } from '../../../common/encoding/ids.ts'
 import { findFormulas } from '../../syntax/tex.ts'
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { renderFormulas, type TexInput } from './render-tex.ts'
 
 interface SourceFormula extends TexInput {

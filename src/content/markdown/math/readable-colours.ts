@@ -11,7 +11,7 @@ import {
   parseColour,
   toHex,
   type Colour,
-} from '../../../common/colours.ts'
+} from '../../../common/blog/colours.ts'
 import { listChildren, type MathNode } from './temml.ts'
 
 const coloursByName = new Map<string, Colour>(Object.entries(cssColours))

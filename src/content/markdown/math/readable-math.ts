@@ -7,7 +7,7 @@
 
 import { DomHandler, Parser } from 'htmlparser2'
 
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { toScriptCharacters } from '../../syntax/superscripts.ts'
 
 type Node = DomHandler['root']['children'][number]

@@ -1,7 +1,7 @@
 /** Renders one post's formulas with Temml. They share macros, equation numbers and a work budget. */
 
 import { formulaCharsMax } from '../../syntax/tex.ts'
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { Equations } from './equations.ts'
 import { acceptLenientTokens } from './lenient-tokens.ts'
 import { defaultMacros, replaceEnvironments, replaceRawArguments } from './macros.ts'

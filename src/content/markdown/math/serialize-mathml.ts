@@ -1,6 +1,6 @@
 /** Serialises Temml's tree without inline styles, which the content security policy blocks. See `math.css`. */
 
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { listChildren, type MathNode } from './temml.ts'
 
 /** The class that replaces each declaration. Others only fine-tune spacing, and are dropped. */

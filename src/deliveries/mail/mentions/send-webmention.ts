@@ -9,7 +9,7 @@ import LinkHeader from 'http-link-header'
 
 import { limits } from '../../../common/limits.ts'
 import type { FetchFailure, PublicWeb } from '../../../common/ports.ts'
-import { parseUrl } from '../../../common/text.ts'
+import { parseUrl } from '../../../common/encoding/text.ts'
 
 export interface Mention {
   readonly source: string

@@ -12,12 +12,12 @@ import {
   isSkipped,
   nothingSent,
 } from '../../../../buckets/webmentions/bucket.ts'
-import { toBatches, mapConcurrent } from '../../../common/async.ts'
+import { toBatches, mapConcurrent } from '../../../common/concurrency/async.ts'
 import { OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { systemActors } from '../../../common/reserved-names.ts'
-import { unique } from '../../../common/text.ts'
-import { warnOnError, type JobGroup, type JobRun } from '../../../common/job-runner.ts'
+import { systemActors } from '../../../common/blog/reserved-names.ts'
+import { unique } from '../../../common/encoding/text.ts'
+import { warnOnError, type JobGroup, type JobRun } from '../../../common/jobs/job-runner.ts'
 import type { Clock, Log, FetchFailure, PublicWeb } from '../../../common/ports.ts'
 import type { Blog, MentionProgress, PostView } from '../../../store/blog/blog.ts'
 

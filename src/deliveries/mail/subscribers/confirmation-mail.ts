@@ -1,7 +1,12 @@
 /** Sends subscription confirmation emails (double opt-in). */
 
 import { limits } from '../../../common/limits.ts'
-import { combineJobs, warnOnError, type JobGroup, type JobRun } from '../../../common/job-runner.ts'
+import {
+  combineJobs,
+  warnOnError,
+  type JobGroup,
+  type JobRun,
+} from '../../../common/jobs/job-runner.ts'
 import { connectionsMax } from '../concurrent-send.ts'
 import {
   deliverAll,

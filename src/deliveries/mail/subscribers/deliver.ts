@@ -2,7 +2,7 @@
 
 import { subscriberObjectKey } from '../../../../buckets/subscribers/subscriber.ts'
 import { errorMessage } from '../../../common/errors.ts'
-import type { JobName } from '../../../common/job-table.ts'
+import type { JobName } from '../../../common/jobs/job-table.ts'
 import type { Blog, Subscriber } from '../../../store/blog/blog.ts'
 import type { EmailMessage, SubscriberTemplates } from '../email-message.ts'
 import {
@@ -12,7 +12,7 @@ import {
   type BulkMailer,
   type MailRate,
 } from '../mailer.ts'
-import type { JobRun } from '../../../common/job-runner.ts'
+import type { JobRun } from '../../../common/jobs/job-runner.ts'
 import type { Clock, Log } from '../../../common/ports.ts'
 import { sendConcurrently } from '../concurrent-send.ts'
 import { isAboutMailbox } from '../smtp-replies.ts'

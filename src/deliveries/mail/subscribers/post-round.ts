@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util'
 
-import { retryWhileBusy, sleep } from '../../../common/async.ts'
+import { retryWhileBusy, sleep } from '../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
-import { PromiseCache } from '../../../common/promise-cache.ts'
+import { PromiseCache } from '../../../common/concurrency/promise-cache.ts'
 import { limits } from '../../../common/limits.ts'
 import type {
   DeliveryCounts,
@@ -14,8 +14,8 @@ import type {
   Subscriber,
 } from '../../../store/blog/blog.ts'
 import type { EmailMessage } from '../email-message.ts'
-import { type JobRun } from '../../../common/job-runner.ts'
-import { backoffMs } from '../../../common/backoff.ts'
+import { type JobRun } from '../../../common/jobs/job-runner.ts'
+import { backoffMs } from '../../../common/concurrency/backoff.ts'
 import { CircuitBreaker } from './circuit-breaker.ts'
 import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } from './deliver.ts'
 import { planEmail, type EmailPlan } from './email-plan.ts'

@@ -1,7 +1,7 @@
 /** Which announced posts are due, and which subscribers are waiting for one. */
 
 import { limits } from '../../../common/limits.ts'
-import { wallMs } from '../../../common/time-zone.ts'
+import { wallMs } from '../../../common/time/time-zone.ts'
 import type { Announcement, Frequency, Newsletter, Subscribers } from '../../../store/blog/blog.ts'
 import type { SubscriberMailOptions } from './deliver.ts'
 

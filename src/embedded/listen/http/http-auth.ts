@@ -8,7 +8,7 @@
  * Source: basho/riak_api src/riak_api_web_security.erl; basho/riak_kv src/riak_kv_wm_*.erl `forbidden/2`.
  */
 
-import { toBytes } from '../../../common/bytes.ts'
+import { toBytes } from '../../../common/encoding/bytes.ts'
 import type { HttpResponse } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { Permission } from '../../security/permissions.ts'

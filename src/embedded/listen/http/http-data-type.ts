@@ -18,7 +18,7 @@ import { asJson, type HttpResource, type HaltStatus } from './http-decisions.ts'
 import { writeRiakError, type Reply } from './http-reply.ts'
 import { parseBoolean, parseParameters, type ObjectParameters } from './http-object-request.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
-import { latin1, toBytes } from '../../../common/bytes.ts'
+import { latin1, toBytes } from '../../../common/encoding/bytes.ts'
 import { limits } from '../../../common/limits.ts'
 import {
   fieldRemoval,

@@ -34,7 +34,7 @@ import {
 } from './http-reply.ts'
 import { chooseCoding, chooseMediaType, parseMediaType } from './http-negotiate.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { trimmedParts } from '../../../common/text.ts'
+import { trimmedParts } from '../../../common/encoding/text.ts'
 
 /** A status code that ends the request early, or undefined to continue. */
 export type HaltStatus = number | undefined

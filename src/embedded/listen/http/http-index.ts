@@ -25,7 +25,7 @@ import { errorJson } from './http-lists.ts'
 import { parseInteger } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
+import { latin1, noBytes, toBytes } from '../../../common/encoding/bytes.ts'
 
 /** @param at - the index of the path segment with the field. */
 export function indexQuery(

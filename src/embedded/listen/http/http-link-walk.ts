@@ -7,7 +7,7 @@
  * Source: basho/riak_kv src/riak_kv_wm_link_walker.erl.
  */
 
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Random } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
@@ -17,8 +17,8 @@ import type { HttpResource } from './http-decisions.ts'
 import { encodeMultipartBody, valuePart, vclockHeader } from './http-object-body.ts'
 import type { ObjectPath } from './http-object.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
-import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
-import { unquote } from '../../../common/text.ts'
+import { latin1, noBytes, toBytes } from '../../../common/encoding/bytes.ts'
+import { unquote } from '../../../common/encoding/text.ts'
 
 type Link = NonNullable<ObjectValue['links']>[number]
 

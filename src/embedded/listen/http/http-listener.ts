@@ -10,7 +10,7 @@
  * Source: basho/riak_api src/riak_api_web.erl; basho/webmachine src/webmachine_mochiweb.erl.
  */
 
-import { noBytes } from '../../../common/bytes.ts'
+import { noBytes } from '../../../common/encoding/bytes.ts'
 import { VclockError } from '../../objects/vclock.ts'
 import type {
   Clock,
@@ -31,7 +31,7 @@ import { handleMapReduce } from './http-mapred.ts'
 import { parseRequest, type ParsedRequest } from './http-request.ts'
 import { route } from './http-router.ts'
 import { statsJson } from './http-stats.ts'
-import { parseUrl } from '../../../common/text.ts'
+import { parseUrl } from '../../../common/encoding/text.ts'
 
 /** The request body limit: Riak's maximum object size plus headroom. */
 export const riakHttpBodyBytesMax = 54_525_952

@@ -9,7 +9,7 @@
  * Source: basho/riak_kv src/riak_kv_wm_keylist.erl, riak_kv_wm_buckets.erl.
  */
 
-import { noBytes, toBytes } from '../../../common/bytes.ts'
+import { noBytes, toBytes } from '../../../common/encoding/bytes.ts'
 import { RiakError, type BucketId } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError } from '../shared/crash-text.ts'

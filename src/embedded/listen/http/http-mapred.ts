@@ -11,7 +11,7 @@
  */
 
 import { Readable } from 'node:stream'
-import { toBytes } from '../../../common/bytes.ts'
+import { toBytes } from '../../../common/encoding/bytes.ts'
 import { structFrom, struct } from '../../mapreduce/proplists.ts'
 import {
   tuple,

@@ -9,7 +9,7 @@
  */
 
 import { crashIn, type CrashTerm } from './http-reply.ts'
-import { compareText, trimmedParts } from '../../../common/text.ts'
+import { compareText, trimmedParts } from '../../../common/encoding/text.ts'
 
 export interface MediaType {
   readonly type: string

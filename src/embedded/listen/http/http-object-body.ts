@@ -17,7 +17,7 @@ import { formatDate } from './http-decisions.ts'
 import type { LinkForm } from './http-object-request.ts'
 import { Reply } from './http-reply.ts'
 import { quotePlus } from './http-request.ts'
-import { latin1, toBytes } from '../../../common/bytes.ts'
+import { latin1, toBytes } from '../../../common/encoding/bytes.ts'
 
 export function vclockHeader(vclock: Vclock): string {
   return Buffer.from(encodeVclock(vclock)).toString('base64')

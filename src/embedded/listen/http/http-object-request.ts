@@ -8,7 +8,7 @@
  * `extract_index_fields/1`, `extract_user_meta/1`; riak_index.erl `parse_fields/1`.
  */
 
-import { compareBytes, latin1, toBytes } from '../../../common/bytes.ts'
+import { compareBytes, latin1, toBytes } from '../../../common/encoding/bytes.ts'
 import type {
   NodeDeleteOptions,
   NodeGetOptions,
@@ -21,7 +21,7 @@ import { quorumNames, type QuorumName } from '../../ring/bucket-props.ts'
 import { CrashError } from '../shared/crash-text.ts'
 import { MalformedError } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { compareText, unquote } from '../../../common/text.ts'
+import { compareText, unquote } from '../../../common/encoding/text.ts'
 
 /** The combined node options. Each operation uses the ones that apply to it. */
 export type ObjectParameters = NodeGetOptions &

@@ -45,7 +45,7 @@ import {
 } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
-import { latin1, noBytes } from '../../../common/bytes.ts'
+import { latin1, noBytes } from '../../../common/encoding/bytes.ts'
 
 export interface ObjectPath {
   readonly of: BucketId

@@ -16,8 +16,8 @@ import { CrashError } from '../shared/crash-text.ts'
 import { asJson, type HttpResource } from './http-decisions.ts'
 import { riakJson } from './http-json.ts'
 import type { ParsedRequest } from './http-request.ts'
-import { isJsonObject } from '../../../common/json.ts'
-import { latin1, toBytes } from '../../../common/bytes.ts'
+import { isJsonObject } from '../../../common/encoding/json.ts'
+import { latin1, toBytes } from '../../../common/encoding/bytes.ts'
 
 /** Known properties that are not among the defaults. */
 const extraNames =

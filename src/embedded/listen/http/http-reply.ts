@@ -8,9 +8,9 @@
  * Source: mochi/mochiweb src/mochiweb_headers.erl; basho/webmachine src/webmachine_error_handler.erl.
  */
 
-import { noBytes, toBytes } from '../../../common/bytes.ts'
+import { noBytes, toBytes } from '../../../common/encoding/bytes.ts'
 import type { HttpResponse } from '../../../common/ports.ts'
-import { compareText } from '../../../common/text.ts'
+import { compareText } from '../../../common/encoding/text.ts'
 import type { RiakError } from '../../objects/requests.ts'
 import { asCrash, type CrashedCall } from '../shared/crash-text.ts'
 

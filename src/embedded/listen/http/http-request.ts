@@ -8,8 +8,8 @@
  */
 
 import type { HttpRequest } from '../../../common/ports.ts'
-import { sortedEntries, unquote } from '../../../common/text.ts'
-import { latin1, toBytes } from '../../../common/bytes.ts'
+import { sortedEntries, unquote } from '../../../common/encoding/text.ts'
+import { latin1, toBytes } from '../../../common/encoding/bytes.ts'
 
 export interface ParsedRequest {
   readonly method: string

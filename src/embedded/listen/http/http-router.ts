@@ -3,7 +3,7 @@
  * Source: basho/riak_kv src/riak_kv_web.erl `raw_dispatch/1`.
  */
 
-import { toBytes } from '../../../common/bytes.ts'
+import { toBytes } from '../../../common/encoding/bytes.ts'
 import type { Random } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { defaultType } from '../../ring/preflist.ts'

@@ -3,9 +3,9 @@
  * Source: basho/riak_kv src/riak_kv_wm_ping.erl, riak_kv_wm_stats.erl, riak_kv_http_cache.erl.
  */
 
-import { toBytes } from '../../../common/bytes.ts'
+import { toBytes } from '../../../common/encoding/bytes.ts'
 import type { Clock } from '../../../common/ports.ts'
-import { sortedEntries } from '../../../common/text.ts'
+import { sortedEntries } from '../../../common/encoding/text.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { prettyJson, riakJson } from './http-json.ts'
 import type { HttpResource } from './http-decisions.ts'

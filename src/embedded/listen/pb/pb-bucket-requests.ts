@@ -23,7 +23,7 @@ import {
 } from './pb-session.ts'
 import type { Message } from '../../../riak/protocol/fields.ts'
 import type { BucketPropsMap, PropValue } from '../../ring/bucket-props.ts'
-import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
+import { latin1, noBytes, toBytes } from '../../../common/encoding/bytes.ts'
 
 export const ping: Handler = () => encodeFrame('RpbPingResp', {})
 

@@ -18,7 +18,7 @@
  * Source: basho/riak_api src/riak_api_pb_server.erl.
  */
 
-import { toBytes } from '../../../common/bytes.ts'
+import { toBytes } from '../../../common/encoding/bytes.ts'
 import { VclockError } from '../../objects/vclock.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Clock, Connection, Log, Timer } from '../../../common/ports.ts'

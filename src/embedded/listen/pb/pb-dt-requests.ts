@@ -45,7 +45,7 @@ import {
 } from '../../datatype/data-map.ts'
 import { setOperation } from '../../datatype/data-set.ts'
 import { atom, integer, type Term } from '../../terms/external-term.ts'
-import { latin1, noBytes, toBytes } from '../../../common/bytes.ts'
+import { latin1, noBytes, toBytes } from '../../../common/encoding/bytes.ts'
 
 export const dtFetch: Handler = async (session, body) => {
   const request = decodeRequest('DtFetchReq', body)

@@ -14,7 +14,7 @@ import { ContinuationError, indexBatches } from '../../query/index-query.ts'
 import { RiakError, type NodeIndexQuery, type NodeIndexResult } from '../../objects/requests.ts'
 import { CrashError, indexFieldCrash, printBinary } from '../shared/crash-text.ts'
 import { bucketId, decodeRequest, type FrameStream, type Handler } from './pb-session.ts'
-import { latin1, noBytes } from '../../../common/bytes.ts'
+import { latin1, noBytes } from '../../../common/encoding/bytes.ts'
 
 const exact = 0
 const range = 1

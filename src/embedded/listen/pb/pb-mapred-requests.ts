@@ -22,7 +22,7 @@ import { RiakError } from '../../objects/requests.ts'
 import { PrintedCrashError } from '../shared/crash-text.ts'
 import { jobPermissions, crashLine, formatJobTerm } from '../shared/job-requests.ts'
 import { decodeRequest, type Handler } from './pb-session.ts'
-import { latin1, noBytes } from '../../../common/bytes.ts'
+import { latin1, noBytes } from '../../../common/encoding/bytes.ts'
 
 /** Results are buffered until a message reaches this size. */
 const messageBytes = 65_536

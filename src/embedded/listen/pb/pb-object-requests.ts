@@ -1,6 +1,6 @@
 /** Get, put, delete and the client id. Source: basho/riak_kv src/riak_kv_pb_object.erl. */
 
-import { equalBytes, latin1, noBytes, toBytes } from '../../../common/bytes.ts'
+import { equalBytes, latin1, noBytes, toBytes } from '../../../common/encoding/bytes.ts'
 import { decodeVclock, encodeVclock, equalVclocks, type Vclock } from '../../objects/vclock.ts'
 import type { Message } from '../../../riak/protocol/fields.ts'
 import { encodeFrame } from '../../../riak/protocol/messages.ts'

@@ -12,7 +12,7 @@
  * Source: basho/riak_api src/riak_api_pb_server.erl `connected/2`.
  */
 
-import { toBytes } from '../../../common/bytes.ts'
+import { toBytes } from '../../../common/encoding/bytes.ts'
 import { VclockError } from '../../objects/vclock.ts'
 import { printTerm } from '../../terms/print-term.ts'
 

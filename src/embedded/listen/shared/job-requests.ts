@@ -4,7 +4,7 @@
  * src/riak_api_pb_server.erl.
  */
 
-import { utf8 } from '../../../common/bytes.ts'
+import { utf8 } from '../../../common/encoding/bytes.ts'
 import type { Term } from '../../terms/external-term.ts'
 import { prettyTerm } from '../../terms/pretty-term.ts'
 import type { ErlangError } from '../../mapreduce/job-errors.ts'

@@ -1,6 +1,6 @@
 /** Streams a blog's posts and relations as Cypher, GraphML or CSV. */
 
-import { upperFirst } from '../../../common/text.ts'
+import { upperFirst } from '../../../common/encoding/text.ts'
 import { isListed } from '../../../../buckets/posts/fields/post-fields.ts'
 import {
   collectAllRelations,
@@ -12,7 +12,7 @@ import {
   type TargetKind,
 } from '../../../../buckets/posts/fields/relations.ts'
 import { tagName } from '../../../../buckets/names.ts'
-import { toBatches } from '../../../common/async.ts'
+import { toBatches } from '../../../common/concurrency/async.ts'
 import type { Blog, PostView } from '../../../store/blog/blog.ts'
 
 export type GraphFormat = 'cypher' | 'graphml' | 'csv'

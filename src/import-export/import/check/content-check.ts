@@ -3,7 +3,7 @@
 import { firstCharacters } from '../../../../buckets/names.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Rendering, RenderWarning } from '../../../content/syntax/render-result.ts'
-import { decodeUri, oneLine, unique } from '../../../common/text.ts'
+import { decodeUri, oneLine, unique } from '../../../common/encoding/text.ts'
 import type { OriginalPost, SourcePost } from '../source/import-source.ts'
 import type { SourceField } from '../text/attachments.ts'
 import { replaceEnclosed } from '../../../content/syntax/fences.ts'

@@ -3,7 +3,7 @@
 import { parseMediaId } from '../../../../buckets/media/urls.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { toLocalPath } from '../../../content/syntax/render-result.ts'
-import { decodeUri, unique } from '../../../common/text.ts'
+import { decodeUri, unique } from '../../../common/encoding/text.ts'
 import type { PostLocator } from '../../../store/blog/blog.ts'
 import { missingFiles, type SourcePost } from '../source/import-source.ts'
 import { findings, type Note } from '../text/notes.ts'

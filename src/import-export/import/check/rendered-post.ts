@@ -2,7 +2,7 @@
 
 import { parseMediaId, fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import { contentTypeFromName, stripThumbnailSuffix } from '../../../../buckets/media/file-types.ts'
-import { decodeUri, parseUrl, unescapeHtml } from '../../../common/text.ts'
+import { decodeUri, parseUrl, unescapeHtml } from '../../../common/encoding/text.ts'
 import { extractPath, normalizeHost } from '../text/slugs.ts'
 import { splitWords, wordPairs } from '../text/words.ts'
 import { readContent, type Content } from './html-content.ts'

@@ -3,7 +3,7 @@
 import { pipeline } from 'node:stream'
 import { CsvError, parse } from 'csv-parse'
 
-import { nextTurn } from '../../../common/async.ts'
+import { nextTurn } from '../../../common/concurrency/async.ts'
 import type { Clock } from '../../../common/ports.ts'
 import { SourceError } from '../source/import-source.ts'
 

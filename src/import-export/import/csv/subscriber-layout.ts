@@ -1,7 +1,7 @@
 /** Finds the delimiter, the header and the email column of a subscriber file from its first rows. */
 
 import type { Clock } from '../../../common/ports.ts'
-import { isPlainEmailAddress } from '../../../common/text.ts'
+import { isPlainEmailAddress } from '../../../common/encoding/text.ts'
 import { SourceError } from '../source/import-source.ts'
 import { detectSeparator } from '../text/csv.ts'
 import { streamCsv } from './csv-stream.ts'

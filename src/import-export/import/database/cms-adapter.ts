@@ -1,7 +1,7 @@
 /** The interface that each CMS adapter implements, and typed access to the tables of a dump. */
 
 import { escapeText } from '../html/escape-html.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import type { OldRecord, OldTerm } from '../old-blog/old-post.ts'
 import type { SqlRow } from './sql-rows.ts'
 import { buildRow, type Row, type Column } from '../text/csv.ts'

@@ -7,7 +7,7 @@
  * Source: git.drupalcode.org/project/drupal (modules/node/node.install, core/modules/migrate_drupal/tests/fixtures).
  */
 
-import { isZone } from '../../../common/time-zone.ts'
+import { isZone } from '../../../common/time/time-zone.ts'
 import { escapeText, leadImageHtml } from '../html/escape-html.ts'
 import {
   fromUnixTime,

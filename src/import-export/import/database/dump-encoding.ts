@@ -4,7 +4,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding.js'
-import { latin1 } from '../../../common/bytes.ts'
+import { latin1 } from '../../../common/encoding/bytes.ts'
 import {
   createChunkDecoder,
   isValid,

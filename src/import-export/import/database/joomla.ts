@@ -5,7 +5,7 @@
  * Source: github.com/joomla/joomla-cms (installation/sql/mysql, components/com_content).
  */
 
-import { tryParseJson } from '../../../common/json.ts'
+import { tryParseJson } from '../../../common/encoding/json.ts'
 import { escapeText, imageHtml } from '../html/escape-html.ts'
 import { captionedImage } from '../html/html-tree.ts'
 import { asObject, asString } from '../text/json-values.ts'

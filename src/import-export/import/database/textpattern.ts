@@ -4,7 +4,7 @@
  * Source: github.com/textpattern/textpattern (vendors/Textpattern/DB/Tables, lib/txplib_misc.php: `permlinkurl`).
  */
 
-import { isZone } from '../../../common/time-zone.ts'
+import { isZone } from '../../../common/time/time-zone.ts'
 import {
   asWordPressHtml,
   fromLocalTime,
@@ -16,7 +16,7 @@ import {
 } from '../old-blog/old-post.ts'
 import { Tables, toTerms, type CmsAdapter, type Lookup } from './cms-adapter.ts'
 import type { Row } from '../text/csv.ts'
-import { trimmedParts } from '../../../common/text.ts'
+import { trimmedParts } from '../../../common/encoding/text.ts'
 
 const schema = {
   textpattern:

@@ -4,7 +4,7 @@
  * Source: github.com/typecho/typecho (install/Mysql.sql, var/Widget/Contents).
  */
 
-import { tryParseJson } from '../../../common/json.ts'
+import { tryParseJson } from '../../../common/encoding/json.ts'
 import { escapeText } from '../html/escape-html.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import {

@@ -4,7 +4,7 @@
  * Source: github.com/WordPress/wordpress-develop (src/wp-admin/includes/export.php, schema.php, link-template.php).
  */
 
-import { tryParseJson } from '../../../common/json.ts'
+import { tryParseJson } from '../../../common/encoding/json.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import { Tables, type CmsAdapter } from './cms-adapter.ts'
 import {

@@ -13,8 +13,8 @@
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Blog, CommentView, Posts } from '../../../store/blog/blog.ts'
-import { mapConcurrent, retryWhileBusy, toBatches } from '../../../common/async.ts'
-import { compareText } from '../../../common/text.ts'
+import { mapConcurrent, retryWhileBusy, toBatches } from '../../../common/concurrency/async.ts'
+import { compareText } from '../../../common/encoding/text.ts'
 import type { SourceComment } from '../source/import-source.ts'
 import { ReportBuilder, type ImportOptions, type ImportReport } from '../run/import-run.ts'
 import { isItemError } from '../run/item-errors.ts'
@@ -29,7 +29,7 @@ import {
   type ScannedThread,
 } from './disqus-reader.ts'
 import { oldPath, findThreadPost, type FoundPost } from './thread-posts.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 
 /** Comments are buffered and grouped by post, so that each thread is written less often. */
 const bufferedCommentsMax = 5_000

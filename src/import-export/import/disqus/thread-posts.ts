@@ -8,8 +8,8 @@
 import type { Posts, PostView, PostLocator } from '../../../store/blog/blog.ts'
 import { extractIdQuery, extractPath } from '../text/slugs.ts'
 import { slugFromImportedName } from '../../../../buckets/names.ts'
-import { unique } from '../../../common/text.ts'
-import { dayMs } from '../../../common/time-zone.ts'
+import { unique } from '../../../common/encoding/text.ts'
+import { dayMs } from '../../../common/time/time-zone.ts'
 import { slugFromPath } from '../source/file-names.ts'
 
 export type FoundPost =

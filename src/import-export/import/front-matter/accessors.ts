@@ -1,7 +1,7 @@
 /** Accessors for front matter and configuration values: strings, lists, and the many forms of authors and tags. */
 
 import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
-import { unique } from '../../../common/text.ts'
+import { unique } from '../../../common/encoding/text.ts'
 import type { SourceField } from '../text/attachments.ts'
 import { stripInlineHtml } from '../html/html-tree.ts'
 

@@ -1,8 +1,8 @@
 /** Determines a post's date from its front matter, then its path, then the file's modification time. */
 
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import type { PostStatus } from '../../../../buckets/posts/fields/post-fields.ts'
-import { localTimeToUtc } from '../../../common/time-zone.ts'
+import { localTimeToUtc } from '../../../common/time/time-zone.ts'
 import type { DateSource } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { dateFromPath, readDate } from '../text/dates.ts'

@@ -9,7 +9,7 @@
 import { extractIdQuery, extractPath } from '../text/slugs.ts'
 import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
 import { nameFromPath, slugFromPath } from '../source/file-names.ts'
-import { upperFirst } from '../../../common/text.ts'
+import { upperFirst } from '../../../common/encoding/text.ts'
 
 export interface PostPaths {
   /** Empty if neither the front matter nor the file name provides one. The title is used in that case. */

@@ -12,7 +12,7 @@
 import type { Flags, PostStatus } from '../../../../buckets/posts/fields/post-fields.ts'
 import { doubtfulPosts, type Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import { truncate } from '../text/plain-text.ts'
 import type { MetadataTable } from './parse-metadata.ts'
 import { readNames, getTable, getStrings } from './accessors.ts'

@@ -12,7 +12,7 @@ import type { Note } from '../text/notes.ts'
 import { isCard, readCard, type BodyPart } from './cards.ts'
 import { escapeText, escapeAttribute } from '../html/escape-html.ts'
 import { asArray, asObject, asNumber, asString } from '../text/json-values.ts'
-import { tryParseJson, isJsonObject, type JsonObject } from '../../../common/json.ts'
+import { tryParseJson, isJsonObject, type JsonObject } from '../../../common/encoding/json.ts'
 
 /** The format bits of a text node, outermost tag first. */
 const formats: readonly (readonly [bit: number, name: string])[] = [

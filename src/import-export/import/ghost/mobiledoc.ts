@@ -8,7 +8,7 @@ import type { Note } from '../text/notes.ts'
 import { readCard, type BodyPart } from './cards.ts'
 import { escapeText, escapeAttribute } from '../html/escape-html.ts'
 import { asArray, asObject, asNumber, asString } from '../text/json-values.ts'
-import { tryParseJson, type JsonObject } from '../../../common/json.ts'
+import { tryParseJson, type JsonObject } from '../../../common/encoding/json.ts'
 
 const markupSection = 1
 const imageSection = 2

@@ -10,7 +10,7 @@
  * Source: wordpress-develop src/wp-includes/formatting.php, `wpautop`.
  */
 
-import { trimmedParts } from '../../../common/text.ts'
+import { trimmedParts } from '../../../common/encoding/text.ts'
 
 const blockNames =
   'table thead tfoot caption col colgroup tbody tr td th div dl dd dt ul ol li pre form map area blockquote address ' +

@@ -2,7 +2,7 @@
 
 import { Marked } from 'marked'
 
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import { escapeAttribute, imageHtml } from './escape-html.ts'
 import { captionedImage } from './html-tree.ts'
 import { markdownLink } from '../text/links.ts'

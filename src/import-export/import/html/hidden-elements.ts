@@ -3,7 +3,7 @@
  * Runs in linear time.
  */
 
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
 import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { literalRanges } from '../text/literals.ts'

@@ -2,8 +2,8 @@
 
 import { DomHandler, Parser } from 'htmlparser2'
 import { escapeAttribute, escapeText } from './escape-html.ts'
-import { oneLine } from '../../../common/text.ts'
-import { isJsonObject } from '../../../common/json.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
+import { isJsonObject } from '../../../common/encoding/json.ts'
 
 export type HtmlNode = DomHandler['root']['children'][number]
 export type HtmlElement = Extract<HtmlNode, { readonly attribs: unknown }>

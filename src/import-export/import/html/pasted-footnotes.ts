@@ -1,6 +1,6 @@
 /** Converts footnotes. In Word and LibreOffice they are pairs of links, and on web pages links to list items. */
 
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import {
   asElement,
   attribute,

@@ -8,7 +8,7 @@
  */
 
 import { escapeLabel } from '../../../content/syntax/escape-markdown.ts'
-import { decodeUri, parseUrl } from '../../../common/text.ts'
+import { decodeUri, parseUrl } from '../../../common/encoding/text.ts'
 import type { Note } from '../text/notes.ts'
 import { replaceDestinations, playerTag, findLinkTargets, isImagePath } from '../text/links.ts'
 import { resolveInFolder } from './images.ts'

@@ -4,7 +4,7 @@
  * unchanged.
  */
 
-import { decodeUri } from '../../../common/text.ts'
+import { decodeUri } from '../../../common/encoding/text.ts'
 import {
   contentTypeFromName,
   extensionForType,

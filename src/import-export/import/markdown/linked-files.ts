@@ -3,7 +3,7 @@
 import { posix } from 'node:path'
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { parseMediaId } from '../../../../buckets/media/urls.ts'
-import { parseUrl } from '../../../common/text.ts'
+import { parseUrl } from '../../../common/encoding/text.ts'
 import { relativeTo, type Site } from '../sites/site.ts'
 import type { FetchedMedia } from '../source/fetched-media.ts'
 import { isMarkdownName, isTextName } from '../source/file-names.ts'

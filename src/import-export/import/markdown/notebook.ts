@@ -15,10 +15,10 @@ import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
 import { blockRanges } from '../../../content/syntax/markdown-code.ts'
 import { readPrefix, reindent } from '../text/literals.ts'
 import type { Note } from '../text/notes.ts'
-import { tryParseJson, type JsonObject } from '../../../common/json.ts'
+import { tryParseJson, type JsonObject } from '../../../common/encoding/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
 const cell = /^[`~]{3,}[ \t]*\{(=?)\s*(\.?)([\w+#-]+)(?![\w+#-])([^{}\n]*)\}[^\n]*\n/

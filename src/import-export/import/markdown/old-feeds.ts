@@ -3,7 +3,7 @@
 import { tagKey } from '../../../../buckets/names.ts'
 import type { FeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
 import { limits } from '../../../common/limits.ts'
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 import type { Site } from '../sites/site.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
 import { toAlias, type OldSiteUrl, type PostWithUrls } from './old-urls.ts'

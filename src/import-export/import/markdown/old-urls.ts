@@ -6,7 +6,7 @@
  */
 
 import { limits } from '../../../common/limits.ts'
-import { decodeUri, parseUrl, unique } from '../../../common/text.ts'
+import { decodeUri, parseUrl, unique } from '../../../common/encoding/text.ts'
 import type { RedirectRule } from '../sites/redirect-rules.ts'
 import { relativeTo } from '../sites/site.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'

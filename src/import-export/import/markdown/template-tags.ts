@@ -17,7 +17,7 @@
  */
 
 import { findings, templateNotes, type Note } from '../text/notes.ts'
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import { truncate } from '../text/plain-text.ts'
 import { isInside, type Range } from '../../../content/syntax/markdown-code.ts'
 import { codeKinds, literalRanges, mathKinds, rewriteProse } from '../text/literals.ts'

@@ -14,7 +14,7 @@ import {
 } from '../source/import-source.ts'
 import { contentTypeFromName, stripThumbnailSuffix } from '../../../../buckets/media/file-types.ts'
 import { limits } from '../../../common/limits.ts'
-import { parseUrl } from '../../../common/text.ts'
+import { parseUrl } from '../../../common/encoding/text.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import { normalizeHost, extractPath } from '../text/slugs.ts'
 import {

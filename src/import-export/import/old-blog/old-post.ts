@@ -5,7 +5,7 @@
  * An absent or empty string means that the value is unknown.
  */
 
-import { localTimeToUtc, wallMs } from '../../../common/time-zone.ts'
+import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
 import type { Enclosure, SourceField } from '../text/attachments.ts'
 
 export type OldStatus =

@@ -12,7 +12,7 @@
  * `[sic]` and `[x = 5]` are ordinary text.
  */
 
-import { decodeUri } from '../../../common/text.ts'
+import { decodeUri } from '../../../common/encoding/text.ts'
 import { isImagePath } from '../text/links.ts'
 import { parseAttributes, galleryHtml, imageTag, type FindImages } from './shortcodes.ts'
 import { replaceEnclosed } from '../../../content/syntax/fences.ts'

@@ -1,8 +1,8 @@
 /** Collects the data that posts share during the first pass: ids, slugs, authors and images. */
 
 import { limits } from '../../../common/limits.ts'
-import { parseUrl } from '../../../common/text.ts'
-import { derivedId } from '../../../common/ids.ts'
+import { parseUrl } from '../../../common/encoding/text.ts'
+import { derivedId } from '../../../common/encoding/ids.ts'
 import { pickLanguage, Translations } from '../text/translations.ts'
 import { truncate } from '../text/plain-text.ts'
 import {

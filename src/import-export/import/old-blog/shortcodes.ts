@@ -5,7 +5,7 @@
  */
 
 import { limits } from '../../../common/limits.ts'
-import { trimmedParts } from '../../../common/text.ts'
+import { trimmedParts } from '../../../common/encoding/text.ts'
 import { videoUrlPrefixes } from '../text/links.ts'
 import { escapeMinimal, tableHtml, escapeCode } from '../html/escape-html.ts'
 import { parseCsv, detectSeparator } from '../text/csv.ts'

@@ -10,9 +10,9 @@ import { openArchive, readArchiveManifest, readManifestAt } from '../../export/a
 import { parseChecksumLine, sumsName, type Manifest } from '../../export/format.ts'
 import { decodeLines, hashChunks } from '../../export/lines.ts'
 import { openZip } from '../../export/zip-reader.ts'
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 import { limits } from '../../../common/limits.ts'
-import { Sha256 } from '../../../common/ids.ts'
+import { Sha256 } from '../../../common/encoding/ids.ts'
 
 export interface ExportArchive extends ArchiveReader {
   readonly manifest: Manifest

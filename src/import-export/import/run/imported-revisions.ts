@@ -1,7 +1,7 @@
 /** The revisions that imports save. */
 
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
-import { systemActors } from '../../../common/reserved-names.ts'
+import { systemActors } from '../../../common/blog/reserved-names.ts'
 import type { Posts, PostView, RevisionSummary, SaveResult } from '../../../store/blog/blog.ts'
 
 export interface Imported {

@@ -1,6 +1,6 @@
 /** A run's entry in the import log. It is created just before the first write, so a run without writes has none. */
 
-import { retryWhileBusy } from '../../../common/async.ts'
+import { retryWhileBusy } from '../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import type { Clock } from '../../../common/ports.ts'
 import type { Blog, RecordImportSteps } from '../../../store/blog/blog.ts'

@@ -1,6 +1,6 @@
 /** Warns about pages that an earlier import published from files that are now skipped. */
 
-import { mapConcurrent, retryWhileBusy } from '../../../common/async.ts'
+import { mapConcurrent, retryWhileBusy } from '../../../common/concurrency/async.ts'
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Clock } from '../../../common/ports.ts'

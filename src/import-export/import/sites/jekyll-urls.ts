@@ -3,8 +3,8 @@
  * Source: jekyll/jekyll lib/jekyll (drops/url_drop.rb, document.rb, page.rb, utils.rb), hexo.io/docs/permalinks.
  */
 
-import { unique } from '../../../common/text.ts'
-import { wallMs } from '../../../common/time-zone.ts'
+import { unique } from '../../../common/encoding/text.ts'
+import { wallMs } from '../../../common/time/time-zone.ts'
 import { getString, getTable, readNames } from '../front-matter/accessors.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { stripExtension } from '../source/file-names.ts'

@@ -38,7 +38,7 @@ import {
 } from './site.ts'
 import { formatDestination } from '../../../content/syntax/escape-markdown.ts'
 import { figureMarkdown } from '../html/figure-markdown.ts'
-import { tryParseJson } from '../../../common/json.ts'
+import { tryParseJson } from '../../../common/encoding/json.ts'
 import { readGravFeeds, readKirbyFeeds, readLektorFeeds } from './plugin-feeds.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {

@@ -4,7 +4,7 @@
  */
 
 import { posix } from 'node:path'
-import { isLanguage } from '../../../common/languages.ts'
+import { isLanguage } from '../../../common/validation/languages.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import type { SourceFile } from '../source/file-names.ts'

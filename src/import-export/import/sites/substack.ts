@@ -6,7 +6,7 @@
  * Source: publicly available exports.
  */
 
-import { tryParseJson } from '../../../common/json.ts'
+import { tryParseJson } from '../../../common/encoding/json.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
 import { isElement, parseHtml } from '../html/html-tree.ts'
 import { linkError } from '../source/source-folder.ts'

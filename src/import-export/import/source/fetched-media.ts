@@ -11,17 +11,17 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { limitConcurrency } from '../../../common/async.ts'
-import { sha256 } from '../../../common/ids.ts'
+import { limitConcurrency } from '../../../common/concurrency/async.ts'
+import { sha256 } from '../../../common/encoding/ids.ts'
 import { parseMediaId, fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import { sanitiseFileName, sniffContentType } from '../../../../buckets/media/file-types.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Downloads } from '../../../common/ports.ts'
-import { decodeUri, parseUrl } from '../../../common/text.ts'
+import { decodeUri, parseUrl } from '../../../common/encoding/text.ts'
 import { findLinkTargets } from '../text/links.ts'
 import type { Note } from '../text/notes.ts'
 import { missingFiles, type ImportedFile } from './import-source.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 
 const fetchConcurrency = 4
 /** Circuit breaker: a host is skipped after this many consecutive connection failures. */

@@ -1,6 +1,6 @@
 /** Classifies the files of a folder or zip by name: content, data or images. */
 
-import { compareText } from '../../../common/text.ts'
+import { compareText } from '../../../common/encoding/text.ts'
 import { isImagePath } from '../text/links.ts'
 import { slugFromImportedName } from '../../../../buckets/names.ts'
 

@@ -6,7 +6,7 @@
  */
 
 import { basename, join } from 'node:path'
-import { sha256 } from '../../../common/ids.ts'
+import { sha256 } from '../../../common/encoding/ids.ts'
 import { toArchiveError, ArchiveError } from '../../export/archive.ts'
 import {
   toRelativeEntryName,

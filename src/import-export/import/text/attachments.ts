@@ -1,7 +1,7 @@
 /** Adds to a post's body what its source stores in separate fields: a podcast episode, or the target of a link post. */
 
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
-import { escapeHtml, unescapeHtml } from '../../../common/text.ts'
+import { escapeHtml, unescapeHtml } from '../../../common/encoding/text.ts'
 import { findLinkTargets } from './links.ts'
 
 /** A front matter or custom field. Nested names are joined with dots. */

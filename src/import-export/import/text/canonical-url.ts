@@ -1,7 +1,7 @@
 /** Decides whether an imported post keeps its canonical URL. */
 
 import { limits } from '../../../common/limits.ts'
-import { normaliseWebUrl, parseUrl } from '../../../common/text.ts'
+import { normaliseWebUrl, parseUrl } from '../../../common/encoding/text.ts'
 import type { Note } from './notes.ts'
 import { extractPath, normalizeHost } from './slugs.ts'
 

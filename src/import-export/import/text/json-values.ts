@@ -1,6 +1,6 @@
 /** Coerces JSON values of unknown shape. */
 
-import { isJsonObject, type JsonObject } from '../../../common/json.ts'
+import { isJsonObject, type JsonObject } from '../../../common/encoding/json.ts'
 
 /** @returns `{}` for anything but an object. */
 export function asObject(value: unknown): JsonObject {

@@ -1,7 +1,7 @@
 /** Assigns slugs to imported posts, and rewrites links between them to their new URLs. */
 
 import { protectBrackets } from '../../../content/syntax/escape-markdown.ts'
-import { decodeUri } from '../../../common/text.ts'
+import { decodeUri } from '../../../common/encoding/text.ts'
 import { slugify, slugFromImportedName } from '../../../../buckets/names.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Note } from './notes.ts'

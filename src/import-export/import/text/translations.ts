@@ -1,7 +1,7 @@
 /** Reads the languages of imported posts, and links translations to their original. */
 
 import { translationOf, type Relation } from '../../../../buckets/posts/fields/relations.ts'
-import { isLanguage, languageTag } from '../../../common/languages.ts'
+import { isLanguage, languageTag } from '../../../common/validation/languages.ts'
 
 /** Returns the first value that names a language, as a canonical tag: `pt_br` → `pt-BR`. */
 export function pickLanguage(...values: readonly unknown[]): { readonly language?: string } {

@@ -1,10 +1,10 @@
 /** Converts a WordPress post row, from a WXR export or a database dump, to importer records. */
 
-import { isLanguage } from '../../../common/languages.ts'
+import { isLanguage } from '../../../common/validation/languages.ts'
 import type { Row } from '../text/csv.ts'
 import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
 import { asArray, asString, asObject } from '../text/json-values.ts'
-import { tryParseJson } from '../../../common/json.ts'
+import { tryParseJson } from '../../../common/encoding/json.ts'
 import { tableKey, cellsHtml } from '../old-blog/shortcodes.ts'
 
 export const postColumns =

@@ -3,9 +3,9 @@
  * an account. The admin offers to revoke them, and the CLI lists them.
  */
 
-import { hasRole } from '../../../common/roles.ts'
+import { hasRole } from '../../../common/blog/roles.ts'
 import { accountName } from '../../../../buckets/authors/bucket.ts'
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { AuthorView, Blog, TokenView } from '../blog.ts'

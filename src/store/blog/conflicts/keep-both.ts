@@ -18,9 +18,9 @@ import {
 import { mapBoth, mapThree, sideNames, type Three } from '../../../../buckets/text/regions.ts'
 import { listSentences } from '../../../../buckets/text/removals.ts'
 import { findFence, findWords } from '../../../../buckets/text/tokens.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import { findMoves } from './find-moves.ts'
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import { findOpener, joinLines, parseVersions, type Line } from './markdown-lines.ts'
 
 interface DisputedPassage {

@@ -10,7 +10,7 @@ import { z } from 'zod'
 import { normaliseFields, normaliseText } from '../../../../buckets/posts/fields/post-fields.ts'
 import { reversesRetraction } from '../../../../buckets/posts/retractions.ts'
 import { InvalidInputError, OperationError } from '../../../common/errors.ts'
-import type { Heads } from '../../../common/heads.ts'
+import type { Heads } from '../../../common/blog/heads.ts'
 import type { Clock } from '../../../common/ports.ts'
 import type {
   ConflictView,

@@ -1,11 +1,11 @@
 /** Validates usernames, passwords and profiles. */
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
-import { reason } from '../../../common/faults.ts'
-import { charCount, type Issues } from '../../../common/input-issues.ts'
+import { reason } from '../../../common/validation/faults.ts'
+import { charCount, type Issues } from '../../../common/validation/input-issues.ts'
 import { limits } from '../../../common/limits.ts'
-import { isReservedName } from '../../../common/reserved-names.ts'
-import { isEmailAddress } from '../../../common/text.ts'
+import { isReservedName } from '../../../common/blog/reserved-names.ts'
+import { isEmailAddress } from '../../../common/encoding/text.ts'
 import type { AuthorProfile, AuthorView } from '../blog.ts'
 
 export const passwordCharsMax = 256

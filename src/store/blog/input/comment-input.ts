@@ -1,10 +1,10 @@
 /** Validates comment input. */
 
 import { limits } from '../../../common/limits.ts'
-import { isEmailAddress } from '../../../common/text.ts'
+import { isEmailAddress } from '../../../common/encoding/text.ts'
 import type { CommentInput } from '../blog.ts'
-import { Issues } from '../../../common/input-issues.ts'
-import { isId } from '../../../common/ids.ts'
+import { Issues } from '../../../common/validation/input-issues.ts'
+import { isId } from '../../../common/encoding/ids.ts'
 
 export type CheckedComment = Required<CommentInput>
 

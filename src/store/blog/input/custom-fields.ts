@@ -11,11 +11,11 @@ import {
   type PostData,
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
-import { reason, type Reason } from '../../../common/faults.ts'
-import type { Issues } from '../../../common/input-issues.ts'
-import { toWellFormedJson } from '../../../common/json.ts'
-import { normaliseWebUrl, trimmedParts } from '../../../common/text.ts'
-import { localTimeToUtc, wallMs } from '../../../common/time-zone.ts'
+import { reason, type Reason } from '../../../common/validation/faults.ts'
+import type { Issues } from '../../../common/validation/input-issues.ts'
+import { toWellFormedJson } from '../../../common/encoding/json.ts'
+import { normaliseWebUrl, trimmedParts } from '../../../common/encoding/text.ts'
+import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
 
 /** Limits on the JSON size of a post's custom fields and on the length of a list. */
 const postDataBytesMax = 32_768

@@ -10,7 +10,7 @@
 
 import type { ThemeSettings } from '../../../../buckets/sites/theme.ts'
 import type { SiteSettings } from '../blog.ts'
-import { trimmedParts } from '../../../common/text.ts'
+import { trimmedParts } from '../../../common/encoding/text.ts'
 
 /** Content types are excluded because they are edited individually on their own page. */
 export type SettingName = Exclude<keyof SiteSettings, 'kinds'>

@@ -11,7 +11,7 @@ import {
   type ResolvedValue,
   type TextName,
 } from '../../../common/collaboration/document.ts'
-import { sha256 } from '../../../common/ids.ts'
+import { sha256 } from '../../../common/encoding/ids.ts'
 import type { Overlap, OverlapVersion } from '../../blog/blog.ts'
 import { keepBoth } from '../../blog/conflicts/keep-both.ts'
 import { unknownText } from './align-sides.ts'

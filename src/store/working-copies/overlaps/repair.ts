@@ -16,7 +16,7 @@ import {
   getWriters,
   type TextName,
 } from '../../../common/collaboration/document.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
 import { applyPatches, deriveClient, patchText, writeAs } from '../yjs-items.ts'

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os'
 
 import { assert } from '../../../common/errors.ts'
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 import { systemClock } from '../../../common/adapters/system-clock.ts'
 import { CommandError } from '../../../common/terminal/command-error.ts'
 import { showProgress } from '../../../common/terminal/progress.ts'

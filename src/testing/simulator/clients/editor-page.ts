@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import type { SyncState } from '../../../common/collaboration/protocol.ts'
-import { unescapeHtml } from '../../../common/text.ts'
+import { unescapeHtml } from '../../../common/encoding/text.ts'
 import type { Client, HeaderMap, HttpRequest, HttpResponse } from './client.ts'
 import { EditorTab, editorRequest, type Send } from './editor-tab.ts'
 import { sentForm } from './sent-form.ts'

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { KeyedQueue } from '../../../common/async.ts'
+import { KeyedQueue } from '../../../common/concurrency/async.ts'
 import { SyncClient } from '../../../common/collaboration/client.ts'
 import type { SyncResponse, SyncState } from '../../../common/collaboration/protocol.ts'
 import type { Actor } from './actor.ts'

@@ -1,6 +1,6 @@
 /** Extracts the fields that a browser would submit for an HTML form. */
 
-import { unescapeHtml } from '../../../common/text.ts'
+import { unescapeHtml } from '../../../common/encoding/text.ts'
 
 export function parseAttributes(tag: string): ReadonlyMap<string, string> {
   const found = [...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].slice(1)

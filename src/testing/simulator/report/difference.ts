@@ -1,7 +1,7 @@
 /** Compares records field by field, so that a report shows only what differs. */
 
 import { diffTokens, stepsMax, type Hunk } from '../../../../buckets/text/hunks.ts'
-import { isJsonObject, tryParseJson } from '../../../common/json.ts'
+import { isJsonObject, tryParseJson } from '../../../common/encoding/json.ts'
 
 const lineCharsMax = 140
 /** Shown before the first difference in a long line. */

@@ -1,6 +1,6 @@
 /** Formats results for the terminal. */
 
-import { pluralise } from '../../../common/text.ts'
+import { pluralise } from '../../../common/encoding/text.ts'
 import type { Counts, Summary } from '../model/outcome.ts'
 import { countClientHosts, type Plan } from '../model/plan.ts'
 import type { Violation } from '../model/report.ts'

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { limitConcurrency } from '../../../common/async.ts'
+import { limitConcurrency } from '../../../common/concurrency/async.ts'
 import type { Actor } from '../clients/actor.ts'
 import { createPost } from '../clients/api.ts'
 import { Client, type HeaderMap } from '../clients/client.ts'

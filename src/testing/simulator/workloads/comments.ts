@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { derivedId } from '../../../common/ids.ts'
+import { derivedId } from '../../../common/encoding/ids.ts'
 import type { Actor, Guaranteed } from '../clients/actor.ts'
 import {
   commentSchema,

@@ -6,7 +6,7 @@
 
 import * as Y from 'yjs'
 
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import type { Overlap } from '../../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
 import {

@@ -5,7 +5,7 @@
 
 import { z } from 'zod'
 
-import { limitConcurrency } from '../../../common/async.ts'
+import { limitConcurrency } from '../../../common/concurrency/async.ts'
 import type { FetchFailure } from '../../../common/ports.ts'
 import type { Actor } from '../clients/actor.ts'
 import { createPost, createPostRequest, postSchema, savePostRequest } from '../clients/api.ts'

@@ -1,6 +1,6 @@
 /** What a blog server talks to besides Riak: the SMTP server, Akismet, and sites that receive webmentions or webhooks. */
 
-import { sleep } from '../../../common/async.ts'
+import { sleep } from '../../../common/concurrency/async.ts'
 import type {
   Clock,
   FetchFailure,

@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib'
 
-import { sleep } from '../../../common/async.ts'
+import { sleep } from '../../../common/concurrency/async.ts'
 import { OperationError } from '../../../common/errors.ts'
 import type { Connection, PeerNetwork, Random } from '../../../common/ports.ts'
 import type { Process } from './host.ts'

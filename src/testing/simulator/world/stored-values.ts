@@ -6,7 +6,7 @@ import { isSameJson } from '../../../../buckets/canonical-json.ts'
 import { defaultFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { isReference, postSchema, withoutMetadata } from '../../../../buckets/posts/schema.ts'
 import type { RiakObject } from '../../../embedded/objects/riak-object.ts'
-import { utf8 } from '../../../common/bytes.ts'
+import { utf8 } from '../../../common/encoding/bytes.ts'
 
 const defaults = new Map<string, unknown>(Object.entries(defaultFields))
 

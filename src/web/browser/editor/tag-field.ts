@@ -3,7 +3,7 @@
  * hidden, and remains the value that is saved and synchronised.
  */
 
-import { formatTagList, parseTagList } from '../../../common/tag-list.ts'
+import { formatTagList, parseTagList } from '../../../common/blog/tag-list.ts'
 import { createButton, createElement, isComposing, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { form } from './form.ts'

@@ -1,6 +1,6 @@
 /** The Lab's main page: polls the cluster twice a second, and renders its live state or a past one. */
 
-import type { LabChoice, LabConflict, LabOperation } from '../../../common/lab-api.ts'
+import type { LabChoice, LabConflict, LabOperation } from '../../../common/cluster/lab-api.ts'
 import { errorMessage, fetchState, runAction, shortName } from '../lab/api.ts'
 import { describeResolution, renderConflicts } from '../lab/conflict-view.ts'
 import { renderDiagram } from '../lab/diagram.ts'

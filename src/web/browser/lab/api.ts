@@ -1,6 +1,6 @@
 /** Client for the Lab's JSON API, which is served by `src/embedded`. */
 
-import type { LabOperation, LabView } from '../../../common/lab-api.ts'
+import type { LabOperation, LabView } from '../../../common/cluster/lab-api.ts'
 
 /** The request may have taken effect. */
 export class IndefiniteError extends Error {}

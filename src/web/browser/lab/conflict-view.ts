@@ -1,6 +1,6 @@
 /** Renders both versions of each edit conflict, with buttons to resolve it. */
 
-import type { LabChoice, LabConflict, LabSide } from '../../../common/lab-api.ts'
+import type { LabChoice, LabConflict, LabSide } from '../../../common/cluster/lab-api.ts'
 import { createElement, requireElement } from '../shared/dom.ts'
 
 export function describeResolution({ shown, hidden }: LabConflict, resolution: LabChoice): string {

@@ -1,6 +1,6 @@
 /** Draws the ring as each side of a partition sees it, with the nodes, their links and the authors' connections. */
 
-import type { LabNode, LabView } from '../../../common/lab-api.ts'
+import type { LabNode, LabView } from '../../../common/cluster/lab-api.ts'
 import { requireElement } from '../shared/dom.ts'
 import { shortName } from './api.ts'
 import type { Snapshot } from './snapshot.ts'

@@ -1,6 +1,6 @@
 /** Describes the cluster's state, and what changed between two states. */
 
-import type { LabView } from '../../../common/lab-api.ts'
+import type { LabView } from '../../../common/cluster/lab-api.ts'
 import { shortName } from './api.ts'
 import {
   findHandoffs,

@@ -1,4 +1,4 @@
-import type { LabNode, LabOperation } from '../../../common/lab-api.ts'
+import type { LabNode, LabOperation } from '../../../common/cluster/lab-api.ts'
 import { requireElement } from '../shared/dom.ts'
 
 /** Binds the buttons that partition the running nodes into two halves and heal it. */

@@ -6,7 +6,7 @@ import type {
   LabReplica,
   LabSide,
   LabView,
-} from '../../../common/lab-api.ts'
+} from '../../../common/cluster/lab-api.ts'
 import { createButton, createElement, requireElement } from '../shared/dom.ts'
 import { shortName } from './api.ts'
 import { setNodeColour } from './diagram.ts'

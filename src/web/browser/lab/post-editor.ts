@@ -1,4 +1,4 @@
-import type { LabChoice, LabConflict, LabNode, LabText } from '../../../common/lab-api.ts'
+import type { LabChoice, LabConflict, LabNode, LabText } from '../../../common/cluster/lab-api.ts'
 import { requireElement, setText } from '../shared/dom.ts'
 import { enqueue, errorMessage, fetchState, IndefiniteError, request, shortName } from './api.ts'
 import type { Message } from './messages.ts'

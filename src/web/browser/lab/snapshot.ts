@@ -1,6 +1,6 @@
 /** Everything that the page shows at one moment. */
 
-import type { LabView } from '../../../common/lab-api.ts'
+import type { LabView } from '../../../common/cluster/lab-api.ts'
 import type { AuthorState } from './post-editor.ts'
 import { findHandoffs, findSides, isUp, type Handoff } from './topology.ts'
 

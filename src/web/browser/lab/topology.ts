@@ -1,6 +1,6 @@
 /** Derives the sides of a network partition, failover and pending handoff from the nodes' reports. */
 
-import type { LabNode, LabReplica, LabView } from '../../../common/lab-api.ts'
+import type { LabNode, LabReplica, LabView } from '../../../common/cluster/lab-api.ts'
 import { shortName } from './api.ts'
 
 export const isUp = ({ state }: LabNode): boolean => state === 'up'

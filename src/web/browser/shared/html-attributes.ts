@@ -1,6 +1,6 @@
 /** Reads attributes from the source of an HTML tag, without a DOM. */
 
-import { unescapeHtml } from '../../../common/text.ts'
+import { unescapeHtml } from '../../../common/encoding/text.ts'
 
 const attribute = /\s([^\s=<>]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/dg
 

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { hasRole } from '../../../common/roles.ts'
+import { hasRole } from '../../../common/blog/roles.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../../store/blog/blog.ts'

@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 import type { JSX } from 'hono/jsx/jsx-runtime'
 
-import { hasRole } from '../../../common/roles.ts'
+import { hasRole } from '../../../common/blog/roles.ts'
 import type { AdminPostEntry, QueuedComment, Subscriber } from '../../../store/blog/blog.ts'
 import { commenterName } from '../comments/comment-list.tsx'
 import { useAdminMessages, useMessages } from '../i18n/locale.ts'

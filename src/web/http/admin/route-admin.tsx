@@ -10,7 +10,7 @@
 
 import type { Hono } from 'hono'
 
-import { hasRole } from '../../../common/roles.ts'
+import { hasRole } from '../../../common/blog/roles.ts'
 import { InvalidInputError, OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { AppContext } from '../context/app-context.ts'

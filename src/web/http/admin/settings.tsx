@@ -1,7 +1,7 @@
 /** `/admin/settings`. Only changed fields are saved (`common/changed-fields.tsx`). */
 
-import { languageOptions } from '../../../common/languages.ts'
-import { listTimeZones } from '../../../common/time-zone.ts'
+import { languageOptions } from '../../../common/validation/languages.ts'
+import { listTimeZones } from '../../../common/time/time-zone.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import {
   parseOrigins,

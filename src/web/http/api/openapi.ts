@@ -9,7 +9,7 @@ import { problems } from '../request/problem.ts'
 import { idempotencyKeyCharsMax } from './endpoint.ts'
 import type { ResponseHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
 import { responseSchemas, defineResponse, requestSchemas } from './schema-names.ts'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 

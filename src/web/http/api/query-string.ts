@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { isJsonObject } from '../../../common/json.ts'
+import { isJsonObject } from '../../../common/encoding/json.ts'
 
 interface Parameter {
   readonly name: string

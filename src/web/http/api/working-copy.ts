@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { pickEditableFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { OperationError } from '../../../common/errors.ts'
-import { formatHeads } from '../../../common/heads.ts'
+import { formatHeads } from '../../../common/blog/heads.ts'
 import { getShownValues } from '../../../store/blog/actions/current-draft.ts'
 import { getTimeZone, previewFields } from '../queries/current-draft.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'

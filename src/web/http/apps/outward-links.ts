@@ -1,7 +1,7 @@
 /** Finds the external links in a rendered post, which are the targets of its webmentions. */
 
 import { limits } from '../../../common/limits.ts'
-import { parseUrl, unique, unescapeHtml } from '../../../common/text.ts'
+import { parseUrl, unique, unescapeHtml } from '../../../common/encoding/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { bareHost } from '../comments/mention.ts'
 import { createLinks, postPath } from '../urls/links.ts'

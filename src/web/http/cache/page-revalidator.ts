@@ -7,7 +7,7 @@
 
 import { StoreError } from '../../../common/errors.ts'
 import type { Clock, Log } from '../../../common/ports.ts'
-import type { Job, JobRunner } from '../../../common/job-runner.ts'
+import type { Job, JobRunner } from '../../../common/jobs/job-runner.ts'
 import type { PageCache } from './page-cache.ts'
 import type { PageCacheEntry } from './segmented-lru.ts'
 

@@ -14,9 +14,9 @@ import { promisify } from 'node:util'
 import { gunzip } from 'node:zlib'
 import { z } from 'zod'
 
-import { limitConcurrency } from '../../../common/async.ts'
+import { limitConcurrency } from '../../../common/concurrency/async.ts'
 import type { Clock, Log, AtomicFile } from '../../../common/ports.ts'
-import type { Job, JobRunner } from '../../../common/job-runner.ts'
+import type { Job, JobRunner } from '../../../common/jobs/job-runner.ts'
 import type { PageSnapshot } from './cache-entries.ts'
 import type { PageCache } from './page-cache.ts'
 

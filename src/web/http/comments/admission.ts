@@ -7,7 +7,7 @@
 
 import type { CommentStamp } from '../../../../buckets/comments/schema.ts'
 import { StoreError } from '../../../common/errors.ts'
-import { dayMs } from '../../../common/time-zone.ts'
+import { dayMs } from '../../../common/time/time-zone.ts'
 import type { PostView, ReadTuning, SiteSettings } from '../../../store/blog/blog.ts'
 import { classifyCommentTarget } from '../../../store/blog/input/comment-target.ts'
 import type { AppContext } from '../context/app-context.ts'

@@ -1,7 +1,7 @@
 /** Parses, validates and previews a submitted comment form. */
 
 import { InvalidInputError } from '../../../common/errors.ts'
-import { oneLine } from '../../../common/text.ts'
+import { oneLine } from '../../../common/encoding/text.ts'
 import type { Clock } from '../../../common/ports.ts'
 import type { CommentInput, CommentView } from '../../../store/blog/blog.ts'
 import { checkCommentInput } from '../../../store/blog/input/comment-input.ts'

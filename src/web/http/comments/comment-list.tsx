@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
 import type { CommentView } from '../../../store/blog/blog.ts'
-import { normaliseWebUrl } from '../../../common/text.ts'
+import { normaliseWebUrl } from '../../../common/encoding/text.ts'
 import { isoSeconds, useDates, useLocale, useMessages } from '../i18n/locale.ts'
 import { fill, fillWith, type Messages } from '../i18n/messages.ts'
 import { commentAnchor, commentPath, editCommentPath, replyPath } from '../urls/links.ts'

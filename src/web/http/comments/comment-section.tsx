@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { isUnsettledError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { chooseLogLevel } from '../../../common/unsettled.ts'
+import { chooseLogLevel } from '../../../common/cluster/unsettled.ts'
 import type { CommentView, PostView } from '../../../store/blog/blog.ts'
 import { reuseOrCreateStamp, signPostId } from './admission.ts'
 import { commentAnchor, postPath } from '../urls/links.ts'

@@ -11,7 +11,7 @@
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
 
 import { isEmailHash } from '../../../../buckets/subscribers/reader.ts'
-import { isId } from '../../../common/ids.ts'
+import { isId } from '../../../common/encoding/ids.ts'
 
 const algorithm = 'aes-256-gcm'
 const ivBytes = 12

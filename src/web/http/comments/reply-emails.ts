@@ -1,6 +1,6 @@
 /** Emails that notify commenters of replies. They are plain text, so user content cannot inject markup. */
 
-import { quoteForEmail } from '../../../common/text.ts'
+import { quoteForEmail } from '../../../common/encoding/text.ts'
 import type { ReplyTemplates } from '../../../deliveries/mail/email-message.ts'
 import type { Blog, MailedComment } from '../../../store/blog/blog.ts'
 import { commentPath } from '../urls/links.ts'

@@ -3,7 +3,7 @@
 import type { Page } from '../cache/cached-page.ts'
 import { rssDate } from '../i18n/locale.ts'
 import { xmlText as x, type Feed, type FeedEntry } from './feed-source.ts'
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { feedPage } from './atom.ts'
 
 function item(entry: FeedEntry): string {

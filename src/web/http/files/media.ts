@@ -12,7 +12,7 @@ import type { Context, Hono } from 'hono'
 
 import { parseMediaId, shortNamePattern } from '../../../../buckets/media/urls.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
-import { isHash } from '../../../common/ids.ts'
+import { isHash } from '../../../common/encoding/ids.ts'
 import type { Media, OpenMedia } from '../../../store/blog/blog.ts'
 import { matchesIfNoneMatch } from '../request/headers.ts'
 import { applyPatches } from '../metadata/patch.ts'

@@ -14,7 +14,7 @@ import { isImageWidth } from '../rendering/image-srcset.ts'
 import type { Env } from '../request/env.ts'
 import { matchesIfNoneMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'
-import { limitConcurrency } from '../../../common/async.ts'
+import { limitConcurrency } from '../../../common/concurrency/async.ts'
 import { immutableHeaders, requireNotDeleted } from './media.ts'
 
 /** The maximum number of queued resizes. Further requests are redirected to the original. */

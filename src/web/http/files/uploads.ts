@@ -8,7 +8,7 @@
 import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { sanitiseFileName, isHeic, sniffContentType } from '../../../../buckets/media/file-types.ts'
 import { InvalidInputError, OperationError } from '../../../common/errors.ts'
-import { reason } from '../../../common/faults.ts'
+import { reason } from '../../../common/validation/faults.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Media, MediaFile } from '../../../store/blog/blog.ts'
 import { readImageSize } from '../rendering/image-sizes.ts'

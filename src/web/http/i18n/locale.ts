@@ -9,17 +9,17 @@
 
 import { createContext, useContext, type Child } from 'hono/jsx'
 
-import type { FaultCode, Reason } from '../../../common/faults.ts'
-import { createLruCache } from '../../../common/promise-cache.ts'
-import { formatInteger, joinWithAnd } from '../../../common/text.ts'
+import type { FaultCode, Reason } from '../../../common/validation/faults.ts'
+import { createLruCache } from '../../../common/concurrency/promise-cache.ts'
+import { formatInteger, joinWithAnd } from '../../../common/encoding/text.ts'
 import {
   isZone,
   monthNames,
   wallMs,
   weekdayNames,
   zoneAbbreviation,
-} from '../../../common/time-zone.ts'
-import { createTimestampFormat } from '../../../common/timestamp.ts'
+} from '../../../common/time/time-zone.ts'
+import { createTimestampFormat } from '../../../common/time/timestamp.ts'
 import {
   isRightToLeft,
   matchLanguage,

@@ -8,7 +8,7 @@ import { readFile } from 'node:fs/promises'
 
 import type { Child } from 'hono/jsx'
 
-import { languageTag } from '../../../common/languages.ts'
+import { languageTag } from '../../../common/validation/languages.ts'
 import en from '../../../../locales/en.json' with { type: 'json' }
 
 /** One message per plural category of the language (`Intl.PluralRules`). */

@@ -2,7 +2,7 @@
 
 import type { Registry } from 'prom-client'
 
-import type { JobRunner, JobStatus } from '../../../common/job-runner.ts'
+import type { JobRunner, JobStatus } from '../../../common/jobs/job-runner.ts'
 import { addSampled } from './gauges.ts'
 
 export function addJobMetrics(registry: Registry, jobRunner: JobRunner, site: string): void {

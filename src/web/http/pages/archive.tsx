@@ -12,8 +12,8 @@ import { EntryList } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
 import { listingPage } from './listings.tsx'
-import { groupBy } from '../../../common/group-by.ts'
-import { upperFirst } from '../../../common/text.ts'
+import { groupBy } from '../../../common/collections/group-by.ts'
+import { upperFirst } from '../../../common/encoding/text.ts'
 
 interface Month {
   readonly month: string

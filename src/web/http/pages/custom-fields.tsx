@@ -12,7 +12,7 @@ import {
   type ContentTypeField,
   bodyPlaceholderPattern,
 } from '../../../../buckets/sites/content-types.ts'
-import { normaliseWebUrl } from '../../../common/text.ts'
+import { normaliseWebUrl } from '../../../common/encoding/text.ts'
 import type { PostView, SiteSettings } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/input/custom-fields.ts'
 import { localiseHtml } from '../rendering/localize-html.ts'

@@ -19,10 +19,10 @@ import {
   type TargetKind,
 } from '../../../../buckets/posts/fields/relations.ts'
 import { tagName } from '../../../../buckets/names.ts'
-import { mapConcurrent, waitAtMost } from '../../../common/async.ts'
+import { mapConcurrent, waitAtMost } from '../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { isId } from '../../../common/ids.ts'
+import { isId } from '../../../common/encoding/ids.ts'
 import type { PostEntry, PostView } from '../../../store/blog/blog.ts'
 import { postPath, tagPath } from '../urls/links.ts'
 import { followSlug } from '../page-data/related-posts.ts'

@@ -3,7 +3,7 @@
  * between data centres.
  */
 
-import { mapConcurrent } from '../../../common/async.ts'
+import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { StoreError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import type { PostEntry, PostView } from '../../../store/blog/blog.ts'

@@ -11,7 +11,7 @@ import type { Log, ImageScaler } from '../../../common/ports.ts'
 import type { Media } from '../../../store/blog/blog.ts'
 import { normaliseJpegHeader } from '../metadata/jpeg.ts'
 import { isRotatedSideways } from '../metadata/rotation.ts'
-import { createLruCache } from '../../../common/promise-cache.ts'
+import { createLruCache } from '../../../common/concurrency/promise-cache.ts'
 import { isScalable, withSrcset } from './image-srcset.ts'
 
 /** The maximum number of size lookups per post. */

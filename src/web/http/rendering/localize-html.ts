@@ -3,7 +3,7 @@
  * with English labels, which are replaced on pages in other languages.
  */
 
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import type { RenderedPost } from './rendered-posts.ts'
 import type { Locale } from '../i18n/locale.ts'
 import { fill, type Messages } from '../i18n/messages.ts'

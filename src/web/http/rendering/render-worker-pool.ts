@@ -9,7 +9,7 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 
-import { limitConcurrency } from '../../../common/async.ts'
+import { limitConcurrency } from '../../../common/concurrency/async.ts'
 import { errorMessage } from '../../../common/errors.ts'
 import type { Clock, Log, Timer } from '../../../common/ports.ts'
 import type { Rendering } from '../../../content/syntax/render-result.ts'

@@ -8,9 +8,9 @@ import {
   type Outcome,
   type StoreErrorCode,
 } from '../../../common/errors.ts'
-import type { Fault, Reason } from '../../../common/faults.ts'
+import type { Fault, Reason } from '../../../common/validation/faults.ts'
 import type { Log } from '../../../common/ports.ts'
-import { chooseLogLevel } from '../../../common/unsettled.ts'
+import { chooseLogLevel } from '../../../common/cluster/unsettled.ts'
 import { SearchUnavailableError } from '../../../search/search-thread.ts'
 import type { Ring } from '../../../store/blog/blog.ts'
 import type { Env } from './env.ts'

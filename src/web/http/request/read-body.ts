@@ -2,8 +2,8 @@
 
 import type { Context } from 'hono'
 
-import type { Reason } from '../../../common/faults.ts'
-import { isJsonObject } from '../../../common/json.ts'
+import type { Reason } from '../../../common/validation/faults.ts'
+import { isJsonObject } from '../../../common/encoding/json.ts'
 import type { Env } from './env.ts'
 import { limitJsonValues, parseForm } from './parse-body.ts'
 import { WebError } from './problem.ts'

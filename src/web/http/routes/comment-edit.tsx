@@ -11,7 +11,7 @@ import type { Context } from 'hono'
 import { toVersion } from '../../../../buckets/displayed-version.ts'
 import { ignoreStoreError, InvalidInputError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { systemActors } from '../../../common/reserved-names.ts'
+import { systemActors } from '../../../common/blog/reserved-names.ts'
 import { holdUnlessOpen } from '../../../store/blog/input/comment-target.ts'
 import { withHeaders } from '../cache/cached-page.ts'
 import {

@@ -9,7 +9,7 @@ import type { Context } from 'hono'
 
 import { ignoreStoreError, UnseenRetractionError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
-import { systemActors } from '../../../common/reserved-names.ts'
+import { systemActors } from '../../../common/blog/reserved-names.ts'
 import type { ReaderChoice } from '../../../store/blog/blog.ts'
 import { decryptMailKey } from '../comments/mail-link.ts'
 import type { AppContext } from '../context/app-context.ts'

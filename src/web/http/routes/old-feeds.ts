@@ -1,6 +1,6 @@
 /** Redirects the feeds of an imported site, whose paths may also match a route: `/posts/index.xml`. */
 
-import { decodeUri } from '../../../common/text.ts'
+import { decodeUri } from '../../../common/encoding/text.ts'
 import type { Page } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { listFormerPaths, tagPath } from '../urls/links.ts'

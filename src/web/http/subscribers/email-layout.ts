@@ -1,7 +1,7 @@
 /** The document around a newsletter email's content: the blog's masthead, a centred column and the footer. */
 
-import { toAbsoluteUrl } from '../../../common/base-path.ts'
-import { escapeHtml } from '../../../common/text.ts'
+import { toAbsoluteUrl } from '../../../common/blog/base-path.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import type { Locale } from '../i18n/locale.ts'
 import { inlineStyles } from './email-markup.ts'

@@ -11,7 +11,7 @@
 import { DomUtils, parseDocument } from 'htmlparser2'
 import sanitizeHtml from 'sanitize-html'
 
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { withPortableImages } from '../rendering/image-srcset.ts'
 import { withEmailMath } from '../../../content/markdown/math/readable-math.ts'
 import { emailWidth, type EmailStyles } from './email-styles.ts'

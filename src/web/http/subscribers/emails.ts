@@ -1,13 +1,13 @@
 /** Newsletter emails in HTML and plain text. They contain no open tracking. */
 
 import { unquoteByline } from '../../../../buckets/names.ts'
-import { sha256 } from '../../../common/ids.ts'
+import { sha256 } from '../../../common/encoding/ids.ts'
 import type { SubscriberTemplates } from '../../../deliveries/mail/email-message.ts'
 import type { Blog, PostView } from '../../../store/blog/blog.ts'
 import { subscriptionLink } from '../comments/mail-link.ts'
 import { postPath } from '../urls/links.ts'
 import { localiseDescription, localiseHtml } from '../rendering/localize-html.ts'
-import { escapeHtml } from '../../../common/text.ts'
+import { escapeHtml } from '../../../common/encoding/text.ts'
 import { rebase } from '../../../content/markdown/html-fragments.ts'
 import type { RenderedPost, RenderedPosts } from '../rendering/rendered-posts.ts'
 import { withCustomFields } from '../pages/custom-fields.tsx'

@@ -7,10 +7,10 @@
  */
 
 import { isSlug } from '../../../../buckets/names.ts'
-import { isLanguage } from '../../../common/languages.ts'
-import { decodeUri } from '../../../common/text.ts'
+import { isLanguage } from '../../../common/validation/languages.ts'
+import { decodeUri } from '../../../common/encoding/text.ts'
 import { authorPath, parseTagSegment, tagPath } from './links.ts'
-import { dayMs } from '../../../common/time-zone.ts'
+import { dayMs } from '../../../common/time/time-zone.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 
 const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { renderCommentMarkdown } from '../../../../src/content/markdown/markdown.ts'
 import { escapeMarkdown } from '../../../../src/content/syntax/escape-markdown.ts'
-import { unescapeHtml } from '../../../../src/common/text.ts'
+import { unescapeHtml } from '../../../../src/common/encoding/text.ts'
 
 const r = String.raw
 const render = (source: string): string => unescapeHtml(renderCommentMarkdown(source))

@@ -5,9 +5,9 @@ import { isHeavyPost, renderPostMarkdown } from '../../../../src/content/markdow
 import { MathPlaceholders } from '../../../../src/content/markdown/math/placeholders.ts'
 import { withPunctuation } from '../../../../src/content/markdown/punctuation.ts'
 import { simplifyForEmail } from '../../../../src/web/http/subscribers/email-markup.ts'
-import { contrast } from '../../../../src/common/colours.ts'
+import { contrast } from '../../../../src/common/blog/colours.ts'
 import { containsTex, findFormulas } from '../../../../src/content/syntax/tex.ts'
-import { unescapeHtml } from '../../../../src/common/text.ts'
+import { unescapeHtml } from '../../../../src/common/encoding/text.ts'
 import { emptySettings } from '../../../../src/store/blog/blog.ts'
 
 const r = String.raw

@@ -2,8 +2,8 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { newComment } from '../../../../buckets/comments/bucket.ts'
 import { hashEmail, readerObjectKey, readers } from '../../../../buckets/subscribers/reader.ts'
-import { derivedId } from '../../../../src/common/ids.ts'
-import { systemActors } from '../../../../src/common/reserved-names.ts'
+import { derivedId } from '../../../../src/common/encoding/ids.ts'
+import { systemActors } from '../../../../src/common/blog/reserved-names.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import type { EmailMessage } from '../../../../src/deliveries/mail/email-message.ts'
 import {
@@ -11,7 +11,7 @@ import {
   moderatorEmailIntervalMs,
 } from '../../../../src/deliveries/mail/comment-mail.ts'
 import { EmailDeferred, EmailRejected } from '../../../../src/deliveries/mail/mailer.ts'
-import type { JobGroup } from '../../../../src/common/job-runner.ts'
+import type { JobGroup } from '../../../../src/common/jobs/job-runner.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { ClusterState } from '../../../../src/store/objects/cluster-state.ts'
 import { changeProfile } from '../../../support/change-account.ts'

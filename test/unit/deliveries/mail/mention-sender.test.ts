@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { openMentions } from '../../../../src/assembly/server/site-workers.ts'
 import { createRenderedPosts } from '../../../../src/web/http/rendering/rendered-posts.ts'
-import { systemActors } from '../../../../src/common/reserved-names.ts'
+import { systemActors } from '../../../../src/common/blog/reserved-names.ts'
 import type { Clock, FetchFailure, PublicWeb } from '../../../../src/common/ports.ts'
 import type { Blog, PostInput } from '../../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'

@@ -6,7 +6,7 @@ import { newsletterKey, newsletters } from '../../../../buckets/subscribers/news
 import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { subscriberObjectKey, subscribers } from '../../../../buckets/subscribers/subscriber.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
-import { systemActors } from '../../../../src/common/reserved-names.ts'
+import { systemActors } from '../../../../src/common/blog/reserved-names.ts'
 import { EmailDeferred } from '../../../../src/deliveries/mail/mailer.ts'
 import { ClusterState } from '../../../../src/store/objects/cluster-state.ts'
 import { corruptObject } from '../../../support/corrupt-object.ts'

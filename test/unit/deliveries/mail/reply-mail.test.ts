@@ -15,7 +15,7 @@ import {
   EmailRejected,
   smtpReplyTimeoutMs,
 } from '../../../../src/deliveries/mail/mailer.ts'
-import { stopGraceMs, type JobGroup } from '../../../../src/common/job-runner.ts'
+import { stopGraceMs, type JobGroup } from '../../../../src/common/jobs/job-runner.ts'
 import type { Blog, ReaderChoice } from '../../../../src/store/blog/blog.ts'
 import { unsettled } from '../../../../src/store/objects/cluster-state.ts'
 import { corruptObject } from '../../../support/corrupt-object.ts'

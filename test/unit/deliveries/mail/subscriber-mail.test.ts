@@ -10,7 +10,7 @@ import {
   EmailDeferred,
   EmailRejected,
 } from '../../../../src/deliveries/mail/mailer.ts'
-import type { JobGroup } from '../../../../src/common/job-runner.ts'
+import type { JobGroup } from '../../../../src/common/jobs/job-runner.ts'
 import type { SubscriberMailOptions } from '../../../../src/deliveries/mail/subscribers/deliver.ts'
 import { createPostMail } from '../../../../src/deliveries/mail/subscribers/post-mail.ts'
 import { createConfirmationMail } from '../../../../src/deliveries/mail/subscribers/confirmation-mail.ts'

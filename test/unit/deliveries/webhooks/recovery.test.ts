@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test } from 'vitest'
 
-import { sleep } from '../../../../src/common/async.ts'
+import { sleep } from '../../../../src/common/concurrency/async.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { createWebhookDispatcher } from '../../../../src/deliveries/webhooks/dispatcher.ts'

@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Outbox, PendingEvent, StoredWebhook } from '../../../../buckets/webhooks/bucket.ts'
-import { toBatches } from '../../../../src/common/async.ts'
+import { toBatches } from '../../../../src/common/concurrency/async.ts'
 import { countFreeSlots, enqueue, findDue } from '../../../../src/deliveries/webhooks/outbox.ts'
 import type { ChangeEntry } from '../../../../src/store/blog/blog.ts'
 import { defaultEventTypes } from '../../../../src/store/blog/webhook-operations.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { QuorumUnmetError } from '../../../../src/common/errors.ts'
-import type { LabOperation, LabText } from '../../../../src/common/lab-api.ts'
+import type { LabOperation, LabText } from '../../../../src/common/cluster/lab-api.ts'
 import { createLab, type LabNodes } from '../../../../src/embedded/laboratory/lab-app.ts'
 
 interface RequestOptions {

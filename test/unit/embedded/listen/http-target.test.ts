@@ -5,7 +5,7 @@ import {
   parseTarget,
   quotePlus,
 } from '../../../../src/embedded/listen/http/http-request.ts'
-import { unquote } from '../../../../src/common/text.ts'
+import { unquote } from '../../../../src/common/encoding/text.ts'
 
 describe('request target', () => {
   test('any byte string round-trips through URL encoding', () => {

@@ -12,7 +12,7 @@ import {
 import { ErlangError } from '../../../../src/embedded/mapreduce/job-errors.ts'
 import { jsonIolist, writeJson } from '../../../../src/embedded/mapreduce/json-writer.ts'
 import { asTerms, termToJson, jsonToTerm } from '../../../../src/embedded/mapreduce/rows.ts'
-import type { JsonValue } from '../../../../src/common/json.ts'
+import type { JsonValue } from '../../../../src/common/encoding/json.ts'
 
 const golden = JSON.parse(
   readFileSync(new URL('../../../golden/mochijson2.json', import.meta.url), 'utf8'),

@@ -9,7 +9,7 @@ import {
 } from '../../../../src/embedded/mapreduce/key-filters.ts'
 import { jsonToTerm } from '../../../../src/embedded/mapreduce/rows.ts'
 import { systemClock } from '../../../../src/common/adapters/system-clock.ts'
-import type { JsonValue } from '../../../../src/common/json.ts'
+import type { JsonValue } from '../../../../src/common/encoding/json.ts'
 
 const pattern = createPatternCompiler(systemClock())
 

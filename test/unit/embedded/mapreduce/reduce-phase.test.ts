@@ -14,7 +14,7 @@ import { jsonToTerm } from '../../../../src/embedded/mapreduce/rows.ts'
 import { builtInReduces } from '../../../../src/embedded/mapreduce/built-ins.ts'
 import { compareTerms } from '../../../../src/embedded/mapreduce/term-order.ts'
 import { fakeClock } from '../../../support/fake-clock.ts'
-import type { JsonValue } from '../../../../src/common/json.ts'
+import type { JsonValue } from '../../../../src/common/encoding/json.ts'
 
 function makeContext(): JobContext {
   const clock = fakeClock()

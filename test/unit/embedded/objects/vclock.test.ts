@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compareBytes, equalBytes } from '../../../../src/common/bytes.ts'
+import { compareBytes, equalBytes } from '../../../../src/common/encoding/bytes.ts'
 import { encodeTerm, atom, tuple } from '../../../../src/embedded/terms/external-term.ts'
 import {
   VclockError,

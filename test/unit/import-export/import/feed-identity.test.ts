@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { toUrn } from '../../../../src/web/http/feeds/feed-source.ts'
 import { openImport } from '../../../../src/import-export/import/open-import.ts'
-import { systemActors } from '../../../../src/common/reserved-names.ts'
+import { systemActors } from '../../../../src/common/blog/reserved-names.ts'
 import { recordingListener, importInto, postAt, writeInto } from '../../../support/import-into.ts'
 import { realClock } from '../../../support/real-clock.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'

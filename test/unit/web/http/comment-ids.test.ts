@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 
 import { newComment } from '../../../../buckets/comments/bucket.ts'
 import { createApp } from '../../../../src/web/http/app.tsx'
-import { derivedId } from '../../../../src/common/ids.ts'
+import { derivedId } from '../../../../src/common/encoding/ids.ts'
 import type { Blog, CommentInput } from '../../../../src/store/blog/blog.ts'
 import { sameCommentMs } from '../../../../src/store/comments/duplicates.ts'
 import { recordingLog } from '../../../support/open-blog.ts'

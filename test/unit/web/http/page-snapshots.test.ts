@@ -8,7 +8,7 @@ import { pagePromotionMs } from '../../../../src/web/http/cache/segmented-lru.ts
 import { loadTemplates } from '../../../../src/web/http/themes/templates.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
 import { limits } from '../../../../src/common/limits.ts'
-import { jobTable } from '../../../../src/common/job-table.ts'
+import { jobTable } from '../../../../src/common/jobs/job-table.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
 import { memoryFile, withSearch, type MemoryFile } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'

@@ -11,7 +11,7 @@ import {
   presetNames,
   type ThemeSettings,
 } from '../../../../buckets/sites/theme.ts'
-import { contrast } from '../../../../src/common/colours.ts'
+import { contrast } from '../../../../src/common/blog/colours.ts'
 import { buildPalette } from '../../../../src/web/http/themes/themes.ts'
 import { loadAssets } from '../../../../src/web/http/files/assets.ts'
 import { png } from '../../../support/files.ts'

@@ -9,8 +9,8 @@ import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { until } from '../../../support/program.ts'
 import { scriptedCheck, uncheckedRecord, type ScriptedCheck } from '../../../support/spam-checks.ts'
 import { fakeClock, type FakeClock } from '../../../support/fake-clock.ts'
-import type { JobGroup } from '../../../../src/common/job-runner.ts'
-import { jobTable } from '../../../../src/common/job-table.ts'
+import type { JobGroup } from '../../../../src/common/jobs/job-runner.ts'
+import { jobTable } from '../../../../src/common/jobs/job-table.ts'
 
 let clock: FakeClock
 let riak: MemoryRiakKv

@@ -5,7 +5,7 @@
 
 import { posix } from 'node:path'
 import type { CallExpression } from 'acorn'
-import { unique } from '../../../../common/text.ts'
+import { unique } from '../../../../common/encoding/text.ts'
 import { isHtmlName } from '../../source/file-names.ts'
 import {
   findImportSource,

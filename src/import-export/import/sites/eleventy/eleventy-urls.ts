@@ -7,7 +7,7 @@ import { posix } from 'node:path'
 import { Liquid } from 'liquidjs'
 import { slugFromImportedName, slugify } from '../../../../../buckets/names.ts'
 import { limits } from '../../../../common/limits.ts'
-import { unique } from '../../../../common/text.ts'
+import { unique } from '../../../../common/encoding/text.ts'
 import { getString, getTable } from '../../front-matter/accessors.ts'
 import {
   isTable,

@@ -8,7 +8,7 @@
  * Source: 11ty.dev/docs (data-cascade, data-template-dir, permalinks, dates, ignores).
  */
 
-import { pluralise } from '../../../../common/text.ts'
+import { pluralise } from '../../../../common/encoding/text.ts'
 import { isTable, type FrontMatter, type MetadataTable } from '../../front-matter/parse-metadata.ts'
 import {
   readNames,

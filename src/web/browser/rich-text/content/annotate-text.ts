@@ -1,6 +1,6 @@
 /** Adds to the clipboard's plain text the meaning that only its HTML has: `10³`, `~~5~~6`, `東(とう)` and list numbers. */
 
-import { unescapeHtml } from '../../../../common/text.ts'
+import { unescapeHtml } from '../../../../common/encoding/text.ts'
 import {
   decodeSymbolFont,
   hasSymbolFont,

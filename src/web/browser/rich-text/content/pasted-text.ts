@@ -2,7 +2,7 @@
 
 import { Fragment, type Node } from 'prosemirror-model'
 
-import { unescapeHtml } from '../../../../common/text.ts'
+import { unescapeHtml } from '../../../../common/encoding/text.ts'
 import { codeRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
 import { findFormulas } from '../../../../content/syntax/tex.ts'
 import { wildcard } from '../../../../content/syntax/text-pattern.ts'

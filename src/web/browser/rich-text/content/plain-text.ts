@@ -2,7 +2,7 @@
 
 import type { Mark, Node } from 'prosemirror-model'
 
-import { unescapeHtml } from '../../../../common/text.ts'
+import { unescapeHtml } from '../../../../common/encoding/text.ts'
 import { inline } from '../../../../content/syntax/html-elements.ts'
 import { nodes, schema } from '../schema.ts'
 

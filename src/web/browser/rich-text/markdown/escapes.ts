@@ -1,6 +1,6 @@
 /** Decides which characters of a text block to escape. The result is parsed back, so these rules need not be complete. */
 
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/encoding/text.ts'
 import { findUrlEnd } from '../../../../content/syntax/url-end.ts'
 
 /** How cautiously Markdown is written. Each style also does what the earlier ones do. */

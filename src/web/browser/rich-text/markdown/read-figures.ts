@@ -3,7 +3,7 @@
 import type { Token, Tokens } from 'marked'
 import type { Node } from 'prosemirror-model'
 
-import { unescapeHtml } from '../../../../common/text.ts'
+import { unescapeHtml } from '../../../../common/encoding/text.ts'
 import { findEmbedCard } from '../../../../content/markdown/embeds.ts'
 import { collectImages } from '../../../../content/markdown/linked-images.ts'
 import { readAttribute } from '../../shared/html-attributes.ts'

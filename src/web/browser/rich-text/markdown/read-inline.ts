@@ -3,7 +3,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked'
 import type { Mark, MarkType, Node } from 'prosemirror-model'
 
-import { unescapeHtml } from '../../../../common/text.ts'
+import { unescapeHtml } from '../../../../common/encoding/text.ts'
 import { readAttribute } from '../../shared/html-attributes.ts'
 import { marks, nodes, schema } from '../schema.ts'
 import { hasMask, masks } from './lex.ts'

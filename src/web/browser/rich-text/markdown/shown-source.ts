@@ -2,7 +2,7 @@
 
 import type { MarkedToken, Token } from 'marked'
 
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/encoding/text.ts'
 import { toReference } from './escapes.ts'
 import { lex, maskFormulas } from './lex.ts'
 

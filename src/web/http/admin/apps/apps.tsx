@@ -3,7 +3,7 @@
 import { createHmac } from 'node:crypto'
 
 import { limits } from '../../../../common/limits.ts'
-import { oneLine } from '../../../../common/text.ts'
+import { oneLine } from '../../../../common/encoding/text.ts'
 import type { TokenView } from '../../../../store/blog/blog.ts'
 import { appPaths } from '../../urls/links.ts'
 import { fillWith, fill } from '../../i18n/messages.ts'

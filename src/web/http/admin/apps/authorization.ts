@@ -5,7 +5,7 @@
  */
 
 import { limits } from '../../../../common/limits.ts'
-import { parseUrl } from '../../../../common/text.ts'
+import { parseUrl } from '../../../../common/encoding/text.ts'
 import type { AppGrant, AuthorView } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'

@@ -2,10 +2,10 @@
 
 import type { Child } from 'hono/jsx'
 
-import type { FailedItem } from '../../../../common/failed-items.ts'
-import type { JobStatus } from '../../../../common/job-runner.ts'
-import { jobTable } from '../../../../common/job-table.ts'
-import { formatMs } from '../../../../common/text.ts'
+import type { FailedItem } from '../../../../common/jobs/failed-items.ts'
+import type { JobStatus } from '../../../../common/jobs/job-runner.ts'
+import { jobTable } from '../../../../common/jobs/job-table.ts'
+import { formatMs } from '../../../../common/encoding/text.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { Notice } from '../common/components.tsx'

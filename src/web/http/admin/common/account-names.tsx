@@ -7,7 +7,7 @@
 import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../../buckets/authors/bucket.ts'
-import { isReservedName } from '../../../../common/reserved-names.ts'
+import { isReservedName } from '../../../../common/blog/reserved-names.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { type Locale, useAdminMessages } from '../../i18n/locale.ts'
 import { toFieldErrors, Field, createFieldProps, type FieldErrors } from './field.tsx'

@@ -1,7 +1,7 @@
 /** Store operations that a request can do without, so that an outage does not hold it up. */
 
-import { waitAtMost } from '../../../../common/async.ts'
-import { lookUp, type Lookup } from '../../../../common/lookup.ts'
+import { waitAtMost } from '../../../../common/concurrency/async.ts'
+import { lookUp, type Lookup } from '../../../../common/cluster/lookup.ts'
 import { logFailure } from '../../request/problem.ts'
 import type { GuestContext } from './admin-page.tsx'
 

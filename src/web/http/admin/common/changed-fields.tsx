@@ -6,7 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { shortHash } from '../../../../common/ids.ts'
+import { shortHash } from '../../../../common/encoding/ids.ts'
 import { useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { UnsavedText } from '../../pages/error-pages.tsx'

@@ -4,7 +4,7 @@
  */
 
 import { ignoreUnsettled } from '../../../../common/errors.ts'
-import { reason } from '../../../../common/faults.ts'
+import { reason } from '../../../../common/validation/faults.ts'
 import type { Posts, PostInput } from '../../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
 

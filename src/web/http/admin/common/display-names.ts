@@ -1,7 +1,7 @@
 /** Resolves usernames and system actors to display names. */
 
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { isReservedName, systemActors } from '../../../../common/reserved-names.ts'
+import { isReservedName, systemActors } from '../../../../common/blog/reserved-names.ts'
 import type { AdminMessages } from '../../i18n/messages.ts'
 import type { GuestContext } from './admin-page.tsx'
 

@@ -2,10 +2,10 @@
 
 import { hasSeen, toVersion } from '../../../../../buckets/displayed-version.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { getHeads } from '../../../../common/heads.ts'
+import { getHeads } from '../../../../common/blog/heads.ts'
 import type { Posts, PostView } from '../../../../store/blog/blog.ts'
 import type { RevisionSummary } from '../../../../store/blog/revision-views.ts'
-import { systemActors } from '../../../../common/reserved-names.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
 
 /** A form that is more revisions behind than this is assumed to have missed a retraction. */
 const revisionsSearched = 20

@@ -4,7 +4,7 @@ import type { Child, JSX } from 'hono/jsx'
 
 import { InvalidInputError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
-import { upperFirst } from '../../../../common/text.ts'
+import { upperFirst } from '../../../../common/encoding/text.ts'
 import {
   formatPlural,
   localiseReason,

@@ -17,7 +17,7 @@
 import { limits } from '../../../../common/limits.ts'
 import type { Clock } from '../../../../common/ports.ts'
 import { createRateLimit } from '../../request/sender.ts'
-import { createLruCache } from '../../../../common/promise-cache.ts'
+import { createLruCache } from '../../../../common/concurrency/promise-cache.ts'
 
 /** Failed attempts for one name and IP address before the backoff starts. */
 export const loginTries = 5

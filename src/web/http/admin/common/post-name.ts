@@ -2,7 +2,7 @@
 
 import type { PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { oneLine } from '../../../../common/text.ts'
+import { oneLine } from '../../../../common/encoding/text.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import type { AdminMessages } from '../../i18n/messages.ts'
 import { readCurrentContent } from '../../queries/current-draft.ts'

@@ -7,7 +7,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { mapConcurrent } from '../../../../common/async.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { AuthorView, Passkey } from '../../../../store/blog/blog.ts'
 import {

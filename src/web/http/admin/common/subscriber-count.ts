@@ -3,7 +3,7 @@
  * background (stale-while-revalidate).
  */
 
-import { waitAtMost } from '../../../../common/async.ts'
+import { waitAtMost } from '../../../../common/concurrency/async.ts'
 import type { AppContext } from '../../context/app-context.ts'
 
 export const subscriberCountTtlMs = 300_000

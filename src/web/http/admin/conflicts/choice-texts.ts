@@ -2,7 +2,7 @@
 
 import { mergeChoices } from '../../../../../buckets/text/merge-choices.ts'
 import { lineMap, mergeText, sliceLines } from '../../../../../buckets/text/merge-text.ts'
-import { isBlank } from '../../../../common/text.ts'
+import { isBlank } from '../../../../common/encoding/text.ts'
 import type { ConflictView, Overlap } from '../../../../store/blog/blog.ts'
 import { passageCharsMax } from './passages.ts'
 

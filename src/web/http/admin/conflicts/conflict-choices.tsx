@@ -3,7 +3,7 @@
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
-import { compareText } from '../../../../common/text.ts'
+import { compareText } from '../../../../common/encoding/text.ts'
 import { excerpt } from '../../../../content/markdown/html-fragments.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'

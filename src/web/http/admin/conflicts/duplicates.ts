@@ -4,8 +4,8 @@ import { splitLines } from '../../../../../buckets/text/hunks.ts'
 import { lineMap } from '../../../../../buckets/text/merge-text.ts'
 import { subtract, type Words } from '../../../../../buckets/text/similarity.ts'
 import { findWords } from '../../../../../buckets/text/tokens.ts'
-import { groupBy } from '../../../../common/group-by.ts'
-import { isBlank, trimmedParts } from '../../../../common/text.ts'
+import { groupBy } from '../../../../common/collections/group-by.ts'
+import { isBlank, trimmedParts } from '../../../../common/encoding/text.ts'
 import type {
   ConflictView,
   Overlap,

@@ -3,12 +3,12 @@
  * the same thing, so both get one shape.
  */
 
-import { hasRole } from '../../../../common/roles.ts'
-import { mapConcurrent } from '../../../../common/async.ts'
+import { hasRole } from '../../../../common/blog/roles.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { parseHeads } from '../../../../common/heads.ts'
+import { parseHeads } from '../../../../common/blog/heads.ts'
 import { limits } from '../../../../common/limits.ts'
-import { compareText } from '../../../../common/text.ts'
+import { compareText } from '../../../../common/encoding/text.ts'
 import type {
   ConflictView,
   Overlap,

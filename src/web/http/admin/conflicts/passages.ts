@@ -3,7 +3,7 @@
 import { wordCharsMax } from '../../../../../buckets/text/diff.ts'
 import type { Hunk } from '../../../../../buckets/text/hunks.ts'
 import { subtract } from '../../../../../buckets/text/similarity.ts'
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/encoding/text.ts'
 import { movedSimilarityMin } from '../../../../store/blog/conflicts/find-moves.ts'
 import { findHunks } from '../diff/align.ts'
 import { addHeadingLevel, compareBlocks } from '../diff/compare-bodies.ts'

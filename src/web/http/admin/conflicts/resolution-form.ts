@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { tryParseJson } from '../../../../common/json.ts'
+import { tryParseJson } from '../../../../common/encoding/json.ts'
 import {
   resolutions,
   type Choice,

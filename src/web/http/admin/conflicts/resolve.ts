@@ -6,7 +6,7 @@
  */
 
 import { ignoreStoreError, ignoreUnsettled } from '../../../../common/errors.ts'
-import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/heads.ts'
+import { getHeads, isSameHeads, parseHeads, type Heads } from '../../../../common/blog/heads.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import type { Choice } from '../../../../store/blog/conflicts/resolution.ts'
 import {

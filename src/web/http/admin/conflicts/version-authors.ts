@@ -1,7 +1,7 @@
 /** Finds who wrote a version of an overlap. */
 
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { systemActors } from '../../../../common/reserved-names.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
 import type { Overlap, OverlapVersion } from '../../../../store/blog/blog.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'

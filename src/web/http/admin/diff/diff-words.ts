@@ -1,7 +1,7 @@
 /** Reads a diff's HTML as words, to mark and abridge them without breaking its elements. */
 
 import { splitWords } from '../../../../../buckets/text/hunks.ts'
-import { escapeHtml, oneLine, unescapeHtml } from '../../../../common/text.ts'
+import { escapeHtml, oneLine, unescapeHtml } from '../../../../common/encoding/text.ts'
 import { ellipsis } from './text-diff.ts'
 
 /** One `<del>` or `<ins>` element. */

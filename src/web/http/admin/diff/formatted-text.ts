@@ -5,7 +5,7 @@
 
 import { DomUtils, parseDocument } from 'htmlparser2'
 
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/encoding/text.ts'
 
 type HtmlNode = ReturnType<typeof parseDocument>['children'][number]
 type HtmlElement = Extract<HtmlNode, { attribs: unknown }>

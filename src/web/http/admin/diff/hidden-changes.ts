@@ -1,6 +1,6 @@
 /** Decides whether a comparison must also show a block's Markdown. When in doubt, it must. */
 
-import { unescapeHtml } from '../../../../common/text.ts'
+import { unescapeHtml } from '../../../../common/encoding/text.ts'
 import { codeRanges, isInside } from '../../../../content/syntax/markdown-code.ts'
 import { findHunks } from './align.ts'
 import { listLeaves, readText, type FormattedNode } from './formatted-text.ts'

@@ -1,7 +1,7 @@
 /** Compares the content of two paragraphs word by word. A word with different formatting counts as replaced. */
 
 import { splitWords, type Hunk } from '../../../../../buckets/text/hunks.ts'
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/encoding/text.ts'
 import { findHunks } from './align.ts'
 import type { FormattedLeaf, FormattedNode } from './formatted-text.ts'
 import { numberPattern } from './numbers.ts'

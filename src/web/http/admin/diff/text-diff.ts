@@ -1,7 +1,7 @@
 /** Marks deletions and insertions in HTML, and compares plain text: fields, code and Markdown source. */
 
 import { diffTexts } from '../../../../../buckets/text/diff.ts'
-import { escapeHtml, unescapeHtml } from '../../../../common/text.ts'
+import { escapeHtml, unescapeHtml } from '../../../../common/encoding/text.ts'
 import { allowSteps } from './align.ts'
 import { maskNumbers } from './numbers.ts'
 

@@ -1,6 +1,6 @@
 /** Converts the editor's form to the fields of a save. */
 
-import { hasRole } from '../../../../common/roles.ts'
+import { hasRole } from '../../../../common/blog/roles.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { chooseSlug } from '../../../../store/blog/input/draft-slug.ts'
 import { validateCustomFields } from '../../../../store/blog/input/post-data.ts'

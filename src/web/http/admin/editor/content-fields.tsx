@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { OptionalField } from '../../../../../buckets/posts/fields/optional-fields.ts'
-import { languageOptions } from '../../../../common/languages.ts'
+import { languageOptions } from '../../../../common/validation/languages.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { Field, Select, TextArea, type FieldErrors } from '../common/field.tsx'
 import type { PostFormValues } from './post-form.ts'

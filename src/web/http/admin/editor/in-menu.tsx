@@ -6,7 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { hasRole } from '../../../../common/roles.ts'
+import { hasRole } from '../../../../common/blog/roles.ts'
 import type { PostView } from '../../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { pageSlug } from '../../page-data/layout-data.ts'

@@ -1,6 +1,6 @@
 /** Working copies in the post list. */
 
-import { mapConcurrent } from '../../../../common/async.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { AdminPostEntry, WorkingCopyView } from '../../../../store/blog/blog.ts'

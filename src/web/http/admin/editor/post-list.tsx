@@ -2,12 +2,12 @@
 
 import type { Child } from 'hono/jsx'
 
-import { hasRole } from '../../../../common/roles.ts'
+import { hasRole } from '../../../../common/blog/roles.ts'
 import { tagName } from '../../../../../buckets/names.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
-import { systemActors } from '../../../../common/reserved-names.ts'
-import { isId } from '../../../../common/ids.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
+import { isId } from '../../../../common/encoding/ids.ts'
 import type {
   BoundedCount,
   AdminPostEntry,

@@ -2,7 +2,7 @@
 
 import { slugify } from '../../../../../buckets/names.ts'
 import { isPublic } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { mapConcurrent } from '../../../../common/async.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { matchesTitle } from '../../../../store/blog/input/draft-slug.ts'

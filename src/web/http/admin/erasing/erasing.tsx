@@ -9,7 +9,7 @@
 import type { Child } from 'hono/jsx'
 
 import { isSlug } from '../../../../../buckets/names.ts'
-import { decodeUri } from '../../../../common/text.ts'
+import { decodeUri } from '../../../../common/encoding/text.ts'
 import type {
   Blog,
   ErasureCounts,

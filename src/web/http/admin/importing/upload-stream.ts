@@ -1,6 +1,6 @@
 /** Streams the files of the import form, which may be too large to buffer. */
 
-import { reason } from '../../../../common/faults.ts'
+import { reason } from '../../../../common/validation/faults.ts'
 import { limits } from '../../../../common/limits.ts'
 import {
   parseBoundary,

@@ -8,15 +8,15 @@
 import type { Child } from 'hono/jsx'
 
 import { type Crosspost, isListed } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { mapConcurrent } from '../../../../common/async.ts'
-import { getHeads } from '../../../../common/heads.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
+import { getHeads } from '../../../../common/blog/heads.ts'
 import {
   ignoreUnsettled,
   OperationError,
   UnseenRetractionError,
 } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
-import { derivedId } from '../../../../common/ids.ts'
+import { derivedId } from '../../../../common/encoding/ids.ts'
 import type { Blog, OtherSite, PostInput, PostView } from '../../../../store/blog/blog.ts'
 import {
   isoSeconds,

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { hasRole } from '../../../../common/roles.ts'
+import { hasRole } from '../../../../common/blog/roles.ts'
 import { Form } from '../../pages/form.tsx'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Checkbox, Hidden, Submit } from '../common/field.tsx'

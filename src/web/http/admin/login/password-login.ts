@@ -9,8 +9,8 @@
  */
 
 import { accountName, isAccountName } from '../../../../../buckets/authors/bucket.ts'
-import { PromiseCache } from '../../../../common/promise-cache.ts'
-import { compareText, normaliseEmail } from '../../../../common/text.ts'
+import { PromiseCache } from '../../../../common/concurrency/promise-cache.ts'
+import { compareText, normaliseEmail } from '../../../../common/encoding/text.ts'
 import type { AuthorView } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { createLoginLimit, type LoginAttempt } from '../common/login-limit.ts'

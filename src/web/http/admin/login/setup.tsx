@@ -3,12 +3,12 @@
 import type { Context } from 'hono'
 
 import { InvalidInputError } from '../../../../common/errors.ts'
-import { reason } from '../../../../common/faults.ts'
-import { Issues } from '../../../../common/input-issues.ts'
-import { commonLanguages } from '../../../../common/languages.ts'
+import { reason } from '../../../../common/validation/faults.ts'
+import { Issues } from '../../../../common/validation/input-issues.ts'
+import { commonLanguages } from '../../../../common/validation/languages.ts'
 import { limits } from '../../../../common/limits.ts'
-import { systemActors } from '../../../../common/reserved-names.ts'
-import { zoneName } from '../../../../common/time-zone.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
+import { zoneName } from '../../../../common/time/time-zone.ts'
 import {
   checkName,
   checkPasswordLength,

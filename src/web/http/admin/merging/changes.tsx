@@ -6,7 +6,7 @@
 import type { Child } from 'hono/jsx'
 
 import { defaultFields, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { mapConcurrent } from '../../../../common/async.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { WorkingCopyView } from '../../../../store/blog/blog.ts'
 import { getShownValues } from '../../../../store/blog/actions/current-draft.ts'

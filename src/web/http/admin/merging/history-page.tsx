@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { isNumberedSlug } from '../../../../../buckets/slugs/bucket.ts'
-import { systemActors } from '../../../../common/reserved-names.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
 import type { PostView, RevisionSummary } from '../../../../store/blog/blog.ts'
 import {
   useDates,

@@ -10,7 +10,7 @@
 
 import type { CommentStatus, BoundedCount, QueuePage } from '../../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { trimmedParts } from '../../../../common/text.ts'
+import { trimmedParts } from '../../../../common/encoding/text.ts'
 import { postPath, replyPath } from '../../urls/links.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'

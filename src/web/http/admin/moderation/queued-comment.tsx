@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { hasRole } from '../../../../common/roles.ts'
+import { hasRole } from '../../../../common/blog/roles.ts'
 import type { CommentStatus, QueuedComment, QueuedPost } from '../../../../store/blog/blog.ts'
 import {
   isoSeconds,
@@ -13,7 +13,7 @@ import {
   useMessages,
 } from '../../i18n/locale.ts'
 import { commentAnchor, commentPath, postPath } from '../../urls/links.ts'
-import { escapeHtml } from '../../../../common/text.ts'
+import { escapeHtml } from '../../../../common/encoding/text.ts'
 import { renderCommentMarkdown } from '../../../../content/markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'
 import { erasePath } from '../common/paths.ts'
@@ -23,7 +23,7 @@ import { encodeSelection, actions, viewPath, type QueueView } from './moderation
 import { acceptsReplies, ReplyControls } from './reply.tsx'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { Prose } from '../../pages/entry.tsx'
-import { systemActors } from '../../../../common/reserved-names.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
 import { Button } from '../common/field.tsx'
 
 /** Comments that exceed either limit are collapsed to an excerpt. */

@@ -15,7 +15,7 @@ import type {
 } from '@simplewebauthn/server'
 import { z } from 'zod'
 
-import { tryParseJson } from '../../../../common/json.ts'
+import { tryParseJson } from '../../../../common/encoding/json.ts'
 import type { AuthorView, Passkey } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { mapConcurrent } from '../../../../common/async.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { EmailMessage } from '../../../../deliveries/mail/email-message.ts'
 import { postPath } from '../../urls/links.ts'

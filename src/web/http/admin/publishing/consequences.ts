@@ -8,7 +8,7 @@ import {
   pickPostFields,
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { mapConcurrent } from '../../../../common/async.ts'
+import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type {

@@ -1,6 +1,6 @@
 /** Renders the newsletter for posts that are not saved yet, and sends it to the publisher as a test. */
 
-import { waitAtMost } from '../../../../common/async.ts'
+import { waitAtMost } from '../../../../common/concurrency/async.ts'
 import { errorMessage } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { EmailMessage } from '../../../../deliveries/mail/email-message.ts'

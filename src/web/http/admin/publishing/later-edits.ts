@@ -8,8 +8,8 @@
 import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
 import type { Range } from '../../../../../buckets/text/hunks.ts'
 import { wordPatches } from '../../../../../buckets/text/patches.ts'
-import { shortHash } from '../../../../common/ids.ts'
-import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import { shortHash } from '../../../../common/encoding/ids.ts'
+import { getHeads, isSameHeads } from '../../../../common/blog/heads.ts'
 import type { PostView, WorkingCopyView } from '../../../../store/blog/blog.ts'
 import {
   collectFieldNames,

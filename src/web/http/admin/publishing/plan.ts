@@ -6,8 +6,8 @@ import {
   pickPostFields,
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { formatHeads, getHeads, isSameHeads, parseHeads } from '../../../../common/heads.ts'
-import type { Lookup } from '../../../../common/lookup.ts'
+import { formatHeads, getHeads, isSameHeads, parseHeads } from '../../../../common/blog/heads.ts'
+import type { Lookup } from '../../../../common/cluster/lookup.ts'
 import type { RevisionView } from '../../../../store/blog/revision-views.ts'
 import { fill } from '../../i18n/messages.ts'
 import { postPath } from '../../urls/links.ts'

@@ -6,7 +6,7 @@
  */
 
 import { normaliseText } from '../../../../../buckets/posts/fields/post-fields.ts'
-import { getHeads, isSameHeads } from '../../../../common/heads.ts'
+import { getHeads, isSameHeads } from '../../../../common/blog/heads.ts'
 import { applyEdits } from '../../../../content/syntax/fences.ts'
 import {
   findFootnotes,

@@ -1,6 +1,6 @@
 /** Work on a whole mailing list, which can outlast its request. */
 
-import { waitAtMost } from '../../../../common/async.ts'
+import { waitAtMost } from '../../../../common/concurrency/async.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 /** Proxies commonly wait a minute for a response. */

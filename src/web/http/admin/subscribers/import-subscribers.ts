@@ -8,7 +8,7 @@ import {
 } from '../../../../import-export/import/csv/subscriber-csv.ts'
 import { createLogEntry } from '../../../../import-export/import/run/import-run.ts'
 import { SourceError } from '../../../../import-export/import/source/import-source.ts'
-import { prefetch, retryWhileBusy } from '../../../../common/async.ts'
+import { prefetch, retryWhileBusy } from '../../../../common/concurrency/async.ts'
 import { ignoreUnsettled } from '../../../../common/errors.ts'
 import { limits } from '../../../../common/limits.ts'
 import type { SubscriberRow } from '../../../../store/blog/blog.ts'

@@ -12,8 +12,8 @@
 
 import type { AuthorView } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
-import { waitAtMost } from '../../../../common/async.ts'
-import { shortHash } from '../../../../common/ids.ts'
+import { waitAtMost } from '../../../../common/concurrency/async.ts'
+import { shortHash } from '../../../../common/encoding/ids.ts'
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { openSealed, seal } from '../common/sealed.ts'

@@ -5,12 +5,12 @@
  * background.
  */
 
-import { limitConcurrency } from '../../../../common/async.ts'
+import { limitConcurrency } from '../../../../common/concurrency/async.ts'
 import { limits } from '../../../../common/limits.ts'
-import { normaliseEmail } from '../../../../common/text.ts'
+import { normaliseEmail } from '../../../../common/encoding/text.ts'
 import type { AuthorView } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
-import { shortHash } from '../../../../common/ids.ts'
+import { shortHash } from '../../../../common/encoding/ids.ts'
 import { readForm } from '../../request/read-body.ts'
 import { createRateLimit, identifySender, type RateLimit } from '../../request/sender.ts'
 import type { AdminLocale } from '../../i18n/locale.ts'

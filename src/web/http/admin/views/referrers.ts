@@ -1,6 +1,6 @@
 /** Groups the hosts and apps of one service into one row. It runs on the report, so it also covers past days. */
 
-import { compareText } from '../../../../common/text.ts'
+import { compareText } from '../../../../common/encoding/text.ts'
 
 /** Android apps send their package name as the host. The first match wins. */
 const services: Readonly<Record<string, RegExp>> = {

@@ -3,7 +3,7 @@
 import type { Context } from 'hono'
 
 import { limits } from '../../../../common/limits.ts'
-import { decodeUri, unique } from '../../../../common/text.ts'
+import { decodeUri, unique } from '../../../../common/encoding/text.ts'
 import type { TokenHolder } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { extendTimeout, type Env } from '../../request/env.ts'

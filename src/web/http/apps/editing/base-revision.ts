@@ -8,7 +8,7 @@
 import { normaliseText, type PostFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { accessesPerUseMax } from '../../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { getHeads } from '../../../../common/heads.ts'
+import { getHeads } from '../../../../common/blog/heads.ts'
 import type { PostInput, PostView, RevisionView } from '../../../../store/blog/blog.ts'
 import { isEditable, listAccesses, type Access, type TokenContext } from '../common/accesses.ts'
 import { walkHistory } from '../common/history.ts'

@@ -12,8 +12,8 @@ import {
   type PostFields,
 } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { formatHeads } from '../../../../common/heads.ts'
-import { isSameData } from '../../../../common/json.ts'
+import { formatHeads } from '../../../../common/blog/heads.ts'
+import { isSameData } from '../../../../common/encoding/json.ts'
 import type { PostInput, PostView, SaveResult } from '../../../../store/blog/blog.ts'
 import { checkPostInput } from '../../../../store/blog/input/post-input.ts'
 import {

@@ -3,7 +3,7 @@
  * the post without showing it, so neither the request nor a read proves that the user has seen the retraction.
  */
 
-import { systemActors } from '../../../../common/reserved-names.ts'
+import { systemActors } from '../../../../common/blog/reserved-names.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { listAccesses, type TokenContext } from '../common/accesses.ts'
 import { walkHistory, type History } from '../common/history.ts'

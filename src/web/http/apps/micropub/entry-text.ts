@@ -9,8 +9,8 @@
  */
 
 import { protectBrackets } from '../../../../content/syntax/escape-markdown.ts'
-import { isJsonObject } from '../../../../common/json.ts'
-import { toAbsoluteUrl } from '../../../../common/base-path.ts'
+import { isJsonObject } from '../../../../common/encoding/json.ts'
+import { toAbsoluteUrl } from '../../../../common/blog/base-path.ts'
 import { limits } from '../../../../common/limits.ts'
 import {
   decodeUri,
@@ -18,7 +18,7 @@ import {
   normaliseLocalPath,
   parseUrl,
   normaliseWebUrl,
-} from '../../../../common/text.ts'
+} from '../../../../common/encoding/text.ts'
 import { responseSymbols as signs } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { AppError } from '../common/app-error.ts'

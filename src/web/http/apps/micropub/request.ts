@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { tryParseJson } from '../../../../common/json.ts'
+import { tryParseJson } from '../../../../common/encoding/json.ts'
 import { limits } from '../../../../common/limits.ts'
 import { parseBoundary, parseMultipart } from '../../files/multipart.ts'
 import type { UploadedFile } from '../../files/uploads.ts'

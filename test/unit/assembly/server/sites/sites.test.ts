@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { openSiteList, Sites } from '../../../../../src/assembly/server/sites/sites.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
-import { jobTable } from '../../../../../src/common/job-table.ts'
+import { jobTable } from '../../../../../src/common/jobs/job-table.ts'
 import { localJobRunner } from '../../../../support/job-runner.ts'
 import type { OtherSite } from '../../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'

@@ -9,7 +9,7 @@ import { slugFromImportedName } from '../../../../../buckets/names.ts'
 import type { MetadataValue } from '../../../../../src/import-export/import/front-matter/parse-metadata.ts'
 import { idFromPath } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
 import { checkSlug } from '../../../../../src/store/blog/input/post-input.ts'
-import { Issues } from '../../../../../src/common/input-issues.ts'
+import { Issues } from '../../../../../src/common/validation/input-issues.ts'
 
 const metadata = (entries: Record<string, MetadataValue>): ReadonlyMap<string, MetadataValue> =>
   new Map(Object.entries(entries))

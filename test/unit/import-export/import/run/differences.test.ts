@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { listNotes } from '../../../../../src/import-export/import/import-report.ts'
 import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
 import { png } from '../../../../support/files.ts'
-import { sha256 } from '../../../../../src/common/ids.ts'
+import { sha256 } from '../../../../../src/common/encoding/ids.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../../support/import-into.ts'
 import { runTestExport, runTestRestore } from '../../../../support/round-trip.ts'
 

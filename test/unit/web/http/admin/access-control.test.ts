@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { hasRole } from '../../../../../src/common/roles.ts'
+import { hasRole } from '../../../../../src/common/blog/roles.ts'
 import { adminRoutes } from '../../../../../src/web/http/admin/routes.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import type { Role } from '../../../../../src/store/blog/blog.ts'

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 
 import { limits } from '../../../../../src/common/limits.ts'
-import { unescapeHtml } from '../../../../../src/common/text.ts'
+import { unescapeHtml } from '../../../../../src/common/encoding/text.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { createBlogServer, writerAt, type Writer } from '../../../../support/writers.ts'
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
-import { systemActors } from '../../../../../src/common/reserved-names.ts'
+import { systemActors } from '../../../../../src/common/blog/reserved-names.ts'
 import type { ExportRecord } from '../../../../../src/store/blog/blog.ts'
 import { png } from '../../../../support/files.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { commonLanguages } from '../../../../../src/common/languages.ts'
-import { listTimeZones } from '../../../../../src/common/time-zone.ts'
+import { commonLanguages } from '../../../../../src/common/validation/languages.ts'
+import { listTimeZones } from '../../../../../src/common/time/time-zone.ts'
 import { encodings } from '../../../../../src/web/http/admin/importing/importing.tsx'
 import { loadAdminLocale } from '../../../../../src/web/http/i18n/locale.ts'
 import { english, loadCatalogue } from '../../../../../src/web/http/i18n/messages.ts'

@@ -8,7 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { translatedLanguages, withFallbacks } from '../../../../../src/web/http/i18n/messages.ts'
-import { groupBy } from '../../../../../src/common/group-by.ts'
+import { groupBy } from '../../../../../src/common/collections/group-by.ts'
 
 const folder = new URL('../../../../../locales/', import.meta.url)
 

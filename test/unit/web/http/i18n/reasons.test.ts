@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 
 import { loadAdminLocale, localiseReason } from '../../../../../src/web/http/i18n/locale.ts'
 import { english } from '../../../../../src/web/http/i18n/messages.ts'
-import { faults, reason } from '../../../../../src/common/faults.ts'
-import { upperFirst } from '../../../../../src/common/text.ts'
+import { faults, reason } from '../../../../../src/common/validation/faults.ts'
+import { upperFirst } from '../../../../../src/common/encoding/text.ts'
 
 test('the English catalogue matches the API error messages', () => {
   const phrases = Object.entries(english.admin.faults).flatMap(([code, phrase]) =>

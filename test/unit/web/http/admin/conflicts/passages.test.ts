@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { escapeHtml } from '../../../../../../src/common/text.ts'
+import { escapeHtml } from '../../../../../../src/common/encoding/text.ts'
 import { renderPostMarkdown } from '../../../../../../src/content/markdown/markdown.ts'
 import {
   compareVersions,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { unescapeHtml } from '../../../../../../src/common/text.ts'
+import { unescapeHtml } from '../../../../../../src/common/encoding/text.ts'
 import { compareMarkdown } from '../../../../../support/compare-markdown.ts'
 
 /** The HTML of the changed rows. */

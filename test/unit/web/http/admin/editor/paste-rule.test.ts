@@ -5,7 +5,7 @@ import { Slice, type Node } from 'prosemirror-model'
 import type { EditorView } from 'prosemirror-view'
 import { describe, expect, test } from 'vitest'
 
-import { escapeHtml, unescapeHtml } from '../../../../../../src/common/text.ts'
+import { escapeHtml, unescapeHtml } from '../../../../../../src/common/encoding/text.ts'
 import {
   createPastedPattern,
   pastedToMarkdown,

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 
-import { unescapeHtml } from '../../../../../../src/common/text.ts'
+import { unescapeHtml } from '../../../../../../src/common/encoding/text.ts'
 import { OperationError } from '../../../../../../src/common/errors.ts'
 import { limits } from '../../../../../../src/common/limits.ts'
 import type { Search } from '../../../../../../src/search/search.ts'

@@ -2,7 +2,7 @@
 
 import { LRUCache } from 'lru-cache'
 
-import type { Clock } from './ports.ts'
+import type { Clock } from '../ports.ts'
 
 /** Creates an LRU cache with at most `max` entries. */
 export function createLruCache<V extends object | string | number | boolean>(

@@ -1,6 +1,6 @@
 /** Site names and host names. */
 
-import { parseUrl } from './text.ts'
+import { parseUrl } from '../encoding/text.ts'
 
 /** The name of the primary site, unless `RINGPOST_SITE` is set. */
 export const defaultSiteName = 'blog'

@@ -2,7 +2,7 @@
 
 import { reason } from './faults.ts'
 import type { Issues } from './input-issues.ts'
-import { limits } from './limits.ts'
+import { limits } from '../limits.ts'
 
 /** Canonicalises a tag: `pt-br` → `pt-BR`. Returns undefined for an invalid one such as `german`. */
 export function languageTag(input: string): string | undefined {

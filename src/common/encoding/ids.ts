@@ -5,7 +5,7 @@
 
 import { createHash, createHmac, hash } from 'node:crypto'
 
-import type { Clock, Random } from './ports.ts'
+import type { Clock, Random } from '../ports.ts'
 
 const crockford = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 

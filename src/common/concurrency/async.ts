@@ -1,8 +1,8 @@
 /** Concurrency and retry helpers. All timing goes through the `Clock` port. */
 
-import { OperationError, StoreError, type StoreErrorCode } from './errors.ts'
-import { limits } from './limits.ts'
-import type { Clock, Random } from './ports.ts'
+import { OperationError, StoreError, type StoreErrorCode } from '../errors.ts'
+import { limits } from '../limits.ts'
+import type { Clock, Random } from '../ports.ts'
 
 /** Maps items with bounded concurrency, preserving their order. Rejects with the first error. */
 export async function mapConcurrent<T, R>(

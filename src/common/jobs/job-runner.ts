@@ -7,10 +7,10 @@
  * clock and the clock is wrong.
  */
 
-import { jittered } from './async.ts'
+import { jittered } from '../concurrency/async.ts'
 import { PaceStopped, proportionalPace, type Pace } from './background-pace.ts'
-import { backoffMs } from './backoff.ts'
-import { logStoreError, type StoreErrorCode } from './errors.ts'
+import { backoffMs } from '../concurrency/backoff.ts'
+import { logStoreError, type StoreErrorCode } from '../errors.ts'
 import { FailedItems, type FailedItem } from './failed-items.ts'
 import {
   jobTable,
@@ -20,9 +20,9 @@ import {
   type LeaseRule,
 } from './job-table.ts'
 import { LeaseKeeper, type LeasedJob, type LeaseUser } from './lease-keeper.ts'
-import type { Clock, Log, LogLevel, Random, Timer } from './ports.ts'
+import type { Clock, Log, LogLevel, Random, Timer } from '../ports.ts'
 import { recurring, type Recurring } from './recurring.ts'
-import { chooseLogLevel } from './unsettled.ts'
+import { chooseLogLevel } from '../cluster/unsettled.ts'
 
 /** How long a request in flight may take after its run is over. */
 export const stopGraceMs = 5_000

@@ -1,6 +1,6 @@
 /** Decides whether a clock is wrong, for servers and for `doctor`. */
 
-import { limits } from './limits.ts'
+import { limits } from '../limits.ts'
 
 /**
  * @param skewsMs - the difference from each node's clock.

@@ -1,8 +1,8 @@
 /** Throttles a server's background work so that it does not slow down requests. CLI commands run unthrottled. */
 
-import { toBatches, mapConcurrent, Interruption } from './async.ts'
-import { limits } from './limits.ts'
-import type { Clock, Timer } from './ports.ts'
+import { toBatches, mapConcurrent, Interruption } from '../concurrency/async.ts'
+import { limits } from '../limits.ts'
+import type { Clock, Timer } from '../ports.ts'
 
 /** Runs one unit of work, then pauses. */
 export type Pace = <T>(work: () => Promise<T>) => Promise<T>

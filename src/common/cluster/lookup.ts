@@ -1,6 +1,6 @@
 /** The result of a read, in which a failure does not look like absence. */
 
-import { InvalidInputError, StoreError } from './errors.ts'
+import { InvalidInputError, StoreError } from '../errors.ts'
 
 /** What a read has established about a key. */
 export type Lookup<T> =

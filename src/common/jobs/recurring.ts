@@ -1,6 +1,6 @@
 /** The timer loop under the job runner. Other modules declare a job in `job-table.ts` instead. */
 
-import type { Clock, Timer } from './ports.ts'
+import type { Clock, Timer } from '../ports.ts'
 
 /** A periodic background task. */
 export interface Recurring {

@@ -1,7 +1,7 @@
 /** The periodic jobs of a server. `job-runner.ts` runs them, and `src/assembly/server/site-jobs.ts` starts them. */
 
-import type { Backoff } from './backoff.ts'
-import { limits } from './limits.ts'
+import type { Backoff } from '../concurrency/backoff.ts'
+import { limits } from '../limits.ts'
 
 export interface LeaseRule {
   /** The key of the stored lease and its last completion. Rows with one key run on one server. */

@@ -5,11 +5,11 @@
  * measured on the monotonic clock, from the start of the last successful renewal.
  */
 
-import { limitConcurrency } from './async.ts'
-import { ignoreStoreError } from './errors.ts'
+import { limitConcurrency } from '../concurrency/async.ts'
+import { ignoreStoreError } from '../errors.ts'
 import type { LeaseRule } from './job-table.ts'
-import { limits } from './limits.ts'
-import type { Clock, Timer } from './ports.ts'
+import { limits } from '../limits.ts'
+import type { Clock, Timer } from '../ports.ts'
 import { recurring, type Recurring } from './recurring.ts'
 
 /** A job that one server at a time runs under a lease. During a partition, each side may run it. */

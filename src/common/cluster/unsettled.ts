@@ -1,8 +1,8 @@
 /** How logs and messages describe an unsettled cluster. */
 
-import { isUnreachable, StoreError, type StoreErrorCode } from './errors.ts'
-import type { LogLevel } from './ports.ts'
-import { pluralise } from './text.ts'
+import { isUnreachable, StoreError, type StoreErrorCode } from '../errors.ts'
+import type { LogLevel } from '../ports.ts'
+import { pluralise } from '../encoding/text.ts'
 
 /** The level for a failure that is normally a warning. Each code of an outage warns once per fault. */
 export function chooseLogLevel(

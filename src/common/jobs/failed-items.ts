@@ -5,10 +5,10 @@
  * it again.
  */
 
-import { errorMessage, isSingleObjectError, type StoreErrorCode } from './errors.ts'
+import { errorMessage, isSingleObjectError, type StoreErrorCode } from '../errors.ts'
 import type { JobName } from './job-table.ts'
-import type { Clock, Log } from './ports.ts'
-import { chooseLogLevel } from './unsettled.ts'
+import type { Clock, Log } from '../ports.ts'
+import { chooseLogLevel } from '../cluster/unsettled.ts'
 
 /** How many failed items a job tracks. More indicate a general failure. */
 export const failedItemsMax = 1_000

@@ -6,7 +6,7 @@
  * with a probability of 2^-32.
  */
 
-import { sha256 } from './ids.ts'
+import { sha256 } from '../encoding/ids.ts'
 
 /** 1 MiB per table. With a million keys, each difference makes about four other keys suspect. */
 const cellCount = 2 ** 18
