@@ -136,7 +136,7 @@ function measure(nodes: number): Promise<ReadonlyMap<string, RequestCounts>[]> {
       const post = posts[Math.floor((at * posts.length) / (samples + 1))]!
       const [path, init = {}] = kind.send({ n: n++, post, token })
       // The change watcher must not read the posts of earlier saves during this one.
-      if (init.method === 'PATCH') await world.server(0).blog.changes.poll!()
+      if (init.method === 'PATCH') await world.server(0).blog.changes.poll()
       counts.push(
         await count(async () => {
           const [response] = await world.server(0).fetch(path, init)

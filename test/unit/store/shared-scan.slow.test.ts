@@ -94,7 +94,7 @@ test('an idle server reports an erasure within 15 seconds without querying', asy
   await group.run(writer.erasures.erase({ kind: 'post', id }, 'ann'))
   await group.advance(15_000)
   expect(idle.events).toContain(`erased ${id}`)
-  expect(await group.run(idle.blog.changes.poll!({ acceptsDelay: true }))).toBe(true)
+  expect(await group.run(idle.blog.changes.poll({ acceptsDelay: true }))).toBe(true)
   expect(idle.blog.changes.isCurrent(false)).toBe(false)
   expect(idle.queries).toBe(0)
 })
@@ -103,7 +103,7 @@ test('poll reports a write that the holder has not published yet', async () => {
   const { reader, id } = await startPair()
   await group.save(writer, id, { status: 'draft' })
   reader.events.length = 0
-  expect(await group.run(reader.blog.changes.poll!())).toBe(true)
+  expect(await group.run(reader.blog.changes.poll())).toBe(true)
   expect(reader.events).toContain(`post ${id}`)
 })
 
