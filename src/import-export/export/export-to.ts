@@ -218,7 +218,7 @@ class ExportRun {
     return (post.status === 'draft' ? await this.#readDraft(post.id, post) : undefined) ?? post
   }
 
-  /** Yields the drafts that have no revision, which earlier releases stored. Call it after all steps. */
+  /** Yields the stored drafts that have no revision. Call it after all steps. */
   async *readUnsavedDrafts(): AsyncGenerator<PostView & ExportedPost> {
     let { posts } = this.#counts
     for (const id of this.#unsavedDrafts) {

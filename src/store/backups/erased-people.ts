@@ -40,7 +40,7 @@ export async function isByErasedPerson(
   )
 }
 
-/** A subscription from an older version has no causal history, and would win over an unsubscribe by its clock alone. */
+/** An exported subscription may lack its causal history, and would then win over an unsubscribe by its clock alone. */
 export function mergeImportedSubscriber(
   known: SubscriberValue,
   imported: SubscriberValue,
