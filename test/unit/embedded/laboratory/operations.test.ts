@@ -132,7 +132,7 @@ test.each([
   async (request, state) => {
     overrideLimits({ labReportMsMax: 400 })
     await startMockNode('dev1', sleeper.pid!, (command) => {
-      if (command !== request) return JSON.stringify({ members: [] })
+      if (command !== request) return JSON.stringify({ members: [], blocked: [] })
       if (state === 'paused') sleeper.kill('SIGSTOP')
       return undefined
     })

@@ -296,7 +296,7 @@ describe('operations', () => {
     expect(text).toContain('ringpost_index_healed{site="blog"} 0')
   })
 
-  test('/metrics exposes counters with a _total suffix and under their deprecated names', async () => {
+  test('/metrics exposes counters with a _total suffix', async () => {
     const app = openTestApp()
     app.blog.siblings = () => ({ largest: 3, merges: 17, refused: 2 })
     for (let time = 0; time < 2; time++) {
@@ -307,7 +307,6 @@ describe('operations', () => {
       ] as const) {
         expect(text).toContain(`# TYPE ringpost_${name}_total counter`)
         expect(text).toContain(`ringpost_${name}_total{site="blog"} ${value}\n`)
-        expect(text).toContain(`ringpost_${name}{site="blog"} ${value}\n`)
       }
     }
   })
