@@ -88,6 +88,6 @@ export async function detectLayout(
   const layout = findLayout(rows)
   if (layout !== undefined) return { ...layout, delimiter }
   throw new SourceError(
-    'No single column of email addresses was found. Name that column “email” and save the file as CSV. Unpack a .zip file first.',
+    'No single column of email addresses was found. Name that column “email” and save the file as CSV in UTF-8. Unpack a .zip file first.',
   )
 }
