@@ -190,7 +190,7 @@ describe('ringpost simulate --scenario', () => {
   test('shrinks and replays a failed assertion exactly, although the module has variables', async () => {
     const file = writeScenario(`let count = 0
       export default {
-        setUp: ({ server }) => server.createPost({ title: 'Post', tags: ['tag'] }),
+        setUp: ({ server }) => server.store.posts.create({ title: 'Post', tags: ['tag'], status: 'published' }),
         operations: { count({ random }) { if (++count === 3) throw new Error(random()) } },
       }`)
     const { failure } = await simulate(
@@ -217,7 +217,7 @@ describe('ringpost simulate --scenario', () => {
 
   test('prints the violation of the shrunk run', async () => {
     const file = writeScenario(
-      "export default { setUp: ({ server }) => server.createPost({ title: 'Post', tags: ['tag'] }), operations: { fail() { throw new Error('no') } } }",
+      "export default { setUp: ({ server }) => server.store.posts.create({ title: 'Post', tags: ['tag'], status: 'published' }), operations: { fail() { throw new Error('no') } } }",
     )
     const args = ['--scenario', file, ...options, '--duration', '5', '--shrink-runs', '2']
     const { stdout } = await ringpost(['simulate', ...args])

@@ -27,6 +27,9 @@ beforeAll(() => {
     'src/import-export/import/html',
     'src/import-export/import/text',
     'src/common',
+    ...['blog', 'collections', 'concurrency', 'encoding', 'time', 'validation'].map(
+      (name) => `src/common/${name}`,
+    ),
     'buckets',
     'buckets/media',
   ])
