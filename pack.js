@@ -31,7 +31,6 @@ const installedDependencies = new Set([
   'highlight.js',
   'temml',
   // Imported by the declarations.
-  'prom-client',
   'zod',
   // Imported by the examples in the docs.
   '@hono/node-server',

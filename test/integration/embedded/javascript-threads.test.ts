@@ -25,7 +25,7 @@ let engine: JavascriptEngine
 
 beforeAll(() => {
   compiled = compileSources([
-    ...['src/embedded/javascript', 'src/common', 'src/common/concurrency', 'src/common/encoding'],
+    ...['src/embedded/javascript', 'src/common', 'src/common/encoding', 'src/common/validation'],
     ...['src/common/adapters/system-clock.ts', 'src/common/adapters/worker-threads.ts'],
   ])
 })
