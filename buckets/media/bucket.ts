@@ -68,6 +68,8 @@ export interface MediaAdded {
   readonly atMs: number
   /** An account, or a token's name. */
   readonly by: string
+  /** Absent in uploads from 0.6.0 and earlier. */
+  readonly isByToken?: true
 }
 
 const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
@@ -79,7 +81,10 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
   contentType: z.string(),
   names: z.array(z.string()),
   shortName: z.string().optional(),
-  added: z.looseObject({ atMs: clockSchema, by: z.string() }).readonly().optional(),
+  added: z
+    .looseObject({ atMs: clockSchema, by: z.string(), isByToken: z.literal(true).exactOptional() })
+    .readonly()
+    .optional(),
   pixels: z.tuple([z.int().positive(), z.int().positive()]).readonly().optional(),
   formerly: z.array(z.string()).optional(),
   deleted: retractableSchema(registerSchema(z.boolean())).optional(),

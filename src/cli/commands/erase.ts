@@ -18,6 +18,7 @@ import { compactNodes } from '../../embedded/index.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { showProgress } from '../../common/terminal/progress.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
+import { reportStoppedTokens } from './token.ts'
 import { reportUnread } from './report-unread.ts'
 import { warnOfDataLoss } from './report-data-loss.ts'
 
@@ -70,6 +71,7 @@ async function erase(
   if (preview.postsLeft > 0)
     terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
   for (const line of formatKeptPosts(preview)) terminal.printStderr(line)
+  await reportStoppedTokens({ blog, terminal }, preview.accounts)
   const siteOption = firstSite === undefined ? '' : ` --site ${environment.site}`
   terminal.printStderr(
     environment.riakNodes === undefined

@@ -33,6 +33,8 @@ export const faults = {
     'use only letters a to z, digits, dots, hyphens and underscores, starting with a letter or a digit (at most {count} characters)',
   ownName: 'this name is reserved; choose another',
   taken: '"{name}" is already taken',
+  formerUser:
+    '"{name}" belonged to a former user: choose another name, or reactivate a closed account',
   unseenRetraction:
     'this was changed or removed after you opened the page; review it and try again',
   passwordShort: 'use at least {count} characters, for example several words',
@@ -40,8 +42,6 @@ export const faults = {
   passwordsDiffer: 'the passwords do not match',
   role: 'This requires the {needed} role. Your role is {role}.',
   draftsOnly: 'Contributors cannot publish or change a published post. Ask an editor to do it.',
-  othersText:
-    'This post belongs to another account. To hand it over to you, an editor must change its byline to your username, “{author}”, and update the post or save the draft (Ctrl+S).',
   unsignedText: 'This post belongs to someone else. Authors can only edit their own posts.',
   discarded:
     'Somebody discarded these changes while you were editing. You can restore them from the history.',

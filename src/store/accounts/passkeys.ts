@@ -1,7 +1,7 @@
 /** Adds, lists and removes the passkeys in an account's value (`buckets/authors/passkeys.ts`). */
 
 import { readRole, type AuthorValue } from '../../../buckets/authors/bucket.ts'
-import { passwordIds, validPasskeys } from '../../../buckets/authors/credentials.ts'
+import { passwordIds, validPasskeys, withGeneration } from '../../../buckets/authors/credentials.ts'
 import {
   mergePasskeys,
   noPasskeys,
@@ -9,8 +9,9 @@ import {
   type PasskeySet,
 } from '../../../buckets/authors/passkeys.ts'
 import { limits } from '../../common/limits.ts'
-import type { Clock } from '../../common/ports.ts'
+import { freshId } from '../../common/encoding/ids.ts'
 import type { Passkeys } from '../blog/account-operations.ts'
+import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'
 import { isRevokedSince, toAuthorView } from './authors.ts'
 
@@ -38,7 +39,7 @@ function withPasskeys(account: AuthorValue, change: Partial<PasskeySet>): Author
   return { ...account, passkeys: mergePasskeys(passkeys, { ...noPasskeys, ...change }) }
 }
 
-export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
+export function openPasskeys(accounts: AccountSource, { clock, random }: StoreCore): Passkeys {
   return {
     list: async (name) =>
       livePasskeys(await accounts.readCurrent(name)).toSorted((a, b) => a.addedAtMs - b.addedAtMs),
@@ -55,12 +56,17 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
     },
 
     async remove(name, id) {
-      // An unknown id is recorded too: the passkey may not have reached this server yet.
-      await accounts.update(name, (account) =>
-        isStored(account, id) || (idPattern.test(id) && !isFull(account))
-          ? withPasskeys(account, { removed: [id] })
-          : account,
-      )
+      await accounts.update(name, (account, writeClock) => {
+        // An unknown id is recorded too: the passkey may not have reached this server yet.
+        const isRecorded = isStored(account, id) || (idPattern.test(id) && !isFull(account))
+        const next = isRecorded ? withPasskeys(account, { removed: [id] }) : account
+        // defence: passkey-removal-ends-sessions
+        return withGeneration(next, {
+          value: freshId(clock, random),
+          clock: writeClock,
+          by: account.name,
+        })
+      })
     },
 
     async use(name, use) {

@@ -103,7 +103,7 @@ export function openMedia(options: StoreCore): StoredMedia {
         return {
           contentType,
           names: [name],
-          added: { atMs: clock.nowMs(), by },
+          added: { atMs: clock.nowMs(), by, ...(input.isByToken === true && { isByToken: true }) },
           pixels: size && [size.width, size.height],
           uploadKeys,
           deleted: restores ? writeDeleted(known, false, by) : undefined,

@@ -29,7 +29,7 @@ import { paginateByIndex } from '../objects/index-pagination.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { isErased } from '../posts/post-source.ts'
-import { withPreviewVersion } from '../posts/preview-links.ts'
+import { withPreviewVersion } from '../posts/post-access.ts'
 import type { CopyState, Dependencies } from './copy-state.ts'
 import type { Replica } from './replica.ts'
 

@@ -10,10 +10,12 @@ import { useAdminMessages } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
 import {
   accountPath,
+  bulkHandoverPath,
   editorPath,
   newPostPath,
   openConflictsPath,
   postsPath,
+  tokensPath,
 } from './common/paths.ts'
 import {
   adminPage,
@@ -21,9 +23,11 @@ import {
   countOpenConflicts,
   countPendingComments,
 } from './common/admin-page.tsx'
+import { attempt } from './common/best-effort.ts'
 import { explainUnsettled } from './common/cluster-notice.ts'
 import { draftName } from './common/post-name.ts'
 import { type Stat, Stats, formatCount } from './common/components.tsx'
+import { hasLostPosts } from './handovers/by-byline.tsx'
 import { activitySection } from './recent-activity.tsx'
 import { readOwnChanges } from './editor/autosave-notices.tsx'
 import { describePause } from './subscribers/delivery.tsx'
@@ -121,19 +125,24 @@ function toStat(name: string, found: BoundedCount | undefined, path: string): re
   return found === undefined ? [] : [{ name, value: formatCount(found), path }]
 }
 
-/** Alerts for administrators: store problems, a full search index, a paused newsletter and an overdue backup. */
+/** Alerts for administrators: store problems, lost access, a full search index, a paused newsletter and an overdue backup. */
 async function readSiteAlerts(context: AdminContext): Promise<readonly Alert[]> {
   const { web, locale } = context
   const { blog, clock } = web
   const messages = locale.admin.dashboard
-  const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
-    blog.backups.exportedAtMs().catch(ignoreStoreError),
-    blog.health(),
-    blog.adminPosts.count('published').catch(ignoreStoreError),
-    blog.authors.list([]).catch(ignoreStoreError),
-    blog.newsletter.read().catch(ignoreStoreError),
-  ])
+  const [backupMs, health, posts, accounts, newsletter, tokens, needsHandovers] = await Promise.all(
+    [
+      blog.backups.exportedAtMs().catch(ignoreStoreError),
+      blog.health(),
+      blog.adminPosts.count('published').catch(ignoreStoreError),
+      blog.authors.list([]).catch(ignoreStoreError),
+      blog.newsletter.read().catch(ignoreStoreError),
+      attempt(context, blog.tokens.list([], { withStopped: true })),
+      attempt(context, hasLostPosts(blog)),
+    ],
+  )
   const pause = newsletter && describePause(newsletter, locale)
+  const stopped = tokens?.filter(({ isStopped }) => isStopped).map(({ name }) => name) ?? []
   const path = '/admin/cluster'
   // If there has been no backup, measure from the creation of the first account.
   const creationTimes = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
@@ -142,6 +151,12 @@ async function readSiteAlerts(context: AdminContext): Promise<readonly Alert[]> 
     ...(health.isSettled && blog.ring.isSteady()
       ? []
       : [{ message: explainUnsettled(context, messages.clusterDegraded), path }]),
+    ...(stopped.length === 0
+      ? []
+      : [
+          { message: messages.tokensStopped, detail: stopped.join(locale.comma), path: tokensPath },
+        ]),
+    ...(needsHandovers === true ? [{ message: messages.lostPosts, path: bulkHandoverPath }] : []),
     ...(web.search?.state().isFull === true
       ? [{ message: messages.searchFull, detail: messages.searchFullAdvice, path }]
       : []),

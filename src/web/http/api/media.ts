@@ -93,12 +93,10 @@ export const mediaEndpoints: readonly Endpoint[] = [
           const message = 'must be one file: a part with a filename, or the body itself'
           throw new InvalidInputError([{ field: 'file', message }])
         }
-        const { file, isNew } = await storeUpload(
-          web.blog.media,
-          upload,
-          caller.name,
-          idempotencyKey(c.req.raw.headers),
-        )
+        const { file, isNew } = await storeUpload(web.blog.media, upload, caller.name, {
+          ...idempotencyKey(c.req.raw.headers),
+          isByToken: true,
+        })
         const headers = { location: web.links.absolute(mediaPath(file)) }
         return { value: toMediaJson(file), status: isNew ? 201 : 200, headers }
       }),

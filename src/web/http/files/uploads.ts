@@ -107,7 +107,7 @@ export async function storeUpload(
   media: Pick<Media, 'put'>,
   { name, bytes }: UploadedFile,
   by: string,
-  options: Pick<Parameters<Media['put']>[0], 'idempotencyKey'> = {},
+  options: Pick<Parameters<Media['put']>[0], 'idempotencyKey' | 'isByToken'> = {},
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
   // defence: file-type-detection

@@ -34,6 +34,7 @@ import { readPostName } from '../common/post-name.ts'
 import { ignoreStoreError } from '../../../../common/errors.ts'
 import { Form } from '../../pages/form.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
+import { renderStoppingTokens } from '../common/token-summary.tsx'
 import { Notice, OwnedPostsLink, UnreadableRecords } from '../common/components.tsx'
 
 const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
@@ -68,6 +69,7 @@ interface FormState {
   readonly found?: ErasurePreview
   /** Whether the confirmation word was missing or wrong. */
   readonly isUnconfirmed?: boolean
+  readonly stoppingTokens?: Child
 }
 
 /** Accepts the confirmation word in the page's language or in English. */
@@ -114,9 +116,11 @@ function Running({ erasure }: { erasure: RunningErasure }): Child {
 function Confirm({
   found,
   isUnconfirmed,
+  stoppingTokens,
 }: {
   found: ErasurePreview
   isUnconfirmed: boolean
+  stoppingTokens: Child
 }): Child {
   const { kind, title, counts, accounts, postsLeft, postsKept, isRepeated } = found
   const locale = useLocale()
@@ -136,6 +140,7 @@ function Confirm({
           accounts: accounts.join(', '),
         })}
       </p>
+      {stoppingTokens}
       {postsLeft === 0 ? null : (
         // A separate form, so that Enter in the field below does not activate this button.
         <Form action={erasingPath}>
@@ -249,7 +254,11 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
           <Submit label={locale.admin.lists.search} does="find" />
         </Form>
       ) : (
-        <Confirm found={found} isUnconfirmed={outcome.isUnconfirmed === true} />
+        <Confirm
+          found={found}
+          isUnconfirmed={outcome.isUnconfirmed === true}
+          stoppingTokens={outcome.stoppingTokens}
+        />
       )}
       <Records records={records} />
     </>
@@ -322,5 +331,9 @@ async function find(
   const isUntitled = target?.kind === 'post' && found.title === ''
   const draft = isUntitled && (await context.web.blog.posts.read(target.id).catch(ignoreStoreError))
   const title = draft ? await readPostName(context, draft) : found.title
-  return show(context, { found: { ...found, title }, isUnconfirmed })
+  const users = await Promise.all(
+    found.accounts.map((name) => context.web.blog.authors.read(name).catch(ignoreStoreError)),
+  )
+  const stoppingTokens = await renderStoppingTokens(context, users)
+  return show(context, { found: { ...found, title }, isUnconfirmed, stoppingTokens })
 }

@@ -6,14 +6,14 @@
  * Changing the password or role, revoking all sessions or closing the account changes the generation. A link therefore
  * works only once, and any such change invalidates it on every server.
  *
- * A link that an administrator creates also names them and the version of their role. Demoting or deactivating them
- * changes that version, and restoring their role does not bring it back.
+ * A link that an administrator creates also names them and the version of their role and access. Demoting,
+ * deactivating or recovering their account changes that version, and nothing brings it back.
  */
 
 import type { AuthorView } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { waitAtMost } from '../../../../common/concurrency/async.ts'
-import { shortHash } from '../../../../common/encoding/ids.ts'
+import { isIdSince, shortHash } from '../../../../common/encoding/ids.ts'
 import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
@@ -42,9 +42,10 @@ interface Invitation {
   readonly issuer?: { readonly name: string; readonly version: string }
 }
 
-/** Includes the account id, because an erased user's name can be reused. */
-const hashRole = ({ account, roleVersion = '' }: AuthorView): string =>
-  shortHash(`${account} ${roleVersion}`)
+/** A link from 0.6.0 has no access id, so that counts only after the first reset. */
+const hashRole = ({ account, roleVersion = '', accessId, accessResets }: AuthorView): string =>
+  // defence: link-ends-with-recovery
+  shortHash(`${account} ${roleVersion}${accessResets.length === 0 ? '' : accessId}`)
 
 async function isIssuerCurrent({ blog }: AppContext, { issuer }: Invitation): Promise<boolean> {
   if (issuer === undefined) return true
@@ -60,6 +61,7 @@ export function isInvitationPending(
   nowMs: number,
 ): boolean {
   const issuer = accounts.find(({ name, role }) => name === invitedBy && role === 'admin')
+  if (issuer?.accessResets.some((id) => isIdSince(id, roleSetAtMs))) return false
   return (issuer?.roleSetAtMs ?? Infinity) <= roleSetAtMs && nowMs <= roleSetAtMs + invitationMs
 }
 

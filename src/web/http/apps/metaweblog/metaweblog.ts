@@ -115,7 +115,9 @@ const getCategories: MethodHandler = async ({ web: { blog, links } }) =>
 const newMediaObject: MethodHandler = async ({ web, holder }, [struct]) => {
   const { name, bits } = validate(z.object({ name: z.string(), bits: z.string() }), struct)
   const sent = { name, bytes: Buffer.from(bits, 'base64') }
-  const { file } = await storeUpload(web.blog.media, sent, holder.name)
+  const { file } = await storeUpload(web.blog.media, sent, holder.name, {
+    isByToken: holder.app === undefined,
+  })
   return { url: web.links.absolute(mediaPath(file)), file: file.name, type: file.contentType }
 }
 
