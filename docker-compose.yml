@@ -190,6 +190,8 @@ services:
       MAIL_RATE: ${MAIL_RATE:-}
       # http://opensearch:9200 with the `search` profile. Empty selects the built-in search.
       RINGPOST_SEARCH_URL: ${RINGPOST_SEARCH_URL:-}
+      # The bearer token for /metrics, which is off without one.
+      RINGPOST_METRICS_TOKEN: ${RINGPOST_METRICS_TOKEN:-}
       LOG_LEVEL: ${LOG_LEVEL:-}
     ports: ['127.0.0.1:3000:3000']
     # Holds the search index and the pages cached for store outages. Both are rebuilt if lost.

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { blogUrlSchema } from '../assembly/startup/environment.ts'
+import { blogUrlSchema, metricsTokenSchema } from '../assembly/startup/environment.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import { createApp as createBlogApp } from '../web/http/app.tsx'
 import { parseArgument } from './arguments.ts'
@@ -22,6 +22,7 @@ const optionsSchema = z.strictObject(
     ),
     trustProxy: z.int().min(0).default(0),
     sharedCacheSeconds: z.int().min(0).default(0),
+    metricsToken: metricsTokenSchema.optional(),
     sendsMail: z.boolean().default(false),
   },
   'must be an object with publicUrl and secret',

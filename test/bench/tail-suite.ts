@@ -20,6 +20,7 @@ import { median, summarise } from './statistics.ts'
 import type { Context, Suite } from './suite.ts'
 import { startWorker } from './worker.ts'
 import { type Writer, createWriters } from './writers.ts'
+import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
 const postsDefault = 20_000
 /** The newest posts, which get the comments. */
@@ -90,7 +91,10 @@ async function prepare(context: Context) {
   cleanUp(folder.remove)
   // The load writes, and `--keep` must give the next run the same store.
   cpSync(await prepareStore(context, count, 'realistic'), folder.path, { recursive: true })
-  const server = await startServe(folder.path, { ...context, env: { TRUST_PROXY: '1' } })
+  const server = await startServe(folder.path, {
+    ...context,
+    env: { TRUST_PROXY: '1', RINGPOST_METRICS_TOKEN: metricsToken },
+  })
   cleanUp(server.stop)
   logProgress('load.tail: waiting for the search index')
   await waitForSearchIndex(server)
@@ -122,7 +126,7 @@ async function type(writer: Writer, url: string): Promise<void> {
 }
 
 async function readUsage({ url, pid }: RunningServer): Promise<Usage> {
-  const metrics = await (await fetch(`${url}/metrics`)).text()
+  const metrics = await (await fetch(`${url}/metrics`, { headers: metricsHeaders })).text()
   const counts = metrics.match(/(?<=^ringpost_riak_request_seconds_count\S* )\d+/gm)
   if (counts === null) throw new Error(`${url}/metrics does not count Riak requests`)
   return {

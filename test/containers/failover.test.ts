@@ -4,6 +4,7 @@ import type { StartedTestContainer } from 'testcontainers'
 import { until } from '../support/program.ts'
 import { checkoutMount, startEngine } from './engine.ts'
 import { createBucketTypes, riakImage, startRealRiak } from './real-riak.ts'
+import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
 const riakName = riakImage ?? 'an embedded node'
 
@@ -15,7 +16,7 @@ async function waitUntilHomeIsCached(url: string, text: string): Promise<void> {
   let last = { misses: '', sinceMs: 0 }
   await until('the home page stays cached', 60_000, async () => {
     expect(await (await fetch(`${url}/`)).text()).toContain(text)
-    const metrics = await (await fetch(`${url}/metrics`)).text()
+    const metrics = await (await fetch(`${url}/metrics`, { headers: metricsHeaders })).text()
     const [misses] = /^ringpost_page_cache_total\{result="miss"\} \d+$/m.exec(metrics)!
     if (misses !== last.misses) last = { misses, sinceMs: performance.now() }
     return performance.now() - last.sinceMs >= stableMs
@@ -90,6 +91,7 @@ describe(`container failover on ${riakName}`, () => {
         HOST: '0.0.0.0',
         SESSION_SECRET: 'thirty-two characters of a secret',
         RINGPOST_DATA: '/tmp/server',
+        RINGPOST_METRICS_TOKEN: metricsToken,
       })
       .withBindMounts([checkoutMount])
       .withCommand([...cli, 'serve'])

@@ -21,6 +21,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import manifest from '../../package.json' with { type: 'json' }
 import { freshFolder, serve, stage, until } from '../support/program.ts'
+import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const [example = '', resolution = ''] = readFileSync(`${root}/docs/library.md`, 'utf8').match(
@@ -209,12 +210,12 @@ test('the example writes to a running server, through its folder or its node', a
 })
 
 test('the commands of the README’s "How it works" print the output shown there', async () => {
-  const server = remember(await serve(env()))
+  const server = remember(await serve({ ...env(), RINGPOST_METRICS_TOKEN: metricsToken }))
   const { RINGPOST_DATA: data, RINGPOST_RIAK_HTTP_PORT: port = '' } = server.env
   run(example.replace("'./data'", JSON.stringify(data)))
   // A sweep would repair the deleted index before the command does. The next one is a minute later.
   await until('the first sweep has finished', 30_000, async () => {
-    const metrics = await (await fetch(`${server.url}/metrics`)).text()
+    const metrics = await (await fetch(`${server.url}/metrics`, { headers: metricsHeaders })).text()
     return /name="repair-changes",outcome="succeeded"} [1-9]/.test(metrics)
   })
   const [section = ''] = /^## How it works$[^]*?^## /m.exec(readFileSync('README.md', 'utf8')) ?? []

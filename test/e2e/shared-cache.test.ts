@@ -141,7 +141,7 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
         (await waitForHit(path, { 'accept-encoding': 'gzip' })).headers['content-encoding'],
       ).toBe('gzip')
       expect((await nginx.send(path, { 'accept-encoding': 'gzip;q=0' })).body).toBe(shared.body)
-      expect((await nginx.send('/metrics')).status).toBe(403)
+      expect((await nginx.send('/metrics')).status).toBe(404)
 
       // Rate limits apply to the client's IP address, whatever the client claims.
       let sent = 0

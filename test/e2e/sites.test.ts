@@ -15,6 +15,7 @@ import {
   type RunningServer,
 } from '../support/program.ts'
 import { writeTemplates } from '../support/template-folder.ts'
+import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
 const password = 'a few good words'
 
@@ -40,6 +41,7 @@ describe('several sites on one server', () => {
   test('a site added at run time has separate content and accounts and survives eviction; unknown hosts get 421', async () => {
     const server = remember(
       await serve({
+        RINGPOST_METRICS_TOKEN: metricsToken,
         ...env(),
         RINGPOST_URL: 'http://first.test',
         TRUST_PROXY: '1',
@@ -112,7 +114,7 @@ describe('several sites on one server', () => {
     for (const name of names) {
       expect((await getWithHost(server, `${name}.test`)).text).toContain(`<title>${name}`)
     }
-    const metrics = await (await fetch(`${server.url}/metrics`)).text()
+    const metrics = await (await fetch(`${server.url}/metrics`, { headers: metricsHeaders })).text()
     expect(metrics).toContain(`\nringpost_sites ${names.length + 2}\n`)
     expect(metrics).toContain(`\nringpost_sites_awake ${activeSitesMax + 1}\n`)
     expect((await getWithHost(server, 'garden.test', '/posts/roses')).text).toContain('The garden')

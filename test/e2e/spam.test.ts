@@ -8,6 +8,7 @@ import { discardWord, rightKey, spamAuthor, startAkismet } from '../support/mock
 import { createToken, freePort, runToEnd, serve, stage, until } from '../support/program.ts'
 import type { RunningServer } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
+import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
 interface CreatedResource {
   readonly id: string
@@ -20,6 +21,7 @@ describe('spam filtering', () => {
   const start = async (port: number, more: Record<string, string> = {}): Promise<RunningServer> =>
     remember(
       await serve({
+        RINGPOST_METRICS_TOKEN: metricsToken,
         ...env(),
         AKISMET_KEY: rightKey,
         AKISMET_URL: `http://127.0.0.1:${port}`,
@@ -56,7 +58,7 @@ describe('spam filtering', () => {
     akismet.callsOf(name).map(({ fields }) => fields['comment_content'] ?? '')
 
   const metric = async (server: RunningServer, name: string): Promise<number | undefined> => {
-    const text = await (await fetch(`${server.url}/metrics`)).text()
+    const text = await (await fetch(`${server.url}/metrics`, { headers: metricsHeaders })).text()
     const found = new RegExp(`^${name}(?:\\{[^}]*\\})? (\\S+)$`, 'm').exec(text)?.[1]
     return found === undefined ? undefined : Number(found)
   }

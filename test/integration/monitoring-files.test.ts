@@ -8,6 +8,7 @@ import { alertRules, dashboard, dashboardQueries } from '../support/monitoring-f
 import { searchOn } from '../support/open-search.ts'
 import { freshFolder } from '../support/program.ts'
 import { openTestApp } from '../support/test-app.ts'
+import { metricsHeaders } from '../support/metrics-token.ts'
 
 const ruleTests = 'cluster/prometheus/alerts.test.yml'
 const read = (path: string): string => readFileSync(path, 'utf8')
@@ -45,7 +46,7 @@ test.each(alertRules)('$alert is tested and links to its runbook section', (rule
 
 test('the server exposes every metric that the rules and the dashboard use', async () => {
   const app = openTestApp({ search: ({ blog, clock }) => searchOn(blog, { clock }) })
-  const text = await (await app.get('/metrics')).text()
+  const text = await (await app.get('/metrics', metricsHeaders)).text()
   const exposed = [...text.matchAll(/^# TYPE (\w+) (\w+)$/gm)].flatMap(([, name = '', type]) =>
     type === 'histogram' ? [`${name}_bucket`, `${name}_count`, `${name}_sum`] : [name],
   )

@@ -15,6 +15,7 @@ import { alertRules, dashboardQueries, rulesPath } from '../support/monitoring-f
 import { blogOn } from '../support/open-blog.ts'
 import { freePort, freshFolder, serve, stage, until } from '../support/program.ts'
 import { connectTo } from './connection.ts'
+import { metricsToken } from '../support/metrics-token.ts'
 
 const minuteMs = 60_000
 const sandbox = stage('alerts')
@@ -29,7 +30,13 @@ async function startPrometheus(targets: readonly string[]) {
   const config = {
     global: { scrape_interval: '5s', evaluation_interval: '5s' },
     rule_files: [rulesPath],
-    scrape_configs: [{ job_name: 'ringpost', static_configs: [{ targets }] }],
+    scrape_configs: [
+      {
+        job_name: 'ringpost',
+        authorization: { credentials: metricsToken },
+        static_configs: [{ targets }],
+      },
+    ],
   }
   writeFileSync(join(folder.path, 'prometheus.yml'), JSON.stringify(config))
   const child = spawn(
@@ -112,6 +119,7 @@ test(
     const smtpPort = await freePort()
     const server = sandbox.remember(
       await serve({
+        RINGPOST_METRICS_TOKEN: metricsToken,
         RINGPOST_DATA: join(sandbox.path(), 'server'),
         RIAK_NODES: nodes.join(','),
         SESSION_SECRET: 'a session secret for the alert test',

@@ -197,7 +197,7 @@ function readingTests(getFixture: () => BlogFixture): void {
       const listed = JSON.parse(await fetchPage(server, '/api/tags/riak')) as { posts: unknown[] }
       expect(listed.posts.length).toBeGreaterThan(0)
       expect((await fetch(`${server.url}/readyz`)).status).toBe(200)
-      expect(await fetchPage(server, '/metrics')).toContain('ringpost_')
+      expect((await fetch(`${server.url}/metrics`)).status).toBe(404)
     }
   })
 

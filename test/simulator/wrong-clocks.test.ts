@@ -36,7 +36,8 @@ test('a server whose clock is ahead sends no scheduled post early, and reports i
   expect(cluster.emails).toEqual([])
   expect(findState()).toBe('paused')
   expect(warnings.filter((event) => event.includes('clock is ahead of'))).toHaveLength(1)
-  expect(await (await b.fetch('/metrics')).text()).toMatch(
+  const headers = { authorization: 'Bearer simulated' }
+  expect(await (await b.fetch('/metrics', { headers })).text()).toMatch(
     /^ringpost_clock_skew_seconds 259\d{3}\b/m,
   )
   cluster.skewClock(b, 0)

@@ -11,6 +11,7 @@ import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { fakeClock, type FakeClock } from './fake-clock.ts'
+import { metricsToken } from './metrics-token.ts'
 
 export interface QueryBlog {
   readonly app: BlogApp
@@ -44,7 +45,12 @@ export async function openQueryBlog(other?: QueryBlog): Promise<QueryBlog> {
   })
   const { token } = await blog.tokens.create({ name: 'robot', scope: 'write' })
   const auth = { authorization: `Bearer ${token}` }
-  const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
+  const config = {
+    publicUrl: 'https://blog.example',
+    trustProxy: 0,
+    secret: 'a secret of tests',
+    metricsToken,
+  }
   const app = createApp({ blog, clock, log: recordingLog(), config })
   const list: QueryBlog['list'] = async (
     query,

@@ -5,6 +5,7 @@ import { blogOn, memoryRiak } from '../support/open-blog.ts'
 import { searchOn } from '../support/open-search.ts'
 import { realClock } from '../support/real-clock.ts'
 import { apiLines } from './api.ts'
+import { metricsHeaders, metricsToken } from '../support/metrics-token.ts'
 
 export interface HttpLines {
   readonly addresses: readonly string[]
@@ -16,10 +17,15 @@ export async function httpLines(): Promise<HttpLines> {
   const [clock, log] = [realClock(), { write: () => undefined }]
   const blog = await blogOn(memoryRiak(clock), { clock })
   const search = searchOn(blog)
-  const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
+  const config = {
+    publicUrl: 'https://blog.example',
+    trustProxy: 0,
+    secret: 'a secret of tests',
+    metricsToken,
+  }
   const app = createApp({ blog, clock, log, search, config })
   const described = await app.request('/api/openapi.json')
-  const measured = await app.request('/metrics')
+  const measured = await app.request('/metrics', { headers: metricsHeaders })
   const lines = {
     addresses: addressLines(app.routes),
     api: apiLines((await described.json()) as Parameters<typeof apiLines>[0]),

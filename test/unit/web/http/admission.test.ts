@@ -8,6 +8,7 @@ import { limits } from '../../../../src/common/limits.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { openQueryBlog } from '../../../support/query-blog.ts'
 import { fakeClock } from '../../../support/fake-clock.ts'
+import { metricsHeaders } from '../../../support/metrics-token.ts'
 
 const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve))
 
@@ -142,9 +143,10 @@ describe('an overloaded server', () => {
 
   test('still serves probes, cached pages, the admin and writes', async () => {
     const { request, auth } = await overload()
-    for (const path of ['/healthz', '/metrics', '/archive', '/admin/login']) {
+    for (const path of ['/healthz', '/archive', '/admin/login']) {
       expect((await request(path)).status, path).toBe(200)
     }
+    expect((await request('/metrics')).status).toBe(401)
     const headers = { ...auth, 'content-type': 'application/json' }
     const body = JSON.stringify({ title: 'New' })
     expect((await request('/api/posts', { method: 'POST', headers, body })).status).toBe(201)
@@ -161,7 +163,7 @@ describe('an overloaded server', () => {
     }
     expect(api.headers.get('access-control-allow-origin')).toBe('*')
     expect(await api.json()).toMatchObject({ code: 'BLOG_OVERLOADED' })
-    const metrics = await (await request('/metrics')).text()
+    const metrics = await (await request('/metrics', { headers: metricsHeaders })).text()
     expect(metrics).toContain('ringpost_http_shed_total{result="stale"} 1')
     expect(metrics).toContain('ringpost_http_shed_total{result="rejected"} 2')
   })

@@ -6,6 +6,7 @@ import { limits } from '../../../../src/common/limits.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import type { PostPageJson } from '../../../../src/web/http/api/post-schemas.ts'
+import { metricsHeaders } from '../../../support/metrics-token.ts'
 
 async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
   const app = openTestApp(options)
@@ -270,7 +271,7 @@ describe('operations', () => {
     const app = await openSample()
     await app.get('/')
     await app.get('/')
-    const text = await (await app.get('/metrics')).text()
+    const text = await (await app.get('/metrics', metricsHeaders)).text()
     expect(text).toContain('ringpost_page_cache_total{result="hit"} 1')
     expect(text).toContain('ringpost_page_cache_total{result="miss"} 1')
     expect(text).toMatch(
@@ -280,7 +281,7 @@ describe('operations', () => {
 
   test('/metrics reports index verification results once they exist', async () => {
     const app = openTestApp()
-    const before = await (await app.get('/metrics')).text()
+    const before = await (await app.get('/metrics', metricsHeaders)).text()
     expect(before).not.toMatch(/^ringpost_index_/m)
     app.blog.kept = {
       isRunning: false,
@@ -289,7 +290,7 @@ describe('operations', () => {
       differences: 0,
       healed: 0,
     }
-    const text = await (await app.get('/metrics')).text()
+    const text = await (await app.get('/metrics', metricsHeaders)).text()
     expect(text).toContain('ringpost_index_verified_timestamp_seconds{site="blog"} 1764000000.5')
     expect(text).toContain('ringpost_index_verify_seconds{site="blog"} 1.5')
     expect(text).toContain('ringpost_index_differences{site="blog"} 0')
@@ -300,7 +301,7 @@ describe('operations', () => {
     const app = openTestApp()
     app.blog.siblings = () => ({ largest: 3, merges: 17, refused: 2 })
     for (let time = 0; time < 2; time++) {
-      const text = await (await app.get('/metrics')).text()
+      const text = await (await app.get('/metrics', metricsHeaders)).text()
       for (const [name, value] of [
         ['sibling_merges', 17],
         ['siblings_refused', 2],

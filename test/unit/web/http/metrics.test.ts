@@ -14,17 +14,48 @@ import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { patientClock } from '../../../support/patient-clock.ts'
 import { testSecret } from '../../../support/test-app.ts'
 import { fakeClock } from '../../../support/fake-clock.ts'
+import { metricsHeaders, metricsToken } from '../../../support/metrics-token.ts'
 
 async function openServer(riak: RiakKv = memoryRiak(), isSingleNode = true) {
   const [clock, log] = [fakeClock(), recordingLog()]
   const storeClock = { ...patientClock(), nowMs: clock.nowMs, monotonicMs: clock.monotonicMs }
   const blog = await blogOn(riak, { clock: storeClock, isSingleNode })
-  const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: testSecret }
+  const config = {
+    publicUrl: 'https://blog.example',
+    trustProxy: 0,
+    secret: testSecret,
+    metricsToken,
+  }
   const app = createApp({ blog, clock, log, config })
   onTestFinished(() => app.close())
-  const scrape = async (): Promise<string> => (await app.request('/metrics')).text()
+  const scrape = async (): Promise<string> =>
+    (await app.request('/metrics', { headers: metricsHeaders })).text()
   return { app, blog, clock, log, scrape, metrics: app.parts.metrics }
 }
+
+test.each([
+  {},
+  { authorization: 'Bearer ' },
+  { authorization: `Bearer ${metricsToken}x` },
+  { authorization: `Basic ${metricsToken}` },
+])('rejects a scrape with the headers %j', async (headers) => {
+  const { app } = await openServer()
+  const response = await app.request('/metrics', { headers })
+  expect(response.status).toBe(401)
+  expect(response.headers.get('www-authenticate')).toBe('Bearer realm="metrics"')
+  expect(await response.text()).not.toContain('ringpost_build_info')
+})
+
+test('/metrics is not found while no token is configured, also during an outage', async () => {
+  const riak = memoryRiak()
+  const { blog, clock, log } = await openServer(riak)
+  const config = { publicUrl: 'https://blog.example', secret: testSecret, trustProxy: 0 }
+  const app = createApp({ blog, clock, log, config })
+  onTestFinished(() => app.close())
+  riak.setHealth(0, 3)
+  for (const headers of [{}, metricsHeaders])
+    expect((await app.request('/metrics', { headers })).status).toBe(404)
+})
 
 test('an idle server counts an outage, and a scrape sends no Riak request', async () => {
   const riak = memoryRiak()

@@ -5,6 +5,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { commentBurstMax, previewBurstMax } from '../../../../src/web/http/request/sender.ts'
 import { scriptedCheck, type ScriptedCheck } from '../../../support/spam-checks.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
+import { metricsHeaders } from '../../../support/metrics-token.ts'
 
 let check: ScriptedCheck
 let app: TestApp
@@ -141,7 +142,7 @@ test('/metrics reports spam verdicts and durations', async () => {
   await post(comment)
   check.verdict = { kind: 'unknown', reason: 'Akismet is away' }
   await post({ ...comment, body: 'two' })
-  const metrics = await (await app.get('/metrics')).text()
+  const metrics = await (await app.get('/metrics', metricsHeaders)).text()
   expect(metrics).toContain('ringpost_spam_checks_total{site="blog",said="ham"} 1')
   expect(metrics).toContain('ringpost_spam_checks_total{site="blog",said="unknown"} 1')
   expect(metrics).toContain('ringpost_spam_check_seconds_count 2')

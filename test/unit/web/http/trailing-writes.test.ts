@@ -14,7 +14,7 @@ test('derived writes that outlast a save evict the home page, and the next reque
   const server = await group.start({ blog })
   const readHomeAndCountMisses = async (): Promise<number> => {
     expect(await server.read('/')).toContain('Boats')
-    const metrics = await server.read('/metrics')
+    const metrics = await server.app.parts.metrics.show()
     return Number(/^ringpost_page_cache_total\{result="miss"\} (\d+)$/m.exec(metrics)?.[1])
   }
   await group.run(blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' }))

@@ -9,7 +9,8 @@ import type { AppContext } from '../../context/app-context.ts'
 import { extendTimeout, type Env } from '../../request/env.ts'
 import { WebError } from '../../request/problem.ts'
 import { throwTruncatedBody } from '../../request/read-body.ts'
-import { bearerToken, requireGrant, requireToken, uploadGrants } from './permissions.ts'
+import { requireGrant, requireToken, uploadGrants } from './permissions.ts'
+import { bearerToken } from '../../request/headers.ts'
 
 /** If a body exceeds the post form's size limit, its token must appear within this many bytes of the start. */
 const tokenWithinBytes = 16_384

@@ -15,7 +15,8 @@ import { appPaths } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { readForm } from '../../request/read-body.ts'
 import { AppError, reply, withJsonErrors, type Handler } from '../common/app-error.ts'
-import { bearerToken, requireToken, getGrants } from '../common/permissions.ts'
+import { requireToken, getGrants } from '../common/permissions.ts'
+import { bearerToken } from '../../request/headers.ts'
 
 type Form = ReadonlyMap<string, string>
 

@@ -8,6 +8,7 @@ import { cheapPasswords } from '../../../../../src/testing/simulator/world/cheap
 import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { patientClock } from '../../../../support/patient-clock.ts'
 import { seededRandom } from '../../../../../src/testing/simulator/world/seeded-random.ts'
+import { metricsHeaders, metricsToken } from '../../../../support/metrics-token.ts'
 
 const secret = 'the secret of this server'
 const password = 'a good long password'
@@ -31,6 +32,7 @@ async function twoSites() {
     publicUrl: `https://${name}.example`,
     trustProxy: 1,
     secret: signingSecret,
+    metricsToken,
   })
   const firstApp = createApp({ blog: first, clock, log, config: createConfig('blog', secret) })
   const config = createConfig('garden', siteSecret(secret, 'garden'))
@@ -134,11 +136,11 @@ describe('site isolation', () => {
     const { garden, firstApp, gardenApp } = await twoSites()
     await fill(garden, 'Other.')
     await read(gardenApp, '/posts/hello')
-    expect((await read(gardenApp, '/metrics')).status).toBe(404)
+    expect((await read(gardenApp, '/metrics', metricsHeaders)).status).toBe(404)
     expect((await read(gardenApp, '/admin/sites')).status).toBe(404)
     const misses = async (): Promise<string | undefined> =>
       /^ringpost_page_cache_total\{result="miss"\} (\d+)$/m.exec(
-        (await read(firstApp, '/metrics')).text,
+        (await read(firstApp, '/metrics', metricsHeaders)).text,
       )?.[1]
     const before = await misses()
     expect(Number(before)).toBeGreaterThan(0)

@@ -11,6 +11,7 @@ import {
 import { searchOn } from '../../../../support/open-search.ts'
 import { until } from '../../../../support/program.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
+import { metricsHeaders } from '../../../../support/metrics-token.ts'
 
 const stops: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -337,7 +338,7 @@ test('/metrics reports the search index state', async () => {
   const fixture = setUp()
   await fixture.publish('Otter', 'river')
   await startSearch(fixture)
-  const text = await (await fixture.get('/metrics')).text()
+  const text = await (await fixture.get('/metrics', metricsHeaders)).text()
   expect(text).toMatch(/ringpost_search_posts\{site="[^"]+"\} 1/)
   expect(text).toMatch(/ringpost_search_ready\{site="[^"]+"\} 1/)
 })

@@ -23,6 +23,7 @@ import { until } from '../../../../support/program.ts'
 import { rounds } from '../../../../support/rounds.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { parseXml } from '../../../../support/xml.ts'
+import { metricsHeaders } from '../../../../support/metrics-token.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const cases = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
@@ -239,7 +240,7 @@ describe('XSS payloads in machine-readable output', () => {
   test('do not reach the metrics', async () => {
     const { app } = await hostileApp()
     for (const payload of payloads) await app.get(`/${encodeURIComponent(payload)}`)
-    expect(await (await app.get('/metrics')).text()).not.toMatch(/pwned/i)
+    expect(await (await app.get('/metrics', metricsHeaders)).text()).not.toMatch(/pwned/i)
   })
 })
 
