@@ -20,7 +20,7 @@ import { createLruCache } from '../../../common/concurrency/promise-cache.ts'
 import type { CommentInput, CommentView } from '../../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { cookieOptions, readCookie } from '../request/cookies.ts'
+import { cookieOptions, readCookie, usesHttps } from '../request/cookies.ts'
 import type { Env } from '../request/env.ts'
 import { verifySignature, createSignature } from '../request/security.ts'
 import type { EditableComment, CommentOutcome, VisitorState } from './comment-section.tsx'
@@ -133,6 +133,7 @@ export function createSenders(): Senders {
  */
 export function redirectToPost(
   web: AppContext,
+  c: Context<Env>,
   path: string,
   to: string,
   own: readonly OwnComment[] | undefined,
@@ -141,7 +142,7 @@ export function redirectToPost(
   if (own !== undefined) {
     const cookie = ownCommentsCookie(own, {
       path,
-      isHttps: web.links.isHttps,
+      isHttps: usesHttps(c.req.raw, web.links),
       nowMs: web.clock.nowMs(),
       secret: web.config.secret,
     })
@@ -164,13 +165,13 @@ export function acknowledgeComment(
   accepted: { readonly comment: CommentView; readonly isOwn: boolean } | undefined,
 ): Response {
   const to = redirectAfterComment(accepted?.comment)
-  if (accepted?.isOwn !== true) return redirectToPost(web, path, to, undefined)
+  if (accepted?.isOwn !== true) return redirectToPost(web, c, path, to, undefined)
   const nowMs = web.clock.nowMs()
   const { id, createdAt } = accepted.comment
   const untilMs = editableUntilMs(createdAt, nowMs)
   const others = readOwnComments(c.req.header('cookie'), nowMs, web.config.secret)
   const own = [...others.filter((entry) => entry.id !== id), { id, untilMs }]
-  return redirectToPost(web, path, to, own)
+  return redirectToPost(web, c, path, to, own)
 }
 
 const outcomes: readonly CommentOutcome[] = ['held', 'shown', 'deleted']

@@ -9,6 +9,24 @@ export interface CookieScope {
   readonly isHttps: boolean
 }
 
+/**
+ * Whether the browser uses HTTPS, even if the public URL does not say so. The headers need no trusted proxy: a client
+ * that forges one only makes its own cookies stricter.
+ */
+export function usesHttps(
+  { url, headers }: Request,
+  links: { readonly isHttps: boolean },
+): boolean {
+  if (links.isHttps) return true
+  const claims = [url, headers.get('origin'), headers.get('x-forwarded-proto')]
+  // defence: https-behind-proxy
+  return (
+    claims.some((claim) => /^https\b/i.test(claim ?? '')) ||
+    // A GET request has no `Origin`, but browsers send such a cookie only over HTTPS.
+    /(?:^|;\s*)__Host-ringpost_/.test(headers.get('cookie') ?? '')
+  )
+}
+
 /** Scripts cannot read such a cookie, and browsers omit it from cross-site form posts. */
 export function cookieOptions({ path, seconds, isHttps }: CookieScope): CookieOptions {
   // defence: session-cookie-by-https

@@ -139,7 +139,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
     if (edited === undefined) {
       return await web.pages.privately(c, editGonePage(web, path, submitted.body))
     }
-    return redirectToPost(web, path, redirectAfterComment(edited), undefined)
+    return redirectToPost(web, c, path, redirectAfterComment(edited), undefined)
   } catch (error) {
     if (error instanceof InvalidInputError)
       return redisplay(422, { errors: localiseCommentErrors(error, locale) })
@@ -151,7 +151,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
 async function remove({ web, path, own, comment }: Edit): Promise<Response> {
   await web.blog.comments.moderate(comment.id, 'deleted', systemActors.author)
   const others = own.filter(({ id }) => id !== comment.id)
-  return redirectToPost(web, path, '?comment=deleted#comment-notice', others)
+  return redirectToPost(web, c, path, '?comment=deleted#comment-notice', others)
 }
 
 /** @returns the editable comment, or an error response if this visitor cannot edit it. */
