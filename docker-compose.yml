@@ -178,7 +178,7 @@ services:
       RINGPOST_URL: ${RINGPOST_URL:-http://127.0.0.1:3000}
       RINGPOST_SITE: ${RINGPOST_SITE:-blog}
       # Without a proxy that forwards client IP addresses, all visitors share Docker's address and one rate limit.
-      TRUST_PROXY: ${TRUST_PROXY:-0}
+      TRUST_PROXY: ${TRUST_PROXY:-}
       # Without a key every comment waits for a moderator (http://127.0.0.1:3000/admin/comments).
       AKISMET_KEY: ${AKISMET_KEY:-}
       AKISMET_MODE: ${AKISMET_MODE:-act}

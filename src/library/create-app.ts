@@ -20,7 +20,7 @@ const optionsSchema = z.strictObject(
       (value) => (typeof value === 'string' || value instanceof Uint8Array) && value.length > 0,
       `must be ${secretAdvice}`,
     ),
-    trustProxy: z.int().min(0).default(0),
+    trustProxy: z.int().min(0).optional(),
     sharedCacheSeconds: z.int().min(0).default(0),
     metricsToken: metricsTokenSchema.optional(),
     sendsMail: z.boolean().default(false),

@@ -142,7 +142,7 @@ function assessFolder({ dataFolder }: Environment, folder: DataFolder | undefine
   return findings.length === 0 ? [ok(`data folder ${dataFolder}`)] : findings
 }
 
-function assessPublicUrl({ url, host, trustProxy }: Environment): Findings {
+function assessPublicUrl({ url, host, trustProxy = 0 }: Environment): Findings {
   const findings: Finding[] = []
   const isLocal = isLoopback(host)
   if (url === undefined) {
@@ -164,7 +164,7 @@ function assessPublicUrl({ url, host, trustProxy }: Environment): Findings {
   if (isLocal && trustProxy === 0 && url?.startsWith('https:') === true) {
     findings.push(
       note(
-        'RINGPOST_URL is https, so a proxy is in front, but TRUST_PROXY is 0: all visitors share one rate limit',
+        'RINGPOST_URL is https, so a proxy is in front, but TRUST_PROXY does not count it: all visitors share the rate limits for comments and signups',
         'TRUST_PROXY=1 (the number of proxies), if each sets X-Forwarded-For',
       ),
     )

@@ -102,7 +102,7 @@ test('the Compose defaults are valid when only SESSION_SECRET is set', () => {
     sessionSecret: secret,
     akismetKey: undefined,
     akismetMode: 'act',
-    trustProxy: 0,
+    trustProxy: undefined,
     url: 'http://127.0.0.1:3000',
   })
 })
