@@ -15,6 +15,7 @@ import type {
 } from '@simplewebauthn/server'
 import { z } from 'zod'
 
+import { shortHash } from '../../../../common/encoding/ids.ts'
 import { tryParseJson } from '../../../../common/encoding/json.ts'
 import type { AuthorView, Passkey } from '../../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
@@ -66,17 +67,31 @@ export function requestOptions(web: AppContext): PublicKeyCredentialRequestOptio
   }
 }
 
-/** Requests a discoverable credential: the authenticator stores the username and returns it at sign-in. */
+/**
+ * An authenticator keeps one passkey per host name and handle, so the handle identifies the blog too. The account's
+ * creation time tells it from a blog that had this URL before. A handle has at most 64 bytes: 40 + 1 + 22 fit.
+ */
+function userHandle({ links }: AppContext, { name, account }: SignedIn): string {
+  // defence: passkey-handle-per-blog
+  return toBase64Url(`${name} ${shortHash(`${links.publicUrl} ${account.createdAt}`)}`)
+}
+
+/** Ignores the blog's part, which an older passkey lacks, and which differs after a move to another path. */
+const parseUsername = (handle: string): string => fromBase64Url(handle).replace(/ .*/s, '')
+
+/** Requests a discoverable credential: the authenticator stores the user handle and returns it at sign-in. */
 export function creationOptions(
   web: AppContext,
   signedIn: SignedIn,
   known: readonly Passkey[],
 ): PublicKeyCredentialCreationOptionsJSON {
-  const { name, displayName } = signedIn
+  const { basePath } = web.links
+  // The browser lists the passkeys of all blogs on the host by this name.
+  const name = basePath === '' ? signedIn.name : `${signedIn.name} (${basePath})`
   return {
     challenge: newChallenge(web, registrationPurpose(signedIn)),
     rp: { id: hostname(web), name: web.layoutCache.cached().settings.title },
-    user: { id: toBase64Url(name), name, displayName },
+    user: { id: userHandle(web, signedIn), name, displayName: signedIn.displayName },
     pubKeyCredParams: algorithms.map((alg) => ({ type: 'public-key', alg })),
     excludeCredentials: known.map(({ id }) => ({ type: 'public-key', id })),
     authenticatorSelection: {
@@ -162,7 +177,7 @@ export async function verifyAssertion(
 ): Promise<AuthorView | undefined> {
   const credential = assertion.safeParse(tryParseJson(json)).data
   if (credential === undefined) return undefined
-  const name = fromBase64Url(credential.response.userHandle)
+  const name = parseUsername(credential.response.userHandle)
   const passkey = (await web.blog.passkeys.list(name)).find(({ id }) => id === credential.id)
   if (passkey === undefined) return undefined
   const { verifyAuthenticationResponse } = await import('@simplewebauthn/server')
