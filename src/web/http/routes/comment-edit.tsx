@@ -148,7 +148,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
   }
 }
 
-async function remove({ web, path, own, comment }: Edit): Promise<Response> {
+async function remove({ web, c, path, own, comment }: Edit): Promise<Response> {
   await web.blog.comments.moderate(comment.id, 'deleted', systemActors.author)
   const others = own.filter(({ id }) => id !== comment.id)
   return redirectToPost(web, c, path, '?comment=deleted#comment-notice', others)

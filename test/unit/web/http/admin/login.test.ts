@@ -92,6 +92,27 @@ describe('signing in', () => {
     expect(findSetCookie(await signIn(), 'ringpost_session')).toMatch(/SameSite=Lax$/)
   })
 
+  test.each([{ origin: 'https://blog.example' }, { 'x-forwarded-proto': 'https, http' }])(
+    'sets and deletes Secure cookies for %j while the public URL is plain HTTP',
+    async (headers) => {
+      app = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
+      app.blog.addAccount('ana', 'admin')
+      const plain = toCookieHeader(findSetCookie(await signIn(), 'ringpost_session'))
+      expect((await app.get('/admin', { ...headers, ...plain })).status).toBe(200)
+      const response = await signIn({}, { ...headers, ...plain })
+      const cookies = response.headers.getSetCookie()
+      expect(cookies.filter((cookie) => cookie.includes('; Secure'))).toHaveLength(3)
+      // The cookie alone shows that the browser uses HTTPS.
+      const session = toCookieHeader(findSetCookie(response, sessionName))
+      const signedOut = await app.form(
+        '/admin/logout',
+        {},
+        { 'sec-fetch-site': 'same-origin', ...session },
+      )
+      expect(findSetCookie(signedOut, sessionName)).toMatch(/=; Max-Age=0;.*; Secure/)
+    },
+  )
+
   test('never redirects to another site', async () => {
     for (const next of ['//evil.example', '/\\evil.example', 'https:evil.example', '/%2f%2fevil']) {
       const response = await signIn({ next })
