@@ -229,3 +229,37 @@ describe('account enumeration', () => {
     }
   })
 })
+
+describe('sign-in through a proxy that is not configured', () => {
+  async function attempt(peer: string, forwarded: string, password: string): Promise<number> {
+    const request = new Request('https://blog.example/admin/login', {
+      method: 'POST',
+      headers: { ...sameOrigin, ...at(forwarded) },
+      body: new URLSearchParams({ name: 'ana', password }),
+    })
+    return (await app.fetch(request, { incoming: { socket: { remoteAddress: peer } } })).status
+  }
+
+  test.each([
+    ['127.0.0.1', {}, 303],
+    ['::1', {}, 303],
+    ['::ffff:127.0.0.1', {}, 303],
+    ['10.0.0.1', {}, 429],
+    ['127.0.0.1', { trustProxy: 0 }, 429],
+  ])(
+    'from %s with %j gives the owner %i after a stranger’s guesses',
+    async (peer, options, status) => {
+      app = openTestApp(options)
+      app.blog.addAccount('ana', 'admin')
+      for (let n = 0; n < loginTries; n++) await attempt(peer, `10.1.1.${n}, 192.0.2.7`, 'a guess')
+      expect(await attempt(peer, '192.0.2.7', testPassword)).toBe(429)
+      expect(await attempt(peer, '198.51.100.20', testPassword)).toBe(status)
+    },
+  )
+
+  test('still limits a username if the addresses are forged', async () => {
+    app = openTestApp()
+    for (let n = 0; n < loginNameBurst; n++) await attempt('127.0.0.1', `192.0.2.${n}`, 'a guess')
+    expect(await attempt('127.0.0.1', '198.51.100.20', 'a guess')).toBe(429)
+  })
+})
