@@ -112,7 +112,8 @@ test('Riak requests are timed, and their errors are counted by code', async () =
 
 test('health checks and admin requests are not counted as pages', async () => {
   const { app, scrape } = await openServer()
-  for (const path of ['/healthz', '/readyz', '/metrics', '/admin']) await app.request(path)
+  for (const path of ['/healthz', '/readyz', '/metrics', '/admin'])
+    await app.request(path, { headers: metricsHeaders })
   const text = await scrape()
   expect(text).toContain('_count{kind="probe",method="GET",status="200"} 3')
   expect(text).toContain('kind="admin"')
