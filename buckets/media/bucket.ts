@@ -42,7 +42,9 @@ export interface MediaValue {
   /** Bytes of every chunk but the last. */
   readonly chunkBytes: number
   readonly contentType: string
-  /** File names it was uploaded under, sorted. */
+  /** Raised by an upload that restores the deleted file, whose names replace those of lower generations. Absent means 0. */
+  readonly generation?: number | undefined
+  /** File names it was uploaded under in this generation, sorted. */
   readonly names: readonly string[]
   /** The file name in its short URL (`urls.ts`). Absent if it has only a long URL. */
   readonly shortName?: string | undefined
@@ -77,6 +79,7 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
   chunkCount: z.int().nonnegative(),
   chunkBytes: z.int().positive(),
   contentType: z.string(),
+  generation: z.int().positive().optional(),
   names: z.array(z.string()),
   shortName: z.string().optional(),
   added: z.looseObject({ atMs: clockSchema, by: z.string() }).readonly().optional(),
@@ -98,11 +101,11 @@ function layoutKey(value: Layout): string {
   return [value.hash, value.byteLength, value.chunkCount, value.chunkBytes].join(' ')
 }
 
-/** Merges file metadata, keeping all names and the time of the first upload. */
-export const mergeMedia: Merge<MediaValue> = struct<MediaValue, keyof Layout>(
+const mergeFields = struct<MediaValue, keyof Layout>(
   {
     schema: same,
     contentType: largerString,
+    generation: optional(Math.max),
     names: stringSet,
     // Both names resolve to the file, so either will do.
     shortName: optional((a, b) => (a <= b ? a : b)),
@@ -114,6 +117,17 @@ export const mergeMedia: Merge<MediaValue> = struct<MediaValue, keyof Layout>(
   },
   mergeLayouts,
 )
+
+/** Merges file metadata, keeping the names of the latest generation and the time of the first upload. */
+export const mergeMedia: Merge<MediaValue> = (a, b) =>
+  mergeFields(dropReplacedNames(a, b), dropReplacedNames(b, a))
+
+function dropReplacedNames(value: MediaValue, other: MediaValue): MediaValue {
+  // defence: deleted-file-names
+  if ((value.generation ?? 0) < (other.generation ?? 0))
+    return { ...value, names: [], shortName: undefined }
+  return value
+}
 
 export const libraryField = 'added_bin'
 

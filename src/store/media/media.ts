@@ -100,8 +100,11 @@ export function openMedia(options: StoreCore): StoredMedia {
             `${name} was uploaded before, and may have been deleted on nodes that are down or recovering; upload it again later`,
           )
         }
+        const generation = restores ? (known?.generation ?? 0) + 1 : known?.generation
         return {
           contentType,
+          // A retry or an import may carry the name under which the file was deleted.
+          generation: mustRestore ? generation : undefined,
           names: [name],
           added: { atMs: clock.nowMs(), by },
           pixels: size && [size.width, size.height],

@@ -20,7 +20,7 @@ import { readShortNameHolder } from './short-names.ts'
 
 export type FileMetadata = Pick<
   MediaValue,
-  'contentType' | 'names' | 'added' | 'pixels' | 'uploadKeys' | 'deleted'
+  'contentType' | 'generation' | 'names' | 'added' | 'pixels' | 'uploadKeys' | 'deleted'
 >
 
 export interface Stored {
@@ -29,7 +29,7 @@ export interface Stored {
   readonly isWritten: boolean
 }
 
-/** @param shorten - called if the file has no short name yet. */
+/** @param shorten - called if the file has no short name yet, or starts a new generation of names. */
 export async function storeFile(
   options: StoreCore,
   bytes: Uint8Array,
@@ -43,7 +43,10 @@ export async function storeFile(
   // A file that has left no trace counts as new, so that a first upload stays available.
   const mayBeDeleted =
     mayBeStale && (known !== undefined || (await readShortNameHolder(options, hash)) === hash)
-  const { contentType, names, added, pixels, uploadKeys, deleted } = describe(known, mayBeDeleted)
+  const { contentType, generation, names, added, pixels, uploadKeys, deleted } = describe(
+    known,
+    mayBeDeleted,
+  )
   const defaultChunkBytes = limits.mediaChunkBytesMax
   const byteLength = bytes.length
   const { chunkCount, chunkBytes } = known ?? {
@@ -57,7 +60,8 @@ export async function storeFile(
       return putChunk(objects, `${hash}/${chunk}`, part)
     })
   }
-  const shortName = known?.shortName ?? (await shorten(hash))
+  const isRenamed = (generation ?? 0) > (known?.generation ?? 0)
+  const shortName = (isRenamed ? undefined : known?.shortName) ?? (await shorten(hash))
   const { value, isWritten } = await objects.mergeInto(mediaBucket, hash, {
     schema: 1,
     hash,
@@ -65,6 +69,7 @@ export async function storeFile(
     chunkCount,
     chunkBytes,
     contentType,
+    ...(generation === undefined ? {} : { generation }),
     names,
     ...(shortName === undefined ? {} : { shortName }),
     ...(added === undefined ? {} : { added }),

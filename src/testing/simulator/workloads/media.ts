@@ -1,4 +1,4 @@
-/** Deleting uploads while others upload the same bytes. */
+/** Deleting uploads while others upload the same bytes under another name. */
 
 import { z } from 'zod'
 
@@ -18,8 +18,8 @@ interface UploadedFile extends z.infer<typeof fileSchema> {
 const contentOf = (name: string): string => `%PDF-1.4\n${name}\n%%EOF\n`
 
 export const media: Workload = defineWorkload(weights, async ({ client, token }) => {
-  const upload = (name: string, idempotencyKey: string) => ({
-    to: `POST /api/media?name=${name}`,
+  const upload = (name: string, idempotencyKey: string, prefix = '') => ({
+    to: `POST /api/media?name=${prefix}${name}`,
     headers: { ...token, 'idempotency-key': idempotencyKey },
     file: contentOf(name),
   })
@@ -47,7 +47,7 @@ export const media: Workload = defineWorkload(weights, async ({ client, token })
         remaining.shift()
         const { name, history } = file
         const write = history.add(actor.label, { restores: ['file is served'] })
-        await actor.send(write, upload(name, actor.word))
+        await actor.send(write, upload(name, actor.word, 'renamed-'))
       },
       async retryFirstUpload(actor) {
         const { name, history } = actor.choose.one(files)
@@ -56,9 +56,20 @@ export const media: Workload = defineWorkload(weights, async ({ client, token })
     },
     async check(observer) {
       for (const file of files) {
-        const isServed = (await observer.find(file.url))?.text === contentOf(file.name)
+        const response = await observer.find(file.url)
+        const isServed = response?.text === contentOf(file.name)
         observer.requireSameEverywhere('an upload', file.name, String(isServed))
         observer.report.requireAspect(file, 'file is served', isServed)
+        const deletion = file.history
+          .retractions('file is served')
+          .find((write) => write.isAcknowledged)
+        if (!isServed || deletion === undefined) continue
+        observer.report.require(
+          response.headers.get('content-disposition')?.includes('renamed-') === true,
+          'retraction',
+          'a deleted file does not return under its name',
+          `${deletion.label} deleted ${file.name}, which is served under that name again.`,
+        )
       }
     },
   }

@@ -10,10 +10,10 @@ import { findHtmlErrors } from '../../../../support/validate-html.ts'
 let app: TestApp
 let file: { hash: string; url: string }
 
-async function upload(key: string): Promise<Response> {
+async function upload(key: string, name = 'dot.png'): Promise<Response> {
   const headers = { authorization: 'Bearer W', 'idempotency-key': key }
   const request = { method: 'POST', headers, body: png as BodyInit }
-  return app.fetch(new Request('https://blog.example/api/media?name=dot.png', request))
+  return app.fetch(new Request(`https://blog.example/api/media?name=${name}`, request))
 }
 
 beforeEach(async () => {
@@ -72,6 +72,20 @@ describe('DELETE /api/media/{name}', () => {
     await app.blog.backups.restoreMedia(exported!, png)
     expect(await fileStatus()).toBe(404)
     expect((await upload('second')).status).toBe(201)
+    expect(await fileStatus()).toBe(200)
+  })
+
+  test('forgets the name, which no retry, import or older export brings back', async () => {
+    const [exported] = await exportFiles()
+    await remove()
+    const { url } = (await (await upload('second', 'spot.png')).json()) as typeof file
+    expect(url).toMatch(/^\/media\/spot-/)
+    await upload('first')
+    const imported = { name: 'dot.png', contentType: 'image/png', by: systemActors.importer }
+    await app.blog.media.put({ ...imported, bytes: png })
+    await app.blog.backups.restoreMedia(exported!, png)
+    expect((await app.get(url)).headers.get('content-disposition')).toContain('spot.png')
+    expect(JSON.stringify(await exportFiles())).not.toContain('dot')
     expect(await fileStatus()).toBe(200)
   })
 
