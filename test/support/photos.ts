@@ -111,7 +111,7 @@ export function gifWithMetadata(gif: Buffer, tableBytes: number): Buffer {
   ])
 }
 
-const box = (name: string, ...bodies: Buffer[]): Buffer => {
+export const box = (name: string, ...bodies: Buffer[]): Buffer => {
   const body = Buffer.concat(bodies)
   return Buffer.concat([u32(body.length + 8), latin1(name), body])
 }

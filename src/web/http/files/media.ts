@@ -1,7 +1,7 @@
 /**
  * Serves uploads at `/media/NAME-DIGITS.jpg` and `/media/HASH/NAME`. Both URLs are content-addressed and immutable.
  *
- * Private metadata is stripped from photos and videos as they are sent (`metadata/strip-metadata.ts`).
+ * Private metadata is stripped from photos, videos and audio as they are sent (`metadata/strip-metadata.ts`).
  *
  * A range request reads only the chunks it needs. The first chunk is read before the headers are sent, so a store
  * outage produces a 503. A later failure closes the connection, so that no cache stores a truncated file.
@@ -10,6 +10,7 @@
 import { ReadableStream } from 'node:stream/web'
 import type { Context, Hono } from 'hono'
 
+import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { parseMediaId, shortNamePattern } from '../../../../buckets/media/urls.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { isHash } from '../../../common/encoding/ids.ts'
@@ -63,8 +64,9 @@ export function parseByteRange(
 const inlineTypes =
   /^(?:image\/(?:png|jpeg|gif|webp|avif|bmp|svg\+xml|x-icon)|audio\/|video\/|application\/pdf$|text\/plain)/
 
-/** The suffix invalidates responses that were cached under the bare hash, before metadata was stripped. */
-const mediaEtag = (mediaId: string): string => `${mediaId}-2`
+/** The suffix invalidates responses that were cached before this type's metadata was stripped. */
+const mediaEtag = (mediaId: string, path: string): string =>
+  `${mediaId}-${/^audio|webm$/.test(contentTypeFromName(path) ?? '') ? 3 : 2}`
 
 /**
  * Headers for a file whose content never changes.
@@ -96,8 +98,9 @@ export function routeMedia(
 
   /** @param name - the download file name. Defaults to the uploaded name. */
   const serve = async (c: Context<Env>, mediaId: string, name?: string): Promise<Response> => {
-    const headers = { ...immutableHeaders(mediaEtag(mediaId)), 'accept-ranges': 'bytes' }
-    if (matchesIfNoneMatch(c.req.header('if-none-match'), [mediaEtag(mediaId)])) {
+    const tag = mediaEtag(mediaId, c.req.path)
+    const headers = { ...immutableHeaders(tag), 'accept-ranges': 'bytes' }
+    if (matchesIfNoneMatch(c.req.header('if-none-match'), [tag])) {
       await requireNotDeleted(web.blog.media, mediaId)
       return new Response(null, { status: 304, headers })
     }
@@ -105,9 +108,7 @@ export function routeMedia(
     const { byteLength } = file
     const isHead = c.req.method === 'HEAD'
     const requested = { range: c.req.header('range'), ifRange: c.req.header('if-range') }
-    const range = isHead
-      ? ({ kind: 'whole' } as const)
-      : parseByteRange(requested, byteLength, mediaEtag(mediaId))
+    const range = isHead ? ({ kind: 'whole' } as const) : parseByteRange(requested, byteLength, tag)
     if (range.kind === 'beyond') {
       throw new WebError('BLOG_BAD_RANGE', '', { 'content-range': `bytes */${byteLength}` })
     }

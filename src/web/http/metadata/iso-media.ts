@@ -1,5 +1,5 @@
 /**
- * AVIF, HEIC and MP4 consist of nested boxes, each with a length and a type.
+ * AVIF, HEIC, MP4 and M4A consist of nested boxes, each with a length and a type.
  *
  *     ftyp  meta{ iinf: item list   iloc: item locations   idat: inline item data }  mdat: other data
  *           moov{ udta: location and camera  meta  trak{ udta  meta } }              uuid: XMP
@@ -9,6 +9,7 @@
  * Source: ISO 14496-12 §4.2, §8.10, §8.11; ISO 23008-12 §A.2.1 (Exif in an item).
  */
 
+import { isLocationTag } from './location-tags.ts'
 import { patch, type FileWindow, type Patch } from './patch.ts'
 import { buildOrientationTiff } from './tiff.ts'
 
@@ -47,18 +48,58 @@ function stripBox({ name, at, body, end }: Box): readonly Patch[] {
 }
 
 /** @throws Error if the metadata cannot be located. */
-export async function* isoPatches(file: FileWindow): AsyncGenerator<Patch> {
+export async function* isoPatches(file: FileWindow, isAudio: boolean): AsyncGenerator<Patch> {
   for await (const box of readBoxes(file, 0, file.byteLength)) {
     if (strippedBoxes.has(box.name)) yield* stripBox(box)
     else if (box.name === 'meta') yield* itemPatches(file, box)
-    else if (box.name === 'moov') yield* moviePatches(file, box)
+    else if (box.name === 'moov') yield* moviePatches(file, box, isAudio)
   }
 }
 
-async function* moviePatches(file: FileWindow, movie: Box): AsyncGenerator<Patch> {
+async function* moviePatches(
+  file: FileWindow,
+  movie: Box,
+  keepsTags: boolean,
+): AsyncGenerator<Patch> {
   for await (const box of readBoxes(file, movie.body, movie.end)) {
-    if (strippedBoxes.has(box.name) || box.name === 'meta') yield* stripBox(box)
-    else if (box.name === 'trak') yield* moviePatches(file, box)
+    if (keepsTags && box.name === 'udta') yield* userDataPatches(file, box.body, box.end)
+    else if (strippedBoxes.has(box.name) || box.name === 'meta') yield* stripBox(box)
+    else if (box.name === 'trak') yield* moviePatches(file, box, false)
+  }
+}
+
+/** Keeps only chapters and iTunes tags: `udta{ chpl meta{ hdlr ilst } }`. */
+async function* userDataPatches(
+  file: FileWindow,
+  from: number,
+  end: number,
+): AsyncGenerator<Patch> {
+  for await (const box of readBoxes(file, from, end)) {
+    if (box.name === 'meta') {
+      // QuickTime omits the version and flags.
+      const hasVersion = (await file.read(box.body, 4)).every((byte) => byte === 0)
+      for await (const child of readBoxes(file, box.body + (hasVersion ? 4 : 0), box.end)) {
+        if (child.name === 'ilst') yield* tagPatches(file, child)
+        else if (child.name !== 'hdlr') yield* stripBox(child)
+      }
+    } else if (box.name !== 'chpl') yield* stripBox(box)
+  }
+}
+
+async function* tagPatches(file: FileWindow, list: Box): AsyncGenerator<Patch> {
+  for await (const tag of readBoxes(file, list.body, list.end)) {
+    // A free-form tag has its name before its data. A numbered one refers to the `keys` box, which is stripped.
+    const start = await file.read(
+      tag.body,
+      tag.name === '----' ? Math.min(tag.end - tag.body, 256) : 0,
+    )
+    const [freeName = ''] = start.toString('latin1').split('data\0', 1)
+    if (
+      !/^[ -\xff]{4}$/.test(tag.name) ||
+      tag.name === 'uuid' ||
+      isLocationTag(tag.name + freeName)
+    )
+      yield* stripBox(tag)
   }
 }
 

@@ -1,4 +1,4 @@
-/** Served images and videos keep their content and lose their private metadata. */
+/** Served images, videos and audio keep their content and lose their private metadata. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -16,6 +16,15 @@ import {
   webpWithMetadata,
 } from '../../../support/photos.ts'
 import { openTestApp } from '../../../support/test-app.ts'
+import {
+  m4aRecording,
+  mp3Recording,
+  oggRecording,
+  position,
+  samples,
+  title,
+  webmRecording,
+} from '../../../support/recordings.ts'
 
 const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1')
 const jpegData = 'data \xff\0 and \xff\xd3 more'
@@ -117,5 +126,42 @@ describe('metadata stripping', () => {
     expect((await get({ 'if-none-match': tag })).status).toBe(304)
     const hash = /[0-9a-f]{64}/.exec(tag)?.[0] ?? ''
     expect((await get({ 'if-none-match': `"${hash}"` })).status).toBe(200)
+  })
+})
+
+describe('a served recording', () => {
+  const opus = oggRecording(1, 'OpusTags')
+
+  test.each([
+    ['M4A', m4aRecording()],
+    ['MP3 with ID3v2.2', mp3Recording(2)],
+    ['MP3 with ID3v2.3', mp3Recording(3)],
+    ['MP3 with ID3v2.4', mp3Recording(4)],
+    ['Ogg Opus', opus],
+    ['Ogg Vorbis with the position on two pages', oggRecording(1, '\x03vorbis', 217)],
+    ['chained Ogg', Buffer.concat([opus, oggRecording(2, 'OpusTags')])],
+    ['WebM', webmRecording()],
+  ])('keeps its title and loses its position, also in ranges: %s', async (_what, bytes) => {
+    const get = await stored(bytes)
+    const whole = await readText(await get())
+    for (const part of position.split('+').slice(1)) expect(whole).not.toContain(part)
+    for (const kept of [title, samples]) expect(whole).toContain(kept)
+    let joined = ''
+    for (let at = 0; at < bytes.length; at += 23)
+      joined += await readText(await get({ range: `bytes=${at}-${at + 22}` }))
+    expect(joined).toBe(whole)
+  })
+
+  test('has a new checksum on a changed Ogg page', async () => {
+    const served = Buffer.from(await (await (await stored(opus))()).arrayBuffer())
+    expect(served.readUInt32LE(served.indexOf('OggS', 1) + 22)).toBe(0x99037d2e)
+  })
+
+  test('does not accept the ETag that it had with its position', async () => {
+    const app = openTestApp()
+    const input = { bytes: opus, name: 'a.ogg', contentType: 'audio/ogg', by: 'ann' }
+    const { hash } = (await app.blog.media.put(input)).file
+    const response = await app.get(`/media/${hash}/a.ogg`, { 'if-none-match': `"${hash}-2"` })
+    expect(response.status).toBe(200)
   })
 })
