@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { blogUrlSchema } from '../assembly/startup/environment.ts'
+import { blogUrlSchema, metricsTokenSchema } from '../assembly/startup/environment.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import { createApp as createBlogApp } from '../web/http/app.tsx'
 import { parseArgument } from './arguments.ts'
@@ -20,8 +20,9 @@ const optionsSchema = z.strictObject(
       (value) => (typeof value === 'string' || value instanceof Uint8Array) && value.length > 0,
       `must be ${secretAdvice}`,
     ),
-    trustProxy: z.int().min(0).default(0),
+    trustProxy: z.int().min(0).optional(),
     sharedCacheSeconds: z.int().min(0).default(0),
+    metricsToken: metricsTokenSchema.optional(),
     sendsMail: z.boolean().default(false),
   },
   'must be an object with publicUrl and secret',
