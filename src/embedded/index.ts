@@ -3,7 +3,7 @@
  * Riak client.
  *
  *     const node = await startNode({ machine, dataFolder, pbPort: 0, sync: true, … })
- *     // any Riak client on node.pb
+ *     // a Riak client on node.pb, which proves that it knows node.control.secret
  *     await node.stop()
  *
  * Every CLI command imports this file, so the node implementation is loaded lazily.
@@ -45,6 +45,7 @@ export {
   runAdminCommand,
   javascriptOption,
   nodeSettings,
+  openOption,
   syncOption,
   type NodeOptions,
   type SyncOption,

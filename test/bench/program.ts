@@ -142,7 +142,7 @@ export async function startNode(
   options: { readonly profileFolder?: string | undefined } = {},
 ): Promise<Node> {
   const started = startProgram({
-    args: ['riak', 'start', '--storage-sync', 'off'],
+    args: ['riak', 'start', '--riak-open', '--storage-sync', 'off'],
     env: { RINGPOST_DATA: dataFolder, RINGPOST_PB_PORT: '0', RINGPOST_RIAK_HTTP_PORT: '0' },
     ...options,
   })
@@ -166,7 +166,7 @@ export async function startServe(
   } = {},
 ): Promise<RunningServer> {
   const started = startProgram({
-    args: ['serve', '--storage-sync', options.sync === true ? 'on' : 'off'],
+    args: ['serve', '--riak-open', '--storage-sync', options.sync === true ? 'on' : 'off'],
     env: {
       RINGPOST_DATA: dataFolder,
       PORT: '0',

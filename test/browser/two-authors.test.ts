@@ -35,7 +35,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
   let headers: Record<string, string>
 
   async function startNode(): Promise<void> {
-    node = run(['riak', 'start', '--base-port', String(base)], {
+    node = run(['riak', 'start', '--riak-open', '--base-port', String(base)], {
       RINGPOST_DATA: join(folder.path, 'node'),
     })
     await until('the node is up', 60_000, () => node.stdout().includes(`127.0.0.1:${base + 17}`))

@@ -57,7 +57,7 @@ describe(`container failover on ${riakName}`, () => {
       const riak =
         riakImage === undefined
           ? await container
-              .withCommand([...cli, 'riak', 'start', '--data', '/data'])
+              .withCommand([...cli, 'riak', 'start', '--riak-open', '--data', '/data'])
               .withBindMounts([checkoutMount, { source: volume, target: '/data', mode: 'rw' }])
               .withWaitStrategy(Wait.forLogMessage(/8087/))
               .start()

@@ -34,7 +34,7 @@ beforeAll(async () => {
   commands = createMockCommands(folder.path)
   addEmbeddedAdmin(commands)
   const base = await freeBasePort()
-  node = run(['riak', 'start', '--base-port', String(base)], data)
+  node = run(['riak', 'start', '--riak-open', '--base-port', String(base)], data)
   await until('the node is up', 60_000, () => node.stdout().includes(`127.0.0.1:${base + 17}`))
 })
 

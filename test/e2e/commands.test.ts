@@ -395,7 +395,7 @@ describe('ringpost', () => {
       await serve({
         RIAK_NODES: `127.0.0.1:${base + 17}`,
         SESSION_SECRET: 'thirty-two characters of a secret',
-        RINGPOST_DATA: join(path(), 'other'),
+        RINGPOST_DATA: join(path(), 'data/blog'),
       }),
     )
     expect((await fetch(server.url)).status).toBe(200)

@@ -26,6 +26,7 @@ import {
   residentPeakMb,
   riakAdmin,
   runToEnd,
+  openNode,
   serve,
   until,
   type RunningServer,
@@ -94,7 +95,7 @@ describe('server under expensive jobs and malformed input', () => {
   beforeAll(async () => {
     console.log(`hostile seed ${seed}: repeat it with HOSTILE_SEED=${seed}`)
     folder = freshFolder('hostile-riak')
-    server = await serve({ RINGPOST_DATA: join(folder.path, 'data') })
+    server = await serve({ RINGPOST_DATA: join(folder.path, 'data') }, openNode)
     httpPort = Number(server.env['RINGPOST_RIAK_HTTP_PORT'])
     const token = await createToken(server.env)
     await createPost(server.url, token, { title: 'A post', body: 'Its text.' })

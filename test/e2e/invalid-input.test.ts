@@ -7,6 +7,7 @@ import {
   createToken,
   freshFolder,
   residentMb,
+  openNode,
   serve,
   until,
   type RunningServer,
@@ -26,7 +27,7 @@ describe('invalid input', () => {
   let postId: string
   beforeAll(async () => {
     folder = freshFolder('hostile')
-    server = await serve({ RINGPOST_DATA: join(folder.path, 'data') })
+    server = await serve({ RINGPOST_DATA: join(folder.path, 'data') }, openNode)
     const token = await createToken(server.env)
     headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
     postId = (await createPost(server.url, token, { title: 'A post', body: 'Its text.' })).id

@@ -20,7 +20,7 @@ import { marked } from 'marked'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import manifest from '../../package.json' with { type: 'json' }
-import { freshFolder, serve, stage, until } from '../support/program.ts'
+import { freshFolder, openNode, serve, stage, until } from '../support/program.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const [example = '', resolution = ''] = readFileSync(`${root}/docs/library.md`, 'utf8').match(
@@ -196,8 +196,8 @@ test('the Hono site passes a strict type check and its partition test', () => {
   runNode('node_modules/vitest/vitest.mjs', 'run', '--root', 'site')
 }, 180_000)
 
-test('the example writes to a running server, through its folder or its node', async () => {
-  const server = remember(await serve(env()))
+test('the example writes to a running server, through its folder or its open node', async () => {
+  const server = remember(await serve(env(), openNode))
   const [, node] = /^Riak +(\S+)/m.exec(server.output()) ?? []
   for (const options of [{ data: server.env['RINGPOST_DATA'] }, { nodes: [node] }])
     run(example.replace("{ data: './data' }", JSON.stringify(options)))

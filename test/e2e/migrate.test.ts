@@ -14,7 +14,7 @@ import { dumpStore } from '../support/dump-store.ts'
 import { fillErasable, word } from '../support/erasable-blog.ts'
 import { FormBrowser } from '../support/form-browser.ts'
 import { blogOn } from '../support/open-blog.ts'
-import { createPost, run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { createPost, run, runToEnd, openNode, serve, stage, until } from '../support/program.ts'
 import { connect } from '../support/riak-client.ts'
 import { fillRichBlog } from '../support/rich-blog.ts'
 import { findObjectsContaining } from '../support/stored-bytes.ts'
@@ -78,7 +78,7 @@ test('migrates two sites despite a kill; passwords, passkeys, tokens and unsubsc
   const { nodes } = await startTarget()
   const target = await connect(nodes.split(','))
   const command = ['migrate', '--to', nodes]
-  const old = remember(await serve({ ...env(), ...shared }))
+  const old = remember(await serve({ ...env(), ...shared }, openNode))
   const source = await connect([`127.0.0.1:${old.pbPort}`])
   const { blog, id } = await fillErasable(source)
   await fillRichBlog(blog)

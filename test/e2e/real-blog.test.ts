@@ -15,6 +15,7 @@ import {
   residentPeakMb,
   run,
   runToEnd,
+  openNode,
   serve,
   until,
   type RunningServer,
@@ -50,7 +51,7 @@ describe.runIf(hasCorpus && isFullRun)('the Node.js blog', () => {
       `created ${files.length}, updated 0, unchanged 0, failed 0`,
     )
     expect(peak()).toBeLessThan(400)
-    server = await serve(env)
+    server = await serve(env, openNode)
   })
   afterAll(async () => {
     await server.kill('SIGINT')

@@ -141,7 +141,7 @@ describe('runbook commands on an embedded node', () => {
     commands = createMockCommands(folder.path)
     addEmbeddedAdmin(commands)
     const base = await freeBasePort()
-    node = run(['riak', 'start', '--base-port', String(base)], env)
+    node = run(['riak', 'start', '--riak-open', '--base-port', String(base)], env)
     await until('the node is up', 60_000, () => node.stdout().includes(`127.0.0.1:${base + 17}`))
   })
   afterAll(async () => {

@@ -13,6 +13,7 @@ import {
   freePort,
   run,
   runToEnd,
+  openNode,
   serve,
   stage,
   until,
@@ -39,7 +40,7 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
         SESSION_SECRET: sessionSecret,
         TRUST_PROXY: '1',
       }
-      const first = fixture.remember(await serve({ ...env, ...fixture.env() }))
+      const first = fixture.remember(await serve({ ...env, ...fixture.env() }, openNode))
       const token = await createToken(first.env, 'admin')
       const post = await createPost(first.url, token, { title: 'Boats', tags: ['sea'] })
       // If the second server learned of this post later, it would evict the page that it needs during the outage.

@@ -9,6 +9,7 @@ import { connect } from '../support/riak-client.ts'
 import {
   createToken,
   runToEnd,
+  openNode,
   serve,
   stage,
   until,
@@ -39,12 +40,15 @@ describe('several sites on one server', () => {
 
   test('a site added at run time has separate content and accounts and survives eviction; unknown hosts get 421', async () => {
     const server = remember(
-      await serve({
-        ...env(),
-        RINGPOST_URL: 'http://first.test',
-        TRUST_PROXY: '1',
-        RINGPOST_TEMPLATES: writeTemplates({ 'footer.liquid': 'Acme Ltd' }),
-      }),
+      await serve(
+        {
+          ...env(),
+          RINGPOST_URL: 'http://first.test',
+          TRUST_PROXY: '1',
+          RINGPOST_TEMPLATES: writeTemplates({ 'footer.liquid': 'Acme Ltd' }),
+        },
+        openNode,
+      ),
     )
     const runCommand = async (args: readonly string[], input = ''): Promise<string> => {
       const { code, output } = await runToEnd(args, server.env, { input })

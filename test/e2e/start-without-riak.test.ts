@@ -6,6 +6,7 @@ import {
   createPost,
   createToken,
   freePort,
+  openNode,
   serve,
   serveUnready,
   stage,
@@ -24,7 +25,7 @@ describe('`ringpost serve` with unreachable RIAK_NODES', () => {
   })
 
   test('serves stale pages from an earlier run, fails /readyz and recovers when Riak returns', async () => {
-    const store = remember(await serve(env()))
+    const store = remember(await serve(env(), openNode))
     const token = await createToken(store.env)
     const body = 'A lamp. '.repeat(200)
     await createPost(store.url, token, { title: 'Read in the dark', body })
@@ -55,7 +56,7 @@ describe('`ringpost serve` with unreachable RIAK_NODES', () => {
     const ready = await fetch(`${offlineServer.url}/readyz`)
     expect([ready.status, await ready.json()]).toMatchObject([503, { status: 'store away' }])
 
-    remember(await serve({ ...store.env, ...env() }))
+    remember(await serve({ ...store.env, ...env() }, openNode))
     await until('the front page is fresh', 60_000, async () => {
       const latest = await fetch(offlineServer.url)
       return latest.status === 200 && latest.headers.get('ringpost-stale') === null

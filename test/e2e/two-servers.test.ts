@@ -5,6 +5,7 @@ import { connect } from '../support/riak-client.ts'
 import {
   createPost,
   createToken,
+  openNode,
   serve,
   stage,
   until,
@@ -20,7 +21,7 @@ describe.runIf(isFullRun)('two `ringpost serve` on one node', () => {
   const { path, env, remember } = stage('two')
 
   test(`${staleSaveCount} stale saves from each server all reach the history and converge with at most 10 siblings`, async () => {
-    const first = await serve(env())
+    const first = await serve(env(), openNode)
     remember(first)
     const second = await serve({
       RIAK_NODES: `127.0.0.1:${first.pbPort}`,

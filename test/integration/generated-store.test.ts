@@ -35,6 +35,7 @@ async function startNode(): Promise<{ readonly folder: string; readonly node: Ru
     machine,
     dataFolder: folder,
     pbPort: 0,
+    isOpen: true,
     sync: false,
     javascript: false,
     ...as,

@@ -47,6 +47,7 @@ describe(`an import of ${posts} posts with three comments each`, () => {
       machine,
       dataFolder: folder,
       pbPort: 0,
+      isOpen: true,
       sync: false,
       javascript: false,
       lifetime: 'command',

@@ -31,7 +31,7 @@ export async function startLocalNode(): Promise<LocalNode> {
   const address = `127.0.0.1:${basePort + 17}`
   const log = join(folder.path, 'log')
   const start =
-    `node bin/ringpost.js riak start --data ${data} --base-port ${basePort} ` +
+    `node bin/ringpost.js riak start --riak-open --data ${data} --base-port ${basePort} ` +
     `</dev/null >>${log} 2>&1 & echo $! >${pidFile}`
   const stop = `kill -KILL "$(cat ${pidFile})"`
   const end = async (): Promise<void> => {

@@ -15,9 +15,10 @@ import {
   type NodeFile,
   type RunningNode,
 } from '../../embedded/index.ts'
+import type { Endpoint } from '../../riak/client/connection.ts'
 import type { Environment } from '../startup/environment.ts'
 import type { Machine } from '../startup/machine.ts'
-import { connectTo, formatNodeAddress } from './connect.ts'
+import { connectTo, formatNodeAddress, toEndpoint } from './connect.ts'
 import { blogTenant } from './tenant.ts'
 
 /** The `program` in the node file of an open store. */
@@ -49,10 +50,10 @@ export interface FolderRequest {
 export interface FolderNode {
   /** The node at the time of opening: one that was started for this request, or the file of somebody else's. */
   readonly initial: RunningNode | NodeFile
-  /** The node's `host:port`, updated in place by `findPort`. */
+  /** The node's `host:port`, updated in place by `findEndpoint`. */
   readonly addresses: readonly string[]
-  /** The node's current port. If a transferable node has stopped, this process takes over. */
-  readonly findPort: () => Promise<number>
+  /** The node's current port and secret. If a transferable node has stopped, this process takes over. */
+  readonly findEndpoint: () => Promise<Endpoint>
   /** Stops the node if it was started for this request. Idempotent. */
   close(): Promise<void>
 }
@@ -83,17 +84,17 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
   const { dataFolder } = request.environment
   let node = await findOrStartNode(request)
   const addresses = [formatNodeAddress(node)]
-  let finding: Promise<number> | undefined
+  let finding: Promise<Endpoint> | undefined
   let isClosed = false
   /** Stays true if a restarted server gets the lock before this process does. */
   let mayTakeOver = false
 
-  async function findAgain(): Promise<number> {
-    if (isOwnNode(node)) return node.pb.port
+  async function findAgain(): Promise<Endpoint> {
+    if (isOwnNode(node)) return toEndpoint(node)
     mayTakeOver ||= isTransferable(node)
     // A busy server would fail the probe, and be reported as stopped.
     const isUnchanged = (await readNodeFile(dataFolder))?.control.secret === node.control.secret
-    if (isUnchanged && !mayTakeOver) return node.pb.port
+    if (isUnchanged && !mayTakeOver) return toEndpoint(node)
     const owner = `${node.program} (process ${node.pid})`
     node = await findOrStartNode(toTakeover(request), () => {
       if (isClosed) throw new CommandError('the store is closed')
@@ -109,13 +110,13 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
       request.terminal.printStderr(
         `Took over the embedded node from ${owner}. It now listens on ${addresses[0]}.`,
       )
-    return node.pb.port
+    return toEndpoint(node)
   }
 
   return {
     initial: node,
     addresses,
-    findPort: () => (finding ??= findAgain().finally(() => (finding = undefined))),
+    findEndpoint: () => (finding ??= findAgain().finally(() => (finding = undefined))),
     async close() {
       isClosed = true
       await Promise.allSettled([finding])

@@ -2,21 +2,24 @@
 
 import { limits } from '../../common/limits.ts'
 import { listStoredSites } from '../../import-export/migrate/source.ts'
+import { formatAddress } from '../../riak/addresses.ts'
 import { connectRiak } from '../../riak/client/connect-riak.ts'
+import type { Endpoint } from '../../riak/client/connection.ts'
 import { scryptPasswords } from '../../common/adapters/scrypt-passwords.ts'
 import type { SystemPorts } from '../../common/adapters/system-ports.ts'
 import { openBlog } from '../../store/open-blog.ts'
 
-/**
- * @param node - `host:port`.
- * @throws StoreError
- */
-export async function resetSites(node: string, { clock, random, log }: SystemPorts): Promise<void> {
+/** @throws StoreError */
+export async function resetSites(
+  node: Endpoint,
+  { clock, random, log }: SystemPorts,
+): Promise<void> {
   const ports = { clock, random, log }
   const passwords = scryptPasswords(random)
   const riak = await connectRiak({
     ...ports,
-    nodes: [node],
+    nodes: [formatAddress(node)],
+    findEndpoint: () => Promise.resolve(node),
     minTimeoutMs: limits.embeddedTimeoutMs,
   })
   try {

@@ -1,6 +1,6 @@
 /** `ringpost migrate --to HOST:PORT,…`: opens both stores and runs one pass. */
 
-import { connect } from '../../assembly/store/connect.ts'
+import { connect, findLocalSecret } from '../../assembly/store/connect.ts'
 import { readTargetLogin } from '../startup/target-login.ts'
 import { sleep } from '../../common/concurrency/async.ts'
 import { StoreError } from '../../common/errors.ts'
@@ -83,7 +83,11 @@ async function connectTarget(
 ): Promise<RiakKv> {
   const login = readTargetLogin(environment)
   try {
-    return await connect(machine, nodes, { login, home: getClusterRequirements(environment.site) })
+    return await connect(machine, nodes, {
+      login,
+      findEndpoint: findLocalSecret(environment.dataFolder),
+      home: getClusterRequirements(environment.site),
+    })
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     throw new CommandError(

@@ -2,10 +2,11 @@
  * Runs an embedded Riak node in this process: opens the disk, sets up the tenant, starts the listeners and writes the
  * node file that other commands use for discovery.
  *
- *     <RINGPOST_DATA>/riak/node.json          process ID and ports (0600)
+ *     <RINGPOST_DATA>/riak/node.json          process ID, ports and secret (0600)
  *     <RINGPOST_DATA>/riak/dev1/leveldb/      stored data, locked to one process by LevelDB
  *
- * The node file exists only while the node accepts requests.
+ * The node file exists only while the node accepts requests. Each start generates a new secret, which clients need on
+ * every port but the peers', where they need the cookie.
  */
 
 import { existsSync } from 'node:fs'
@@ -59,6 +60,8 @@ export interface EmbeddedNodeOptions {
   readonly sync: boolean
   /** `riak.javascript`: whether to run JavaScript MapReduce phases or reject them as Riak 3 does. */
   readonly javascript: boolean
+  /** `--riak-open`: Protocol Buffers and HTTP need no secret. */
+  readonly isOpen?: boolean
   readonly lifetime: NodeFile['lifetime']
   readonly program: string
   /** Default: node 1. */
@@ -79,7 +82,7 @@ export interface ClusterOptions {
   readonly onRemoved: () => void
 }
 
-export interface RunningNode {
+export interface RunningNode extends Pick<NodeFile, 'control' | 'requiresSecret'> {
   readonly name: string
   /** Whether this start created the store. */
   readonly isNew: boolean
@@ -135,6 +138,9 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     if (tenant !== undefined) await ensureBucketTypes(node.bucketTypes, tenant.bucketTypes)
     const faults = new InjectedFaults(clock, peers)
     const served = peers === undefined ? node : faults.wrap(node)
+    const secret = Buffer.from(random.bytes(24)).toString('base64url')
+    const requiresSecret = options.isOpen !== true
+    const clientSecret = requiresSecret ? secret : undefined
     const pb = await startPbListener({
       node: served,
       network,
@@ -142,13 +148,14 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       log,
       host: loopback,
       port: options.pbPort,
+      guard: requiresSecret ? { secret, random } : undefined,
     }).catch((error: unknown) => {
       throw portInUse(error, options.portsFrom ?? 'RINGPOST_PB_PORT', options.pbPort)
     })
     closers.push(() => pb.close())
     if (isRestored && node.ring().members.length === 1) {
       await tenant
-        ?.onRestore?.(`${pb.host}:${pb.port}`, machine)
+        ?.onRestore?.({ host: pb.host, port: pb.port, secret: clientSecret }, machine)
         .then(() => finishRestore(disk))
         .catch((error: unknown) => {
           // A node with a full disk still serves reads.
@@ -157,9 +164,8 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
           log.write('warn', message, { dataFolder, error: String(error) })
         })
     }
-    const http = await listenHttp(options, served)
+    const http = await listenHttp(options, served, clientSecret)
     if (http !== undefined) closers.push(() => http.close())
-    const secret = Buffer.from(random.bytes(24)).toString('base64url')
     const longCommands = new LongRunningCommands()
     const customCommands = new Map<string, ControlCommand>([
       ['checkpoint', createCheckpointCommand({ disk, dataFolder, machine, tenant }, longCommands)],
@@ -179,6 +185,8 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     const endpoint = {
       pb: { host: pb.host, port: pb.port },
       http: http && { host: http.host, port: http.port },
+      control: { host: control.host, port: control.port, secret },
+      requiresSecret,
     }
     await writeNodeFile(dataFolder, {
       pid: process.pid,
@@ -187,7 +195,8 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       program: options.program,
       pb: endpoint.pb,
       ...(endpoint.http !== undefined && { http: endpoint.http }),
-      control: { host: control.host, port: control.port, secret },
+      control: endpoint.control,
+      requiresSecret,
       ...(peers !== undefined && { peers: peers.address }),
     })
     closers.push(() => removeNodeFile(dataFolder, process.pid, name))
@@ -244,10 +253,11 @@ function assertHoldsAllData(
 function listenHttp(
   { machine, httpPort, portsFrom }: EmbeddedNodeOptions,
   node: RiakNode,
+  secret: string | undefined,
 ): Promise<Listening | undefined> {
   if (httpPort === undefined) return Promise.resolve(undefined)
   const { clock, random, log, httpNetwork: network } = machine
-  const endpoint = { host: loopback, port: httpPort }
+  const endpoint = { host: loopback, port: httpPort, secret }
   return startHttpListener({ node, network, clock, random, log, ...endpoint }).catch(
     (error: unknown) => {
       throw portInUse(error, portsFrom ?? 'RINGPOST_RIAK_HTTP_PORT', httpPort)

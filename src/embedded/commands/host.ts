@@ -5,6 +5,7 @@
  */
 
 import type { SystemPorts } from '../../common/adapters/system-ports.ts'
+import type { NetworkAddress } from '../../common/ports.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { LabTexts } from '../laboratory/lab-app.ts'
 import type { RegisteredModules } from '../mapreduce/flow.ts'
@@ -49,8 +50,11 @@ export interface Tenant {
   modules(node: { readonly name: string; readonly sync: boolean }): RegisteredModules
   /** Called before the first node of a data folder creates its store. */
   onNewStore(dataFolder: string): Promise<void>
-  /** Called when a standalone node (`host:port`) starts from a checkpoint, and at each later start until it succeeds. */
-  onRestore?(node: string, machine: SystemPorts): Promise<void>
+  /** Called when a standalone node starts from a checkpoint, and at each later start until it succeeds. */
+  onRestore?(
+    node: NetworkAddress & { readonly secret: string | undefined },
+    machine: SystemPorts,
+  ): Promise<void>
   /** The tenant's files in the data folder that a checkpoint must include. */
   readonly files: readonly string[]
   /** Returns the shell command that starts the tenant on this data folder or these nodes (`host:port`). */

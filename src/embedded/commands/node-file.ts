@@ -31,6 +31,8 @@ export interface NodeFile {
   /** Absent if it has no HTTP listener. */
   readonly http?: NetworkAddress
   readonly control: NetworkAddress & { readonly secret: string }
+  /** Whether `pb` and `http` require `control.secret` too. Absent for test nodes and those of 0.6.0, which are open. */
+  readonly requiresSecret?: boolean
   /** The path of the CA certificate (PEM) that TLS clients must trust. The file exists once security is enabled. */
   readonly ca?: string
   /** The address for peer connections. Absent if the node cannot join a cluster. */
@@ -48,6 +50,7 @@ const schema: z.ZodType<NodeFile> = z.object({
   pb: z.object(address),
   http: z.object(address).exactOptional(),
   control: z.object({ ...address, secret: z.string().min(1) }),
+  requiresSecret: z.boolean().exactOptional(),
   ca: z.string().exactOptional(),
   peers: z.object(address).exactOptional(),
   folder: z.string().exactOptional(),
@@ -104,17 +107,19 @@ export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFi
   ])
   const { uid } = await stat(folder)
   const trusted = [uid, process.getuid?.(), 0]
-  const files: NodeFile[] = []
+  const files: { readonly file: NodeFile; readonly writtenMs: number }[] = []
   for (const path of paths) {
     const file = await readNodeFileAt(path)
     // A node that is shutting down may have just removed its file.
     const owner = file && (await stat(path).catch(() => undefined))
-    if (file && owner && trusted.includes(owner.uid)) files.push(file)
+    if (file && owner && trusted.includes(owner.uid)) files.push({ file, writtenMs: owner.mtimeMs })
   }
   const collator = new Intl.Collator('en', { numeric: true })
+  // A read-only folder can retain an older file with the same name and PID, but an obsolete secret.
   return files
+    .toSorted((a, b) => collator.compare(a.file.name, b.file.name) || b.writtenMs - a.writtenMs)
+    .map(({ file }) => file)
     .filter(({ folder: writtenFor = currentId }) => writtenFor === currentId)
-    .toSorted((a, b) => collator.compare(a.name, b.name))
 }
 
 /** @returns undefined if the file is missing or invalid, or its process has exited. */
@@ -136,7 +141,9 @@ export async function writeNodeFile(dataFolder: string, content: NodeFile): Prom
 export async function writeJsonAtomically(path: string, content: object): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const temporary = `${path}.${process.pid}`
-  await writeFile(temporary, `${JSON.stringify(content)}\n`, { mode: 0o600 })
+  // An existing file would keep its owner and mode, and anybody can prepare one in the system's temporary folder.
+  await rm(temporary, { force: true })
+  await writeFile(temporary, `${JSON.stringify(content)}\n`, { mode: 0o600, flag: 'wx' })
   await rename(temporary, path)
 }
 

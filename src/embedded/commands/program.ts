@@ -15,6 +15,7 @@ export interface SyncOption {
 
 export interface NodeOptions extends SyncOption {
   readonly riakJavascript: 'on' | 'off'
+  readonly riakOpen?: boolean
 }
 
 export const syncOption = (): Option =>
@@ -33,12 +34,23 @@ export const javascriptOption = (): Option =>
     .choices(['on', 'off'])
     .default('on')
 
+export const openOption = (): Option =>
+  new Option(
+    '--riak-open',
+    'let other Riak clients, and so every local user, read and write the embedded node without its secret',
+  )
+
 /** A node's settings, from the options of `serve` and `riak start`. */
 export function nodeSettings(options: NodeOptions): {
   readonly sync: boolean
   readonly javascript: boolean
+  readonly isOpen: boolean
 } {
-  return { sync: options.storageSync === 'on', javascript: options.riakJavascript === 'on' }
+  return {
+    sync: options.storageSync === 'on',
+    javascript: options.riakJavascript === 'on',
+    isOpen: options.riakOpen === true,
+  }
 }
 
 const adminHelp = `Commands go to the first node in RINGPOST_DATA, or in the lab folder ./lab. To select another node, put --node dev2
@@ -184,12 +196,13 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     .option('--tls-ca <file>', 'CA that signed the server and client certificates')
     .addOption(syncOption())
     .addOption(javascriptOption())
+    .addOption(openOption())
     .action(async (node: string | undefined, options: RiakStartCommand, command: Command) => {
       const opened = await host.open(
         { RINGPOST_DATA: await chooseDataFolder(node, options) },
         'server',
       )
-      const { sync, javascript } = nodeSettings(options)
+      const { sync, javascript, isOpen } = nodeSettings(options)
       const { basePort: base, nodes, name, listen, cookieFile } = options
       const hasTimersOption = command.getOptionValueSource('timers') !== 'default'
       const timers = hasTimersOption || nodes === undefined ? options.timers : 'laboratory'
@@ -221,7 +234,7 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
         await startNodes({ ...opened, terminal, tenant, openLabTexts, settings })
       } else {
         const { startRiak } = await import('./start-riak.ts')
-        const settings = { basePort: base, name, listen, cookieFile, timers, isAlone }
+        const settings = { basePort: base, name, listen, cookieFile, timers, isAlone, isOpen }
         const tenant = await host.tenant?.()
         await startRiak({ ...opened, terminal, tenant, sync, javascript, ...settings })
       }

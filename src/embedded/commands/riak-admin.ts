@@ -12,6 +12,7 @@ import { resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import type { ConsoleResult } from '../console/result.ts'
 import { limits } from '../../common/limits.ts'
+import { proveSecret, secretNonceBytes } from '../../riak/protocol/node-secret.ts'
 import { adminUsage } from '../console/usage.ts'
 import { parseBackupCommand } from './backup.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
@@ -120,10 +121,27 @@ export async function sendNodeCommand(
  * @param timeoutMs - by default a little longer than the node's own timeout, so that its message arrives.
  * @returns undefined if no node responds at this address with this secret.
  */
-export function sendControlRequest(
-  { control }: NodeFile,
+export async function sendControlRequest(
+  { control, requiresSecret = false }: NodeFile,
   argv: readonly string[],
   timeoutMs: number = limits.controlMsMax + 5_000,
+): Promise<ConsoleResult | undefined> {
+  // defence: node-control-proof
+  if (requiresSecret && !(await knowsSecret(control, timeoutMs))) return undefined
+  return exchange(control, { secret: control.secret, argv }, timeoutMs)
+}
+
+/** The port may belong to another process if the file is stale, or was written in a container. */
+async function knowsSecret(control: NodeFile['control'], timeoutMs: number): Promise<boolean> {
+  const nonce = randomBytes(secretNonceBytes).toString('hex')
+  const proof = await exchange(control, { nonce }, timeoutMs)
+  return proof?.stdout === proveSecret(control.secret, 'control', nonce).toString('hex')
+}
+
+function exchange(
+  control: NodeFile['control'],
+  request: object,
+  timeoutMs: number,
 ): Promise<ConsoleResult | undefined> {
   return new Promise((resolve) => {
     const chunks: Buffer[] = []
@@ -131,7 +149,7 @@ export function sendControlRequest(
     const socket = connect({ host: control.host, port: control.port })
     socket.setTimeout(timeoutMs, () => socket.destroy())
     socket.on('connect', () => {
-      socket.write(`${JSON.stringify({ secret: control.secret, argv })}\n`)
+      socket.write(`${JSON.stringify(request)}\n`)
     })
     socket.on('data', (chunk: Buffer) => {
       chunks.push(chunk)

@@ -14,6 +14,7 @@ export interface RiakStartOptions extends NodeCommandContext {
   readonly sync: boolean
   /** Whether JavaScript MapReduce phases are enabled (`riak.javascript`). */
   readonly javascript: boolean
+  readonly isOpen: boolean
   /** Node 1 listens on this port + 17 and + 18. If undefined, the ports come from the environment. */
   readonly basePort: number | undefined
   /** Default: `dev1@127.0.0.1`. */
@@ -62,6 +63,7 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
       ...(basePort !== undefined && { portsFrom: `--base-port ${basePort}` }),
       sync,
       javascript,
+      isOpen: options.isOpen,
       lifetime: 'server',
       program: 'ringpost riak start',
     }),

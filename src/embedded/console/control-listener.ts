@@ -7,13 +7,15 @@
  * It listens on loopback, requires the secret from the node file, and accepts one command per connection. The secret is
  * compared in constant time. On a mismatch, the connection is closed without a response.
  *
+ * Before a client sends the secret, it can send `{"nonce":…}` to get proof that this is the node of its node file.
+ *
  * See `console.ts` for the commands and `commands/node-file.ts` for the node file.
  */
 
-import { createHash, timingSafeEqual } from 'node:crypto'
 import { z } from 'zod'
 import { limits } from '../../common/limits.ts'
 import type { Clock, Connection, Log, Network, Listening } from '../../common/ports.ts'
+import { proveSecret, secretsMatch } from '../../riak/protocol/node-secret.ts'
 import { failed, type ConsoleResult } from './result.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
 import { tryParseJson } from '../../common/encoding/json.ts'
@@ -96,6 +98,10 @@ async function handleRequest(
   line: string,
 ): Promise<string | undefined> {
   const request = controlRequest.safeParse(tryParseJson(line)).data
+  if (request !== undefined && 'nonce' in request) {
+    const stdout = proveSecret(options.secret, 'control', request.nonce).toString('hex')
+    return JSON.stringify({ stdout, exitCode: 0 })
+  }
   if (request === undefined || !secretsMatch(request.secret, options.secret)) {
     options.log.write('warn', 'a control connection was refused')
     return undefined
@@ -112,13 +118,10 @@ async function handleRequest(
   }
 }
 
-const controlRequest = z.object({ secret: z.string(), argv: z.array(z.string()) })
-
-/** Compares digests, because `timingSafeEqual` requires equal lengths. */
-function secretsMatch(sent: string, secret: string): boolean {
-  const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
-  return timingSafeEqual(digest(sent), digest(secret))
-}
+const controlRequest = z.union([
+  z.object({ secret: z.string(), argv: z.array(z.string()) }),
+  z.object({ nonce: z.string() }),
+])
 
 /*
  * Commands that can outlast the control port's request timeout. The first request starts the work, and the client polls

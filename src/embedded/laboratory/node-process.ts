@@ -23,6 +23,8 @@ export interface StartSettings extends Omit<LaboratorySettings, 'nodes' | 'baseP
   /** The base port, or the ports that the node last used. */
   readonly basePort: number | Pick<NodeFile, 'pb' | 'http'>
   readonly isAlone?: boolean
+  /** Default: false, because a lab is open. */
+  readonly requiresSecret?: boolean
 }
 
 export function nodeArguments(name: string, settings: StartSettings): readonly string[] {
@@ -33,6 +35,7 @@ export function nodeArguments(name: string, settings: StartSettings): readonly s
     ...['--storage-sync', sync ? 'on' : 'off', '--riak-javascript', javascript ? 'on' : 'off'],
     ...(cookieFile === undefined ? [] : ['--cookie-file', cookieFile]),
     ...(isAlone === true ? ['--alone'] : []),
+    ...(settings.requiresSecret === true ? [] : ['--riak-open']),
   ]
 }
 

@@ -167,7 +167,7 @@ async function killIfRunning(lab: NodeCommandContext, name: string): Promise<Nod
   return file
 }
 
-/** Restarts a node that was just killed. A node that was started individually keeps its ports. */
+/** Restarts a node that was just killed. A node that was started individually keeps its ports, and is not opened. */
 async function restartNode(
   lab: NodeCommandContext,
   file: NodeFile,
@@ -175,7 +175,8 @@ async function restartNode(
 ): Promise<void> {
   const settings = await readSettings(lab.environment.dataFolder)
   const defaults = { basePort: file, timers: 'riak', sync: true, javascript: true } as const
-  await startWith(lab, file.name, { ...(settings ?? defaults), isAlone })
+  const { requiresSecret = settings === undefined } = file
+  await startWith(lab, file.name, { ...(settings ?? defaults), isAlone, requiresSecret })
 }
 
 /** Deletes all objects of a node, but not its ring. A running one is restarted. */

@@ -1,5 +1,5 @@
 /**
- * Opens an authenticated connection to a node with security enabled.
+ * Opens an authenticated connection to an embedded node that requires its secret, or to a node with security enabled:
  *
  *     TCP ─▶ RpbStartTls ─▶ TLS, the certificate checked ─▶ RpbAuthReq ─▶ ready for requests
  *
@@ -8,15 +8,18 @@
  * Source: riak_api src/riak_api_pb_server.erl, `wait_for_tls` and `wait_for_auth`.
  */
 
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { isIP, type LookupFunction, type Socket } from 'node:net'
+import { isIP, type LookupFunction, type Socket, type TcpSocketConnectOpts } from 'node:net'
 import { connect as startTls } from 'node:tls'
 import { asError } from '../../common/errors.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../protocol/messages.ts'
-import { ResponseDecoder } from './connection.ts'
+import { proveSecret, secretNonceBytes, secretsMatch } from '../protocol/node-secret.ts'
+import type { NodeAddress } from '../addresses.ts'
+import { ResponseDecoder, type PbResponse } from './connection.ts'
 import { ConnectError } from './node-failure.ts'
-import { utf8 } from '../../common/encoding/bytes.ts'
+import { noBytes, utf8 } from '../../common/encoding/bytes.ts'
 import type { Message } from '../protocol/fields.ts'
 
 export interface AuthOptions {
@@ -35,12 +38,9 @@ export interface AuthOptions {
  */
 export async function authenticate(plain: Socket, options: AuthOptions): Promise<Socket> {
   const { login, host, port, lookup } = options
-  // An error between the steps would have no listener and crash the process. `close` always follows it.
-  plain.on('error', () => undefined)
-  plain.connect({ port, host, lookup })
-  await once(plain, 'connect')
+  await connect(plain, { port, host, lookup })
 
-  const tlsError = await roundTrip(plain, encodeFrame('RpbStartTls', {}), messageCodes.RpbStartTls)
+  const tlsError = await request(plain, encodeFrame('RpbStartTls', {}), messageCodes.RpbStartTls)
   if (tlsError !== undefined) {
     if (login.mayBePlain && /STARTTLS not allowed/.test(tlsError)) return plain
     throw new ConnectError(
@@ -60,17 +60,56 @@ export async function authenticate(plain: Socket, options: AuthOptions): Promise
     user: Buffer.from(user),
     password: Buffer.from(password),
   })
-  const authError = await roundTrip(secured, authRequest, messageCodes.RpbAuthResp)
+  const authError = await request(secured, authRequest, messageCodes.RpbAuthResp)
   if (authError !== undefined)
     throw new ConnectError('authentication-failed', `"${user}" may not sign in: ${authError}`)
   return secured
 }
 
 /**
- * Sends a request, reads the response and pauses the socket.
- * @returns Riak's error text, if any.
+ * Runs the handshake of `protocol/node-secret.ts`.
+ *
+ * @param socket - not connected yet.
+ * @returns the paused socket to send requests on.
+ * @throws Error if whatever listens there does not know the secret.
  */
-function roundTrip(socket: Socket, frame: Buffer, expected: number): Promise<string | undefined> {
+export async function exchangeProofs(
+  socket: Socket,
+  address: NodeAddress,
+  secret: string,
+): Promise<Socket> {
+  await connect(socket, address)
+  const nonce = randomBytes(secretNonceBytes)
+  const { message } = await roundTrip(socket, encodeFrame('RpbAuthReq', { user: nonce }))
+  const { user = noBytes, password = noBytes } = (message ?? {}) as Message<'RpbAuthReq'>
+  // defence: node-proof
+  if (!secretsMatch(password, proveSecret(secret, 'node', user, nonce)))
+    throw new Error('it is not the node that wrote riak/node.json in the data folder')
+  const proof = encodeFrame('RpbAuthReq', { password: proveSecret(secret, 'client', user, nonce) })
+  const error = await request(socket, proof, messageCodes.RpbAuthResp)
+  if (error !== undefined) throw new Error(error)
+  return socket
+}
+
+async function connect(socket: Socket, options: TcpSocketConnectOpts): Promise<void> {
+  // An error between the steps would have no listener and crash the process. `close` always follows it.
+  socket.on('error', () => undefined)
+  socket.connect(options)
+  await once(socket, 'connect')
+}
+
+/** @returns Riak's error text, if any. */
+async function request(
+  socket: Socket,
+  frame: Buffer,
+  expected: number,
+): Promise<string | undefined> {
+  const { code, message } = await roundTrip(socket, frame)
+  return code === expected ? undefined : utf8((message as Message<'RpbErrorResp'> | null)?.errmsg)
+}
+
+/** Sends a request, reads the response and pauses the socket. */
+function roundTrip(socket: Socket, frame: Buffer): Promise<PbResponse> {
   const decoder = new ResponseDecoder()
   return new Promise((resolve, reject) => {
     const cleanUp = (): void => {
@@ -86,8 +125,7 @@ function roundTrip(socket: Socket, frame: Buffer, expected: number): Promise<str
         const [response] = decoder.decode(data)
         if (response === undefined) return
         cleanUp()
-        const error = response.message as Message<'RpbErrorResp'> | null
-        resolve(response.code === expected ? undefined : utf8(error?.errmsg))
+        resolve(response)
       } catch (error) {
         failed(error)
       }

@@ -10,9 +10,14 @@
  */
 
 import type { Socket, LookupFunction } from 'node:net'
-import type { RiakLogin } from '../riak-kv.ts'
-import { ResponseDecoder, type Connection, type ConnectionOptions } from './connection.ts'
-import { authenticate } from './authenticate.ts'
+import {
+  ResponseDecoder,
+  type Connection,
+  type ConnectionOptions,
+  type Endpoint,
+  type FindEndpoint,
+} from './connection.ts'
+import { authenticate, exchangeProofs } from './authenticate.ts'
 import { lookup as dnsLookup } from 'node:dns'
 import { assert } from '../../common/errors.ts'
 import Module, { createRequire } from 'node:module'
@@ -20,8 +25,7 @@ import Module, { createRequire } from 'node:module'
 const lookup = sharedLookup()
 
 interface PatchedOptions extends ConnectionOptions {
-  /** Replaces `remotePort`, unless there is a login. */
-  readonly findPort?: (() => Promise<number>) | undefined
+  readonly findEndpoint?: FindEndpoint | undefined
 }
 
 /** The connection class of basho-riak-client, which ships no types. */
@@ -64,42 +68,33 @@ function patchConnection(ClientConnection: ClientConnectionClass) {
     }
 
     override connect(): void {
-      const socket = this._connection
-      const { login, findPort } = this.#options
-      if (socket !== null && login !== undefined) {
-        void this.#authenticate(socket, login)
-        return
-      }
-      if (socket !== null) addLookup(socket)
-      if (findPort === undefined) super.connect()
-      else void this.#connectToPort(findPort())
+      this.#connect().catch((error: unknown) => this._emitAndClose('connectFailed', error))
     }
 
-    async #connectToPort(port: Promise<number>): Promise<void> {
-      try {
-        this.remotePort = await port
-        if (this._connection !== null) super.connect()
-      } catch (error) {
-        this._emitAndClose('connectFailed', error)
-      }
+    async #connect(): Promise<void> {
+      const { remoteAddress, remotePort, login, findEndpoint } = this.#options
+      const configured: Endpoint = { host: remoteAddress, port: remotePort }
+      const { host, port, secret } =
+        findEndpoint === undefined ? configured : await findEndpoint(configured)
+      const plain = this._connection
+      if (plain === null) return
+      if (secret !== undefined) this.#adopt(await exchangeProofs(plain, { host, port }, secret))
+      else if (login !== undefined)
+        this.#adopt(await authenticate(plain, { login, host, port, lookup }))
+      else addLookup(plain)
+      this.remotePort = port
+      super.connect()
     }
 
-    async #authenticate(plain: Socket, login: RiakLogin): Promise<void> {
-      const { remoteAddress: host, remotePort: port } = this.#options
-      try {
-        const socket = await authenticate(plain, { login, host, port, lookup })
-        // The base class also calls `connect`. The socket is already connected, so just run its callback.
-        const connect = (_port: number, _host: string, connected: () => void): void => {
-          queueMicrotask(() => {
-            connected()
-            socket.resume()
-          })
-        }
-        this._connection = Object.assign(socket, { connect })
-        super.connect()
-      } catch (error) {
-        this._emitAndClose('connectFailed', error)
+    #adopt(socket: Socket): void {
+      // The base class also calls `connect`. The socket is already connected, so just run its callback.
+      const connect = (_port: number, _host: string, connected: () => void): void => {
+        queueMicrotask(() => {
+          connected()
+          socket.resume()
+        })
       }
+      this._connection = Object.assign(socket, { connect })
     }
 
     override _receiveData(data: Buffer): void {

@@ -8,6 +8,7 @@ import { utf8 } from '../../common/encoding/bytes.ts'
 import { StoreError } from '../../common/errors.ts'
 import type { Message } from '../protocol/fields.ts'
 import { messageCodes, decodeMessage, nameOfCode } from '../protocol/messages.ts'
+import type { NodeAddress } from '../addresses.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import type { Clock, Timer } from '../../common/ports.ts'
 import { FrameDecoder } from '../protocol/frame.ts'
@@ -79,6 +80,15 @@ export interface ConnectionOptions {
   readonly login: RiakLogin | undefined
 }
 
+/** Where a connection goes. */
+export interface Endpoint extends NodeAddress {
+  /** The secret that the embedded node at this address requires. It replaces a login. */
+  readonly secret?: string | undefined
+}
+
+/** Called before each connection, for a node whose port or secret can change. A rejection fails that connection. */
+export type FindEndpoint = (configured: NodeAddress) => Promise<Endpoint>
+
 export type MakeConnection = (options: ConnectionOptions) => Connection
 
 /**
@@ -119,10 +129,10 @@ export function interpretResponse(
 
 /**
  * Errors that make a connection unusable: Riak is about to close it, or rejects all its requests because security was
- * enabled when it opened.
+ * enabled when it opened. The same goes for an embedded node that had not yet written its secret.
  */
 export const fatalErrorPattern: RegExp =
-  /^Error processing (?:incoming|stream) message|^Security is enabled/
+  /^Error processing (?:incoming|stream) message|^Security is enabled|^This embedded node requires/
 
 /**
  * Errors from a starting or stopping node, whose services are not registered. The second pattern occurs when

@@ -11,6 +11,7 @@ import { createServer } from 'node:http'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Location } from '../../../src/common/cluster/location.ts'
+import { findLocalSecret } from '../../../src/assembly/store/connect.ts'
 import type * as Client from '../../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -70,7 +71,8 @@ try {
     random: seededRandom(Date.now()),
     log: { write: () => undefined },
   }
-  const riak = await connectRiak({ nodes: [`127.0.0.1:${pbPort}`], ...ports })
+  const findEndpoint = findLocalSecret(data)
+  const riak = await connectRiak({ nodes: [`127.0.0.1:${pbPort}`], findEndpoint, ...ports })
   const open = async (on: RiakKv): Promise<Blog> => {
     // No password hasher is needed, because the CLI creates the accounts.
     const passwords = undefined as never

@@ -3,18 +3,17 @@
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { exchange } from '../../support/http-exchange.ts'
-import { freeBasePort, run, serve, stage, until } from '../../support/program.ts'
+import { freeBasePort, run, openNode, serve, stage, until } from '../../support/program.ts'
 import { connect } from '../../support/riak-client.ts'
 
-const { env, path, remember } = stage('http-program')
+const { env, remember } = stage('http-program')
 const bytes = (text: string): Uint8Array => Buffer.from(text)
 
 describe('ringpost serve', () => {
   test('prints its HTTP address and shares objects and vector clocks between both protocols', async () => {
-    const server = remember(await serve(env()))
+    const server = remember(await serve(env(), openNode))
     const httpPort = Number(server.env['RINGPOST_RIAK_HTTP_PORT'])
     expect(server.stdout()).toContain(`http://127.0.0.1:${httpPort} (HTTP)`)
     const riak = await connect([`127.0.0.1:${server.pbPort}`])
@@ -66,7 +65,15 @@ describe('ringpost riak start', () => {
     "with --riak-javascript %s, a JavaScript phase returns %i and the blog's module runs",
     async (setting, status, expected) => {
       const base = await freeBasePort()
-      const args = ['riak', 'start', '--base-port', String(base), '--riak-javascript', setting]
+      const args = [
+        'riak',
+        'start',
+        '--riak-open',
+        '--base-port',
+        String(base),
+        '--riak-javascript',
+        setting,
+      ]
       const node = remember(run(args, env()))
       await until('the node is up', 60_000, () => node.stdout().includes('Start a blog'))
       const target = '/types/posts/buckets/b/keys/k'
@@ -87,11 +94,12 @@ describe('ringpost riak start', () => {
     await until('the node is up', 60_000, () => node.stdout().includes('Start a blog'))
     const printed = /Start a blog: (.* )\S+ serve/.exec(node.stdout())?.[1] ?? ''
     const shell = spawnSync('sh', ['-c', `${printed} node -p "JSON.stringify(process.env)"`])
-    const { RIAK_NODES, SESSION_SECRET } = JSON.parse(String(shell.stdout)) as NodeJS.ProcessEnv
-    const folder = join(path(), 'blog')
+    const { RINGPOST_DATA, RIAK_NODES, SESSION_SECRET } = JSON.parse(
+      String(shell.stdout),
+    ) as NodeJS.ProcessEnv
     const blog = remember(
       await serve({
-        RINGPOST_DATA: folder,
+        RINGPOST_DATA: RINGPOST_DATA!,
         RIAK_NODES: RIAK_NODES!,
         SESSION_SECRET: SESSION_SECRET!,
       }),

@@ -6,6 +6,7 @@
 
 import type { Clock, Random, AtomicFile } from '../../../common/ports.ts'
 import type { Location } from '../../../common/cluster/location.ts'
+import type { FindEndpoint } from '../../../riak/client/connection.ts'
 import type { Content, RiakKv, RiakLogin } from '../../../riak/riak-kv.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { ReachableNode, ProbedNode } from './probe-nodes.ts'
@@ -25,6 +26,7 @@ export interface StoreToExamine {
   /** Whether the store is an embedded node, in this process or in a running server. */
   readonly isEmbedded: boolean
   readonly login?: RiakLogin | undefined
+  readonly findEndpoint?: FindEndpoint
   readonly riakAdmin: string | undefined
   readonly transfersCommand?: string | undefined
   /** The configured data centre. A single node's ring state does not include it. */

@@ -40,6 +40,7 @@ import { isOutageError, summariseOutage } from './outage.ts'
 import { checkRingPlacement } from './ring-placement.ts'
 import { checkWriteQuorums } from './write-quorums.ts'
 import { checkRestore } from './restore.ts'
+import { findLocalSecret } from '../../../assembly/store/connect.ts'
 import { openStateFile } from '../../../assembly/startup/state-file.ts'
 
 /** The timeout for one check. */
@@ -114,6 +115,7 @@ export function storeToExamine(
     random,
     addresses,
     login,
+    findEndpoint: findLocalSecret(dataFolder),
     riak,
     blog,
     isEmbedded,

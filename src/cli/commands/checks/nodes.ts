@@ -105,6 +105,7 @@ function adviceFor(error: StoreError, address: string, labAdvice: string | undef
   if (error.subcode === 'authentication-failed') {
     return 'compare RIAK_USER with riak admin security print-users, and this machine’s address with print-sources'
   }
+  if (/--riak-open/.test(reason)) return 'see "Query a node directly" in docs/lab.md'
   if (error.subcode === 'security-off') {
     return 'riak admin security enable; or RIAK_TLS=optional until you have done so'
   }

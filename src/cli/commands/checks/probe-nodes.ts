@@ -34,7 +34,7 @@ const pings = 3
 /** Errors of these connections are reported as findings, not in the log. */
 export const quietLog: Log = { write: () => undefined }
 
-type ProbeOptions = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
+type ProbeOptions = Pick<ConnectOptions, 'clock' | 'random' | 'login' | 'findEndpoint'>
 
 /**
  * Resolves when every node has responded or failed, which takes about 4 s on a timeout. The caller closes the
@@ -55,11 +55,18 @@ export function probeNodes(
 
 async function probeNode(
   address: string,
-  { clock, random, login }: ProbeOptions,
+  { clock, random, login, findEndpoint }: ProbeOptions,
 ): Promise<ProbedNode> {
   let riak: RiakKv | undefined
   try {
-    riak = await connectRiak({ nodes: [address], clock, random, log: quietLog, login })
+    riak = await connectRiak({
+      nodes: [address],
+      clock,
+      random,
+      log: quietLog,
+      login,
+      findEndpoint,
+    })
     const { node, version } = await riak.serverInfo()
     let roundTripMs = Infinity
     for (let attempt = 0; attempt < pings; attempt++) {

@@ -1,5 +1,5 @@
 /**
- * Enforces HTTPS, basic authentication and grants while security is enabled.
+ * Enforces the node's secret. While security is enabled, also enforces HTTPS, basic authentication and grants:
  *
  *     plain HTTP                                    426    `/` and `/stats` are public, as in Riak
  *     HTTPS        missing or invalid credentials   401
@@ -10,11 +10,29 @@
 
 import { toBytes } from '../../../common/encoding/bytes.ts'
 import type { HttpResponse } from '../../../common/ports.ts'
+import { secretRequiredText, secretsMatch } from '../../../riak/protocol/node-secret.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { Permission } from '../../security/permissions.ts'
 import { PermissionError } from '../../security/security.ts'
 import { buildResponse, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
+
+/** Whether the request may proceed on a node that requires this secret. */
+export function isAdmitted(request: ParsedRequest, secret: string): boolean {
+  const [first] = request.target.segments
+  if (first === 'ping' || first === 'stats') return true
+  const [, sent = ''] = /^Bearer +(\S+)$/i.exec(request.header('authorization') ?? '') ?? []
+  return secretsMatch(sent, secret)
+}
+
+export function secretRequired(): HttpResponse {
+  const headers = [
+    ['Content-Type', 'text/plain'],
+    ['WWW-Authenticate', 'Bearer realm="Riak"'],
+  ] as const
+  const advice = 'Over HTTP, send its control.secret as "Authorization: Bearer SECRET".'
+  return buildResponse(401, headers, toBytes(`${secretRequiredText}. ${advice}\n`))
+}
 
 /** @throws PermissionError */
 export type Authorise = (...permissions: readonly Permission[]) => void

@@ -25,7 +25,7 @@ import { DroppedResponseError } from '../../node/injected-faults.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError } from '../shared/crash-text.ts'
 import { decide } from './http-decisions.ts'
-import { authenticateRequest } from './http-auth.ts'
+import { authenticateRequest, isAdmitted, secretRequired } from './http-auth.ts'
 import { CrashTerm, Reply, sortHeaders, statusPage } from './http-reply.ts'
 import { handleMapReduce } from './http-mapred.ts'
 import { parseRequest, type ParsedRequest } from './http-request.ts'
@@ -45,6 +45,8 @@ export interface HttpListenerOptions {
   readonly host: string
   /** Use 0 for any free port. */
   readonly port: number
+  /** If set, every request except `/ping` and `/stats` must send it as a bearer token. */
+  readonly secret?: string | undefined
 }
 
 /** The `Server` header, which lets clients distinguish this node from Riak's MochiWeb. */
@@ -68,7 +70,7 @@ export function startHttpListener(options: HttpListenerOptions): Promise<Listeni
 function createHttpHandler(
   options: HttpListenerOptions,
 ): (request: HttpRequest) => Promise<HttpResponse> {
-  const { node, clock, random, log, host } = options
+  const { node, clock, random, log, host, secret } = options
   const context = { node, random, stats: statsJson(node, clock) }
   const respond = async (request: ParsedRequest): Promise<HttpResponse> => {
     const rejection = checkRequestOrigin(request, host)
@@ -79,6 +81,8 @@ function createHttpHandler(
       })
       return rejectionResponse(rejection)
     }
+    // defence: node-secret-http
+    if (secret !== undefined && !isAdmitted(request, secret)) return secretRequired()
     const { segments } = request.target
     const isJob = segments.length === 1 && segments[0] === 'mapred'
     const resource = isJob ? undefined : route(context, request)

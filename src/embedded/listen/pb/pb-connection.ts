@@ -29,6 +29,7 @@ import { DroppedResponseError } from '../../node/injected-faults.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError, PrintedCrashError, crashText, type Stage } from '../shared/crash-text.ts'
 import { PbAuthenticator, dispatchRequest } from './pb-dispatch.ts'
+import { PbSecretGuard, type SecretGuardOptions } from './pb-secret-guard.ts'
 import type { FrameStream, Session, Handler } from './pb-session.ts'
 import type { Security } from '../../security/security.ts'
 
@@ -40,6 +41,7 @@ export interface ConnectionOwner {
   readonly log: Log
   /** The delay before responding to a wrong password. */
   readonly authFailureDelayMs: number
+  readonly guard?: SecretGuardOptions | undefined
   /** Reports a change in the number of buffered request bytes (`heldBytes`). */
   onHeld(deltaBytes: number): void
   onClosed(connection: PbConnection): void
@@ -55,8 +57,8 @@ export class PbConnection {
   #socket: Connection
   readonly #owner: ConnectionOwner
   readonly #session: Session
-  /** Undefined if security was disabled when the connection opened. */
-  readonly #authenticator: PbAuthenticator | undefined
+  /** Undefined if the node is open, and security was disabled when the connection opened. */
+  readonly #authenticator: PbAuthenticator | PbSecretGuard | undefined
   #decoder: FrameDecoder
   /** Responses not yet written to the socket. */
   #batch: Buffer[] = []
@@ -87,8 +89,8 @@ export class PbConnection {
       clientId: firstClientId,
     }
     const { security } = owner.node
-    this.#authenticator =
-      security?.isEnabled === true ? this.#createAuthenticator(security) : undefined
+    if (security?.isEnabled === true) this.#authenticator = this.#createAuthenticator(security)
+    else if (owner.guard !== undefined) this.#authenticator = new PbSecretGuard(owner.guard)
     this.#decoder = new FrameDecoder(limits.pbFrameBytesMax)
     this.#listen(socket)
   }

@@ -12,6 +12,7 @@ import { limits } from '../../../common/limits.ts'
 import type { Clock, Connection, Log, Network, Listening } from '../../../common/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { PbConnection } from './pb-connection.ts'
+import type { SecretGuardOptions } from './pb-secret-guard.ts'
 
 /** The limit on buffered requests across all connections: four maximum-size frames. */
 export const pbHeldBytesMax = 268_435_456
@@ -28,6 +29,8 @@ export interface PbListenerOptions {
   readonly port: number
   /** The delay before responding to a wrong password. Defaults to 5 s, as in Riak. */
   readonly authFailureDelayMs?: number
+  /** If set, clients must prove that they know this secret. */
+  readonly guard?: SecretGuardOptions | undefined
 }
 
 export interface PbListener extends Listening {
@@ -64,6 +67,8 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
     clock: options.clock,
     log: options.log,
     authFailureDelayMs: options.authFailureDelayMs ?? limits.riakAuthFailureDelayMs,
+    // defence: node-secret-pb
+    guard: options.guard,
     onHeld: (deltaBytes: number): void => {
       heldBytes += deltaBytes
       if (heldBytes > pbHeldBytesMax) shedLoad()

@@ -9,6 +9,8 @@ import {
   renameSync,
   rmSync,
   statSync,
+  symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -47,6 +49,28 @@ describe('node file', () => {
     expect(await readNodeFile(folder)).toMatchObject(listening)
     expect(statSync(join(folder, 'riak/node.json')).mode & 0o777).toBe(0o600)
     expect(statSync(join(folder, 'riak')).mode & 0o777).toBe(0o700)
+  })
+
+  test('is not written into a file that was prepared under its temporary name', async () => {
+    const prepared = join(folder, 'prepared')
+    writeFileSync(prepared, '', { mode: 0o644 })
+    mkdirSync(join(folder, 'riak'))
+    symlinkSync(prepared, join(folder, `riak/node.json.${process.pid}`))
+    await writeNodeFile(folder, content)
+    expect(readFileSync(prepared, 'utf8')).toBe('')
+    expect(statSync(join(folder, 'riak/node.json')).mode & 0o777).toBe(0o600)
+  })
+
+  test('in the temporary folder supersedes an older one with the same PID', async () => {
+    await writeNodeFile(folder, content)
+    utimesSync(join(folder, 'riak/node.json'), 0, 0)
+    // A directory under the temporary name makes the next write fail, even for root.
+    mkdirSync(join(folder, `riak/node.json.${process.pid}`))
+    const restarted = { ...content, control: { ...content.control, secret: 'new' } }
+    await writeNodeFile(folder, restarted)
+    const found = await readNodeFile(folder)
+    await removeNodeFile(folder, content.pid)
+    expect(found).toMatchObject(restarted)
   })
 
   test('is ignored if missing, malformed or incomplete', async () => {
