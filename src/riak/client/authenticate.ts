@@ -8,11 +8,11 @@
  * Source: riak_api src/riak_api_pb_server.erl, `wait_for_tls` and `wait_for_auth`.
  */
 
-import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { isIP, type LookupFunction, type Socket, type TcpSocketConnectOpts } from 'node:net'
 import { connect as startTls } from 'node:tls'
 import { asError } from '../../common/errors.ts'
+import type { Random } from '../../common/ports.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../protocol/messages.ts'
 import { proveSecret, secretNonceBytes, secretsMatch } from '../protocol/node-secret.ts'
@@ -77,9 +77,10 @@ export async function exchangeProofs(
   socket: Socket,
   address: NodeAddress,
   secret: string,
+  random: Random,
 ): Promise<Socket> {
   await connect(socket, address)
-  const nonce = randomBytes(secretNonceBytes)
+  const nonce = random.bytes(secretNonceBytes)
   const { message } = await roundTrip(socket, encodeFrame('RpbAuthReq', { user: nonce }))
   const { user = noBytes, password = noBytes } = (message ?? {}) as Message<'RpbAuthReq'>
   // defence: node-proof

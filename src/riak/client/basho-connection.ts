@@ -20,11 +20,13 @@ import {
 import { authenticate, exchangeProofs } from './authenticate.ts'
 import { lookup as dnsLookup } from 'node:dns'
 import { assert } from '../../common/errors.ts'
+import type { Random } from '../../common/ports.ts'
 import Module, { createRequire } from 'node:module'
 
 const lookup = sharedLookup()
 
 interface PatchedOptions extends ConnectionOptions {
+  readonly random: Random
   readonly findEndpoint?: FindEndpoint | undefined
 }
 
@@ -72,13 +74,14 @@ function patchConnection(ClientConnection: ClientConnectionClass) {
     }
 
     async #connect(): Promise<void> {
-      const { remoteAddress, remotePort, login, findEndpoint } = this.#options
+      const { remoteAddress, remotePort, login, random, findEndpoint } = this.#options
       const configured: Endpoint = { host: remoteAddress, port: remotePort }
       const { host, port, secret } =
         findEndpoint === undefined ? configured : await findEndpoint(configured)
       const plain = this._connection
       if (plain === null) return
-      if (secret !== undefined) this.#adopt(await exchangeProofs(plain, { host, port }, secret))
+      if (secret !== undefined)
+        this.#adopt(await exchangeProofs(plain, { host, port }, secret, random))
       else if (login !== undefined)
         this.#adopt(await authenticate(plain, { login, host, port, lookup }))
       else addLookup(plain)
