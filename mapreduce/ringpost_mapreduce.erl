@@ -260,14 +260,18 @@ fields(#{<<"title">> := Title, <<"body">> := Body, <<"summary">> := Summary, <<"
     Others = [<<"tag/", Tag/binary>> || Tag <- texts(Tags)]
         ++ [<<"author/", Key/binary>> || Key <- author_keys(Author)]
         ++ [<<"pinned">> || Pinned],
-    {current(Status, Kind, flag(<<"unlisted">>, Fields), Time, Others), texts(Aliases)}.
+    Omitted = flag(<<"unlisted">>, Fields) orelse has_hidden_original(Fields),
+    {current(Status, Kind, Omitted, Time, Others), texts(Aliases)}.
+
+has_hidden_original(#{<<"carries">> := #{<<"hiddenBy">> := _}}) -> true;
+has_hidden_original(_) -> false.
 
 flag(Name, Fields) ->
     maybe_member(Name, Fields, fun(Value) -> one_of(Value, [true, false]) end, false).
 
 current(<<"published">>, <<"post">>, false, {Month, AtMs}, Others) ->
     [{Index, AtMs} || Index <- [<<"all">>, <<"month/", Month/binary>> | Others]];
-current(_Status, _Kind, _Unlisted, _Time, _Others) ->
+current(_Status, _Kind, _Omitted, _Time, _Others) ->
     [].
 
 %% Source: `buckets/names.ts'.

@@ -14,7 +14,7 @@ import { commentClock, commentVersion, effectiveStatus } from '../buckets/commen
 import type { CommentValue } from '../buckets/comments/schema.ts'
 import { nextClock } from '../buckets/lattice.ts'
 import { sortKey } from '../buckets/listings/listing.ts'
-import type { PostFields } from '../buckets/posts/fields/post-fields.ts'
+import { isOmitted, type PostFields } from '../buckets/posts/fields/post-fields.ts'
 import { latestSlugClaims } from '../buckets/posts/bucket.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
@@ -91,12 +91,12 @@ export type PostRow = readonly [
   present: 0 | 1,
 ]
 
-/** The listings that a post belongs in. Pages, unpublished posts and unlisted posts belong in none. */
+/** The listings that a post belongs in. Pages, and posts that are unpublished or omitted, belong in none. */
 export function deriveMemberships(fields: PostFields): readonly ListingMembership[] {
   if (fields.status !== 'published' || fields.kind !== 'post' || fields.publishedAt === null) {
     return []
   }
-  if (fields.unlisted === true) return []
+  if (isOmitted(fields)) return []
   const atMs = Date.parse(fields.publishedAt)
   const month = fields.publishedAt.slice(0, 7)
   const indexes = [

@@ -10,7 +10,7 @@
 import { newestFirstTerm, oldestFirstTerm } from '../bucket.ts'
 import { sortedUnique } from '../lattice.ts'
 import { encodeFieldRow } from './field-row.ts'
-import type { PostKind } from './fields/post-fields.ts'
+import { isOmitted, type PostKind } from './fields/post-fields.ts'
 import { isReference, type PostValue } from './schema.ts'
 
 export const contentIndexField = 'content_bin'
@@ -49,9 +49,7 @@ export const isFieldTerm = (term: string): boolean => term.split('/')[2] === 'fi
 /** A merge can take each field from a different head, so every combination of their values is indexed. */
 export function contentIndexTerms({ id, heads }: PostValue): readonly string[] {
   const all = heads.flatMap((head) => (isReference(head) ? [] : [head.fields]))
-  const isHidden =
-    all.every(({ status }) => status !== 'published') ||
-    all.every(({ unlisted }) => unlisted === true)
+  const isHidden = all.every(({ status }) => status !== 'published') || all.every(isOmitted)
   if (isHidden) return []
   const types = sortedUnique(['', ...all.map(({ type = '' }) => type)])
   const dates = sortedUnique(all.flatMap(({ publishedAt }) => publishedAt ?? []))

@@ -141,6 +141,7 @@ function listingRows(post, wanted) {
   }
   var fields = post.heads[0].fields
   if (fields.unlisted === true) return rows.list
+  if (isObject(fields.carries) && fields.carries.hiddenBy !== undefined) return rows.list
   if (fields.status === 'published' && fields.kind === 'post' && fields.publishedAt !== null) {
     var atMs = isoMs(fields.publishedAt)
     addListingRow(rows, post, wanted, 'all', atMs, 1)

@@ -1,5 +1,6 @@
 /** Converts posts to search documents. */
 
+import { isOmitted } from '../../buckets/posts/fields/post-fields.ts'
 import { joinPostText } from '../../buckets/posts/fields/post-text.ts'
 import { limits } from '../common/limits.ts'
 import type { PostUpdate, PostView } from '../store/blog/blog.ts'
@@ -50,9 +51,9 @@ export function* batchSearchPosts(posts: readonly SearchPost[]): Generator<reado
   if (batch.length > 0) yield batch
 }
 
-/** The publication time, or undefined if the post is unpublished or unlisted. */
+/** The publication time, or undefined if the post is unpublished or omitted from listings. */
 function getPublishedMs(post: PostView): number | undefined {
-  if (post.status !== 'published' || post.unlisted === true) return undefined
+  if (post.status !== 'published' || isOmitted(post)) return undefined
   return Date.parse(post.publishedAt ?? post.updatedAt)
 }
 

@@ -9,7 +9,7 @@ import {
   comments,
 } from '../../buckets/comments/bucket.ts'
 import type { CommentStatus, CommentText } from '../../buckets/comments/schema.ts'
-import type { PostFields } from '../../buckets/posts/fields/post-fields.ts'
+import type { Crosspost, PostFields } from '../../buckets/posts/fields/post-fields.ts'
 import {
   addMemberships,
   addRevision,
@@ -39,7 +39,9 @@ const text = (maxLength: number): fc.Arbitrary<string> =>
 const timeMs = fc.integer({ min: -62_167_219_200_000, max: 253_402_300_799_999 })
 const clock = fc.integer({ min: 0, max: 8_640_000_000_000_000 })
 
-const fields: fc.Arbitrary<PostFields> = fc.record({
+const original: Crosspost = { site: 'other', post: 'id', title: '' }
+
+const ownFields: fc.Arbitrary<PostFields> = fc.record({
   title: text(10),
   body: text(300),
   summary: text(5),
@@ -66,6 +68,19 @@ const fields: fc.Arbitrary<PostFields> = fc.record({
   ),
   aliases: fc.array(text(12), { maxLength: 2 }),
 })
+
+const fields: fc.Arbitrary<PostFields> = fc
+  .tuple(
+    ownFields,
+    fc.constantFrom<Pick<PostFields, 'carries'>>(
+      {},
+      {},
+      {},
+      { carries: original },
+      { carries: { ...original, hiddenBy: 'post' } },
+    ),
+  )
+  .map(([own, crosspost]) => ({ ...own, ...crosspost }))
 
 /** A post with one head after one or more saves, with slugs and memberships recorded as the store does. */
 export const storedPost: fc.Arbitrary<PostValue> = fc

@@ -15,7 +15,7 @@ import { compareText } from '../../common/encoding/text.ts'
 import type { Posts } from '../blog/blog.ts'
 import type { RelatedEntry, Relations } from '../blog/post-view.ts'
 import { assertCursor, type ListingReader } from './listing-reader.ts'
-import type { PostFields } from '../../../buckets/posts/fields/post-fields.ts'
+import { isOmitted, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import type { ListingMembership } from '../../../buckets/posts/schema.ts'
 import {
   partOf,
@@ -170,8 +170,8 @@ export function slugOfListing(name: string): string | undefined {
   return name.startsWith(`${prefix}post:`) ? name.slice(`${prefix}post:`.length) : undefined
 }
 
-const isListed = ({ status, unlisted, publishedAt }: PostFields): boolean =>
-  status === 'published' && unlisted !== true && publishedAt !== null
+const isListed = (fields: PostFields): boolean =>
+  fields.status === 'published' && !isOmitted(fields) && fields.publishedAt !== null
 
 /** A post's relations, grouped by listing. */
 export type RelationsByListing = ReadonlyMap<string, readonly Relation[]>
