@@ -18,6 +18,7 @@ test('a server starts every job in the table that its configuration and work req
     'report-index-job',
     'drop-legacy-documents',
     // No additional sites
+    'update-crossposts',
     'poll-sites',
     // Not simulated
     'sync-search-index',

@@ -16,6 +16,8 @@ import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts
 export interface TestSite {
   readonly blog: Blog
   readonly app: BlogApp
+  /** Runs the job that updates its crossposts once. */
+  followOriginals(): Promise<void>
   /** Fetches a page's status and body, anonymously by default. */
   read(path: string, headers?: Record<string, string>): Promise<{ status: number; text: string }>
 }
@@ -27,6 +29,8 @@ export interface SeveralSites {
   restarted(name: string): Promise<TestSite>
   /** Simulates `ringpost site remove`. */
   remove(name: string): void
+  /** Adds a removed site again. */
+  add(name: string): void
   close(): Promise<void>
 }
 
@@ -75,9 +79,11 @@ export async function severalSites(
     const more = { ...search, ...(firstApp ? { firstApp } : {}) }
     const app = createApp({ blog, clock, log, config, library, ...more })
     search.search?.start()
+    const crossposts = blog.followOriginals(library)
     return {
       blog,
       app,
+      followOriginals: () => crossposts.once().then(() => blog.settle()),
       async read(path, headers = {}) {
         const response = await app.request(path, { headers })
         return { status: response.status, text: await response.text() }
@@ -102,6 +108,9 @@ export async function severalSites(
         await app.close()
         await blog.stop()
       }
+    },
+    add(name) {
+      others = [...others, { name, url: siteUrl(name) }]
     },
     remove(name) {
       others = others.filter((each) => each.name !== name)

@@ -75,7 +75,7 @@ type MailWorkerName = 'moderators' | 'replies' | 'confirmations' | 'newsletter'
 type WorkerName = MailWorkerName | 'spam' | 'mentions' | 'webhooks' | 'openSearch' | 'backlog'
 
 /** `site-jobs.ts` starts those of an active site. Maintenance of an inactive site calls `once`. */
-export interface Workers extends Omit<JobGroup, 'start'> {
+export interface Workers extends JobGroup {
   /** Undefined if the configuration disables the worker. */
   readonly byName: Readonly<Record<WorkerName, JobGroup | undefined>>
 }
@@ -130,7 +130,7 @@ export function createWorkers(ports: WorkerPorts, site: WorkerSite): Workers {
   const jobs = combineJobs(Object.values(byName).filter((worker) => worker !== undefined))
   return {
     byName,
-    once: () => jobs.once(),
+    ...jobs,
     stop() {
       check.stop()
       return jobs.stop()

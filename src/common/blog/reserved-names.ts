@@ -10,7 +10,7 @@ export const systemActors = {
   merge: 'merge',
   /** A CLI command, or a library call that names no user. */
   operator: 'operator',
-  /** The server, when it holds a comment that has no spam verdict. */
+  /** The server, when it holds a comment that has no spam verdict, or updates a crosspost. */
   server: 'server',
   /** Automatic renaming after a slug collision. */
   slugs: 'slugs',

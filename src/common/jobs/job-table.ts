@@ -69,6 +69,12 @@ export const jobTable: JobTable = {
   'resume-erasures': { everyMs: minute, isExact: true },
   'drop-legacy-documents': { everyMs: minute, isExact: true },
   'backfill-content-index': { everyMs: 10 * minute, firstMs: 0, isExact: true },
+  'update-crossposts': {
+    everyMs: 10_000,
+    firstMs: 0,
+    lease: kept(perCentre('crossposts/lease'), 20_000),
+    needsCorrectClock: true,
+  },
   // Caches
   'poll-changes': { everyMs: 800, firstMs: 0, isExact: true },
   'poll-changes-idle': { everyMs: 4_000, isExact: true },
@@ -121,6 +127,7 @@ export type JobName = LocalJobName | LeasedJobName
 export type LeasedJobName =
   | 'repair-changes'
   | 'verify-indexes'
+  | 'update-crossposts'
   | 'publish-shared-scan'
   | 'sync-search-index'
   | 'index-recent-posts'

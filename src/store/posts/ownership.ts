@@ -147,7 +147,8 @@ export class PostOwnership {
             ? toOrigin(same, isEmptyDraft(same.fields) ? 'emptyDraft' : 'creation')
             : this.#origins.get(`${toKey(ids)} ${byline}`)
       } else if (child !== undefined && revisions.length > 0 && !revisions.includes(undefined)) {
-        origin = toOrigin(child, 'edit')
+        // The server copies a crosspost's byline from its original.
+        origin = toOrigin(child, child.author === systemActors.server ? 'creation' : 'edit')
       } else {
         await this.#options.cluster.assertSettled(`the history of post ${value.id}`)
         return undefined

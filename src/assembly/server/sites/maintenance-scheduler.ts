@@ -1,7 +1,7 @@
 /**
  * Runs maintenance on each inactive site once an hour, one site at a time.
  *
- * Maintenance sends Akismet reports, deletes expired commenter data and completes interrupted writes.
+ * Maintenance updates crossposts, sends Akismet reports, deletes expired commenter data and completes interrupted writes.
  */
 
 import { logStoreError } from '../../../common/errors.ts'

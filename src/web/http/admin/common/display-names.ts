@@ -8,6 +8,7 @@ import type { GuestContext } from './admin-page.tsx'
 const systemLabels: Readonly<Record<string, keyof AdminMessages['actors']>> = {
   [systemActors.merge]: 'server',
   [systemActors.slugs]: 'server',
+  [systemActors.server]: 'server',
   [systemActors.importer]: 'import',
   [systemActors.operator]: 'terminal',
   '': 'somebody',

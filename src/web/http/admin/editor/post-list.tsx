@@ -209,6 +209,7 @@ function PostDate({ post, ...props }: EntryProps): Child {
     '',
     systemActors.merge,
     systemActors.slugs,
+    systemActors.server,
     props.context.signedIn.name,
   ].includes(post.savedBy)
   return (

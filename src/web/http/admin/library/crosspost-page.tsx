@@ -3,6 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { tagDisplayNames } from '../../../../../buckets/names.ts'
+import { ignoreStoreError } from '../../../../common/errors.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { requireFound } from '../../request/problem.ts'
@@ -115,6 +116,17 @@ const statuses: Readonly<Record<string, PostInput>> = {
   show: { status: 'published' },
 }
 
+/** The title that means "no override" in the form's base. The original may have been renamed since. */
+async function readCopiedTitle(
+  { web }: AdminContext,
+  post: PostView,
+  base: readonly string[],
+): Promise<string> {
+  const [id = post.revision] = base
+  const { carries } = (await web.blog.posts.revision(post.id, id).catch(ignoreStoreError)) ?? post
+  return carries?.title ?? post.title
+}
+
 export async function save(context: AdminFormContext): Promise<Response> {
   const { c, form } = context
   const post = await requireEditablePost(context)
@@ -122,15 +134,19 @@ export async function save(context: AdminFormContext): Promise<Response> {
   const field = (name: string): string => form.get(name) ?? ''
   const submitted = { title: field('title'), summary: field('summary'), tags: field('tags') }
   const tags = parseTagList(submitted.tags)
+  const ifMatch = readBaseRevisions(form)
   const input = {
-    title: submitted.title.trim() === '' ? (post.carries?.title ?? post.title) : submitted.title,
+    title:
+      submitted.title.trim() === ''
+        ? await readCopiedTitle(context, post, ifMatch)
+        : submitted.title,
     summary: submitted.summary,
     tags,
     tagNames: tags,
     ...statuses[field('do')],
   }
   try {
-    const options = { ifMatch: readBaseRevisions(form) }
+    const options = { ifMatch }
     const wasPublished = post.carries !== undefined
     const result = await saveOrPublish(context, [
       { id: post.id, post, input, options, wasPublished },

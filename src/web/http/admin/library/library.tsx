@@ -7,6 +7,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { pickCopiedValues } from '../../../../../buckets/posts/crossposts.ts'
 import { type Crosspost, isListed } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { mapConcurrent } from '../../../../common/concurrency/async.ts'
 import { getHeads } from '../../../../common/blog/heads.ts'
@@ -97,7 +98,7 @@ async function createCrosspost(
 /** Deterministic, so that crossposts created on both sides of a partition merge without a conflict. */
 function inputFor(site: string, original: PostView): PostInput {
   const { id, title, slug, tags, tagNames = [], author, publishedAt } = original
-  const carries = { site, post: id, title }
+  const carries = { site, post: id, ...pickCopiedValues(original), revision: original.revision }
   const status = 'published'
   return { title, slug, tags, tagNames, author, publishedAt, status, carries }
 }
