@@ -256,6 +256,12 @@ const checks = {
     find: 'isListed(original, clock.nowMs())',
     replace: 'true',
   },
+  'crosspost-keeps-hidden-original': {
+    workloads: ['crossposts'],
+    file: 'src/store/crossposts/update-crosspost.ts',
+    find: 'isSameJson(carries, post.carries)',
+    replace: 'true',
+  },
   'cursor-survives-restore': {
     workloads: ['restore'],
     file: 'src/store/changes/read-page.ts',

@@ -1,7 +1,8 @@
-/** A second site crossposts from the first, while the originals are edited, retracted and published again. */
+/** A second site crossposts from the first, while the originals are edited, corrected, retracted and published again. */
 
 import { z } from 'zod'
 
+import { derivedId } from '../../../common/encoding/ids.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
   createPost,
@@ -25,6 +26,7 @@ const weights = {
   removeCrosspost: 1,
   editCrosspost: 1,
   editOriginal: 2,
+  correctOriginal: 2,
   retractOriginal: 1,
   republishOriginal: 1,
   read: 3,
@@ -36,6 +38,12 @@ const originalCount = 6
 const initialCount = 2
 const site = { name: 'garden', url: 'https://garden.example.org' }
 const reader = { host: new URL(site.url).host }
+const ownTitleSuffix = ' in the garden'
+const changesSchema = z.object({
+  changes: z.array(z.object({ id: z.string(), action: z.string() })),
+})
+const graphSchema = z.object({ nodes: z.array(z.object({ title: z.string() })) })
+const bylineSchema = z.object({ author: z.string() })
 const listingPath = '/api/posts?view=summary&limit=100'
 
 /** What a page or response displayed, and the requests that can have influenced it. */
@@ -55,17 +63,31 @@ interface Target {
   crosspostId?: string | undefined
   /** The `was` field of the crosspost's form. */
   formRevision?: string | undefined
+  /** Whether a request has set a title on the second site, and whether one was acknowledged. */
+  ownTitle?: 'sent' | 'stored'
 }
 
-async function checkTarget(observer: Observer, target: Target): Promise<void> {
+/** The ids that the second site's change feed shows as public. */
+async function listAnnounced(observer: Observer): Promise<readonly string[]> {
+  const { changes } = (await observer.get('/api/changes', reader)).parse(changesSchema)
+  const latest = new Map(changes.map(({ id, action }) => [id, action]))
+  return [...latest].flatMap(([id, action]) => (action === 'deleted' ? [] : [id]))
+}
+
+async function checkTarget(
+  observer: Observer,
+  target: Target,
+  announced: readonly string[],
+): Promise<void> {
   const { report } = observer
   const { name } = target
-  const found = (await observer.find(`/api/posts/${target.original.value.id}`))?.parse(postSchema)
+  const response = await observer.find(`/api/posts/${target.original.value.id}`)
+  const found = response?.parse(postSchema)
   const original = found?.unlisted === false ? found : undefined
   report.requireAspect(target, 'original is public', original !== undefined)
 
   const entries = (await observer.find(listingPath, reader))?.parse(listingSchema) ?? []
-  const listed = entries.filter(({ title }) => title === name)
+  const listed = entries.filter(({ title }) => title.startsWith(name))
   report.require(
     listed.length <= 1,
     'uniqueness',
@@ -77,11 +99,17 @@ async function checkTarget(observer: Observer, target: Target): Promise<void> {
     (await observer.find(path, reader))?.text.includes(name) === true
   // A retracted original keeps its place in the listing, so a short first page may have a second.
   const hasSecondPage = (await observer.find('/', reader))?.text.includes('rel="next"') === true
+  const id = derivedId(site.name, 'carries', 'blog', target.original.value.id)
+  // The graph shows the stored crosspost, without reading its original.
+  const graph = await observer.find(`/api/graph?from=post:${id}`, reader)
+  const stored = graph?.parse(graphSchema).nodes[0]
   const shown = {
     listing: listed.length > 0,
     page: page !== undefined,
     'home page': (await mentions('/')) || (hasSecondPage && (await mentions('/?page=2'))),
     feed: await mentions('/feed.atom'),
+    graph: stored !== undefined,
+    'change feed': announced.includes(id),
   }
 
   for (const [view, isShown] of Object.entries(shown)) {
@@ -97,7 +125,15 @@ async function checkTarget(observer: Observer, target: Target): Promise<void> {
     else if (target.crosspostId !== undefined)
       report.requireAspect({ ...target, name: detail }, 'crosspost is shown', isShown)
   }
-  if (original === undefined || page === undefined) return
+  if (response === undefined || original === undefined || page === undefined) return
+  const rule = 'a crosspost follows its original, except for its own title'
+  const ownTitle = name + ownTitleSuffix
+  const hasOwnTitle =
+    target.ownTitle === 'stored' || (target.ownTitle === 'sent' && stored?.title === ownTitle)
+  observer.requireEqual(rule, name, stored?.title ?? '', hasOwnTitle ? ownTitle : original.title)
+  const { author } = response.parse(bylineSchema)
+  const byAuthor = await observer.find(`${listingPath}&author=${author}`, reader)
+  observer.requireEqual(rule, `the author of ${name}`, String(byAuthor?.text.includes(id)), 'true')
   const body = /<article.*<\/article>/s.exec(page.text)?.[0] ?? ''
   observer.requireEqual(
     'a crosspost shows the text of its original',
@@ -184,13 +220,21 @@ export const crossposts: Workload<World> = defineWorkload(
       if (target.crosspostId === undefined) return
       const path = `/admin/library/${target.crosspostId}`
       if (target.formRevision === undefined || actor.choose.oneIn(2)) {
-        const { text } = (await actor.get(path, session)).assertSuccess()
+        const response = await actor.get(path, session)
+        // It was erased with its original.
+        if (response.status === 404) return
+        const { text } = response.assertSuccess()
         target.formRevision = /name="was" value="([^"]*)"/.exec(text)?.[1]
       }
       const was = target.formRevision
       if (was === undefined) return
-      const request = { to: `POST ${path}`, headers: session, form: { ...form, was } }
-      await actor.send(target.history.add(actor.label, effect), request)
+      // A blank title would remove the override.
+      const title =
+        target.ownTitle !== undefined || actor.choose.oneIn(3) ? target.name + ownTitleSuffix : ''
+      const request = { to: `POST ${path}`, headers: session, form: { ...form, title, was } }
+      if (title !== '') target.ownTitle ??= 'sent'
+      const response = await actor.send(target.history.add(actor.label, effect), request)
+      if (title !== '' && response?.status === 303) target.ownTitle = 'stored'
     }
 
     return {
@@ -219,6 +263,9 @@ export const crossposts: Workload<World> = defineWorkload(
         editOriginal: onOriginal({}, ({ word }, post) =>
           savePostRequest('PATCH', token, post, { body: `${post.body}\n\n${word}` }),
         ),
+        correctOriginal: onOriginal({}, ({ word }, post) =>
+          savePostRequest('PATCH', token, post, { title: `${post.slug} ${word}`, author: word }),
+        ),
         retractOriginal: onOriginal({ retracts: ['original is public'] }, ({ choose }, post) => {
           if (post.status !== 'published' || post.unlisted) return undefined
           return choose.one([
@@ -244,7 +291,8 @@ export const crossposts: Workload<World> = defineWorkload(
         }),
       },
       async check(observer) {
-        for (const target of targets) await checkTarget(observer, target)
+        const announced = await listAnnounced(observer)
+        for (const target of targets) await checkTarget(observer, target, announced)
       },
     }
   },
