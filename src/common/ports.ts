@@ -77,6 +77,14 @@ export interface AtomicFile {
   replace(bytes: Uint8Array): Promise<void>
 }
 
+/** A cache file that erasures delete, in what is called a purge. Its writer must not put the erased content back. */
+export interface SnapshotFile extends AtomicFile {
+  /** The number of purges by any process. Absent if this file is never purged. */
+  readonly countPurges?: () => Promise<number>
+  /** @param purges - the count from before the content was last checked against the store. If it has changed, nothing is saved. */
+  replace(bytes: Uint8Array, purges?: number): Promise<void>
+}
+
 /** An append-only file. Its contents survive a process crash, but not a power failure. */
 export interface Journal {
   append(text: string): void

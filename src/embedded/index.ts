@@ -31,6 +31,11 @@ export async function compactNodes(dataFolder: string, terminal: Terminal): Prom
 }
 
 export type { RunningNode }
+export {
+  countCompactionRequests,
+  readDueCompaction,
+  requestCompaction,
+} from './commands/compaction-requests.ts'
 export { whenFolderIsFree } from './commands/data-folder.ts'
 export {
   levelFolder,

@@ -7,6 +7,7 @@
  *     every half hour  catch up from the checkpoint in case an event was missed, then save
  *     after a fault    catch up, which rereads the posts that may have late writes
  *     a cache reset    stop the thread and ignore the snapshot; list all posts again once handoff has finished
+ *     an erasure       deletes the snapshot; catch up, then save
  *     thread exit      start again
  *
  * An interrupted build resumes without rereading indexed posts.
@@ -17,7 +18,7 @@ import { backoffMs, type Backoff } from '../common/concurrency/backoff.ts'
 import { StoreError } from '../common/errors.ts'
 import type { Job, JobRun } from '../common/jobs/job-runner.ts'
 import { limits } from '../common/limits.ts'
-import type { Clock, Log, Threads, AtomicFile } from '../common/ports.ts'
+import type { Clock, Log, Threads, SnapshotFile } from '../common/ports.ts'
 import type {
   Blog,
   ChangeBatch,
@@ -57,7 +58,7 @@ export interface SearchIndexerDeps {
   readonly clock: Clock
   readonly log: Log
   readonly threads: Threads
-  readonly file: AtomicFile
+  readonly file: SnapshotFile
   /** The worker script. */
   readonly program: URL
   /** Returns the server's request count. Indexing is throttled only while it increases. */
@@ -112,6 +113,8 @@ export class SearchIndexer {
   #rescanAtMs = Infinity
   /** The saved index predates a cache reset. */
   #isFileObsolete = false
+  /** The index has nothing that was erased before the file's purge count reached this. */
+  #purges: number | undefined
   #savedAtMs = -Infinity
   #isSaved = true
   /** Changed posts that wait to be indexed, by id. */
@@ -132,7 +135,11 @@ export class SearchIndexer {
     this.#pace = proportionalPace(deps.clock, deps.requestCount)
     this.#job = deps.blog.jobRunner.define('update-search-index', {
       clock: deps.clock,
-      isDue: () => this.#thread === undefined || this.#pending.size > 0 || this.#mustCatchUp(),
+      isDue: () =>
+        this.#thread === undefined ||
+        this.#pending.size > 0 ||
+        this.#mustCatchUp() ||
+        this.#wasPurged(),
       run: (run) => this.#update(run),
       onDue: (wake) => this.#subscribe(wake),
       onError: (error) => this.#onError(error),
@@ -290,6 +297,7 @@ export class SearchIndexer {
     this.#unread = 0
     this.#isBehind = true
     this.#resetAtMs = undefined
+    this.#purges = await this.#deps.file.countPurges?.()
     const bytes = await this.#deps.file.read().catch((error: unknown) => {
       this.#warn('cannot read the search snapshot; rebuilding the index', error)
       return undefined
@@ -312,15 +320,23 @@ export class SearchIndexer {
   async #followChanges(thread: SearchThread, changes: ChangeSubscription): Promise<void> {
     if (this.#thread === undefined) await this.#load(thread)
     if (this.#isStopping) return
-    if (this.#mustCatchUp()) {
-      const isSaveDue = this.#isSaveDue()
+    const purges = await this.#deps.file.countPurges?.()
+    const isPurged = purges !== this.#purges
+    if (isPurged || this.#mustCatchUp()) {
+      const isSaveDue = isPurged || this.#isSaveDue()
       await this.#catchUp(thread, changes)
       if (thread.hasEnded()) return
       await this.#indexPending(thread)
+      this.#purges = purges
+      if (isPurged) this.#isSaved = false
       if (isSaveDue && !this.#isSaved) await this.#save(thread)
       else if (isSaveDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
     }
     await this.#indexPending(thread)
+  }
+
+  #wasPurged(): Promise<boolean> | false {
+    return this.#deps.file.countPurges?.().then((purges) => purges !== this.#purges) ?? false
   }
 
   #mustCatchUp(): boolean {
@@ -440,7 +456,7 @@ export class SearchIndexer {
       resetAtMs: this.#resetAtMs,
     })
     try {
-      await this.#deps.file.replace(bytes)
+      await this.#deps.file.replace(bytes, this.#purges)
       this.#isFileObsolete = false
       this.#isSaved = true
     } catch (error) {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createPost, createToken, freePort, runToEnd, serve, stage } from '../support/program.ts'
 
-describe('ringpost erase again --compact', { timeout: 150_000 }, () => {
+describe('erasing on the embedded store', { timeout: 150_000 }, () => {
   const { path, env, remember, forget } = stage('compaction')
   const compact = ['erase', 'again', '--compact']
   const findFiles = (text: string): readonly string[] =>
@@ -12,26 +12,40 @@ describe('ringpost erase again --compact', { timeout: 150_000 }, () => {
       return statSync(file).isFile() && readFileSync(file).includes(text)
     })
 
-  async function eraseAndCompact({ id, body }: { readonly id: string; readonly body: string }) {
-    const erased = await runToEnd(['erase', 'post', id, '--yes'], env())
-    expect(erased.output).toContain(`ringpost ${compact.join(' ')}`)
-    expect(findFiles(body)).not.toEqual([])
-    const { code, output } = await runToEnd(compact, env())
-    expect([code, output]).toEqual([0, expect.stringMatching(/Compacted .* MB to [\d.]+ MB/)])
-    expect(findFiles(body)).toEqual([])
+  async function erase({ id }: { readonly id: string }): Promise<string> {
+    const { code, output } = await runToEnd(['erase', 'post', id, '--yes'], env())
+    expect(code).toBe(0)
+    return output
   }
 
-  test('removes erased text from the data folder, with and without a running server', async () => {
+  test('removes erased text with --compact, after a crash, and without a server', async () => {
     const server = remember(await serve(env()))
     const token = await createToken(server.env)
     // Bodies without repetition stay readable in compressed files.
     const first = await createPost(server.url, token, { title: 'First', body: 'zqxwvkjhgf' })
     const second = await createPost(server.url, token, { title: 'Second', body: 'jxqzkwfvbp' })
-    await eraseAndCompact(first)
+    const third = await createPost(server.url, token, {
+      title: 'Third',
+      body: 'wkzjqgxpvh',
+      slug: 'vqhzxkwjpg',
+    })
+    expect(findFiles(first.body)).not.toEqual([])
+    expect(await erase(first)).toContain('A running server starts to compact it')
+    const { code, output } = await runToEnd(compact, env())
+    expect([code, output]).toEqual([0, expect.stringMatching(/Compacted .* MB to [\d.]+ MB/)])
+    expect(findFiles(first.body)).toEqual([])
     expect(await (await fetch(`${server.url}/posts/second`)).text()).toContain(second.body)
-    await server.kill('SIGTERM')
+
+    await erase(second)
+    await server.kill('SIGKILL')
     forget(server)
-    await eraseAndCompact(second)
+    expect(findFiles(second.body)).not.toEqual([])
+    await runToEnd(['erase', 'list'], env())
+    expect(findFiles(second.body)).toEqual([])
+
+    expect(findFiles(third.body)).not.toEqual([])
+    expect(await erase(third)).toContain('has been compacted')
+    expect([...findFiles(third.body), ...findFiles('vqhzxkwjpg')]).toEqual([])
   })
 
   test('refers to the procedure for a cluster if RIAK_NODES is set', async () => {

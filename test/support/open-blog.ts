@@ -74,6 +74,7 @@ export async function blogOn(
     readonly isAlone?: boolean
     readonly passwords?: Passwords
     readonly eraseFromSearch?: BlogOptions['eraseFromSearch']
+    readonly storeFiles?: BlogOptions['storeFiles']
     readonly isHandoffPending?: BlogOptions['isHandoffPending']
     /** Off by default, because the real check takes a second to load. */
     readonly checkPasswordStrength?: CheckPasswordStrength
@@ -92,6 +93,7 @@ export async function blogOn(
     centre: options.centre,
     ...(options.url === undefined ? {} : { url: options.url }),
     eraseFromSearch: options.eraseFromSearch,
+    storeFiles: options.storeFiles,
     isHandoffPending: options.isHandoffPending,
     isSingleNode: options.isSingleNode ?? true,
     isAlone: options.isAlone ?? false,

@@ -1,13 +1,12 @@
 /** Starts the search of a site: on OpenSearch, or with its own thread and index file. */
 
-import { extname, join } from 'node:path'
+import { extname } from 'node:path'
 
-import { atomicFile } from '../../common/adapters/atomic-file.ts'
 import { openSearch, type Search } from '../../search/search.ts'
 import type { Blog } from '../../store/blog/blog.ts'
-import type { Environment } from '../startup/environment.ts'
 import type { Machine } from '../startup/machine.ts'
 import { findSearchCluster, type SearchEnvironment } from '../startup/search-cluster.ts'
+import { openSnapshotFile, searchSnapshotPath } from '../startup/snapshot-files.ts'
 import { searchOnOpenSearch } from '../../search/opensearch/search.ts'
 import { sleep } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
@@ -16,14 +15,6 @@ import { SearchUnavailableError } from '../../search/search-thread.ts'
 
 /** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
 const program = new URL(`./search-worker${extname(import.meta.url)}`, import.meta.url)
-
-/** The snapshot is rebuilt if missing, so backups can omit it. */
-export function searchSnapshotPath({
-  site,
-  dataFolder,
-}: Pick<Environment, 'site' | 'dataFolder'>): string {
-  return join(dataFolder, 'search', `${site}.index`)
-}
 
 const noSnapshot: AtomicFile = {
   read: () => Promise.resolve(undefined),
@@ -43,7 +34,9 @@ export function startSearch(
   const cluster = findSearchCluster(environment, clock)
   const { site, dataFolder } = environment
   const file =
-    dataFolder === undefined ? noSnapshot : atomicFile(searchSnapshotPath({ site, dataFolder }))
+    dataFolder === undefined
+      ? noSnapshot
+      : openSnapshotFile(searchSnapshotPath({ site, dataFolder }), blog.erasures.countPurges)
   const sizes = { bytesMax: memory.searchIndex, textCharsMax: memory.searchTextChars }
   const search =
     cluster === undefined

@@ -53,6 +53,8 @@ export interface FolderNode {
   readonly addresses: readonly string[]
   /** The node's current port. If a transferable node has stopped, this process takes over. */
   readonly findPort: () => Promise<number>
+  /** Carries out a requested compaction if this process runs the node. Never throws. */
+  compactIfDue(): Promise<void>
   /** Stops the node if it was started for this request. Idempotent. */
   close(): Promise<void>
 }
@@ -116,6 +118,9 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
     initial: node,
     addresses,
     findPort: () => (finding ??= findAgain().finally(() => (finding = undefined))),
+    async compactIfDue() {
+      if (isOwnNode(node)) await node.compactIfDue()
+    },
     async close() {
       isClosed = true
       await Promise.allSettled([finding])

@@ -1,6 +1,5 @@
 /** `ringpost erase …`: previews an erasure, asks for confirmation and performs it. Works while a server is running. */
 
-import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { pluralise } from '../../common/encoding/text.ts'
 import { systemActors } from '../../common/blog/reserved-names.ts'
@@ -11,8 +10,7 @@ import type {
   ErasureRecord,
   ErasureTarget,
 } from '../../store/blog/blog.ts'
-import { pageCopiesPath } from '../../assembly/server/sites/page-cache-files.ts'
-import { searchSnapshotPath } from '../../assembly/server/start-search.ts'
+import { clusterCompactionDocs, describeOldValues } from '../../store/blog/old-values.ts'
 import { withBlog, type BlogCommand, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { compactNodes } from '../../embedded/index.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
@@ -22,7 +20,6 @@ import { reportUnread } from './report-unread.ts'
 import { warnOfDataLoss } from './report-data-loss.ts'
 
 const confirmationWord = 'erase'
-const clusterCompactionDocs = 'docs/erasing.md#force-compaction-on-a-cluster'
 
 interface EraseFlags {
   /** Skips the confirmation prompt. */
@@ -30,19 +27,30 @@ interface EraseFlags {
   readonly posts?: boolean
 }
 
-type Erase = (command: BlogCommand, id: string, flags: EraseFlags) => Promise<void>
+type Erase = (request: StoreRequest, id: string, flags: EraseFlags) => Promise<void>
 
 const createEraseCommand =
   (kind: ErasureTarget['kind']): Erase =>
-  (command, id, { yes = false, posts: withPosts = false }) =>
-    erase(command, kind === 'person' ? { kind, id, withPosts } : { kind, id }, yes)
+  (request, id, { yes = false, posts: withPosts = false }) =>
+    runErasure(request, (blog) =>
+      erase({ ...request, blog }, kind === 'person' ? { kind, id, withPosts } : { kind, id }, yes),
+    )
+
+/** Reports the old values after closing the store, which compacts it unless another process runs its node. */
+async function runErasure(
+  request: StoreRequest,
+  work: (blog: Blog) => Promise<void>,
+): Promise<void> {
+  const erasures = await withBlog(request, (blog) => work(blog).then(() => blog.erasures))
+  request.terminal.printStderr(describeOldValues(await erasures.oldValues()))
+}
 
 export const erasePost: Erase = createEraseCommand('post')
 export const eraseComment: Erase = createEraseCommand('comment')
 export const erasePerson: Erase = createEraseCommand('person')
 
 async function erase(
-  { blog, terminal, machine, environment, firstSite }: BlogCommand,
+  { blog, terminal, machine, environment }: BlogCommand,
   requested: ErasureTarget,
   isConfirmed: boolean,
 ) {
@@ -70,12 +78,6 @@ async function erase(
   if (preview.postsLeft > 0)
     terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
   for (const line of formatKeptPosts(preview)) terminal.printStderr(line)
-  const siteOption = firstSite === undefined ? '' : ` --site ${environment.site}`
-  terminal.printStderr(
-    environment.riakNodes === undefined
-      ? `To remove the old values from the data folder and free their space, run \`ringpost erase again --compact${siteOption}\`.`
-      : `Riak keeps the old values in its files until compaction: see ${clusterCompactionDocs}.`,
-  )
   terminal.printStderr('Exports and backups still contain this data: see docs/erasing.md.')
   if (result.isPending === true) {
     const orSearch = environment.openSearch === undefined ? '' : ', or OpenSearch accepts no writes'
@@ -114,18 +116,11 @@ export async function eraseAgain(
       2,
     )
   }
-  await withBlog(request, async (blog, terminal) => {
+  const { environment, terminal } = request
+  await runErasure(request, async (blog) => {
     await reapplyErasures(blog, terminal)
-    if (compact) await compactDataFolder(request)
+    if (compact) await compactNodes(environment.dataFolder, terminal)
   })
-}
-
-async function compactDataFolder({ environment, terminal }: StoreRequest): Promise<void> {
-  const { dataFolder, site } = environment
-  await compactNodes(dataFolder, terminal)
-  // These caches may have been saved before the erasure. A server rebuilds them.
-  await rm(searchSnapshotPath(environment), { force: true })
-  await rm(pageCopiesPath(dataFolder, site), { force: true })
 }
 
 async function reapplyErasures(blog: Blog, terminal: Terminal): Promise<void> {

@@ -13,6 +13,8 @@ const lastKey = Uint8Array.of(0xff)
 /** A client that has stopped reading can keep a scan open. */
 const scanWaitMsMax = 60_000
 const scanPollMs = 20
+/** Stays free for the writes that continue during a compaction. */
+const reservedBytes = 8_388_608
 
 export interface CompactionSizes {
   readonly bytesBefore: number
@@ -25,7 +27,15 @@ export interface CompactionSizes {
  * @param scans - the open iterators, which the caller keeps up to date.
  * @throws Error if the disk is too full or fails, or a scan does not finish. No data is lost.
  */
-export async function compactLevel(db: Db, scans: ReadonlySet<object>): Promise<CompactionSizes> {
+export async function compactLevel(
+  db: Db,
+  scans: ReadonlySet<object>,
+  prepare?: () => Promise<void>,
+): Promise<CompactionSizes> {
+  // Running out of space would make LevelDB reject writes.
+  // defence: compaction-room
+  await assertSpaceForCopy(db.location)
+  await prepare?.()
   // LevelDB retains the values that an open scan can see.
   await waitForScans(scans)
   const bytesBefore = await measureFolder(db.location)
@@ -57,10 +67,15 @@ async function waitForScans(scans: ReadonlySet<object>): Promise<void> {
   }
 }
 
-async function assertSpaceForCopy(folder: string): Promise<void> {
+/** The disk space that must be freed before the store can be compacted, or 0. */
+export async function measureMissingBytes(folder: string): Promise<number> {
   const { bavail, bsize } = await statfs(folder)
-  const missingBytes = (await measureFolder(folder)) - bavail * bsize
-  if (missingBytes <= 0) return
+  return Math.max(0, (await measureFolder(folder)) + reservedBytes - bavail * bsize)
+}
+
+async function assertSpaceForCopy(folder: string): Promise<void> {
+  const missingBytes = await measureMissingBytes(folder)
+  if (missingBytes === 0) return
   throw new Error(
     `there is no room to rewrite the files; free ${Math.ceil(missingBytes / 1e6)} MB of disk space`,
   )

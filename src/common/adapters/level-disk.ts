@@ -45,8 +45,11 @@ export interface LevelDiskOptions extends LevelOptions {
 }
 
 export interface CompactableDisk extends Disk {
-  /** Removes deleted and overwritten values from the files. */
-  compact(): Promise<CompactionSizes>
+  /**
+   * Removes deleted and overwritten values from the files.
+   * @param prepare - runs first, but only if there is room for the compaction.
+   */
+  compact(prepare?: () => Promise<void>): Promise<CompactionSizes>
 }
 
 /** A scan's read-ahead starts small, because it may stop early, and then grows. */
@@ -240,10 +243,10 @@ class LevelDisk implements CompactableDisk {
     }
   }
 
-  async compact(): Promise<CompactionSizes> {
+  async compact(prepare?: () => Promise<void>): Promise<CompactionSizes> {
     // Reopens the store if an earlier write or compaction failed, and throws if it is still not writable.
     await this.write([{ kind: 'del', key: firstKey }], { sync: false })
-    return compactLevel(this.db, this.scans)
+    return compactLevel(this.db, this.scans, prepare)
   }
 
   async close(): Promise<void> {

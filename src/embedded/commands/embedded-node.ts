@@ -29,6 +29,7 @@ import { StoreError } from '../../common/errors.ts'
 import { createBackupCommands } from './backup.ts'
 import { createCheckpointCommand } from './checkpoint.ts'
 import { createCompactCommand } from './compact.ts'
+import { Compactor } from './compactor.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { explainFolderError } from '../../common/terminal/folder-errors.ts'
 import type { Tenant } from './host.ts'
@@ -85,6 +86,8 @@ export interface RunningNode {
   readonly isNew: boolean
   readonly pb: NetworkAddress
   readonly http: NetworkAddress | undefined
+  /** Carries out a requested compaction now. Logs a failure instead of throwing. */
+  compactIfDue(): Promise<void>
   stop(): Promise<void>
 }
 
@@ -160,10 +163,15 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     const http = await listenHttp(options, served)
     if (http !== undefined) closers.push(() => http.close())
     const secret = Buffer.from(random.bytes(24)).toString('base64url')
+    // defence: reaped-keys
+    const compact = () => disk.compact(() => node.reapTombstones())
+    const compactor = new Compactor({ compact, dataFolder, node: name, clock, log })
+    closers.push(async () => compactor.stop())
+    if (options.lifetime === 'server') await compactor.start()
     const longCommands = new LongRunningCommands()
     const customCommands = new Map<string, ControlCommand>([
       ['checkpoint', createCheckpointCommand({ disk, dataFolder, machine, tenant }, longCommands)],
-      ['compact', createCompactCommand(disk, longCommands)],
+      ['compact', createCompactCommand(compactor, longCommands)],
       ...createBackupCommands(node, longCommands),
     ])
     if (peers !== undefined) customCommands.set('laboratory', createLabCommand(node, peers, faults))
@@ -191,7 +199,13 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       ...(peers !== undefined && { peers: peers.address }),
     })
     closers.push(() => removeNodeFile(dataFolder, process.pid, name))
-    return { name: node.name, isNew, ...endpoint, stop }
+    return {
+      name: node.name,
+      isNew,
+      ...endpoint,
+      compactIfDue: () => compactor.compactIfDue(),
+      stop,
+    }
   } catch (error) {
     await stop()
     throw explainFolderError(dataFolder, error)

@@ -88,7 +88,15 @@ export interface Replica {
 /** The node interface used by the protocol listeners. */
 export type RiakNode = Omit<
   EmbeddedRiakNode,
-  'bucketTypes' | 'buckets' | 'healing' | 'membership' | 'restore' | 'ring' | 'security' | 'start'
+  | 'bucketTypes'
+  | 'buckets'
+  | 'healing'
+  | 'membership'
+  | 'reapTombstones'
+  | 'restore'
+  | 'ring'
+  | 'security'
+  | 'start'
 > & {
   readonly buckets: Pick<
     Buckets,
@@ -287,6 +295,15 @@ export class EmbeddedRiakNode {
       },
     }
     return runDelete(steps, settings, vclock, options)
+  }
+
+  /**
+   * Removes the tombstones of a standalone node now, and so their keys. A process that exits soon after a delete leaves
+   * the tombstone until the key is next read.
+   */
+  async reapTombstones(): Promise<void> {
+    const { members, size } = this.ring()
+    if (members.length === 1) await this.vnodes.reapAll(size, (at) => this.preflist(at, at.key))
   }
 
   /** Yields each key once, in batches. Call `return()` to cancel. */

@@ -23,7 +23,7 @@ import {
 } from '../objects/disk-keys.ts'
 import type { IndexChanges } from '../objects/index-entries.ts'
 import { ObjectCodecError, decodeObject } from '../objects/object-codec.ts'
-import type { RiakObject } from '../objects/riak-object.ts'
+import { isDeleted, type RiakObject } from '../objects/riak-object.ts'
 import type { FoldedTerm, KeyFold, TermFold, VnodeFolds, BucketFold } from './vnode-transport.ts'
 import { LRUCache } from 'lru-cache'
 
@@ -129,6 +129,13 @@ export class VnodeBackend implements VnodeFolds {
     for await (const [key, bytes] of this.disk.scan(partitionRange('o', partition))) {
       const reader = new KeyReader(key)
       yield { at: { type: reader.part(), bucket: reader.part(), key: reader.rest() }, bytes }
+    }
+  }
+
+  async *tombstones(partition: number): AsyncGenerator<readonly [Bkey, RiakObject]> {
+    for await (const { at, bytes } of this.objects(partition)) {
+      const object = this.decode(partition, at, bytes)
+      if (object !== undefined && isDeleted(object)) yield [at, object]
     }
   }
 

@@ -196,6 +196,22 @@ export class LocalVnodes implements VnodeTransport {
     else clock.after(deleteMode, remove)
   }
 
+  /** @param listReplicas - must return only vnodes of this node. */
+  async reapAll(ringSize: number, listReplicas: (at: Bkey) => readonly VnodeRef[]): Promise<void> {
+    const { backend, deleteMode } = this.options
+    if (deleteMode === 'keep') return
+    for (let partition = 0; partition < ringSize && !this.isStopped; partition++) {
+      for await (const [at, object] of backend.tombstones(partition)) {
+        const vnodes = listReplicas(at)
+        // A replica that has missed the deletion would bring the object back.
+        if ((await this.read(vnodes, at)).some((each) => each && !isDeleted(each))) continue
+        await Promise.all(
+          vnodes.map((to) => this.removeUnchanged(to, at, object.vclock, isDeleted)),
+        )
+      }
+    }
+  }
+
   /** Waits for in-flight requests, then rejects new ones. */
   async stop(): Promise<void> {
     await this.keyQueue.idle()

@@ -8,7 +8,7 @@
  * See `export-scan.ts` for reading, and `src/import-export/export` and `src/import-export/import` for the file format.
  */
 
-import type { Erasures } from '../blog/erasure-operations.ts'
+import type { Erasures, StoreFiles } from '../blog/erasure-operations.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import {
   copies,
@@ -93,6 +93,8 @@ export interface BackupOptions extends StoreCore {
   readonly settings: StoredSite
   readonly counter: SpamCounter
   readonly erasures: Pick<Erasures, 'erase'>
+  readonly storeFiles: StoreFiles | undefined
+  readonly fileErasedAtMs: (hash: string) => Promise<number | undefined>
   /** Excludes a post from the newsletter. */
   readonly skipAnnouncement: (post: PostView) => Promise<void>
 }
@@ -138,6 +140,9 @@ export function openBackups(options: BackupOptions): Backups {
       if (value.hash !== record.key || sha256(bytes) !== value.hash) {
         throw invalidRecord(record, 'the file content does not match its hash')
       }
+      const erasedAtMs = await options.fileErasedAtMs(value.hash)
+      // defence: erased-upload-import
+      if (erasedAtMs !== undefined && (value.added?.atMs ?? 0) <= erasedAtMs) return 'unchanged'
       const { isNew, isWritten } = await options.media.restore(bytes, value)
       return toOutcome(isNew, isWritten)
     },
@@ -336,6 +341,7 @@ async function restoreComment(
   )
   const isSeen = effectiveStatus(written.value) === 'approved' || !isFresh
   await commentDeriver.derive(written.value, 'cached', { isSeen })
+  if (value.erased !== undefined && isWritten && !isFresh) await options.storeFiles?.purge()
   return toOutcome(isFresh, isWritten)
 }
 
@@ -399,7 +405,7 @@ async function restoreSettings(
 }
 
 async function restoreSubscriber(
-  { objects }: BackupOptions,
+  { objects, storeFiles }: BackupOptions,
   record: ExportRecord,
   recordSteps?: RecordImportSteps,
 ): Promise<RestoreOutcome> {
@@ -414,7 +420,9 @@ async function restoreSubscriber(
     await recordSteps?.([{ kind: 'subscriber', hash: subscriptionHash(value) }])
   }
   const merged = stored === undefined ? value : mergeImportedSubscriber(stored, value)
-  return mergeOutcome(await objects.mergeInto(subscribers, record.key, merged))
+  const outcome = mergeOutcome(await objects.mergeInto(subscribers, record.key, merged))
+  if (value.erasures !== undefined && outcome === 'updated') await storeFiles?.purge()
+  return outcome
 }
 
 /**

@@ -3,6 +3,7 @@
 import {
   erasures,
   erasuresPrefix,
+  isApplied,
   recentErasures,
   recentErasuresKey,
   unverifiedIndex,
@@ -36,6 +37,33 @@ export async function updateRecord(
 /** Newest first. */
 export function listRecords(core: StoreCore, unread?: string[]): Promise<readonly ErasureValue[]> {
   return readRecords(core, () => keysUnder(core, erasures.type, erasuresPrefix), unread)
+}
+
+/** @returns a lookup of a file's latest erasure time, which lists the records again only after an erasure. */
+export function openErasedFiles(core: StoreCore): (hash: string) => Promise<number | undefined> {
+  let listedIds = ''
+  let erasedAtMs = new Map<string, number>()
+  return async (hash) => {
+    const recent = await core.objects.read(recentErasures, recentErasuresKey, 'merge')
+    const ids = recent?.value?.ids.join() ?? ''
+    if (ids !== listedIds) {
+      const records = await listRecords(core)
+      erasedAtMs = mapErasedFiles(records)
+      // A pending erasure may still add files.
+      listedIds = records.every(isApplied) ? ids : ''
+    }
+    return erasedAtMs.get(hash)
+  }
+}
+
+/**
+ * @param records - newest first.
+ * @returns the time of each file's latest erasure, by hash.
+ */
+export function mapErasedFiles(records: readonly ErasureValue[]): Map<string, number> {
+  return new Map(
+    records.toReversed().flatMap(({ atMs, files }) => files.map((hash) => [hash, atMs] as const)),
+  )
 }
 
 /** The result can include verified records, for example from an outdated index entry. */

@@ -1,8 +1,13 @@
 /** Finishes erasures after a crash or an outage, and removes erased data that has come back. */
 
 import { accountId } from '../../../buckets/authors/bucket.ts'
-import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { type Pace } from '../../common/jobs/background-pace.ts'
+import {
+  erasureStages,
+  isApplied,
+  isVerified,
+  type ErasureValue,
+} from '../../../buckets/erasures/bucket.ts'
+import { unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { logStoreError } from '../../common/errors.ts'
 import type { Job } from '../../common/jobs/job-runner.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
@@ -12,7 +17,7 @@ import {
   isFullyReachable,
   type EraserOptions,
 } from './apply-erasure.ts'
-import { listRecords, listUnverified, updateRecord } from './erasure-log.ts'
+import { listRecords, listUnverified, mapErasedFiles, updateRecord } from './erasure-log.ts'
 import { removeResurrectedFiles } from './orphaned-files.ts'
 import { writeTombstones } from './person-tombstones.ts'
 import { purgeErasedData } from './post-eraser.ts'
@@ -32,11 +37,20 @@ export function scheduleErasures(
   isRunning: (id: string) => boolean,
   onPolled: (unverified: readonly ErasureValue[]) => void,
 ): Job {
-  const { clock, cluster } = options
+  const { clock, cluster, storeFiles } = options
   /** Monotonic ms of the last attempt, by erasure id. */
   const attemptedAtMs = new Map<string, number>()
+  let isFirstPoll = true
+
+  /** Releases up to 0.6.0 left erased values in the store's files. */
+  async function purgeEarlierErasures(): Promise<void> {
+    if ((await storeFiles?.countPurges()) === 0 && (await listRecords(options)).length > 0)
+      await storeFiles?.purge()
+    isFirstPoll = false
+  }
 
   async function poll(pace: Pace): Promise<void> {
+    if (isFirstPoll) await purgeEarlierErasures()
     const records = (await pace(() => listUnverified(options))).filter((each) => !isVerified(each))
     for (const id of attemptedAtMs.keys()) {
       if (!records.some((record) => record.id === id)) attemptedAtMs.delete(id)
@@ -90,18 +104,22 @@ async function resume(
   }
   // A tombstone does not record which slugs and listings its post had, so all of them are checked.
   written += await purgeErasedData(options, pace)
-  if (complete.length > 0 && (await isFullyReachable(options))) {
-    written += await removeErasedFiles(options, complete, pace)
-    for (const record of complete) await updateRecord(options, record, { stage: nextStage(record) })
-  }
+  const finished = complete.length > 0 && (await isFullyReachable(options)) ? complete : []
+  if (finished.length > 0)
+    written += await removeResurrectedFiles(options, mapErasedFiles(finished), pace)
+  // defence: resumed-erasure-purge
+  if (written > 0 || !finished.every(isApplied)) await options.storeFiles?.purge()
+  for (const record of finished) await updateRecord(options, record, { stage: nextStage(record) })
   return written
 }
 
 /**
  * Reapplies all erasures, for data that an old disk or a backup has restored.
+ * @param nightlyPace - undefined if a user requested this.
  * @returns how many objects were written.
  */
-export async function reapplyErasures(options: EraserOptions, pace: Pace): Promise<number> {
+export async function reapplyErasures(options: EraserOptions, nightlyPace?: Pace): Promise<number> {
+  const pace = nightlyPace ?? unpaced
   const records = await listRecords(options)
   const verified = records.filter(isVerified)
   const unverified = records.filter((record) => !isVerified(record))
@@ -110,7 +128,10 @@ export async function reapplyErasures(options: EraserOptions, pace: Pace): Promi
   written += await removeErasedAccounts(options, verified)
   // Not counted, because expiry is routine.
   await options.pruneDeletionLogs(pace)
-  return written + (await removeErasedFiles(options, verified, pace))
+  written += await removeResurrectedFiles(options, mapErasedFiles(verified), pace)
+  if (written > 0 || (nightlyPace === undefined && records.length > 0))
+    await options.storeFiles?.purge()
+  return written
 }
 
 async function removeErasedAccounts(
@@ -126,16 +147,4 @@ async function removeErasedAccounts(
   for (const name of names) await closeAccount(options, name, '')
   if (names.length > 0) await deleteAccounts(options, names, (name) => names.includes(name))
   return names.length + (await eraseTokens(options, ({ account = '' }) => ids.has(account)))
-}
-
-/** @param records - newest first; the latest erasure of a file takes precedence. */
-function removeErasedFiles(
-  options: EraserOptions,
-  records: readonly ErasureValue[],
-  pace: Pace,
-): Promise<number> {
-  const erasedAtMs = records
-    .toReversed()
-    .flatMap(({ atMs, files }) => files.map((hash) => [hash, atMs] as const))
-  return removeResurrectedFiles(options, new Map(erasedAtMs), pace)
 }

@@ -6,9 +6,7 @@ import { join } from 'node:path'
 import { ignoreMissing } from '../../../common/errors.ts'
 import type { Log } from '../../../common/ports.ts'
 import type { Blog, OtherSite } from '../../../store/blog/blog.ts'
-
-export const pageCopiesPath = (dataFolder: string, site: string): string =>
-  join(dataFolder, 'pages', `${site}.json`)
+import { pageCopiesPath } from '../../startup/snapshot-files.ts'
 
 /**
  * Deletes the page snapshots of closed sites, because nothing revalidates them. They stay during an outage. Never

@@ -15,7 +15,7 @@ import {
   type SiteIndexes,
 } from '../../../search/opensearch/site-indexes.ts'
 import { fullIndexAdvice, fullIndexProblem } from '../../../search/search-indexer.ts'
-import { searchSnapshotPath } from '../../../assembly/server/start-search.ts'
+import { searchSnapshotPath } from '../../../assembly/startup/snapshot-files.ts'
 import { formatAge, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 const permissionsAdvice = 'give the user the permissions listed in docs/opensearch.md'

@@ -3,7 +3,8 @@
 import { z } from 'zod'
 
 import { limits } from '../../../common/limits.ts'
-import type { ErasureTarget } from '../../../store/blog/blog.ts'
+import type { Blog, ErasureTarget } from '../../../store/blog/blog.ts'
+import { describeOldValues } from '../../../store/blog/old-values.ts'
 import { requireFound } from '../request/problem.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { defineResponse, defineRequest, timeSchema, unreadSchema } from './schema-names.ts'
@@ -77,14 +78,32 @@ const record = {
     .exactOptional(),
 }
 
+const oldValues = z
+  .object({
+    state: z
+      .enum(['removed', 'scheduled', 'no-room', 'retained'])
+      .describe(
+        'The embedded store has been compacted, will be within two minutes, or needs more disk space for that. Riak retains the values until it compacts its files.',
+      ),
+    missingMb: count.describe('With `no-room`: the disk space to free.').exactOptional(),
+    message: z.string().describe('What remains, and what to do.'),
+  })
+  .describe('Whether the store’s files still have the values that erasures replaced.')
+
+async function readOldValues({ erasures }: Blog) {
+  const found = await erasures.oldValues()
+  return { ...found, message: describeOldValues(found) }
+}
+
 const recordSchema = defineResponse(
   'Erasure',
   'The audit record of an erasure. It contains none of the erased data.',
-  { ...record, postsKept },
+  { ...record, postsKept, oldValues },
 )
 
 const recordsSchema = defineResponse('Erasures', 'All erasures, newest first.', {
   erasures: z.array(z.object(record)),
+  oldValues,
   unread: unreadSchema,
   incomplete: incompleteSchema,
   running: z
@@ -100,6 +119,7 @@ const recordsSchema = defineResponse('Erasures', 'All erasures, newest first.', 
 
 const againSchema = defineResponse('ErasedAgain', 'The result of reapplying all erasures.', {
   written: count.describe('The number of objects that had reappeared and were erased again.'),
+  oldValues,
 })
 
 const notFoundMessage = 'No post, comment, account or commenter email address matches this target.'
@@ -115,7 +135,11 @@ export const erasureEndpoints: readonly Endpoint[] = [
     run: async ({ web }) => {
       const { erasures } = web.blog
       const unread: string[] = []
-      const value = { erasures: await erasures.list(unread), running: erasures.running() }
+      const value = {
+        erasures: await erasures.list(unread),
+        running: erasures.running(),
+        oldValues: await readOldValues(web.blog),
+      }
       return { value: { ...value, ...(unread.length > 0 && { unread }), ...flagIncomplete(web) } }
     },
   }),
@@ -151,7 +175,8 @@ export const erasureEndpoints: readonly Endpoint[] = [
     async run({ web, caller, body }) {
       const started = await web.blog.erasures.begin(await body(limits.formBytesMax), caller.name)
       const { record, isDone, ...kept } = requireFound(started, notFoundMessage)
-      return { value: { ...record, ...kept }, status: isDone ? 201 : 202 }
+      const value = { ...record, ...kept, oldValues: await readOldValues(web.blog) }
+      return { value, status: isDone ? 201 : 202 }
     },
   }),
   endpoint({
@@ -161,6 +186,9 @@ export const erasureEndpoints: readonly Endpoint[] = [
     summary: 'Reapply all erasures to data restored by a returning node or a backup.',
     response: againSchema,
     statuses: { 200: 'The number of objects erased again.' },
-    run: async ({ web }) => ({ value: { written: await web.blog.erasures.reapply() } }),
+    async run({ web }) {
+      const written = await web.blog.erasures.reapply()
+      return { value: { written, oldValues: await readOldValues(web.blog) } }
+    },
   }),
 ]

@@ -15,7 +15,7 @@ import { gunzip } from 'node:zlib'
 import { z } from 'zod'
 
 import { limitConcurrency } from '../../../common/concurrency/async.ts'
-import type { Clock, Log, AtomicFile } from '../../../common/ports.ts'
+import type { Clock, Log, SnapshotFile } from '../../../common/ports.ts'
 import type { Job, JobRunner } from '../../../common/jobs/job-runner.ts'
 import type { PageSnapshot } from './cache-entries.ts'
 import type { PageCache } from './page-cache.ts'
@@ -49,12 +49,12 @@ const fileSchema = z.object({
 export interface PageSnapshotsOptions {
   readonly cache: Pick<
     PageCache,
-    'getSnapshot' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'
+    'clear' | 'getSnapshot' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'
   >
   readonly jobRunner: JobRunner
   readonly clock: Clock
   readonly log: Log
-  readonly file: AtomicFile
+  readonly file: SnapshotFile
   /** A fingerprint of the rendering inputs other than stored data. Snapshots with another stamp are ignored. */
   readonly stamp: string
   /** Requests the home page as a reader would. Never throws. */
@@ -89,6 +89,8 @@ export class PageSnapshots {
   #savedKeys: readonly string[] = []
   /** The fingerprint of the file's current content. */
   #written = ''
+  /** The file's purge count when the cache was last empty. */
+  #purges: number | undefined
   readonly #enqueueWrite = limitConcurrency(1)
   readonly #schedule: Job
   readonly #startedAtMs: number
@@ -107,6 +109,7 @@ export class PageSnapshots {
   async start(): Promise<void> {
     const { cache, clock, file, log, stamp } = this.#options
     try {
+      this.#purges = await file.countPurges?.()
       const bytes = await file.read()
       const snapshots = bytes === undefined ? [] : parse(bytes, stamp, clock.nowMs())
       for (const snapshot of snapshots) {
@@ -172,14 +175,25 @@ export class PageSnapshots {
     await this.#write()
   }
 
+  /** The erasure may have come from another process, and the change watcher may not have reported it yet. */
+  #clearIfPurged(purges: number): void {
+    if (purges === this.#purges) return
+    this.#purges = purges
+    this.#options.cache.clear()
+    this.#snapshots.clear()
+    this.#written = ''
+  }
+
   /** Writes the file if its content has changed. */
   #write(): Promise<void> {
     const { file, log, stamp } = this.#options
     return this.#enqueueWrite(async () => {
-      const tags = computeFingerprint(this.#snapshots)
-      if (tags === this.#written) return
       try {
-        await file.replace(encode(this.#snapshots.values(), stamp))
+        // defence: purged-pages
+        if (file.countPurges) this.#clearIfPurged(await file.countPurges())
+        const tags = computeFingerprint(this.#snapshots)
+        if (tags === this.#written) return
+        await file.replace(encode(this.#snapshots.values(), stamp), this.#purges)
         this.#written = tags
       } catch (error) {
         log.write('warn', 'failed to save the page snapshots', { error: String(error) })

@@ -65,6 +65,18 @@ const waitForSave = (app: TestApp): Promise<unknown> => {
   return until('the snapshots are saved', 30_000, () => file.replacements > before)
 }
 
+test('a page that was cached before another process erased data is not saved afterwards', async () => {
+  let purges = 0
+  Object.assign(file, { countPurges: async () => purges })
+  const app = await startServer()
+  await waitForSave(app)
+  await requestRepeatedly(app, '/posts/short')
+  purges += 1
+  file.bytes = undefined
+  await app.close()
+  expect(file.bytes).toBeUndefined()
+})
+
 describe('a server restarted during a store outage', () => {
   test('serves the home page snapshot with a dated notice, even without earlier readers', async () => {
     const before = await startServer()

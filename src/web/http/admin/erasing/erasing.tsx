@@ -35,6 +35,7 @@ import { ignoreStoreError } from '../../../../common/errors.ts'
 import { Form } from '../../pages/form.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
 import { Notice, OwnedPostsLink, UnreadableRecords } from '../common/components.tsx'
+import { OldValuesNotice } from './old-values.tsx'
 
 const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
 const commentLink = new RegExp(`(?:comment-|/comments/)${id}`, 'i')
@@ -212,9 +213,10 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
   const { web, c, locale } = context
   const messages = locale.admin.erasing
   const unread: string[] = []
-  const [records, { isSettled }] = await Promise.all([
+  const [records, { isSettled }, oldValues] = await Promise.all([
     web.blog.erasures.list(unread),
     web.blog.health(),
+    web.blog.erasures.oldValues(),
   ])
   const done =
     c.req.method === 'GET'
@@ -229,6 +231,7 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
     <>
       <Notice>{outcome.notice ?? notice}</Notice>
       <Notice isBad>{outcome.formError}</Notice>
+      {records.length > 0 && <OldValuesNotice oldValues={oldValues} />}
       <UnreadableRecords ids={unread} />
       {running.map((erasure) => (
         <Running erasure={erasure} />

@@ -3,10 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
-import {
-  discardPageCopies,
-  pageCopiesPath,
-} from '../../../../../src/assembly/server/sites/page-cache-files.ts'
+import { discardPageCopies } from '../../../../../src/assembly/server/sites/page-cache-files.ts'
+import { pageCopiesPath } from '../../../../../src/assembly/startup/snapshot-files.ts'
 import { atomicFile } from '../../../../../src/common/adapters/atomic-file.ts'
 import { recordingLog } from '../../../../support/open-blog.ts'
 

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { createApp } from '../../../../../src/web/http/app.tsx'
@@ -56,6 +57,23 @@ const page = async (response: Response): Promise<string> => {
 }
 
 describe('/admin/erasing', () => {
+  test('says what the store’s files retain, and links the manual’s procedure for Riak', async () => {
+    await blog.erasures.erase({ kind: 'comment', id: commentId }, 'ann')
+    const html = await page(await request('/admin/erasing'))
+    expect(html).toMatch(
+      /Riak keeps erased data.*href="#(force-compaction-on-a-cluster)".*id="\1"/s,
+    )
+    const manual = readFileSync('docs/erasing.md', 'utf8')
+    const code = [...html.matchAll(/<pre[^>]*>([^<]*)/g)].flatMap(([, text = '']) =>
+      text.split('\n'),
+    )
+    expect(code).toHaveLength(5)
+    for (const line of code) expect(manual).toContain(line)
+
+    vi.spyOn(blog.erasures, 'oldValues').mockResolvedValue({ state: 'no-room', missingMb: 12 })
+    expect(await page(await request('/admin/erasing'))).toContain('Free 12 MB')
+  })
+
   test('previews a person’s data and erases it only after confirmation', async () => {
     const found = await page(await request('/admin/erasing', { do: 'find', who: mail }))
     expect(found).toContain('<strong>2 comments</strong>')
