@@ -54,6 +54,8 @@ export interface FolderNode {
   readonly addresses: readonly string[]
   /** The node's current port and secret. If a transferable node has stopped, this process takes over. */
   readonly findEndpoint: () => Promise<Endpoint>
+  /** Carries out a requested compaction if this process runs the node. Never throws. */
+  compactIfDue(): Promise<void>
   /** Stops the node if it was started for this request. Idempotent. */
   close(): Promise<void>
 }
@@ -117,6 +119,9 @@ export async function openFolderNode(request: FolderRequest): Promise<FolderNode
     initial: node,
     addresses,
     findEndpoint: () => (finding ??= findAgain().finally(() => (finding = undefined))),
+    async compactIfDue() {
+      if (isOwnNode(node)) await node.compactIfDue()
+    },
     async close() {
       isClosed = true
       await Promise.allSettled([finding])
