@@ -116,6 +116,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
   })
   const tokens = new Map<string, Scope>()
   let settings = exampleSettings
+  const noFields = {}
   /** Pending test setup, which every operation awaits. */
   let prepared: Promise<unknown> = Promise.resolve()
 
@@ -242,6 +243,8 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       await beforeOperation('settings')
       return settings
     },
+    // The real store has not read its settings before the first change.
+    declaredFields: () => real.declaredFields() ?? noFields,
     async changeSettings(...args) {
       await beforeOperation('changeSettings')
       const changed = await real.changeSettings(...args)

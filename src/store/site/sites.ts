@@ -20,6 +20,10 @@ import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import {
   activeContentTypes,
+  listDeclaredFields,
+  listRemovedFields,
+  readSchema,
+  recordRemovals,
   toStoredSchema,
   type ContentTypeChange,
   type StoredContentType,
@@ -65,6 +69,8 @@ export interface StoredSite extends Pick<
   | 'settings'
   | 'settingsVersion'
   | 'changeSettings'
+  | 'declaredFields'
+  | 'removedFields'
   | 'hasConfiguredOrigins'
   | 'tagRedirects'
   | 'findFeedRedirect'
@@ -117,6 +123,7 @@ export function openSite(
   const nonce = (): string => options.random.uint32().toString(36)
   const defaults = defaultSettings(options.site)
   let last = unknownSettings
+  let declared = listDeclaredFields()
   const isKnown = (): boolean => last.isPartial !== true
   const cachedTagRedirects = () =>
     new Map(last.tagAddresses?.filter(({ at }) => !isFeedKey(at)).map(({ at, tag }) => [at, tag]))
@@ -125,7 +132,13 @@ export function openSite(
   const mergeIntoCache = (value: SiteValue | undefined): SiteSettings => {
     const before = last
     if (value !== undefined) last = mergeSites(last, value)
-    if (before.isPartial !== true && !isSameData(before, last)) events.emit({ kind: 'settings' })
+    const wasKnown = before.isPartial !== true
+    if (!wasKnown || !isSameData(before, last)) {
+      const next = listDeclaredFields(last.kinds)
+      const changesFields = !isSameData(declared, next)
+      if (changesFields) declared = next
+      if (wasKnown) events.emit({ kind: 'settings', ...(changesFields && { changesFields }) })
+    }
     return { ...defaults, ...toSettings(last) }
   }
 
@@ -228,6 +241,8 @@ export function openSite(
       const checked = checkSettings(wanted, clock.nowMs())
       return queue.run(`${sites.type}/${settingsKey}`, () => change(checked, by, options))
     },
+    declaredFields: () => (isKnown() ? declared : undefined),
+    removedFields: (type) => listRemovedFields(last.kinds?.find(({ name }) => name === type)),
     hasConfiguredOrigins: () => last.commentOrigins !== undefined,
     async tagRedirects() {
       await read()
@@ -409,10 +424,12 @@ function changedContentTypes(
   { nowMs, by, nonce }: Write,
 ): readonly StoredContentType[] {
   return wanted.flatMap(({ name, schema }) => {
-    const before = stored.find((kind) => kind.name === name)?.schema
+    const before = stored.find((kind) => kind.name === name)
+    const current = readSchema(before)
     const value = schema && toStoredSchema(schema)
-    if (canonicalJson(value) === canonicalJson(before?.value ?? null)) return []
-    const clock = nextClock(nowMs, [before?.clock ?? 0])
-    return [{ name, schema: writeRetractable(before, { value, clock, by }, nonce) }]
+    if (isSameJson(value, current && toStoredSchema(current))) return []
+    const clock = nextClock(nowMs, [before?.schema.clock ?? 0])
+    const write = { value, clock, by, ...recordRemovals(before, schema) }
+    return [{ name, schema: writeRetractable(before?.schema, write, nonce) }]
   })
 }
