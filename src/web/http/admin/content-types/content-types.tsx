@@ -8,6 +8,7 @@ import {
   contentTypeSchema,
   type ContentTypeField,
   type ContentTypeSchema,
+  type RemovedField,
 } from '../../../../../buckets/sites/content-types.ts'
 import { canonicalJson, hashId } from '../../../../../buckets/canonical-json.ts'
 import { slugify } from '../../../../../buckets/names.ts'
@@ -31,11 +32,11 @@ import {
   type FieldTexts,
 } from '../common/changed-fields.tsx'
 import { Notice } from '../common/components.tsx'
+import { chooseFieldName } from './field-names.ts'
 import { buildStarterTypes } from './starters.ts'
 import { limits } from '../../../../common/limits.ts'
 import { getInputType, type FieldInputType } from '../../../../store/blog/input/custom-fields.ts'
 import { tryParseJson } from '../../../../common/encoding/json.ts'
-import { upperFirst } from '../../../../common/encoding/text.ts'
 import { Form } from '../../pages/form.tsx'
 import { readDisplayedVersion } from '../common/displayed-version.ts'
 
@@ -257,7 +258,7 @@ type FormChange = ContentTypeChange & Pick<FormState, 'skipped'>
 
 /** @returns the requested change, or undefined if the content type no longer exists. */
 function readChange(
-  { form, locale }: AdminFormContext,
+  { web, form, locale }: AdminFormContext,
   kinds: readonly ContentType[],
 ): FormChange | undefined {
   const { presets } = locale.admin
@@ -274,7 +275,10 @@ function readChange(
   const before = kinds.find((kind) => kind.name === name)
   if (before === undefined) return undefined
   if (action === 'remove') return { name, schema: null }
-  return { name, ...mergeFormChanges(form, before.schema, locale.admin) }
+  return {
+    name,
+    ...mergeFormChanges(form, before.schema, web.blog.removedFields(name), locale.admin),
+  }
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
@@ -350,11 +354,12 @@ function toParts(schema: ContentTypeSchema): ReadonlyMap<string, string> {
 function mergeFormChanges(
   form: URLSearchParams,
   now: ContentTypeSchema,
+  removed: readonly RemovedField[],
   { presets, contentTypes: messages }: AdminMessages,
 ): { readonly schema: ContentTypeSchema; readonly skipped: FieldTexts<string> } {
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
-  const edited = readSchemaForm(form, shown, presets)
+  const edited = readSchemaForm(form, shown, removed, presets)
   const current = toParts(now)
   const base = toParts(shown)
   const submitted = toParts(edited)
@@ -392,6 +397,7 @@ function mergeFormChanges(
 function readSchemaForm(
   form: URLSearchParams,
   before: ContentTypeSchema,
+  removed: readonly RemovedField[],
   { perLine }: Pick<AdminMessages['presets'], 'perLine'>,
 ): ContentTypeSchema {
   const schemas = schemasByInputType(perLine)
@@ -405,8 +411,8 @@ function readSchemaForm(
     const requested = form.get(`use-${row}`) ?? ''
     const use = inputTypes.find((each) => each === requested) ?? 'line'
     const isSame = old !== undefined && getInputType(old) === requested
-    const name =
-      old === undefined ? uniqueFieldName(title, { ...before.properties, ...properties }) : known
+    const taken = Object.keys({ ...before.properties, ...properties })
+    const name = old === undefined ? chooseFieldName(title, taken, removed) : known
     properties[name] = { ...(isSame ? old : schemas[use]), title }
   }
   const template = form.get('template') ?? before['x-template']
@@ -417,16 +423,4 @@ function readSchemaForm(
     'x-kind': form.has('items') ? 'page' : 'post',
     ...(template === undefined ? {} : { 'x-template': template }),
   }
-}
-
-/** `Cooking time` → `cookingTime`; a name that is taken gets a number. */
-function uniqueFieldName(title: string, taken: Readonly<Record<string, ContentTypeField>>): string {
-  const messages = title.normalize('NFKD').match(/[a-z0-9]+/gi) ?? []
-  const joined = messages
-    .map((word, index) => (index === 0 ? word.toLowerCase() : upperFirst(word.toLowerCase())))
-    .join('')
-  const name = /^[a-z]/.test(joined) ? joined.slice(0, 50) : `field${joined}`.slice(0, 50)
-  let free = name
-  for (let number = 2; Object.hasOwn(taken, free); number += 1) free = `${name}${number}`
-  return free
 }

@@ -86,6 +86,34 @@ describe('the content types page', () => {
     ])
   })
 
+  describe('the key of a new field', () => {
+    /** Replaces all fields of the type `ad` with one new field, and returns its key. */
+    async function replaceField(title: string): Promise<string | undefined> {
+      await send('/admin/kinds', { do: 'make', title: 'Ad' })
+      const form = { do: 'save', kind: 'ad', title: 'Ad' }
+      await send('/admin/kinds', form)
+      await send('/admin/kinds', { ...form, 'title-0': title })
+      return Object.keys((await app.blog.settings()).kinds[0]?.schema.properties ?? {})[0]
+    }
+
+    test.each([
+      ['Телефон', 'Вес'],
+      ['Phone', 'Phone (офис)'],
+      ['Price (€)', 'Price ($)'],
+    ])('is that of the removed %s only for the same label, not for %s', async (removed, added) => {
+      const key = await replaceField(removed)
+      expect(await replaceField(added)).not.toBe(key)
+      expect(await replaceField(removed.toUpperCase())).toBe(key)
+      await send('/admin/kinds', { do: 'remove', kind: 'ad' })
+      expect(await replaceField(added)).not.toBe(key)
+    })
+
+    test.each(['Вес', '2', 'Field 2', '☎'])(
+      'is not one that 0.6.0 gave to non-Latin labels, for %s',
+      async (title) => expect(await replaceField(title)).toMatch(/^field2?[\dA-F][\da-f]{5}$/),
+    )
+  })
+
   test('merges concurrent changes to a type, even after a validation error', async () => {
     await addStarterType('recipe')
     const mine = sentForm(await read('/admin/kinds?kind=recipe'), 'class="narrow"')
