@@ -6,12 +6,20 @@
  */
 
 import { LRUCache } from 'lru-cache'
+import type { DeclaredFields } from '../../buckets/posts/fields/declared-fields.ts'
 import { buildExcerpt, highlight, type Piece } from './query/excerpt.ts'
 import { PreparedQuery, PreparedText, type HighlightTerms } from './query/passages.ts'
 import { correctedQuery, withoutQuotes } from './query/parse-query.ts'
 import { planQuery, type Plan } from './query/plan.ts'
 import { rank } from './query/rank.ts'
-import { outdatedVersion, SearchIndex, type SearchPost } from './index/search-index.ts'
+import { needsReindexing } from './index/indexed-fields.ts'
+import {
+  createDocumentFilter,
+  outdatedVersion,
+  SearchIndex,
+  type DocumentFilter,
+  type SearchPost,
+} from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
 import { defaultMemory } from '../common/memory-budget.ts'
 import type { Clock } from '../common/ports.ts'
@@ -49,7 +57,7 @@ export interface Excerpt {
   readonly text: readonly Piece[]
 }
 
-/** An excerpt from one version of a post (`hashRevision`). */
+/** An excerpt from one version of a post (`hashVersion`). */
 interface VersionExcerpt extends Excerpt {
   readonly version: number
 }
@@ -74,12 +82,16 @@ export interface SearchProtocol {
     request: { readonly changes: readonly { readonly id: string; readonly changedMs: number }[] }
     response: readonly string[]
   }
+  /** @returns the ids of posts that were indexed with other custom fields than are public now. */
+  outdated: { request: { readonly declared: DeclaredFields }; response: readonly string[] }
   find: {
     request: {
       readonly query: string
       /** The language of posts that name none. */
       readonly language?: string | undefined
       readonly nowMs: number
+      /** Without it, no custom field is public. */
+      readonly declared?: DeclaredFields | undefined
       readonly offset: number
       readonly limit: number
     }
@@ -130,6 +142,7 @@ export class SearchEngine {
   handle(request: EngineRequest, respond: (value: EngineReply) => void): void {
     if (request.kind === 'load') respond(this.#load(request.bytes))
     else if (request.kind === 'unknown') respond(this.#unknown(request.changes))
+    else if (request.kind === 'outdated') respond(this.#outdated(request.declared))
     else if (request.kind === 'find') respond(this.#find(request))
     else if (request.kind === 'excerpts') respond(this.#excerpts(request))
     else if (this.#compaction !== undefined) this.#waiting.push(() => this.handle(request, respond))
@@ -201,16 +214,24 @@ export class SearchEngine {
     return [...new Set(unknown.map(({ id }) => id))]
   }
 
+  #outdated(declared: DeclaredFields): readonly string[] {
+    return this.#index.documents.flatMap((document) =>
+      document?.fields && needsReindexing(document.fields, declared) ? document.id : [],
+    )
+  }
+
   #find({
     query,
     language = 'en',
     nowMs,
+    declared,
     offset,
     limit,
   }: SearchProtocol['find']['request']): FoundIds {
     const index = this.#index
-    const plan = planQuery(index, query, { language, nowMs })
-    const { best, total, isLoose } = rank(index, plan, nowMs)
+    const isFindable = createDocumentFilter(nowMs, declared)
+    const plan = planQuery(index, query, { language, isFindable })
+    const { best, total, isLoose } = rank(index, plan, isFindable)
     const highlightTerms = collectHighlightTerms(index, plan)
     const ids = best.slice(offset, offset + limit)
     const prepared = new PreparedQuery(highlightTerms)
@@ -224,7 +245,7 @@ export class SearchEngine {
       isLoose,
       meant:
         correctedQuery(query, plan.queryWords) ??
-        (total === 0 ? suggestUnquoted(index, query, language, nowMs) : undefined),
+        (total === 0 ? suggestUnquoted(index, query, language, isFindable) : undefined),
       highlightTerms,
     }
   }
@@ -252,12 +273,12 @@ function suggestUnquoted(
   index: SearchIndex,
   query: string,
   language: string,
-  nowMs: number,
+  isFindable: DocumentFilter,
 ): string | undefined {
   const unquoted = withoutQuotes(query)
   if (unquoted === undefined) return undefined
-  const plan = planQuery(index, unquoted, { language, nowMs })
-  return rank(index, plan, nowMs).total === 0
+  const plan = planQuery(index, unquoted, { language, isFindable })
+  return rank(index, plan, isFindable).total === 0
     ? undefined
     : (correctedQuery(unquoted, plan.queryWords) ?? unquoted)
 }

@@ -4,6 +4,7 @@
  *     startup          load the snapshot and follow changes from its checkpoint; without a snapshot, read all posts,
  *                      throttled to half the time under traffic, saving periodically
  *     a write          index the post from its event; other servers' writes have events while there is traffic
+ *     a type's fields  reread the posts that were indexed with other custom fields than are public now
  *     every half hour  catch up from the checkpoint in case an event was missed, then save
  *     after a fault    catch up, which rereads the posts that may have late writes
  *     a cache reset    stop the thread and ignore the snapshot; list all posts again once handoff has finished
@@ -12,9 +13,10 @@
  * An interrupted build resumes without rereading indexed posts.
  */
 
+import type { DeclaredFields } from '../../buckets/posts/fields/declared-fields.ts'
 import { Listeners, toBatches, waitAtMost } from '../common/concurrency/async.ts'
 import { backoffMs, type Backoff } from '../common/concurrency/backoff.ts'
-import { StoreError } from '../common/errors.ts'
+import { ignoreStoreError, StoreError } from '../common/errors.ts'
 import type { Job, JobRun } from '../common/jobs/job-runner.ts'
 import { limits } from '../common/limits.ts'
 import type { Clock, Log, Threads, AtomicFile } from '../common/ports.ts'
@@ -30,6 +32,7 @@ import {
   proportionalPace,
   type StoppablePace,
 } from '../common/jobs/background-pace.ts'
+import { loadDeclaredFields } from '../store/site/declared-fields.ts'
 import type { IndexState } from './engine.ts'
 import { batchSearchPosts, toSearchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'
@@ -51,7 +54,15 @@ export const fullIndexAdvice =
 export interface SearchIndexerDeps {
   readonly blog: Pick<
     Blog,
-    'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower' | 'jobRunner'
+    | 'site'
+    | 'postScan'
+    | 'listings'
+    | 'changes'
+    | 'events'
+    | 'follower'
+    | 'jobRunner'
+    | 'settings'
+    | 'declaredFields'
   > &
     Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
@@ -120,6 +131,10 @@ export class SearchIndexer {
   #isBehind = false
   /** Whether the running catch-up began with `#isBehind`, as opposed to a routine one. */
   #isReadingMissed = false
+  /** The declared fields that the documents were last compared with. */
+  #comparedFields: DeclaredFields | undefined
+  /** Whether that comparison may have missed a document. */
+  #mustCompareFields = false
   readonly #runEnded = new Listeners()
   /** Unlike the job's own pace, it pauses only while the server has traffic. */
   readonly #pace: StoppablePace
@@ -132,7 +147,11 @@ export class SearchIndexer {
     this.#pace = proportionalPace(deps.clock, deps.requestCount)
     this.#job = deps.blog.jobRunner.define('update-search-index', {
       clock: deps.clock,
-      isDue: () => this.#thread === undefined || this.#pending.size > 0 || this.#mustCatchUp(),
+      isDue: () =>
+        this.#thread === undefined ||
+        this.#pending.size > 0 ||
+        this.#mustCatchUp() ||
+        this.#haveFieldsChanged(),
       run: (run) => this.#update(run),
       onDue: (wake) => this.#subscribe(wake),
       onError: (error) => this.#onError(error),
@@ -168,7 +187,11 @@ export class SearchIndexer {
    * @returns whether all are indexed.
    */
   async flush(waitMs: number): Promise<boolean> {
-    const isCurrent = () => this.#thread !== undefined && !this.#isBehind && !this.#isReadingMissed
+    const isCurrent = () =>
+      this.#thread !== undefined &&
+      !this.#isBehind &&
+      !this.#isReadingMissed &&
+      !this.#haveFieldsChanged()
     let unsubscribe = (): void => undefined
     const indexed = new Promise<void>((resolve) => {
       const check = (): void => {
@@ -215,7 +238,7 @@ export class SearchIndexer {
         },
         post: null,
         comment: null,
-        settings: null,
+        settings: wake,
         erased: null,
         crosspost: null,
       }),
@@ -285,6 +308,7 @@ export class SearchIndexer {
   }
 
   async #load(thread: SearchThread): Promise<void> {
+    await loadDeclaredFields(this.#deps.blog).catch(ignoreStoreError)
     this.#checkpoint = { throughMs: 0 }
     this.#index = emptyState
     this.#unread = 0
@@ -321,6 +345,22 @@ export class SearchIndexer {
       else if (isSaveDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
     }
     await this.#indexPending(thread)
+    await this.#followFields(thread)
+  }
+
+  #haveFieldsChanged(): boolean {
+    const declared = this.#deps.blog.declaredFields()
+    return declared !== undefined && (this.#mustCompareFields || declared !== this.#comparedFields)
+  }
+
+  async #followFields(thread: SearchThread): Promise<void> {
+    const declared = this.#deps.blog.declaredFields()
+    if (declared === undefined || !this.#haveFieldsChanged()) return
+    this.#mustCompareFields = false
+    const outdated = await thread.request('outdated', { declared })
+    this.#unread = outdated.length
+    await this.#readPosts(thread, outdated, (count) => (this.#unread -= count))
+    this.#comparedFields = declared
   }
 
   #mustCatchUp(): boolean {
@@ -350,6 +390,7 @@ export class SearchIndexer {
     const { blog, clock } = this.#deps
     this.#isReadingMissed = this.#isBehind
     this.#isBehind = false
+    this.#mustCompareFields = true
     if (await this.#wasReset()) return thread.end()
     // A restored backup can hold posts on fallback nodes, which index queries miss until handoff. No fault shows that.
     const handoffEndMs = this.#resetAtMs ? this.#resetAtMs + limits.unsettledMs : -Infinity
@@ -415,7 +456,10 @@ export class SearchIndexer {
   }
 
   async #put(thread: SearchThread, changed: readonly PostUpdate[]): Promise<void> {
-    const posts = changed.filter(({ post }) => !post.isPending).map(toSearchPost)
+    const declared = this.#deps.blog.declaredFields()
+    const posts = changed
+      .filter(({ post }) => !post.isPending)
+      .map((update) => toSearchPost(update, declared))
     for (const batch of batchSearchPosts(posts)) {
       const wasFull = this.#index.isFull
       this.#index = await thread.request('put', { posts: batch })
@@ -428,6 +472,9 @@ export class SearchIndexer {
         this.#deps.log.write('warn', fullIndexProblem, { advice: fullIndexAdvice })
       }
     }
+    if (declared === this.#deps.blog.declaredFields()) return
+    this.#mustCompareFields = true
+    this.#job.wake()
   }
 
   /** A write failure is logged and does not affect searching. */

@@ -1,36 +1,61 @@
 /** Converts posts to search documents. */
 
+import { hashId } from '../../buckets/canonical-json.ts'
+import {
+  listHiddenFields,
+  pickPublicData,
+  type DeclaredFields,
+} from '../../buckets/posts/fields/declared-fields.ts'
 import { joinPostText } from '../../buckets/posts/fields/post-text.ts'
 import { limits } from '../common/limits.ts'
 import type { PostUpdate, PostView } from '../store/blog/blog.ts'
 import type { ExcerptSource } from './engine.ts'
+import type { IndexedFields } from './index/indexed-fields.ts'
 import type { SearchPost } from './index/search-index.ts'
 
 /** The maximum number of characters per indexing batch. */
 const searchBatchChars = 262_144
 
-export function toSearchPost({ post, changedMs, isErased }: PostUpdate): SearchPost {
+export function toSearchPost(
+  { post, changedMs, isErased }: PostUpdate,
+  declared: DeclaredFields | undefined,
+): SearchPost {
   const shownFromMs = getPublishedMs(post)
   // No text of a post that is not public gets into the index.
   const isPublic = shownFromMs !== undefined
   return {
     id: post.id,
-    version: hashRevision(post.revision),
+    version: hashVersion(post, declared),
     changedMs,
     shownFromMs,
     title: isPublic ? post.title : '',
     tags: isPublic ? post.tags : [],
     author: isPublic ? post.author : '',
     language: post.language ?? '',
-    text: isPublic ? joinPostText(post) : '',
+    text: isPublic ? joinPublicText(post, declared) : '',
     hasMath: post.math === true,
+    ...(isPublic && post.data && { fields: describeFields(post, declared) }),
     ...(isErased === undefined ? {} : { isErased }),
   }
 }
 
-export function toExcerptSource(post: PostView): ExcerptSource {
-  const { id, revision, title, math = false } = post
-  return { id, version: hashRevision(revision), title, text: joinPostText(post), hasMath: math }
+export function toExcerptSource(
+  post: PostView,
+  declared: DeclaredFields | undefined,
+): ExcerptSource {
+  const { id, title, math = false } = post
+  const text = joinPublicText(post, declared)
+  return { id, version: hashVersion(post, declared), title, text, hasMath: math }
+}
+
+function joinPublicText(post: PostView, declared: DeclaredFields | undefined): string {
+  // defence: search-undeclared-fields
+  return joinPostText({ ...post, data: pickPublicData(post, declared) })
+}
+
+function describeFields(post: PostView, declared: DeclaredFields | undefined): IndexedFields {
+  const included = Object.keys(pickPublicData(post, declared))
+  return { type: post.type ?? '', included, omitted: listHiddenFields(post, declared) }
 }
 
 /** Groups posts so that searches do not wait long behind a `put`. */
@@ -56,12 +81,11 @@ function getPublishedMs(post: PostView): number | undefined {
   return Date.parse(post.publishedAt ?? post.updatedAt)
 }
 
-/** A 48-bit hash of the head revision ids. */
-export function hashRevision(revision: string): number {
-  return revision
-    .split('.')
-    .reduce(
-      (sum, head) => (sum * 31 + Number.parseInt(head.slice(0, 11), 16)) % 0xffff_ffff_ffff,
-      0,
-    )
+/** A 48-bit hash of the head revision ids and the names of the hidden fields. */
+export function hashVersion(post: PostView, declared: DeclaredFields | undefined): number {
+  const hidden = listHiddenFields(post, declared)
+  return [...post.revision.split('.'), ...(hidden.length === 0 ? [] : [hashId(hidden)])].reduce(
+    (sum, head) => (sum * 31 + Number.parseInt(head.slice(0, 11), 16)) % 0xffff_ffff_ffff,
+    0,
+  )
 }

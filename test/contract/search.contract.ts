@@ -413,6 +413,42 @@ export function describeSearchContract(start: StartSearch): void {
       await waitForHits(search, 'otter', ['B', 'E'])
     })
 
+    test('match and quote only the custom fields that a type declares now', async () => {
+      const data = { place: 'heron', phone: 'walrus' }
+      const { blog, search, find } = await open([
+        { title: 'Event', type: 'event', data },
+        { title: 'Other', type: 'other', data: { phone: 'badger' } },
+      ])
+      const declare = (...names: readonly string[]) => {
+        const properties = Object.fromEntries(
+          names.map((name) => [name, { type: 'string' } as const]),
+        )
+        const schema =
+          names.length === 0 ? null : ({ type: 'object', title: 'E', properties } as const)
+        return blog.changeSettings({ kinds: [{ name: 'event', schema }] }, 'ann')
+      }
+      const quote = async () => marked((await find('heron')).results[0]?.text)
+      await declare('place', 'phone')
+      await waitForHits(search, 'walrus', ['Event'])
+      expect(await quote()).toContain('walrus')
+
+      await declare('place')
+      // The post need not have been indexed again.
+      for (const response of await Promise.all([find('walrus'), find('walrsu')]))
+        expect(response).toMatchObject({ results: [], total: 0, meant: undefined })
+      await waitForHits(search, 'heron', ['Event'])
+      expect(await quote()).not.toContain('walrus')
+      await waitForHits(search, 'walrus', [])
+
+      await declare()
+      expect((await find('heron')).total).toBe(0)
+      await waitForHits(search, 'event', ['Event'])
+      await waitForHits(search, 'badger', ['Other'])
+
+      await declare('phone')
+      await waitForHits(search, 'walrus', ['Event'])
+    })
+
     test('find a scheduled post once it is due', async () => {
       const { blog, search } = await open([])
       await publish(blog, {

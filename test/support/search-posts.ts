@@ -48,7 +48,8 @@ export function wrapEngine(engine: SearchEngine): EngineClient {
   const client: EngineClient = {
     engine,
     put: (...posts) => client.ask('put', { posts }),
-    find: (query, nowMs = 2_000_000) => client.ask('find', { query, nowMs, offset: 0, limit: 100 }),
+    find: (query, nowMs = 2_000_000) =>
+      client.ask('find', { query, nowMs, declared: {}, offset: 0, limit: 100 }),
     ask(kind, request) {
       const replies: EngineReply[] = []
       engine.handle({ kind, ...request } as EngineRequest, (value) => {

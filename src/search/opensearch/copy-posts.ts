@@ -18,7 +18,7 @@ import { toDocument, type PostMarker } from './documents.ts'
 import type { FailedWrite, SiteIndex, SiteIndexes, StoredMarker, Write } from './site-indexes.ts'
 
 export interface CopyOptions {
-  readonly blog: Pick<Blog, 'postScan' | 'jobRunner'>
+  readonly blog: Pick<Blog, 'postScan' | 'jobRunner' | 'declaredFields'>
   readonly clock: Clock
   readonly indexes: SiteIndexes
   readonly index: SiteIndex
@@ -89,7 +89,7 @@ async function copyPosts(
   for (const before of stored) {
     const update = updates.get(before.id)
     if (update === undefined || update.post.isPending) continue
-    const post = toSearchPost(update)
+    const post = toSearchPost(update, blog.declaredFields())
     if (!isNewer(post, before.marker, nowMs)) continue
     try {
       writes.push({ before, document: await toDocument(post, { siteLanguage, nowMs, pause }) })

@@ -12,9 +12,10 @@ import { bm25, fieldWeights } from '../query/weights.ts'
 import { readableText } from '../text/readable-text.ts'
 import { listStems, primaryLanguage } from '../text/stems.ts'
 import { tokens, type Token } from '../text/tokens.ts'
+import { qualifyFields } from './field-queries.ts'
 
 /** Increment this whenever an old index would give wrong results. Every index is then rebuilt. */
-export const indexFormat = 2
+export const indexFormat = 3
 
 /** What the index knows about any post. One that is not listed has nothing else, which blocks late updates. */
 export interface PostMarker {
@@ -62,6 +63,9 @@ export const indexDefinition: object = {
     properties: {
       id: { type: 'keyword' },
       language: { type: 'keyword' },
+      type: { type: 'keyword' },
+      includedFields: { type: 'keyword' },
+      omittedFields: { type: 'keyword' },
       publishedMs: number,
       dueMs: number,
       syncedAtMs: number,
@@ -106,6 +110,11 @@ export async function toDocument(post: SearchPost, options: DocumentOptions): Pr
     title: await analyse([post.title], language, options),
     tags: await analyse([...post.tags, post.author], language, options),
     text: await analyse([text], language, options),
+    ...(post.fields && {
+      type: post.fields.type,
+      includedFields: qualifyFields(post.fields.type, post.fields.included),
+      omittedFields: qualifyFields(post.fields.type, post.fields.omitted),
+    }),
   }
   return { changedMs, version, ...fields }
 }

@@ -1,7 +1,7 @@
 /**
  * The jobs that keep a site's index up to date. They share one lease, which only saves work: see `copy-posts.ts`.
  *
- *     index-recent-posts   copies the latest changes, and scheduled posts that are due
+ *     index-recent-posts   copies the latest changes, scheduled posts that are due, and posts whose public fields changed
  *     sync-search-index    catches up from the index's checkpoint; builds a new index and then switches the alias
  */
 
@@ -19,7 +19,15 @@ import { SiteIndexes, type Progress, type SiteIndex } from './site-indexes.ts'
 export interface FeederDeps {
   readonly blog: Pick<
     Blog,
-    'site' | 'postScan' | 'events' | 'follower' | 'jobRunner' | 'localState' | 'ring' | 'settings'
+    | 'site'
+    | 'postScan'
+    | 'events'
+    | 'follower'
+    | 'jobRunner'
+    | 'localState'
+    | 'ring'
+    | 'settings'
+    | 'declaredFields'
   >
   readonly clock: Clock
   readonly log: Log
@@ -125,12 +133,15 @@ export class OpenSearchFeeder implements JobGroup {
   }
 
   async #indexRecent(): Promise<void> {
-    const { clock } = this.#deps
+    const { blog, clock } = this.#deps
     if (clock.monotonicMs() < this.#nextRecentMs && !this.#failing.has('index-recent-posts')) return
     this.#nextRecentMs = clock.monotonicMs() + recentPollMs
     await this.#recent.catchUpRecent()
     const index = (await this.#indexes.list()).findLast(({ isLive }) => isLive)
-    const due = index === undefined ? [] : await this.#indexes.findDue(index, clock.nowMs())
+    if (index === undefined) return
+    // Only the holder of the lease indexes posts, and it may have no traffic that refreshes its settings.
+    await blog.settings()
+    const due = await this.#indexes.findDue(index, clock.nowMs(), blog.declaredFields())
     if (due.length > 0)
       await this.#copyToAll({ changes: due.map((key) => ({ key, changedMs: 0 })), isRecheck: true })
   }

@@ -10,10 +10,12 @@
 
 import { z } from 'zod'
 
+import type { DeclaredFields } from '../../../buckets/posts/fields/declared-fields.ts'
 import { sha256 } from '../../common/encoding/ids.ts'
 import type { Checkpoint } from '../../store/blog/blog.ts'
 import { isRejection, OpenSearchError, type Send } from './connection.ts'
 import { indexDefinition, type PostMarker } from './documents.ts'
+import { matchOutdatedFields } from './field-queries.ts'
 
 export interface SiteIndex {
   readonly name: string
@@ -186,9 +188,14 @@ export class SiteIndexes {
     return this.send({ method: 'POST', path: `/${name}/_search`, query, body, response })
   }
 
-  /** The ids of scheduled posts whose time has come. */
-  async findDue({ name }: SiteIndex, nowMs: number): Promise<readonly string[]> {
-    const body = { size: 1_000, _source: false, query: { range: { dueMs: { lte: nowMs } } } }
+  /** The ids of scheduled posts whose time has come, and of posts whose public custom fields have changed. */
+  async findDue(
+    { name }: SiteIndex,
+    nowMs: number,
+    declared: DeclaredFields | undefined,
+  ): Promise<readonly string[]> {
+    const should = [{ range: { dueMs: { lte: nowMs } } }, ...matchOutdatedFields(declared)]
+    const body = { size: 1_000, _source: false, query: { bool: { should } } }
     const response = z.object({ hits: z.object({ hits: z.array(z.object({ _id: z.string() })) }) })
     return (await this.search(body, response, name)).hits.hits.map(({ _id }) => _id)
   }

@@ -11,7 +11,7 @@
 
 import { compareText } from '../../common/encoding/text.ts'
 import { openCursor } from '../index/postings.ts'
-import type { SearchIndex } from '../index/search-index.ts'
+import type { DocumentFilter, SearchIndex } from '../index/search-index.ts'
 import type { FuzzyMatch } from '../index/vocabulary.ts'
 import { listStems } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
@@ -49,7 +49,7 @@ export interface QueryWord extends Correction, Pick<ParsedWord, 'isStopWord'> {
 export interface PlanOptions {
   /** The language of posts that name none. */
   readonly language: string
-  readonly nowMs: number
+  readonly isFindable: DocumentFilter
 }
 
 export function planQuery(index: SearchIndex, query: string, options: PlanOptions): Plan {
@@ -67,7 +67,7 @@ export function planQuery(index: SearchIndex, query: string, options: PlanOption
 function expandVariant(
   index: SearchIndex,
   variant: SpacingVariant,
-  { language, nowMs }: PlanOptions,
+  { language, isFindable }: PlanOptions,
 ): readonly Choice[] {
   const leading = variant.leading.flatMap((word) => index.vocabulary.find(word) ?? [])
   if (leading.length < variant.leading.length) return []
@@ -75,7 +75,7 @@ function expandVariant(
   return expandTerm(index, variant.last, language, isJoined)
     .filter(({ term }) => !index.vocabulary.word(term).startsWith(namePartMark))
     .map((choice) => ({ ...choice, leading, weight: choice.weight * matchWeights.spacing }))
-    .filter((choice) => hasPublicMatch(index, choice, nowMs))
+    .filter((choice) => hasPublicMatch(index, choice, isFindable))
 }
 
 /** @param respaced - the matches of the word's spacing variants. */
@@ -91,9 +91,9 @@ function planWord(
     terms.map((term) => {
       const choices = expandTerm(index, term, options.language)
       const isRare = choices.reduce((sum, each) => sum + index.count(each.term), 0) <= rareMax
-      const near = isRare ? findCorrections(index, term, options.nowMs) : []
+      const near = isRare ? findCorrections(index, term, options.isFindable) : []
       if (terms.length === 1) {
-        isKnown ||= choices.some((each) => hasPublicMatch(index, each, options.nowMs))
+        isKnown ||= choices.some((each) => hasPublicMatch(index, each, options.isFindable))
         correction = isKnown ? undefined : near[0]?.word
       }
       const typos = near.map((each) => ({
@@ -166,12 +166,12 @@ function findForms(
 function findCorrections(
   index: SearchIndex,
   { term: word, typosMax }: QueryTerm,
-  nowMs: number,
+  isFindable: DocumentFilter,
 ): readonly FuzzyMatch[] {
   if (typosMax === 0) return []
   return index.vocabulary
     .near(word, typosMax)
-    .filter((match) => hasPublicMatch(index, match, nowMs))
+    .filter((match) => hasPublicMatch(index, match, isFindable))
     .sort((a, b) => a.distance - b.distance || byFrequency(index, a.term, b.term))
     .slice(0, searchTyposMax)
 }
@@ -180,10 +180,10 @@ function findCorrections(
 function hasPublicMatch(
   index: SearchIndex,
   { term, leading }: Pick<Choice, 'term' | 'leading'>,
-  nowMs: number,
+  isFindable: DocumentFilter,
 ): boolean {
   for (const cursor = openCursor(index.postings, term, leading); cursor.next();) {
-    if ((index.documents[cursor.document]?.shownFromMs ?? Infinity) <= nowMs) return true
+    if (isFindable(index.documents[cursor.document])) return true
   }
   return false
 }

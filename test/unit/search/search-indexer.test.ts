@@ -1,11 +1,14 @@
 import { deserialize, serialize } from 'node:v8'
 import { crc32 } from 'node:zlib'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
+import type { DeclaredFields } from '../../../buckets/posts/fields/declared-fields.ts'
+import type { ContentTypeSchema } from '../../../buckets/sites/content-types.ts'
 import { OperationError } from '../../../src/common/errors.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { outdatedVersion } from '../../../src/search/index/search-index.ts'
 import { snapshotHeaderBytes } from '../../../src/search/index/snapshot.ts'
 import { toSearchPost } from '../../../src/search/search-post.ts'
-import { createTestEngine } from '../../support/search-posts.ts'
+import { createTestEngine, searchable } from '../../support/search-posts.ts'
 import type { Search } from '../../../src/search/search.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
@@ -435,7 +438,7 @@ test('loads a snapshot of 0.3.0, and indexes its posts again once to drop hidden
   const riak = memoryRiak()
   const blog = await blogOn(riak)
   const id = await write(blog, 'Birds', 'A heron\n\n[^a]: An otter')
-  const post = toSearchPost((await blog.postScan.readMany([id])).get(id)!)
+  const post = toSearchPost((await blog.postScan.readMany([id])).get(id)!, {})
   await blog.stop()
   const facts = { markMs: post.changedMs + 86_400_000, isWhole: true }
   const saved = createTestEngine({ ...post, text: 'A heron An otter' }).ask('save', facts)
@@ -454,4 +457,45 @@ test('loads a snapshot of 0.3.0, and indexes its posts again once to drop hidden
   const restarted = createTestEngine()
   expect(restarted.ask('load', { bytes: file.bytes }).state.posts).toBe(1)
   expect(restarted.ask('unknown', { changes: [post] })).toEqual([])
+})
+
+describe('a removed custom field', () => {
+  const declareEvent = (blog: Blog, properties: ContentTypeSchema['properties']) =>
+    blog.changeSettings(
+      { kinds: [{ name: 'event', schema: { type: 'object', title: 'Event', properties } }] },
+      'ann',
+    )
+  const event = {
+    title: 'Fair',
+    status: 'published',
+    type: 'event',
+    data: { phone: 'otter' },
+  } as const
+
+  test('leaves a snapshot that was saved before the removal', async () => {
+    const [riak, file] = [memoryRiak(), memoryFile()]
+    const first = await startServer(riak, { file })
+    await declareEvent(first.blog, { phone: { type: 'string' } })
+    await first.blog.posts.create(event, { by: 'ann' })
+    await waitForResults(first, 'otter', ['Fair'])
+    await first.stop()
+    const blog = await blogOn(riak)
+    await declareEvent(blog, {})
+    await blog.stop()
+
+    const second = await startServer(riak, { file })
+    await waitForResults(second, 'fair', ['Fair'])
+    expect(await second.find('otter')).toEqual([])
+  })
+
+  test('is not matched by a document that waits to be indexed again', () => {
+    const fields = { type: 'event', included: ['phone'], omitted: [] }
+    const { ask } = createTestEngine(
+      searchable('current', { text: 'otter', fields }),
+      searchable('of 0.6.0', { text: 'otter', version: outdatedVersion }),
+    )
+    const count = (declared: DeclaredFields | undefined): number =>
+      ask('find', { query: 'otter', nowMs: 2_000, declared, offset: 0, limit: 9 }).total
+    expect([{}, { event: ['phone'] }, { event: [] }, undefined].map(count)).toEqual([2, 1, 0, 0])
+  })
 })

@@ -40,7 +40,7 @@ describe.each(fields)('text in %s', (name, withText) => {
 
   test('is indexed for search', async () => {
     const { post } = await publish()
-    expect(toSearchPost({ post, changedMs: 1 }).text).toContain('catamaran')
+    expect(toSearchPost({ post, changedMs: 1 }, {}).text).toContain('catamaran')
   })
 
   test('is found in the admin post list', async () => {
