@@ -1,5 +1,6 @@
 /** Applies a save request to its base version. */
 
+import { restoreHiddenData } from './fields/declared-fields.ts'
 import { mapOptionalFields } from './fields/optional-fields.ts'
 import { normaliseText, normaliseFields } from './fields/post-fields.ts'
 import { pickSystemFields, type PostFields, type EditableFields } from './fields/post-fields.ts'
@@ -24,7 +25,7 @@ export function applyEdit(
 ): RevisionContent & { readonly isChanged: boolean; readonly request: string } {
   const { input, mode, resolves, retracts } = edit
   const before = withoutMetadata(base.fields)
-  const after = nextFields(before, input, mode, savedAtMs)
+  const after = nextFields(before, withHiddenData(before, edit), mode, savedAtMs)
   const resolved = new Set(resolves)
   const conflicts = base.conflicts.filter(({ id }) => !resolved.has(id))
   const isChanged = !isEqualFields(after, before) || conflicts.length < base.conflicts.length
@@ -84,6 +85,15 @@ export function listEditedFields({ input, mode }: Edit): readonly (keyof Editabl
   const names = Object.keys(whenAbsent) as (keyof EditableFields)[]
   // Removing the type also removes the custom fields.
   return names.filter((name) => isSet(name) || (name === 'data' && input.type === ''))
+}
+
+function withHiddenData(base: PostFields, edit: Edit): Edit['input'] {
+  const { input, mode, keepsUndeclared } = edit
+  const type = input.type ?? (mode === 'change' ? base.type : undefined)
+  if (keepsUndeclared === undefined || type !== base.type) return input
+  if (!listEditedFields(edit).includes('data')) return input
+  // defence: undeclared-values-survive
+  return { ...input, data: restoreHiddenData(base, input.data, keepsUndeclared) }
 }
 
 function nextFields(

@@ -9,11 +9,12 @@ import type { AppContext } from '../context/app-context.ts'
 import { mayHaveCrossposts } from '../page-data/crossposts.ts'
 import { readEntries } from '../queries/read-entries.ts'
 import { WebError } from '../request/problem.ts'
-import { readTuning } from './endpoint.ts'
+import { readTuning, type Caller } from './endpoint.ts'
 import { splitFieldNames, toStoreQuery, type PostListQuery } from './post-query.ts'
 import { entryFields, postJsonFieldNames, renderedFieldNames } from './post-schemas.ts'
 import { serializeEntry, serializePost, serializeSource } from './post-schemas.ts'
 import type { PostEntryJson, PostPageJson } from './post-schemas.ts'
+import { loadPublicView } from './public-data.ts'
 import type { Validity } from './send-json.ts'
 
 /** A page of full posts ends early once their bodies exceed this length. */
@@ -43,6 +44,7 @@ export async function listPosts(
   web: AppContext,
   query: PostListQuery,
   headers: Headers,
+  caller: Caller | undefined,
 ): Promise<{ readonly value: PostPageJson; readonly validity: Validity | undefined }> {
   const { fields, include, view, status } = query
   const selected = fields === undefined ? viewFields[view] : splitFieldNames(fields)
@@ -53,18 +55,20 @@ export async function listPosts(
   const isCacheable =
     isCachedList(query) && !wantsFreshRead((name) => headers.get(name) ?? undefined)
   const page = await web.blog.listings
-    .query({ ...toStoreQuery(query), isCacheable }, tuning)
+    .query({ ...toStoreQuery(query), isCacheable, isAnonymous: !caller }, tuning)
     .catch(rejectInvalidFilter)
   const { posts, unread } =
     status === undefined ? await resolvePublicPosts(web, page, query, needsBodies) : page
 
   const fitting = needsBodies ? countFitting(posts) : posts.length
-  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting }, headers)
+  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting }, headers, caller)
 
   const ids = posts.map(({ id }) => id)
   const counts = names.has('commentCount') ? await web.blog.comments.counts(ids, tuning) : undefined
   const serialized: PostEntryJson[] = []
-  for (const post of posts) {
+  const toPublic = caller || !needsBodies ? undefined : await loadPublicView(web, posts)
+  for (const listed of posts) {
+    const post = toPublic && hasBody(listed) ? toPublic(listed) : listed
     if (!needsBodies || !hasBody(post)) serialized.push(serializeEntry(web, post))
     else if (needsHtml) serialized.push(await serializePost(web, post, query.urls))
     else serialized.push(serializeSource(web, post))

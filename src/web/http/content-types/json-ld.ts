@@ -4,6 +4,7 @@
  * docs/content-types.md lists the properties that search engines require for rich results.
  */
 
+import { pickPublicData } from '../../../../buckets/posts/fields/declared-fields.ts'
 import type { DataValue } from '../../../../buckets/posts/fields/post-fields.ts'
 import type {
   ContentType,
@@ -45,10 +46,18 @@ const details: Readonly<Record<string, string>> = {
 }
 
 /** @returns undefined if the content type has no schema.org type. */
-export function contentTypeJsonLd({ schema }: ContentType, post: PostSubject): object | undefined {
+export function contentTypeJsonLd(
+  { name: typeName, schema }: ContentType,
+  post: PostSubject,
+): object | undefined {
   const type = schema['x-schema-org']
   if (type === undefined) return undefined
-  const { title, description, html, url, image, author, data } = post
+  const { title, description, html, url, image, author } = post
+  // defence: json-ld-undeclared-fields
+  const data = pickPublicData(
+    { ...post, type: typeName },
+    { [typeName]: Object.keys(schema.properties) },
+  )
   const publishedAt = post.publishedAt ?? undefined
   const properties = Object.entries(schema.properties).flatMap(([name, field]) => {
     const value = data[name]

@@ -3,6 +3,7 @@
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
+import { pickPublicData } from '../../../../buckets/posts/fields/declared-fields.ts'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { addBasePath, addBasePathToHtml } from '../../../common/blog/base-path.ts'
@@ -36,7 +37,9 @@ export interface PostContent {
 
 /** The fields of the API that a preview has too. */
 function toTemplatePost(web: AppContext, layout: LayoutData, { post, rendered }: PostContent) {
-  const { title, slug, summary, author, publishedAt, kind, tags, type = '', data = {} } = post
+  const { title, slug, summary, author, publishedAt, kind, tags, type = '' } = post
+  // defence: template-undeclared-fields
+  const data = pickPublicData(post, web.blog.declaredFields())
   const url = web.links.absolute(postPath(post))
   // Punctuation is converted only inside an article.
   const start = `<article class="post" lang="${getPostLanguage(post) ?? layout.settings.language}">`

@@ -132,3 +132,13 @@ test('a recipe has an image, durations and steps', async () => {
     recipeInstructions: [{ '@type': 'HowToStep', text: 'Knead.' }, { text: 'Bake.' }],
   })
 })
+
+test('a removed field does not qualify another one', async () => {
+  const properties = { jobLocation: { type: 'string' } } as const
+  const schema = { type: 'object', title: 'Job', 'x-schema-org': 'JobPosting', properties } as const
+  await app.blog.changeSettings({ kinds: [{ name: 'job', schema }] }, 'ida')
+  const data = { jobLocation: 'Oslo', addressCountry: 'Norway', jobLocationType: true }
+  const json = JSON.stringify(await renderJsonLd('job', data))
+  expect(json).toContain('Oslo')
+  expect(json).not.toMatch(/Norway|TELECOMMUTE/)
+})

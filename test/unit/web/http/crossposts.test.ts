@@ -49,6 +49,19 @@ describe('a crosspost', () => {
     expect(page.text).toContain('<link rel="canonical" href="https://first.example/roses">')
   })
 
+  test('omits the custom fields that the original’s site does not declare', async () => {
+    const post = await publish('Roses')
+    await save(home, post, { type: 'plant', data: { colour: 'red', phone: '555-0142' } })
+    const schema = {
+      type: 'object',
+      title: 'P',
+      properties: { colour: { type: 'string' } },
+    } as const
+    await home.blog.changeSettings({ kinds: [{ name: 'plant', schema }] }, 'ada')
+    const { text } = await garden.read(`/api/posts/${await crosspost('garden', post)}`)
+    expect(text).toContain('"data":{"colour":"red"}')
+  })
+
   test('is created from the library and shows the original’s body', async () => {
     const post = await publish('Roses', 'Red ones.\n\n![A rose](/media/rose-0123456789ab.jpg)')
     await signIn(home, 'ada')

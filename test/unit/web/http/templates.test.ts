@@ -59,6 +59,15 @@ test.each(['/', '/posts/tea', '/subscribe'])(
   },
 )
 
+test('a template gets no field of a deleted content type', async () => {
+  const data = { phone: '555-0142' }
+  const { app, readJson } = await openBlog(printJson('post.data'), { type: 'shop', data })
+  expect(await readJson()).toEqual(data)
+  for (const schema of [{ type: 'object', title: 'Shop', properties: {} } as const, null])
+    await app.blog.changeSettings({ kinds: [{ name: 'shop', schema }] }, 'ann')
+  expect(await readJson()).toEqual({})
+})
+
 describe('template output', () => {
   test('extends the head, and replaces or wraps the header, footer and post', async () => {
     const { read } = await openBlog({

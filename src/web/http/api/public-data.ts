@@ -1,0 +1,66 @@
+/** Hides undeclared custom fields from requests without a token, and keeps them when such a response is sent back. */
+
+import { hashId } from '../../../../buckets/canonical-json.ts'
+import { customFieldName } from '../../../../buckets/posts/field-parts.ts'
+import {
+  isPublicField,
+  listHiddenFields,
+  pickPublicData,
+  type DeclaredFields,
+} from '../../../../buckets/posts/fields/declared-fields.ts'
+import { ignoreStoreError } from '../../../common/errors.ts'
+import type { PostInput, PostView } from '../../../store/blog/blog.ts'
+import { loadDeclaredFields } from '../../../store/site/declared-fields.ts'
+import type { AppContext } from '../context/app-context.ts'
+
+/** @throws StoreError if a post has a type and the settings are unknown. */
+export async function loadPublicView(
+  { blog, layoutCache }: AppContext,
+  posts: readonly object[],
+): Promise<(post: PostView) => PostView> {
+  if (!posts.some((post) => 'type' in post)) return (post) => post
+  // Refreshes the settings if they are a few seconds old.
+  await layoutCache.settings()
+  const declared = await loadDeclaredFields(blog)
+  return (post) => ({
+    ...post,
+    // defence: api-undeclared-fields
+    data: pickPublicData(post, declared),
+    conflicts: post.conflicts.filter(({ part }) => {
+      const name = customFieldName(part)
+      return name === undefined || isPublicField(declared, post.type ?? '', name)
+    }),
+  })
+}
+
+/**
+ * Removing or restoring a field changes the response without a new revision, so a cache must see another ETag.
+ * `readIfMatch` ignores the suffix.
+ */
+export function toPublicTag(stored: PostView, shown: PostView): string {
+  const names = Object.keys(shown.data ?? {})
+  const isWhole = names.length === Object.keys(stored.data ?? {}).length
+  return isWhole ? stored.revision : `${stored.revision}-fields${hashId(names).slice(0, 8)}`
+}
+
+/**
+ * A `data` with only declared fields may have been read without a token, so it says nothing about the others.
+ * The save decides which type applies, because the post may be unreadable now.
+ *
+ * @returns `SaveOptions.keepsUndeclared`.
+ */
+export async function selectTypesToKeep(
+  { blog }: AppContext,
+  { type, data }: PostInput,
+): Promise<DeclaredFields | undefined> {
+  if (type === '' || (type ?? data) === undefined) return undefined
+  // Another server may have hidden a field more recently than this one has read the settings.
+  await blog.settings().catch(ignoreStoreError)
+  const declared = blog.declaredFields() ?? {}
+  const matching = Object.entries(declared).filter(
+    ([name]) =>
+      name === (type ?? name) &&
+      listHiddenFields({ type: name, data: data ?? {} }, declared).length === 0,
+  )
+  return matching.length === 0 ? undefined : Object.fromEntries(matching)
+}
