@@ -457,9 +457,8 @@ export class SearchIndexer {
 
   async #put(thread: SearchThread, changed: readonly PostUpdate[]): Promise<void> {
     const declared = this.#deps.blog.declaredFields()
-    const posts = changed
-      .filter(({ post }) => !post.isPending)
-      .map((update) => toSearchPost(update, declared))
+    const merged = changed.filter(({ post }) => !post.isPending)
+    const posts = merged.map((update) => toSearchPost(update, declared))
     for (const batch of batchSearchPosts(posts)) {
       const wasFull = this.#index.isFull
       this.#index = await thread.request('put', { posts: batch })
