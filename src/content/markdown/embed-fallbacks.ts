@@ -45,6 +45,15 @@ function replacePlayer(name: string, attributes: string, content: string): strin
   return source === undefined ? undefined : `<${name}${attributes}${source}>${tracks}</${name}>`
 }
 
+/** Whether an iframe or object has fallback text that the page may not show. */
+export function hasDroppedFallback(html: string): boolean {
+  return [...html.matchAll(embedElement)].some(
+    ([, tag = '', attributes = '', content = '']) =>
+      toText(content) !== '' &&
+      replaceFrame(tag.toLowerCase(), attributes, content)?.includes(content.trim()) !== true,
+  )
+}
+
 export function resolveFallbacks(html: string): string {
   return html.replace(
     embedElement,

@@ -20,10 +20,16 @@ export interface Footnotes {
   readonly extension: MarkedExtension
   /** The notes by name. The lexer adds them. */
   readonly notes: Map<string, Token[]>
-  /** Renders the footnote list. Empty if the post references no footnotes. */
-  list(parser: Parser): string
+  /**
+   * Numbers the references in a post's HTML, and appends the notes that they refer to.
+   * @param removeHidden - runs first, so that a hidden reference shows no note.
+   */
+  complete(html: string, parser: Parser, removeHidden: (html: string) => string): string
+  /** Whether `complete` has left out a definition. */
+  hasUnused(): boolean
 }
 
+const placeholder = /<sup class="fn"><a data-note="(\d+)"><\/a><\/sup>/g
 const reference = /^\[\^([^\]\s]{1,64})\]/
 
 /** Reads the content after a marker such as `[^a]:`, which is one paragraph followed by indented lines. */
@@ -41,6 +47,10 @@ function indentedText(
 export function createFootnotes(): Footnotes {
   const notes = new Map<string, Token[]>()
   const referenced = new Map<string, { readonly number: number; uses: number }>()
+  /** The name of each rendered reference. */
+  const names: string[] = []
+  /** A set, because marked reads some quotes twice. */
+  const definitions = new Set<string>()
   let isInFootnote = false
   const extension: MarkedExtension = {
     extensions: [
@@ -61,6 +71,7 @@ export function createFootnotes(): Footnotes {
           const tokens = this.lexer.blockTokens(text, [])
           state.top = top
           isInFootnote = false
+          definitions.add(`${name} ${text}`)
           if (!notes.has(name)) notes.set(name, tokens)
           return { type: 'footnote', raw, name, tokens }
         },
@@ -75,29 +86,36 @@ export function createFootnotes(): Footnotes {
           if (!match || !notes.has(match[1] ?? '')) return undefined
           return { type: 'footnoteReference', raw: match[0], name: match[1] ?? '' }
         },
-        renderer(token) {
-          const name = String(token['name'])
-          const usage = referenced.get(name) ?? { number: referenced.size + 1, uses: 0 }
-          usage.uses += 1
-          referenced.set(name, usage)
-          const id = usage.uses === 1 ? ` id="fnref-${usage.number}"` : ''
-          return `<sup class="fn"><a href="#fn-${usage.number}"${id}>${usage.number}</a></sup>`
-        },
+        renderer: (token) =>
+          `<sup class="fn"><a data-note="${names.push(String(token['name'])) - 1}"></a></sup>`,
       },
     ],
   }
+  const numberReferences = (html: string): string =>
+    html.replace(placeholder, (match, at: string) => {
+      const name = names[Number(at)]
+      if (name === undefined) return match
+      const usage = referenced.get(name) ?? { number: referenced.size + 1, uses: 0 }
+      usage.uses += 1
+      referenced.set(name, usage)
+      const id = usage.uses === 1 ? ` id="fnref-${usage.number}"` : ''
+      return `<sup class="fn"><a href="#fn-${usage.number}"${id}>${usage.number}</a></sup>`
+    })
   return {
     extension,
     notes,
-    list(parser) {
+    complete(html, parser, removeHidden) {
+      const text = numberReferences(removeHidden(html))
       let items = ''
       // A note may refer to another: the map grows during the loop.
       for (const [name, { number }] of referenced) {
         const backlink = `<a href="#fnref-${number}" class="fn-back" aria-label="Back to content">↩</a>`
-        items += `<li id="fn-${number}">${noteHtml(notes.get(name) ?? [], parser, backlink)}</li>`
+        const note = removeHidden(noteHtml(notes.get(name) ?? [], parser, backlink))
+        items += `<li id="fn-${number}">${numberReferences(note)}</li>`
       }
-      return items === '' ? '' : `<div class="footnotes"><hr><ol>${items}</ol></div>`
+      return items === '' ? text : `${text}<div class="footnotes"><hr><ol>${items}</ol></div>`
     },
+    hasUnused: () => referenced.size < definitions.size,
   }
 }
 

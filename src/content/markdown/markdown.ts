@@ -10,6 +10,7 @@ import { Marked } from 'marked'
 
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../syntax/escape-formulas.ts'
+import { separator } from '../syntax/hidden-html.ts'
 import { limits } from '../../common/limits.ts'
 import { defaultMemory } from '../../common/memory-budget.ts'
 import type { Rendering, RenderWarning } from '../syntax/render-result.ts'
@@ -18,6 +19,9 @@ import { applyAttributeIds, getExplicitId } from './attribute-lists.ts'
 import { autolinks } from './autolinks.ts'
 import { renderPostCode } from './code-blocks.ts'
 import { eastAsian } from './east-asian.ts'
+import { hasDroppedFallback } from './embed-fallbacks.ts'
+import { ifUsed } from './extensions.ts'
+import { HiddenPartTracker } from './hidden-part-tracker.ts'
 import { createFootnotes } from './markdown-extra.ts'
 import { commentRules, postRenderers } from './marked-rules.ts'
 import { MathPlaceholders } from './math/placeholders.ts'
@@ -60,14 +64,16 @@ export function renderPost(
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
   const markdown = escapeFormulas(formulas.extract(math))
-  const marked = new Marked(postRenderers, ...postSyntax(markdown, footnotes), {
+  const hidden = new HiddenPartTracker()
+  const syntax = [...ifUsed(markdown, /\]:/, hidden.extension), ...postSyntax(markdown, footnotes)]
+  const marked = new Marked(postRenderers, ...syntax, {
     extensions: [
       {
         name: 'componentLine',
         renderer({ raw }) {
           // A component without children showed something of its own.
           if (/\/>\s*$/.test(raw)) warn({ kind: 'element', source: raw })
-          return ''
+          return hidden.renderComponent(raw)
         },
       },
     ],
@@ -81,7 +87,8 @@ export function renderPost(
       },
       heading(token) {
         const { tokens, depth } = token
-        const html = this.parser.parseInline(tokens)
+        // Hidden text must not get into the id.
+        const html = hidden.remove(this.parser.parseInline(tokens)).replaceAll(separator, '').trim()
         const text = formulas
           .restore(html)
           .replace(/<sup class="fn">(?:(?!<sup ).)*?<\/sup>|<[^>]*>|(<[^]*)/g, '$1')
@@ -99,15 +106,18 @@ export function renderPost(
   })
   const tokens = marked.lexer(markdown)
   applyAttributeIds(tokens)
-  const html = marked.parser(tokens)
-  const notes = footnotes.list(new marked.Parser(marked.defaults))
-  const safe = sanitize(withReadableMath(html + notes), 'post', (element, reason) =>
-    warn({ kind: 'element', source: element, ...(reason !== undefined && { reason }) }),
-  )
+  const parser = new marked.Parser(marked.defaults)
+  const html = footnotes.complete(marked.parser(tokens), parser, (part) => hidden.remove(part))
+  const safe = sanitize(withReadableMath(html), 'post', {
+    onRemove: (element, reason) =>
+      warn({ kind: 'element', source: element, ...(reason !== undefined && { reason }) }),
+    onHidden: () => hidden.record(),
+  })
   const complete = formulas.render(repairFragmentLinks(legacyIds.addTo(safe)))
   for (const error of formulas.errors)
     warn({ kind: 'formula', source: error.source, reason: error.message })
-  return { html: complete, warnings: [...warnings.values()] }
+  const hasHiddenParts = footnotes.hasUnused() || hidden.wasFound() || hasDroppedFallback(html)
+  return { html: complete, warnings: [...warnings.values()], hasHiddenParts }
 }
 
 /** As `isHeavy`. With TeX macros, even a short post can use up the whole math budget. */

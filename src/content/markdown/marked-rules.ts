@@ -1,6 +1,6 @@
 /** Our renderers for marked. Their HTML is not safe yet: it must pass `sanitize.ts`. */
 
-import type { MarkedExtension, Tokens } from 'marked'
+import { Tokenizer, type MarkedExtension, type Tokens } from 'marked'
 
 import { upperFirst, escapeHtml, unescapeHtml } from '../../common/encoding/text.ts'
 import { matchCommentLiteral } from '../syntax/comment-literals.ts'
@@ -107,6 +107,11 @@ export function commentRules(comment: string): readonly MarkedExtension[] {
         // Angle brackets are text, and what follows them is Markdown as usual.
         html: () => undefined,
         tag: () => undefined,
+        // marked would drop a second definition of a label.
+        def(source) {
+          const token = Tokenizer.prototype.def.call(this, source)
+          return token && Object.hasOwn(this.lexer.tokens.links, token.tag) ? undefined : token
+        },
         // `--` under a line starts a signature.
         lheading: () => undefined,
         escape(source) {

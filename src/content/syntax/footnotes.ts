@@ -7,6 +7,7 @@
 
 import { groupBy } from '../../common/collections/group-by.ts'
 import { applyEdits } from './fences.ts'
+import { separator } from './hidden-html.ts'
 import { findNoteStarts, htmlTagSource, splitMarkdownBlocks } from './markdown-blocks.ts'
 import { codeRanges, isInside } from './markdown-code.ts'
 import { continueContainers, expandTabs, isBlank, ruleOrHeading } from './markdown-containers.ts'
@@ -31,7 +32,6 @@ type Removal = readonly [start: number, end: number, replacement: string]
 const inlineToken = new RegExp(String.raw`\[\^([^\]\s]{1,64})\]|\\.|${htmlTagSource}|<!--`, 'gi')
 const linkDefinition = /^[ \t]+(\[(?!\^)[^[\]\n]+\]): *\S+(?: +["'(].*)?$/gm
 const listItem = /^ {0,3}(?:[-*+]|\d{1,9}[.)])(?:\s|$)/
-const separator = '<!-- -->'
 
 function findLineEnd(text: string, from: number): number {
   const at = text.indexOf('\n', from)
@@ -99,35 +99,32 @@ export function findFootnotes(text: string): readonly Footnote[] {
   return definitions.map((each) => ({ ...each, isUsed: used.has(each) }))
 }
 
-/** Treats footnotes that only whitespace separates as one. */
-function joinAdjacent(text: string, footnotes: readonly Definition[]): readonly Definition[] {
-  const runs: Definition[] = []
-  for (const footnote of footnotes) {
+export type Removable = Omit<Definition, 'label'>
+
+/** Treats blocks that only whitespace separates as one. */
+function joinAdjacent(text: string, blocks: readonly Removable[]): readonly Removable[] {
+  const runs: Removable[] = []
+  for (const block of blocks) {
     const last = runs.at(-1)
-    if (last?.isNested === false && isBlank(text.slice(last.end, footnote.start)))
-      runs.splice(-1, 1, { ...last, end: footnote.end })
-    else runs.push(footnote)
+    if (last?.isNested === false && isBlank(text.slice(last.end, block.start)))
+      runs.splice(-1, 1, { ...last, end: block.end })
+    else runs.push(block)
   }
   return runs
 }
 
-/** The edits that remove these footnotes, and keep the blocks around them apart. */
-export function planFootnoteRemoval(
+/**
+ * The edits that remove these blocks, and keep the blocks around them apart.
+ * @param keep - returns the lines of a block that must stay.
+ */
+export function planBlockRemoval(
   text: string,
-  footnotes: readonly Footnote[],
+  blocks: readonly Removable[],
+  keep: (source: string) => readonly string[] = () => [],
 ): readonly Removal[] {
-  if (footnotes.length === 0) return []
-  const remaining = applyEdits(
-    text,
-    footnotes.map(({ start, end }) => [start, end, '']),
-  )
-  const linkLabels = new Set(remaining.toLowerCase().match(/\[[^[\]]+\]/g))
-  return joinAdjacent(text, footnotes).map(({ start, end, isNested }, at, runs): Removal => {
-    // A link definition applies to the whole post, even from inside a footnote.
-    const links = [...text.slice(start, end).matchAll(linkDefinition)]
-      .filter(([, label = '']) => linkLabels.has(label.toLowerCase()))
-      .map(([line]) => line.trim())
-    if (links.length > 0) return [start, end, `\n${links.join('\n')}`]
+  return joinAdjacent(text, blocks).map(({ start, end, isNested }, at, runs): Removal => {
+    const kept = keep(text.slice(start, end))
+    if (kept.length > 0) return [start, end, `\n${kept.join('\n')}`]
     const from = runs[at - 1]?.end ?? 0
     const before = text.slice(from, start).trimEnd()
     const after = text.slice(end, runs[at + 1]?.start)
@@ -138,14 +135,34 @@ export function planFootnoteRemoval(
     if (isBlank(after)) return [gapStart, end, '']
     const nextLine = after.lastIndexOf('\n', after.search(/\S/)) + 1
     if (gapStart === 0) return [from, end + nextLine, '']
-    // Two lists would become one, with other numbers.
+    // Two lists would become one, with other numbers. An indented block would join the one above it.
     const lastBlock = before.slice(before.lastIndexOf('\n\n') + 1).split('\n')
     const mayEndWithList = lastBlock.some((line) => listItem.test(line) || /^\s/.test(line))
-    if (mayEndWithList && listItem.test(after.slice(nextLine))) return [start, end, separator]
+    const next = after.slice(nextLine)
+    if ((mayEndWithList && listItem.test(next)) || /^(?:[ \t{]|:[ \t])/.test(next))
+      return [start, end, separator]
     const lineStart = text.lastIndexOf('\n', start) + 1
     const isAfterBlankLine = text.indexOf('\n', gapStart) + 1 < lineStart
     return [lineStart, end + nextLine - (isAfterBlankLine ? 0 : 1), '']
   })
+}
+
+/** As `planBlockRemoval`. A link definition applies to the whole post, even from inside a footnote, so it stays. */
+export function planFootnoteRemoval(
+  text: string,
+  footnotes: readonly Footnote[],
+): readonly Removal[] {
+  if (footnotes.length === 0) return []
+  const remaining = applyEdits(
+    text,
+    footnotes.map(({ start, end }) => [start, end, '']),
+  )
+  const linkLabels = new Set(remaining.toLowerCase().match(/\[[^[\]]+\]/g))
+  return planBlockRemoval(text, footnotes, (source) =>
+    [...source.matchAll(linkDefinition)]
+      .filter(([, label = '']) => linkLabels.has(label.toLowerCase()))
+      .map(([line]) => line.trim()),
+  )
 }
 
 export function removeUnusedFootnotes(text: string): string {

@@ -43,3 +43,26 @@ export const knownTags: ReadonlySet<string> = new Set([
   ...embeds,
   ...Object.keys(replacementTags),
 ])
+
+export const voidNames: ReadonlySet<string> = new Set(
+  'br hr img wbr col source track input embed area'.split(' '),
+)
+
+/** An unclosed one would swallow the rest of the document. */
+const rawTextTags = new Set([...nonTextTags, 'xmp'])
+
+/**
+ * @returns a test for the opening tags in this HTML that are unclosed and meant as prose, such as <title>, List<String>
+ *   or <your name>. It takes the name in lower case.
+ */
+export function createProseTagTest(
+  html: string,
+): (name: string, attributes: string, at: number) => boolean {
+  const ends = new Map<string, number>()
+  for (const { 1: name = '', index } of html.matchAll(/<\/([a-z][\w.-]*)/gi))
+    ends.set(name.toLowerCase(), index)
+  return (name, attributes, at) => {
+    if (at < (ends.get(name) ?? -1) || name.includes(':')) return false
+    return rawTextTags.has(name) || (!knownTags.has(name) && !/=|\/\s*$/.test(attributes))
+  }
+}

@@ -67,14 +67,17 @@ export function findCodeInBlock(text: string, block: Block): readonly Code[] {
 }
 
 /** A run of backticks, or what hides backticks: an escape, a tag, a comment or an autolink. */
-const inlineToken = new RegExp(`\`+|\\\\.|${htmlTagSource}|<!--[^<>]*-->|<https?:[^\\s<>]*>`, 'gi')
+const inlineToken = new RegExp(`\`+|\\\\.|${htmlTagSource}|<!--|<https?:[^\\s<>]*>`, 'gi')
 
 /** A run of backticks opens a span, and the next run of the same length closes it. */
 function findCodeSpans(paragraph: string, offset: number): readonly Code[] {
   /** The remaining runs of each length, in reverse order. */
   const runs = groupBy([...paragraph.matchAll(/`+/g)].reverse(), ([run]) => run)
   const spans: Code[] = []
+  const lastCommentEnd = paragraph.lastIndexOf('-->')
   for (let token = inlineToken.exec(paragraph); token; token = inlineToken.exec(paragraph)) {
+    if (token[0] === '<!--' && token.index < lastCommentEnd)
+      inlineToken.lastIndex = paragraph.indexOf('-->', token.index)
     const later = runs.get(token[0])
     let closing = later?.pop()
     while (closing !== undefined && closing.index <= token.index) closing = later?.pop()

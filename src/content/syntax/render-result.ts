@@ -16,6 +16,8 @@ export interface Rendering {
   readonly html: string
   /** Without duplicates. */
   readonly warnings: readonly RenderWarning[]
+  /** Whether the source has parts that the HTML leaves out, as listed in `hidden-parts.ts`. */
+  readonly hasHiddenParts: boolean
 }
 
 /** Identifies an element in a warning: `<script src="dice.js">`. */

@@ -14,7 +14,7 @@ import { listStems, primaryLanguage } from '../text/stems.ts'
 import { tokens, type Token } from '../text/tokens.ts'
 
 /** Increment this whenever an old index would give wrong results. Every index is then rebuilt. */
-export const indexFormat = 2
+export const indexFormat = 3
 
 /** What the index knows about any post. One that is not listed has nothing else, which blocks late updates. */
 export interface PostMarker {

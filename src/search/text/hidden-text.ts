@@ -1,9 +1,24 @@
 /** Removes the parts of a post's Markdown that its page does not show, in linear time. Code stays as it is. */
 
 import { unescapeHtml } from '../../common/encoding/text.ts'
-import { applyEdits, type Edit } from '../../content/syntax/fences.ts'
-import { removeUnusedFootnotes } from '../../content/syntax/footnotes.ts'
-import { inline, knownTags, nonTextTags } from '../../content/syntax/html-elements.ts'
+import {
+  applyEdits,
+  replaceEnclosed,
+  replaceMatches,
+  type Edit,
+} from '../../content/syntax/fences.ts'
+import { looseTagSource } from '../../content/syntax/hidden-html.ts'
+import {
+  containerPrefix as prefix,
+  linkGap as gap,
+  linkTitle as title,
+} from '../../content/syntax/hidden-parts.ts'
+import {
+  linkDefinition,
+  normaliseLabel,
+  removeHiddenParts,
+} from '../../content/syntax/hidden-parts.ts'
+import { createProseTagTest, inline } from '../../content/syntax/html-elements.ts'
 import { splitMarkdownBlocks, type Block } from '../../content/syntax/markdown-blocks.ts'
 import { findCodeInBlock, toRange } from '../../content/syntax/markdown-code.ts'
 
@@ -12,15 +27,6 @@ const placeholder = /\ufdd0(\d+)\ufdd1/g
 const placeholderStart = /\ufdd0/g
 const escape = /\\[\\[\]()<&{"']/g
 
-/** The markers of quotes, list items and footnotes. */
-const prefix = String.raw`(?:[ \t>]|[-*+:] |\d{1,9}[.)] |\[\^[^\]\s]{1,64}\]:){0,40}`
-const gap = String.raw`[ \t]*(?:\n[ \t>]*)?`
-const title = String.raw`(?:"[^"]*"|'[^']*'|\([^()]*\))`
-/** Definitions cannot interrupt a paragraph, so they are matched only at the start of a block. */
-const linkDefinition = new RegExp(
-  String.raw`${prefix}\[(?!\^)([^[\]]{1,999})\]:${gap}(?:<[^<>\n]*>|[^\s>]\S*)(?:(?=\s)${gap}${title})?[ \t]*(?:\n|$)`,
-  'gy',
-)
 const moduleLine = /import\s(?:[^\n]{0,999}\sfrom\s+)?['"][^'"\n]+['"];?[ \t]*(?:\n|$)/gy
 /** An abbreviation, the tag of an MDX component, or an attribute list. */
 const droppedLine = new RegExp(
@@ -37,13 +43,8 @@ const linkTarget = new RegExp(
   String.raw`\(${gap}(?:(?:<[^<>\n]*>|(?=\S)[^\s()]*(?:\((?:[^\s()]|\([^\s()]*\))*\)[^\s()]*)*)(?:(?=\s)${gap}${title})?\s*)?\)|\[([^[\]]{0,999})\]`,
   'y',
 )
-const htmlToken =
-  /<!--|<[!?](?!php\b|=)[^<>]*>|<(\/?)([a-z][\w.-]*(?::\w+)?)(?=[\s/>])((?:=\s*"[^"]{0,9999}"|=\s*'[^']{0,9999}'|=(?!\s*["'])|[^<>=])*|[^<>]*)>/gi
-/** The content of a player is a fallback for old browsers. */
-const hiddenElements = new Set([...nonTextTags, 'video', 'audio', 'iframe', 'annotation'])
+const htmlToken = new RegExp(`<!-- -->|${looseTagSource}`, 'gi')
 const tagsWithinWords = new Set(inline.filter((name) => name !== 'br' && name !== 'sup'))
-
-const normaliseLabel = (label: string): string => label.trim().replace(/\s+/g, ' ').toLowerCase()
 
 const removeDroppedLines = (text: string): string =>
   /\*\[|<\/?[A-Z]|\{/.test(text) ? text.replace(droppedLine, '') : text
@@ -71,40 +72,15 @@ function removeLinkTargets(text: string, isDefined: (label: string) => boolean):
   return applyEdits(text, edits)
 }
 
-/** Removes comments, tags and the content of hidden elements. As in `sanitize.ts`, `Vec<String>` is text. */
-function removeHtml(text: string): string {
-  const lastClosing = new Map<string, number>()
-  for (const { 1: name = '', index } of text.matchAll(/<\/([a-z][\w.:-]*)/gi))
-    lastClosing.set(name.toLowerCase(), index)
-  const edits: Edit[] = []
-  let hidden: { readonly name: string; readonly start: number } | undefined
-  for (let found = htmlToken.exec(text); found; found = htmlToken.exec(text)) {
-    const { 0: token, 1: slash, 3: attributes = '', index } = found
-    const name = found[2]?.toLowerCase() ?? ''
-    if (hidden !== undefined) {
-      if (slash !== '/' || name !== hidden.name) continue
-      edits.push([hidden.start, htmlToken.lastIndex, ' '])
-      hidden = undefined
-    } else if (token === '<!--') {
-      const end = text.indexOf('-->', index + 2)
-      htmlToken.lastIndex = end === -1 ? text.length : end + 3
-      edits.push([index, htmlToken.lastIndex, ''])
-    } else {
-      const isClosed = index <= (lastClosing.get(name) ?? -1)
-      const isEmpty = attributes.endsWith('/')
-      if (slash === '' && isClosed && !isEmpty && hiddenElements.has(name))
-        hidden = { name, start: index }
-      else if (
-        name === '' ||
-        isClosed ||
-        isEmpty ||
-        knownTags.has(name) ||
-        attributes.includes('=')
-      )
-        edits.push([index, htmlToken.lastIndex, tagsWithinWords.has(name) ? '' : ' '])
-    }
-  }
-  return applyEdits(text, edits)
+/** Removes tags, and the fallback content of iframes. As in `sanitize.ts`, `Vec<String>` is text. */
+function removeHtml(html: string): string {
+  const text = replaceEnclosed(html, /<(iframe)(?=[\s>])(?:[^<>]*[^<>/])?>/gi, '</$1>', () => ' ')
+  const isProse = createProseTagTest(text)
+  return replaceMatches(text, htmlToken, ({ 1: slash, 2: tag, 3: attributes = '', index }) => {
+    const name = tag?.toLowerCase()
+    if (name === undefined || tagsWithinWords.has(name)) return ''
+    return slash === '' && isProse(name, attributes, index) ? undefined : ' '
+  })
 }
 
 /** A row has only as many cells as the header. */
@@ -115,7 +91,8 @@ function removeExcessCells(table: string): string {
 }
 
 export function removeHiddenText(markdown: string): string {
-  const text = removeUnusedFootnotes(markdown).replace(placeholderStart, ' ')
+  // defence: hidden-search
+  const text = removeHiddenParts(markdown).replace(placeholderStart, ' ')
   const literals: string[] = []
   const labels = new Set<string>()
   const protect = (literal: string): string => `\ufdd0${literals.push(literal) - 1}\ufdd1`
@@ -132,12 +109,8 @@ export function removeHiddenText(markdown: string): string {
       at = end
     }
     masked += protectEscapes(at, block.end)
-    if (!masked.includes('<')) return masked
-    // A comment or tag that begins within a paragraph must end there.
-    const lastCommentEnd = masked.lastIndexOf('-->')
-    return masked.replace(/<!--|<(?=[a-z!?][^<>]*$)/gi, (start, index: number) =>
-      index < lastCommentEnd ? start : protect(start),
-    )
+    // A tag that begins within a paragraph must end there.
+    return masked.includes('<') ? masked.replace(/<(?=[a-z][^<>]*$)/gi, protect) : masked
   }
 
   function readBlock(block: Block): string {
@@ -152,7 +125,7 @@ export function removeHiddenText(markdown: string): string {
     return (isHeading ? masked.replace(headingAttributes, '') : masked)
       .trimStart()
       .replace(moduleLine, '')
-      .replace(linkDefinition, (_, label: string) => {
+      .replace(linkDefinition, (_, _prefix, label: string) => {
         labels.add(normaliseLabel(restore(label)))
         return ''
       })

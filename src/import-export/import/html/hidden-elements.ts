@@ -1,16 +1,17 @@
 /**
- * Removes the elements that the old site hid. The sanitiser drops `hidden` and `style`, so they would become visible.
+ * Removes the elements that the old site hid. Conversion drops `hidden` and `style`, so they would become visible.
  * Runs in linear time.
  */
 
 import { oneLine } from '../../../common/encoding/text.ts'
 import { applyEdits, type Edit } from '../../../content/syntax/fences.ts'
+import { isHiddenElement } from '../../../content/syntax/hidden-html.ts'
+import { voidNames } from '../../../content/syntax/html-elements.ts'
 import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { literalRanges } from '../text/literals.ts'
 import { findings, type Note } from '../text/notes.ts'
 import { truncate } from '../text/plain-text.ts'
-import { blockNames, flattenElements, htmlToLine } from './html-tree.ts'
-import { isHiddenElement, parseHtml, voidNames } from './html-tree.ts'
+import { blockNames, flattenElements, htmlToLine, parseHtml } from './html-tree.ts'
 
 interface ElementRange {
   readonly name: string

@@ -1,6 +1,8 @@
 /** Parses HTML into a tree, with the parser that also sanitises pages, and writes it again. */
 
 import { DomHandler, Parser } from 'htmlparser2'
+import { isHiddenElement, katexHtmlClass } from '../../../content/syntax/hidden-html.ts'
+import { voidNames } from '../../../content/syntax/html-elements.ts'
 import { escapeAttribute, escapeText } from './escape-html.ts'
 import { oneLine } from '../../../common/encoding/text.ts'
 import { isJsonObject } from '../../../common/encoding/json.ts'
@@ -20,30 +22,11 @@ export const invisibleElements: ReadonlySet<string> = new Set([
   ...['script', 'style', 'textarea', 'option', 'select', 'noscript', 'template', 'title'],
   ...['annotation', 'annotation-xml'],
 ])
-/** KaTeX's HTML output duplicates its MathML. */
-const katexHtmlClass = /(?:^|\s)katex-html(?:\s|$)/
 /** Subscription forms and share buttons that platforms and plugins add to every post. */
 const boilerplateClass =
   /(?:^|\s)(?:subscription-widget(?:-wrap(?:-editor)?)?|captioned-button-wrap|sharedaddy|jp-relatedposts|feedflare|addtoany_\w+|addthis_\w*toolbox|mc4wp-form|wp-block-jetpack-subscriptions|kg-signup-card|formkit-form)(?=\s|$)/
 /** Screen-reader-only text. It is kept inside links, where it may be the only label. */
 const screenReaderClass = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visually-hidden)(?=\s|$)/
-export const voidNames: ReadonlySet<string> = new Set(
-  'br hr img wbr col source track input embed area'.split(' '),
-)
-
-const hidingStyle = /(?:^|;)\s{0,99}(?:display\s*:\s*none|visibility\s*:\s*hidden)\b/i
-
-/** Sites hide the whole document while it loads, and readers can reveal `hidden="until-found"`. */
-export function isHiddenElement(
-  name: string,
-  { hidden, style = '' }: Readonly<Record<string, string>>,
-): boolean {
-  if (name === 'html' || name === 'body') return false
-  return (
-    hidingStyle.test(style) ||
-    (hidden !== undefined && !/^(?:until-found|\{false\})$/i.test(hidden))
-  )
-}
 
 /** The depth is checked after each chunk, because parsing time is quadratic in the depth. */
 const chunkChars = 16_384

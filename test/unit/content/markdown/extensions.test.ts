@@ -27,7 +27,7 @@ test.each([
 ])('skipping unused Markdown extensions does not change the HTML of %j', (text) => {
   for (const [first, further] of containers) {
     const source = first + text.replaceAll('\n', `\n${further}`)
-    expect(renderPost(`<!-- -->\n\n${source}`)).toEqual(
+    expect(renderPost(`<!-- a -->\n\n${source}`)).toEqual(
       renderPost(`<!-- ${allMarkers} -->\n\n${source}`),
     )
   }
