@@ -12,6 +12,7 @@
 
 import { parseBasePath } from '../../../src/common/blog/base-path.ts'
 import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/encoding/text.ts'
+import { removeHiddenParts } from '../../../src/content/syntax/hidden-parts.ts'
 import { codeRanges, isInside, type Range } from '../../../src/content/syntax/markdown-code.ts'
 import { findUrlEnd } from '../../../src/content/syntax/url-end.ts'
 import { isSlug, slugKey, tagKey } from '../../names.ts'
@@ -131,9 +132,11 @@ const linkPattern =
 /** What precedes the URL of a Markdown or HTML link, whose own syntax ends it. */
 const linkOpening = /(?:\]\(|\]:[ \t]*|<|=["']?)$/
 
-/** Finds the distinct post links in Markdown, ignoring code. */
-export function findPostLinks(body: string): readonly PostLink[] {
-  if (!/\/(?:posts|pages)\//i.test(body)) return []
+/** Finds the distinct post links in Markdown, ignoring code and hidden parts. */
+export function findPostLinks(markdown: string): readonly PostLink[] {
+  if (!/\/(?:posts|pages)\//i.test(markdown)) return []
+  // defence: hidden-links
+  const body = removeHiddenParts(markdown)
   const found = new Map<string, PostLink>()
   let code: readonly Range[] | undefined
   for (const { 0: url, 1: host, 2: lastPart = '', index } of body.matchAll(linkPattern)) {

@@ -29,10 +29,11 @@ const snapshotBytesMax = 16_777_216
 export const pageSnapshotAgeMsMax = 604_800_000
 
 const decompress = promisify(gunzip)
-const format = 1
+/** Increment this if older snapshots must not be served, even by the same version. */
+const format = 2
 
 const fileSchema = z.object({
-  format: z.literal(format),
+  format: z.number(),
   stamp: z.string(),
   pages: z.array(
     z.object({
@@ -61,11 +62,11 @@ export interface PageSnapshotsOptions {
   readonly requestHomePage: () => Promise<void>
 }
 
-/** @returns the unexpired snapshots, or none if the file has another stamp. */
+/** @returns the unexpired snapshots, or none if the file has another format or stamp. */
 function parse(bytes: Uint8Array, stamp: string, nowMs: number): readonly PageSnapshot[] {
   const text = Buffer.from(bytes).toString()
   const file = fileSchema.parse(JSON.parse(text))
-  if (file.stamp !== stamp) return []
+  if (file.format !== format || file.stamp !== stamp) return []
   return file.pages.filter(({ madeAtMs }) => nowMs - madeAtMs < pageSnapshotAgeMsMax)
 }
 

@@ -17,6 +17,7 @@ import type { PostView, SiteSettings } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/input/custom-fields.ts'
 import { localiseHtml } from '../rendering/localize-html.ts'
 import { renderPostMarkdown } from '../../../content/markdown/markdown.ts'
+import { removeHiddenParts } from '../../../content/syntax/hidden-parts.ts'
 import { type Locale, useLocale } from '../i18n/locale.ts'
 import { Prose } from './entry.tsx'
 import { renderToText } from './layout.tsx'
@@ -43,7 +44,8 @@ export function fillTemplate(
   template: string,
   formatValues: (field: string) => readonly string[],
 ): AroundText {
-  const [above = '', ...below] = template.split(bodyPlaceholderPattern)
+  // Omitting a line could otherwise break up a comment.
+  const [above = '', ...below] = removeHiddenParts(template).split(bodyPlaceholderPattern)
   const render = (part: string, prefix: string): string => {
     const source = part.split('\n').flatMap((line) => fillLine(line, formatValues))
     // Prefix the ids, because the body may have the same headings.
