@@ -13,6 +13,7 @@
  */
 
 import { systemActors } from '../../src/common/blog/reserved-names.ts'
+import { removeHiddenParts } from '../../src/content/syntax/hidden-parts.ts'
 import { defaultFields, type PostFields } from './fields/post-fields.ts'
 import { applyEdit, type RevisionContent } from './edit.ts'
 import { toSide } from './merge-fields.ts'
@@ -80,8 +81,10 @@ export function replaySave(
   edit: Edit,
   base: ReplayBase,
 ): readonly [Revision, Revision] {
-  const input =
-    edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
+  const isUnchanged =
+    edit.mayBePublicBody && save.fields.body === removeHiddenParts(base.fields.body)
+  const { body } = (isUnchanged ? base : save).fields
+  const input = edit.input.body === undefined ? edit.input : { ...edit.input, body }
   const { fields, conflicts, request } = applyEdit(base, { ...edit, input }, save)
   const { provisional } = base
   const content = {

@@ -9,11 +9,12 @@ import type { AppContext } from '../context/app-context.ts'
 import { mayHaveCrossposts } from '../page-data/crossposts.ts'
 import { readEntries } from '../queries/read-entries.ts'
 import { WebError } from '../request/problem.ts'
-import { readTuning } from './endpoint.ts'
+import { readTuning, type Caller } from './endpoint.ts'
 import { splitFieldNames, toStoreQuery, type PostListQuery } from './post-query.ts'
 import { entryFields, postJsonFieldNames, renderedFieldNames } from './post-schemas.ts'
 import { serializeEntry, serializePost, serializeSource } from './post-schemas.ts'
 import type { PostEntryJson, PostPageJson } from './post-schemas.ts'
+import { readBody } from './public-text.ts'
 import type { Validity } from './send-json.ts'
 
 /** A page of full posts ends early once their bodies exceed this length. */
@@ -43,6 +44,7 @@ export async function listPosts(
   web: AppContext,
   query: PostListQuery,
   headers: Headers,
+  caller: Caller | undefined,
 ): Promise<{ readonly value: PostPageJson; readonly validity: Validity | undefined }> {
   const { fields, include, view, status } = query
   const selected = fields === undefined ? viewFields[view] : splitFieldNames(fields)
@@ -59,12 +61,14 @@ export async function listPosts(
     status === undefined ? await resolvePublicPosts(web, page, query, needsBodies) : page
 
   const fitting = needsBodies ? countFitting(posts) : posts.length
-  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting }, headers)
+  if (fitting < posts.length) return listPosts(web, { ...query, limit: fitting }, headers, caller)
 
   const ids = posts.map(({ id }) => id)
   const counts = names.has('commentCount') ? await web.blog.comments.counts(ids, tuning) : undefined
   const serialized: PostEntryJson[] = []
+  const bodies = new Map<string, string>()
   for (const post of posts) {
+    if (names.has('body') && hasBody(post)) bodies.set(post.id, await readBody(web, post, caller))
     if (!needsBodies || !hasBody(post)) serialized.push(serializeEntry(web, post))
     else if (needsHtml) serialized.push(await serializePost(web, post, query.urls))
     else serialized.push(serializeSource(web, post))
@@ -72,7 +76,11 @@ export async function listPosts(
   const total = unread.length === 0 ? countVisible(web, query, page, posts.length) : undefined
   const value = {
     posts: serialized.map((post) => {
-      const all = Object.entries({ ...post, commentCount: counts?.get(post.id) })
+      const all = Object.entries({
+        ...post,
+        body: bodies.get(post.id),
+        commentCount: counts?.get(post.id),
+      })
       return Object.fromEntries(all.filter(([name]) => names.has(name)))
     }),
     next: page.next,

@@ -48,11 +48,11 @@ export const tagEndpoints: readonly Endpoint[] = [
     response: tagSchema,
     statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
     isCached: isCachedList,
-    async run({ web, c, query, param }) {
+    async run({ web, c, caller, query, param }) {
       const tag = parseTagSegment(param('tag'))
       if (tag === undefined)
         return { value: { tag: null, posts: [], next: null, ...(query.total && { total: 0 }) } }
-      const { value, validity } = await listPosts(web, { ...query, tag }, c.req.raw.headers)
+      const { value, validity } = await listPosts(web, { ...query, tag }, c.req.raw.headers, caller)
       return { value: { tag, ...value }, validity }
     },
   }),
