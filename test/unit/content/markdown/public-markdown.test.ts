@@ -173,7 +173,7 @@ test.each([
   '<a b="',
   '<script>a</script>',
 ])('removing the hidden parts of 500 kB of %j takes linear time', (piece) => {
-  const started = performance.now()
-  removeHiddenParts(`hidden ]: ${'\n\n'}${piece.repeat(500_000 / piece.length)}`)
-  expect(performance.now() - started).toBeLessThan(3_000)
+  const started = process.cpuUsage()
+  removeHiddenParts(`hidden ]: \n\n${piece.repeat(500_000 / piece.length)}`)
+  expect(process.cpuUsage(started).user / 1_000).toBeLessThan(3_000)
 })
