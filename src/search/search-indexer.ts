@@ -154,7 +154,7 @@ export class SearchIndexer {
         this.#thread === undefined ||
         this.#pending.size > 0 ||
         this.#mustCatchUp() ||
-        this.#wasPurged(),
+        this.#wasPurged() ||
         this.#haveFieldsChanged(),
       run: (run) => this.#update(run),
       onDue: (wake) => this.#subscribe(wake),

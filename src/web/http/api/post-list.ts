@@ -15,6 +15,7 @@ import { entryFields, postJsonFieldNames, renderedFieldNames } from './post-sche
 import { serializeEntry, serializePost, serializeSource } from './post-schemas.ts'
 import type { PostEntryJson, PostPageJson } from './post-schemas.ts'
 import { loadPublicView } from './public-data.ts'
+import { readBody } from './public-text.ts'
 import type { Validity } from './send-json.ts'
 
 /** A page of full posts ends early once their bodies exceed this length. */
@@ -67,8 +68,10 @@ export async function listPosts(
   const counts = names.has('commentCount') ? await web.blog.comments.counts(ids, tuning) : undefined
   const serialized: PostEntryJson[] = []
   const toPublic = caller || !needsBodies ? undefined : await loadPublicView(web, posts)
+  const bodies = new Map<string, string>()
   for (const listed of posts) {
     const post = toPublic && hasBody(listed) ? toPublic(listed) : listed
+    if (names.has('body') && hasBody(post)) bodies.set(post.id, await readBody(web, post, caller))
     if (!needsBodies || !hasBody(post)) serialized.push(serializeEntry(web, post))
     else if (needsHtml) serialized.push(await serializePost(web, post, query.urls))
     else serialized.push(serializeSource(web, post))
@@ -76,7 +79,11 @@ export async function listPosts(
   const total = unread.length === 0 ? countVisible(web, query, page, posts.length) : undefined
   const value = {
     posts: serialized.map((post) => {
-      const all = Object.entries({ ...post, commentCount: counts?.get(post.id) })
+      const all = Object.entries({
+        ...post,
+        body: bodies.get(post.id),
+        commentCount: counts?.get(post.id),
+      })
       return Object.fromEntries(all.filter(([name]) => names.has(name)))
     }),
     next: page.next,
