@@ -166,7 +166,10 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     // defence: reaped-keys
     const compact = () => disk.compact(() => node.reapTombstones())
     const compactor = new Compactor({ compact, dataFolder, node: name, clock, log })
-    closers.push(async () => compactor.stop())
+    closers.push(() => {
+      compactor.stop()
+      return Promise.resolve()
+    })
     if (options.lifetime === 'server') await compactor.start()
     const longCommands = new LongRunningCommands()
     const customCommands = new Map<string, ControlCommand>([

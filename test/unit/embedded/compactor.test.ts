@@ -74,7 +74,7 @@ test('without room, rewrites nothing, accepts writes, warns once and retries', a
   const put = () =>
     disk.write([{ kind: 'put', key: Buffer.from('a'), value: Buffer.from('b') }], { sync: false })
   await put()
-  vi.mocked(statfs).mockResolvedValue({ ...(await statfs(dataFolder)), bavail: 0 })
+  vi.mocked(statfs).mockResolvedValue(Object.assign(await statfs(dataFolder), { bavail: 0 }))
   const { log, poll } = await start(() => disk.compact())
   await requestCompaction(dataFolder)
   expect([await poll(), await poll(), await poll()]).toEqual([0, 1, 2])
