@@ -32,7 +32,7 @@ import {
   proportionalPace,
   type StoppablePace,
 } from '../common/jobs/background-pace.ts'
-import { loadDeclaredFields } from '../store/site/declared-fields.ts'
+import { loadDeclaredFields } from '../store/blog/declared-fields.ts'
 import type { IndexState } from './engine.ts'
 import { batchSearchPosts, toSearchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'

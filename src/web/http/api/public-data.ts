@@ -10,7 +10,7 @@ import {
 } from '../../../../buckets/posts/fields/declared-fields.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
-import { loadDeclaredFields } from '../../../store/site/declared-fields.ts'
+import { loadDeclaredFields } from '../../../store/blog/declared-fields.ts'
 import type { AppContext } from '../context/app-context.ts'
 
 /** @throws StoreError if a post has a type and the settings are unknown. */

@@ -1,5 +1,5 @@
 import type { DeclaredFields } from '../../../buckets/posts/fields/declared-fields.ts'
-import type { Blog } from '../blog/blog.ts'
+import type { Blog } from './blog.ts'
 
 /**
  * Reads the settings only if this server has never done so. Later changes arrive through the change watcher.
