@@ -93,20 +93,27 @@ describe('accounts', () => {
     const changed = await author(['password', 'ana'], 'other good words\n')
     expect([changed.code, changed.stdout]).toEqual([
       0,
-      'Changed the password of ana and revoked all sessions.\n',
+      'Changed the password of ana and revoked all sessions and passkeys.\n',
     ])
-    expect(changed.output).toMatch(/still work.*\n\w{12}\tread\t.*\tdeploy\tcreated by ana\n/)
+    expect(changed.output).toMatch(/^\w{12}\tread\t.*\tdeploy\tstopped with the access of ana$/m)
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(401)
     expect(
       (await ana.post('/admin/login', { name: 'ana', password: 'other good words' })).status,
     ).toBe(303)
 
     const { output } = await author(['close', 'ana'])
-    expect(output).toContain('deploy\tcreated by ana')
+    expect(output).toContain('deploy\tstopped with the access of ana')
     expect(output).toContain('No administrator is left')
     expect(output).not.toContain('A node is down')
     expect((await author(['list'])).stdout).toMatch(/^ana\tclosed\t\d{4}-\d\d-\d\d\tAna Lind\n$/)
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(401)
+
+    const add = (...flags: string[]) =>
+      author(['add', 'ana', '--role', 'author', ...flags], `${password}\n`)
+    expect((await add()).output).toContain('belonged to a former user')
+    expect((await add('--reactivate')).stdout).toBe('Reactivated ana with the role author.\n')
+    const assigned = await author(['assign', 'ana', '--byline', 'Ana Lind', '--dry-run'])
+    expect([assigned.code, assigned.output]).toEqual([0, expect.stringContaining('Would hand over 0 posts.')])
   }, 240_000)
 
   test('two concurrent export downloads both return a complete zip', async () => {

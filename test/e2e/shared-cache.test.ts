@@ -5,7 +5,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { previewLink } from '../../src/web/http/pages/preview-link.ts'
 import { hasNginx, startNginx } from '../support/nginx.ts'
 import {
   createPost,
@@ -121,9 +120,10 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
       const draft = JSON.parse(
         await api('POST', '/api/posts', { title: 'Draft', body: 'Text.', status: 'draft' }),
       ) as { id: string }
+      const editor = await nginx.send(`/admin/posts/${draft.id}`, session)
       for (const url of [
         `${path}?comment=held`,
-        previewLink(draft, Date.now(), sessionSecret).path,
+        /\/preview\/\w+\?key=[\w.-]+/.exec(editor.body)![0],
         '/admin/login',
         '/api/posts',
         '/readyz',

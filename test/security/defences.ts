@@ -258,7 +258,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   },
   'closed-account-passkeys': {
     against: 'Access by the former owner of a reassigned username',
-    by: 'reopening an account removes its passkeys',
+    by: 'reactivating an account removes its passkeys',
     test: 'test/unit/web/http/admin/passkeys.test.ts',
   },
   'setup-link-referrer': {
@@ -277,26 +277,87 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'the admin guard checks each route’s required role',
     test: 'test/unit/web/http/admin/access-control.test.ts',
   },
-  'default-byline': {
-    against: 'Opening the posts of a user whose display name matches one’s username',
-    by: 'a post records the byline that was filled in, which grants nothing',
+  'owners-only': {
+    against: 'Opening a post that a token with one’s username created',
+    by: 'a post belongs only to the user who created it and the one it was handed over to',
+    without: "return handover?.to === name || startedBy === name",
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
-  'inferred-default-byline': {
-    against: 'Opening such posts from earlier releases',
-    by: 'an unchanged byline is compared with the creator’s display names',
+  'default-byline': {
+    against: 'Being handed the posts of a user whose display name matches one’s username',
+    by: 'an upgrade proposes no post whose byline was filled in',
+    test: 'test/unit/web/http/admin/access-upgrade.test.ts',
+  },
+  'handover-unseen-removal': {
+    against: 'A stale form handing a post back to a user who has lost it',
+    by: 'a handover must have seen the current one',
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
   'list-own-posts': {
-    against: 'Reading the titles of such drafts in a list',
+    against: 'Reading the titles of drafts with one’s byline in a list',
     by: 'each index entry is checked for ownership',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'list-own-uploads': {
+    against: 'Finding the files of other users’ drafts',
+    by: 'the media library is filtered by uploader',
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
   'erase-own-posts': {
     against: 'Erasing other users’ posts along with a person',
-    by: 'only posts that are certainly theirs are erased',
-    without: 'const isOwned = true',
+    by: 'only posts that they own are erased',
+    without: "return { id, title: post.title, isOwned: true }",
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'token-autosaves': {
+    against: 'A token reading the autosaves of the user whose name it has',
+    by: 'such a token autosaves under another name',
+    test: 'test/unit/web/http/admin/post-ownership.test.ts',
+  },
+  'username-never-reused': {
+    against: 'A new user inheriting the posts of a former one',
+    by: 'the name of a closed or erased account is refused',
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
+  },
+  'demotion-resets-access': {
+    against: 'Tokens and preview links outlasting a demotion, or returning with the role',
+    by: 'a demotion or closure resets the access id',
+    without: "...signedOut",
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
+  },
+  'recovery-resets-access': {
+    against: 'An intruder keeping a passkey, token or link after a recovery',
+    by: 'a recovery removes the passkeys and resets the access id',
+    without: "const secured = changed",
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
+  },
+  'token-ends-with-access': {
+    against: 'A token outlasting its creator’s access',
+    by: 'it works only while its creator has the same access id',
+    test: 'test/unit/web/http/admin/access-upgrade.test.ts',
+  },
+  'link-ends-with-recovery': {
+    against: 'An intruder keeping an invitation or reset link after a recovery',
+    by: 'the link names its issuer’s access id',
+    without: "shortHash(account + ' ' + roleVersion)",
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
+  },
+  'preview-link-ends-with-access': {
+    against: 'A preview link outlasting its issuer’s access',
+    by: 'it names its issuer and their access id',
+    without: "return true",
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
+  },
+  'preview-link-stays-ended': {
+    against: 'A preview link working again after a deletion or publication is reversed',
+    by: 'such a save resets the post’s links',
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
+  },
+  'passkey-removal-ends-sessions': {
+    against: 'Staying signed in with a removed passkey',
+    by: 'removing one revokes all sessions',
+    without: "return next",
+    test: 'test/unit/web/http/admin/ended-access.test.ts',
   },
   scopes: {
     against: 'Exceeding a token’s scope',

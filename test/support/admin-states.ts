@@ -244,6 +244,9 @@ async function readWriting(fixture: Fixture, posts: Posts): Promise<void> {
   }
   const { id } = posts.published
   const path = `/admin/posts/${id}`
+  await visit(`${path}/handover?done`)
+  await visit('/admin/handover')
+  await visit(`/admin/handover?byline=${encodeURIComponent(posts.published.author)}`)
   const press = async (
     action: string,
     typed: Record<string, string> = {},

@@ -205,7 +205,8 @@ async function readPages(fixture: Fixture): Promise<void> {
   await read(fixture, `/posts/series?comments=${more}`)
   const reply = /\?reply=([^#"]+)/.exec(pages.get('/posts/two') ?? '')?.[1] ?? 'none'
   await read(fixture, `/posts/two?reply=${reply}`)
-  await read(fixture, previewLink(posts.get('draft')!, app.clock.nowMs(), secret).path)
+  const issuer = await app.blog.authors.add({ name: 'issuer', role: 'editor' }, 'operator')
+  await read(fixture, previewLink(posts.get('draft')!, issuer, app.clock.nowMs(), secret).path)
 }
 
 async function readSearch(fixture: Fixture): Promise<void> {

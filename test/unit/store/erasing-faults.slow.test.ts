@@ -6,6 +6,7 @@ import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { OperationError } from '../../../src/common/errors.ts'
 import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import type { EraseFromSearch } from '../../../src/store/blog/erasure-operations.ts'
+import { addAccountUnchecked } from '../../support/change-account.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -147,12 +148,12 @@ describe('an erased person', () => {
     }
   })
 
-  test('can immediately comment, subscribe and get an account again, and be erased again', async () => {
+  test('can immediately comment and subscribe, keep an account that 0.6.0 added again, and be erased again', async () => {
     await blog.authors.add(account, by)
     await comment(blog, 'before')
     await blog.erasures.erase(person, by)
     await comment(blog, 'after')
-    await blog.authors.add(account, by)
+    await addAccountUnchecked(riak, account)
     await blog.drafts.save(postId, name, { fields: { body: 'new' }, basedOn: [], replaces: [] })
     await blog.subscribers.requestConfirmation(email, 'weekly')
     expect((await blog.subscribers.read(reader))?.state).toBe('unconfirmed')
@@ -248,7 +249,7 @@ test.each([3, 5, 7, 9, 11, 14, 18, 22])(
   'another server completes an erasure that crashed at write %i',
   async (crashAt) => {
     const { id } = await fillErasable(riak)
-    await blog.posts.save(id, { author: name }, { ifMatch: '*', mode: 'change', by })
+    await blog.posts.handOver(id, name, [])
     await blog.authors.add(account, by)
     await comment(blog, 'hello')
     await blog.settle()

@@ -84,7 +84,7 @@ describe('erasing a post with a file', () => {
 test('an erasure stays pending if a brief outage made it skip its files', async () => {
   const name = 'quokka'
   await blog.authors.add({ name, role: 'author', password: 'twelve green bottles' }, by)
-  await blog.posts.save(filled.id, { author: name }, { ifMatch: '*', mode: 'change', by })
+  await blog.posts.handOver(filled.id, name, [])
   await blog.settle()
   hooks.afterPut = ({ key }) => {
     if (key.startsWith('erasures/')) duringScan(() => riak.setHealth(2, 3))

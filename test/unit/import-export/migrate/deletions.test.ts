@@ -3,6 +3,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { undoImport } from '../../../../src/import-export/import/run/undo-import.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
+import { addAccountUnchecked } from '../../../support/change-account.ts'
 import { dumpStore } from '../../../support/dump-store.ts'
 import { by, word } from '../../../support/erasable-blog.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
@@ -50,7 +51,7 @@ async function takeBackup() {
 
 test.each<[string, () => Promise<unknown>]>([
   ['an account', () => addAccount('bo')],
-  ['an account with the name of an erased one', () => addAccount('cy')],
+  ['an account with the name of an erased one', () => addAccountUnchecked(fixture.source, { name: 'cy', role: 'author' })],
   ['a token', () => blog.tokens.create({ name: 'cy', scope: 'write' })],
   ['an unconfirmed subscriber', subscribe],
   [

@@ -107,7 +107,8 @@ describe('template output', () => {
   test('appears in a preview', async () => {
     const files = { 'post.liquid': '[{{ post.title }} {{ post.url }}]' }
     const { app, post, read } = await openBlog(files, { status: 'draft' })
-    const { path } = previewLink(post, app.clock.nowMs(), testSecret)
+    const issuer = await app.blog.authors.add({ name: 'ed', role: 'editor' }, 'ann')
+    const { path } = previewLink(post, issuer, app.clock.nowMs(), testSecret)
     expect(await read(path)).toContain('[Tea https://blog.example/posts/tea]')
   })
 })

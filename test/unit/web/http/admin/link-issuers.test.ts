@@ -6,6 +6,7 @@ import { cheapPasswords } from '../../../../../src/testing/simulator/world/cheap
 import { seal } from '../../../../../src/web/http/admin/common/sealed.ts'
 import { invitationMs } from '../../../../../src/web/http/admin/users/invitation.ts'
 import { createApp } from '../../../../../src/web/http/app.tsx'
+import { changeProfile } from '../../../../support/change-account.ts'
 import { fakeClock, type FakeClock } from '../../../../support/fake-clock.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../support/partitioned-blogs.ts'
@@ -41,19 +42,21 @@ describe.each([
     ['deactivated', ({ authors }) => authors.close('bob', 'ana')],
     ['demoted', ({ authors }) => authors.setRole('bob', 'editor', 'ana')],
     ['erased', ({ erasures }) => erasures.erase({ kind: 'person', id: 'bob' }, 'ana')],
+    ['recovered', ({ authors }) => authors.setPassword('bob', 'another password of his', 'ana')],
   ])('is revoked permanently when its issuer is %s', async (change, revoke) => {
     const { a, redeem } = await issueLink(form)
     await revoke(a)
     expect(await redeem()).toBe(410)
     if (change === 'demoted') await a.authors.setRole('bob', 'admin', 'ana')
-    else await a.authors.add({ name: 'bob', role: 'admin' }, 'ana')
+    if (change === 'deactivated')
+      await a.authors.add({ name: 'bob', role: 'admin' }, 'ana', { reactivate: true })
     expect(await redeem()).toBe(410)
     expect(await a.authors.verify(form.name, password)).toBeUndefined()
   })
 
   test('survives changes that leave its issuer an administrator', async () => {
     const { a, heal, redeem } = await issueLink(form)
-    await a.authors.setPassword('bob', 'another password of his', 'bob')
+    await changeProfile(a, 'bob', { password: 'another password of his' })
     await a.authors.setRole('bob', 'admin', 'ana')
     await a.sessions.revokeAll('bob', 'bob')
     await heal()
@@ -71,6 +74,7 @@ test.each<[string, (blog: Blog, clock: FakeClock) => unknown]>([
   ['its user is signed out everywhere', ({ sessions }) => sessions.revokeAll('cho', 'ana')],
   ['its role changes', ({ authors }) => authors.setRole('cho', 'editor', 'ana')],
   ['its issuer is deactivated', ({ authors }) => authors.close('bob', 'ana')],
+  ['its issuer is recovered', ({ authors }) => authors.setPassword('bob', password, 'ana')],
   [
     'its issuer is demoted and promoted again',
     async ({ authors }) => {

@@ -57,7 +57,7 @@ test('validation errors are localised', async () => {
 })
 
 test.each(['ana', ''])('the permission error for a post by “%s” is localised', async (author) => {
-  const why = 'редактор должен указать ваше имя пользователя «ben» в поле «Подпись автора»'
+  const why = 'Это чужой текст; с ролью «автор» можно изменять только свои тексты.'
   const { post } = await app.blog.posts.create({ title: 'Hers', author }, { by: 'ana' })
   app.blog.addAccount('ben', 'author')
   const headers = { ...(await app.blog.signIn('ben')), 'accept-language': 'ru' }

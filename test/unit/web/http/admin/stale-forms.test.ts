@@ -265,19 +265,20 @@ describe('a form that predates a retraction', () => {
 
   test.each([
     ['promote a demoted user', 'role'],
-    ['reopen a closed account', 'invite'],
+    ['reactivate an account that was closed again', 'reactivate'],
   ])('does not %s', async (_name, action) => {
     const {
       blog: { authors },
       open,
     } = await setUp()
     await authors.add({ name: 'cy', role: 'admin' }, 'ben')
+    if (action === 'reactivate') await authors.close('cy', 'ben')
     await expectSkipped(
-      () => open('/admin/people', `value="${action}"`, { do: action, name: 'cy', role: 'editor' }),
+      () => open('/admin/people', `value="${action}"`, { do: action, name: 'cy', role: 'editor', review: '' }),
       () =>
         action === 'role'
           ? authors.setRole('cy', 'contributor', 'ben')
-          : authors.close('cy', 'ben'),
+          : authors.setRole('cy', 'author', 'ben').then(() => authors.close('cy', 'ben')),
       async () => (await authors.read('cy'))?.role === 'editor',
     )
   })

@@ -26,7 +26,8 @@ async function openBlog(options: Parameters<typeof openTestApp>[0] = {}) {
   const [post, draft] = [await create('tea', 'published'), await create('draft', 'draft')]
   app.blog.addAccount('ann', 'admin')
   app.clock.advance(limits.listingLagMs)
-  const preview = previewLink(draft, app.clock.nowMs(), testSecret).path
+  const issuer = (await app.blog.authors.read('ann'))!
+  const preview = previewLink(draft, issuer, app.clock.nowMs(), testSecret).path
   return { app, post, preview, session: await app.blog.signIn('ann') }
 }
 

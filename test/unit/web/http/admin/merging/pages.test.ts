@@ -303,7 +303,9 @@ test.each(['history', 'compare', 'conflicts'])(
   'an author can open the %s page only for their own posts',
   async (name) => {
     expect((await author.get(path(await createPost(), name))).status).toBe(403)
-    expect((await author.get(path(await createPost({ author: 'cleo' }), name))).status).toBe(200)
+    const handedOver = await createPost({})
+    await blog.posts.handOver(handedOver.id, 'cleo', [])
+    expect((await author.get(path(handedOver, name))).status).toBe(200)
     expect((await ana.get(`/admin/posts/01HZZZZZZZ0000000000000009/${name}`)).status).toBe(404)
   },
 )
