@@ -334,6 +334,6 @@ async function find(
   const users = await Promise.all(
     found.accounts.map((name) => context.web.blog.authors.read(name).catch(ignoreStoreError)),
   )
-  const stoppingTokens = await renderStoppingTokens(context, users)
+  const stoppingTokens = await renderStoppingTokens(context, users, found.accounts)
   return show(context, { found: { ...found, title }, isUnconfirmed, stoppingTokens })
 }
