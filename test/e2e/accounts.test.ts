@@ -113,7 +113,10 @@ describe('accounts', () => {
     expect((await add()).output).toContain('belonged to a former user')
     expect((await add('--reactivate')).stdout).toBe('Reactivated ana with the role author.\n')
     const assigned = await author(['assign', 'ana', '--byline', 'Ana Lind', '--dry-run'])
-    expect([assigned.code, assigned.output]).toEqual([0, expect.stringContaining('Would hand over 0 posts.')])
+    expect([assigned.code, assigned.output]).toEqual([
+      0,
+      expect.stringContaining('Would hand over 0 posts.'),
+    ])
   }, 240_000)
 
   test('two concurrent export downloads both return a complete zip', async () => {

@@ -280,7 +280,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'owners-only': {
     against: 'Opening a post that a token with one’s username created',
     by: 'a post belongs only to the user who created it and the one it was handed over to',
-    without: "return handover?.to === name || startedBy === name",
+    without: 'return handover?.to === name || startedBy === name',
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
   'default-byline': {
@@ -306,7 +306,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'erase-own-posts': {
     against: 'Erasing other users’ posts along with a person',
     by: 'only posts that they own are erased',
-    without: "return { id, title: post.title, isOwned: true }",
+    without: 'return { id, title: post.title, isOwned: true }',
     test: 'test/unit/web/http/admin/post-ownership.test.ts',
   },
   'token-autosaves': {
@@ -322,13 +322,13 @@ export const defences: Readonly<Record<string, Defence>> = {
   'demotion-resets-access': {
     against: 'Tokens and preview links outlasting a demotion, or returning with the role',
     by: 'a demotion or closure resets the access id',
-    without: "...signedOut",
+    without: '...signedOut',
     test: 'test/unit/web/http/admin/ended-access.test.ts',
   },
   'recovery-resets-access': {
     against: 'An intruder keeping a passkey, token or link after a recovery',
     by: 'a recovery removes the passkeys and resets the access id',
-    without: "const secured = changed",
+    without: 'const secured = changed',
     test: 'test/unit/web/http/admin/ended-access.test.ts',
   },
   'token-ends-with-access': {
@@ -345,7 +345,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'preview-link-ends-with-access': {
     against: 'A preview link outlasting its issuer’s access',
     by: 'it names its issuer and their access id',
-    without: "return true",
+    without: 'return true',
     test: 'test/unit/web/http/admin/ended-access.test.ts',
   },
   'preview-link-stays-ended': {
@@ -356,7 +356,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'passkey-removal-ends-sessions': {
     against: 'Staying signed in with a removed passkey',
     by: 'removing one revokes all sessions',
-    without: "return next",
+    without: 'return next',
     test: 'test/unit/web/http/admin/ended-access.test.ts',
   },
   scopes: {

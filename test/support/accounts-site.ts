@@ -2,7 +2,9 @@
 
 import type { BlogCommand } from '../../src/assembly/store/open-store.ts'
 import type { Blog, PostInput } from '../../src/store/blog/blog.ts'
-import { partitionedBlogs } from './partitioned-blogs.ts'
+import { blogOn } from './open-blog.ts'
+import { partitionedBlogs, type PartitionedBlogs } from './partitioned-blogs.ts'
+import { patientClock } from './patient-clock.ts'
 import { sentForm } from './sent-form.ts'
 import { createBlogServer, plainText, writerAt, type Server, type Writer } from './writers.ts'
 
@@ -16,7 +18,10 @@ export const openPost = async (user: Writer, id: string): Promise<number> =>
   (await user.get(`/admin/posts/${id}`)).status
 
 /** The fields of the form whose HTML contains `marker`. */
-export async function readForm(page: Response | Promise<Response>, marker: string): Promise<URLSearchParams> {
+export async function readForm(
+  page: Response | Promise<Response>,
+  marker: string,
+): Promise<URLSearchParams> {
   const forms = (await (await page).text()).match(/<form .*?<\/form>/gs) ?? []
   return sentForm(forms.find((form) => form.includes(marker)) ?? '', 'method="post"')
 }
@@ -55,6 +60,20 @@ export async function runCommand(blog: Blog, command: (context: BlogCommand) => 
   }
   await command({ blog, terminal } as BlogCommand)
   return output
+}
+
+/** Shortly after the time of `partitionedBlogs`, so that its sessions have not expired. */
+export const laterClock = () => ({
+  ...patientClock(),
+  nowMs: () => Date.parse('2026-03-10T13:00:00Z'),
+})
+
+/** Opens a server that cannot reach most nodes, so that anything its side lacks may exist. */
+export async function cutOffSide({ store }: PartitionedBlogs['b']): Promise<Blog> {
+  const blog = await blogOn(store, { clock: laterClock(), isSingleNode: false })
+  await blog.settings()
+  store.setHealth(1, 3)
+  return blog
 }
 
 /** `owner` is an administrator, and `sam` and `kim` are authors. Both sides of the partition have their accounts. */

@@ -51,7 +51,10 @@ async function takeBackup() {
 
 test.each<[string, () => Promise<unknown>]>([
   ['an account', () => addAccount('bo')],
-  ['an account with the name of an erased one', () => addAccountUnchecked(fixture.source, { name: 'cy', role: 'author' })],
+  [
+    'an account with the name of an erased one',
+    () => addAccountUnchecked(fixture.source, { name: 'cy', role: 'author' }),
+  ],
   ['a token', () => blog.tokens.create({ name: 'cy', scope: 'write' })],
   ['an unconfirmed subscriber', subscribe],
   [

@@ -4,10 +4,12 @@ import { describe, expect, test } from 'vitest'
 
 import { assignAuthor } from '../../../../../src/cli/commands/author.ts'
 import { listTokens, revokeToken } from '../../../../../src/cli/commands/token.ts'
+import type { Clock } from '../../../../../src/common/ports.ts'
 import { dayMs } from '../../../../../src/common/time/time-zone.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { createSignature } from '../../../../../src/web/http/request/security.ts'
 import {
+  laterClock,
   openAccountsSite,
   openPost,
   readForm,
@@ -18,24 +20,32 @@ import {
 } from '../../../../support/accounts-site.ts'
 import { changeProfile } from '../../../../support/change-account.ts'
 import { blogOn } from '../../../../support/open-blog.ts'
+import { patientClock } from '../../../../support/patient-clock.ts'
 import { testSecret } from '../../../../support/test-app.ts'
 import { createBlogServer, writerAt } from '../../../../support/writers.ts'
 
 const password = 'a few good words'
 
 /** Removes the fields that 0.6.0 did not write from a stored record, and adds those that it did. */
-async function downgrade({ blog: { store } }: AccountsSite, type: string, key: string, fields = {}) {
+async function downgrade(
+  { blog: { store } }: AccountsSite,
+  type: string,
+  key: string,
+  fields = {},
+) {
   const at = { type, bucket: 'blog', key }
   const { siblings, context } = (await store.get(at))!
   const stored = JSON.parse(Buffer.from(siblings[0]!.value).toString()) as object
-  const kept = Object.entries(stored).filter(([name]) => !/^(accessReset:|isStartedByToken)/.test(name))
+  const kept = Object.entries(stored).filter(
+    ([name]) => !/^(accessReset:|isStartedByToken)/.test(name),
+  )
   const value = Buffer.from(JSON.stringify({ ...Object.fromEntries(kept), ...fields }))
   await store.put(at, { ...siblings[0]!, value }, { context })
 }
 
 /** Starts a server that has cached nothing. */
-async function restart({ blog: { store }, owner, sam }: AccountsSite) {
-  const blog = await blogOn(store)
+async function restart({ blog: { store }, owner, sam }: AccountsSite, clock: Clock = laterClock()) {
+  const blog = await blogOn(store, { clock })
   const server = createBlogServer(blog)
   return { blog, server, owner: owner.at(server), sam: sam.at(server) }
 }
@@ -50,7 +60,15 @@ describe('a token without an access id', () => {
       await blog.authors.add({ name, role: 'admin' }, 'owner')
     await heal()
     const tokens = new Map<string, string>()
-    for (const createdBy of [undefined, 'operator', 'stays', 'left', 'demoted', 'returned', 'erased']) {
+    for (const createdBy of [
+      undefined,
+      'operator',
+      'stays',
+      'left',
+      'demoted',
+      'returned',
+      'erased',
+    ]) {
       const name = `by ${createdBy ?? 'unknown'}`
       tokens.set(name, (await blog.tokens.create({ name, scope: 'read', createdBy })).token)
     }
@@ -61,7 +79,9 @@ describe('a token without an access id', () => {
     for (const name of ['left', 'demoted', 'returned']) await downgrade(site, 'authors', name)
     const listWorking = async () => {
       const { tokens: fresh } = await blogOn(blog.store)
-      const callers = await Promise.all([...tokens.values()].map((each) => fresh.authenticate(each)))
+      const callers = await Promise.all(
+        [...tokens.values()].map((each) => fresh.authenticate(each)),
+      )
       return callers.flatMap((caller) => caller?.name ?? [])
     }
     return { ...(await restart(site)), listWorking }
@@ -94,13 +114,19 @@ describe('a token without an access id', () => {
 describe('a preview link without an issuer', () => {
   test.each<[string, (site: Awaited<ReturnType<typeof restart>>, id: string) => Promise<unknown>]>([
     ['an account is closed', ({ blog }) => blog.authors.close('sam', 'owner')],
-    ['an account is recovered', ({ blog }) => blog.authors.setPassword('sam', password, 'operator')],
-    ['an account is erased', ({ blog }) => blog.erasures.erase({ kind: 'person', id: 'sam' }, 'owner')],
+    [
+      'an account is recovered',
+      ({ blog }) => blog.authors.setPassword('sam', password, 'operator'),
+    ],
+    [
+      'an account is erased',
+      ({ blog }) => blog.erasures.erase({ kind: 'person', id: 'sam' }, 'owner'),
+    ],
     ['it is reset', ({ blog }, id) => blog.posts.resetPreviewLinks(id)],
   ])('works until %s', async (_, end) => {
     const old = await openAccountsSite()
     const id = await old.create()
-    const site = await restart(old)
+    const site = await restart(old, patientClock())
     const day = Math.floor(Date.now() / dayMs) + 7
     const link = `/preview/${id}?key=${day}.${createSignature('preview 1', `${id} ${day}`, testSecret)}`
     await site.blog.authors.setRole('kim', 'editor', 'owner')
@@ -159,12 +185,17 @@ describe('a post that only a byline gave a user', () => {
     expect(await readText(owner.get('/admin'))).not.toContain(alert)
   })
 
-  test.each(['', 'dismiss'])('is shown in the admin until it is decided (do=%s)', async (action) => {
-    const { owner, lost, own, listOpen } = await setUp()
-    const form = await readForm(owner.get('/admin/handover'), 'name="post[]"')
-    form.set('do', action)
-    expect(await readText(owner.post('/admin/handover', form))).toMatch(/2 posts updated.*no posts/)
-    expect(await listOpen()).toEqual(action === 'dismiss' ? [own] : [...lost, own])
-    expect(await readText(owner.get('/admin'))).not.toContain(alert)
-  })
+  test.each(['', 'dismiss'])(
+    'is shown in the admin until it is decided (do=%s)',
+    async (action) => {
+      const { owner, lost, own, listOpen } = await setUp()
+      const form = await readForm(owner.get('/admin/handover'), 'name="post[]"')
+      form.set('do', action)
+      expect(await readText(owner.post('/admin/handover', form))).toMatch(
+        /2 posts updated.*no posts/,
+      )
+      expect(await listOpen()).toEqual(action === 'dismiss' ? [own] : [...lost, own])
+      expect(await readText(owner.get('/admin'))).not.toContain(alert)
+    },
+  )
 })

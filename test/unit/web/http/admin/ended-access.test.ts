@@ -8,15 +8,14 @@ import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
 import {
   callApi,
   createToken,
+  cutOffSide,
   openAccountsSite,
   openPost,
   readForm,
   readPreviewLink,
-  readText,
   runCommand,
 } from '../../../../support/accounts-site.ts'
 import { changeProfile, storePasskey } from '../../../../support/change-account.ts'
-import { blogOn } from '../../../../support/open-blog.ts'
 import { startCluster } from '../../../../support/start-cluster.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { createBlogServer, writerAt, type Writer } from '../../../../support/writers.ts'
@@ -25,7 +24,8 @@ const password = 'a few good words'
 const newPassword = { password, again: password }
 const passkey = { id: 'one', publicKey: 'key', agent: 'w3m', counter: 0 }
 
-const people = (admin: Writer, fields: Record<string, string>) => admin.post('/admin/people', fields)
+const people = (admin: Writer, fields: Record<string, string>) =>
+  admin.post('/admin/people', fields)
 
 const readKey = async (page: Promise<Response>): Promise<string> =>
   /\/admin\/join\?key=([\w.-]+)/.exec(await (await page).text())![1]!
@@ -40,9 +40,14 @@ describe('a username', () => {
     const { blog, owner } = await openAccountsSite()
     await end(blog)
     for (const name of ['sam', 'SAM']) {
-      await expect(blog.authors.add({ name, role: 'author' }, 'owner')).rejects.toThrow('former user')
+      await expect(blog.authors.add({ name, role: 'author' }, 'owner')).rejects.toThrow(
+        'former user',
+      )
       const page = await people(owner, { do: 'invite', name, role: 'author' })
-      expect([page.status, await page.text()]).toEqual([422, expect.stringContaining('former user')])
+      expect([page.status, await page.text()]).toEqual([
+        422,
+        expect.stringContaining('former user'),
+      ])
     }
     expect((await blog.authors.read('sam'))?.role ?? 'none').toBe('none')
   })
@@ -50,9 +55,10 @@ describe('a username', () => {
   test('is not given out while its account may be unreachable', async () => {
     const { blog, b } = await openAccountsSite()
     await blog.authors.add({ name: 'lee', role: 'author' }, 'owner')
-    const cutOff = await blogOn(b.store, { isSingleNode: false })
-    b.store.setHealth(1, 3)
-    await expect(cutOff.authors.add({ name: 'lee', role: 'author' }, 'owner')).rejects.toMatchObject({
+    const cutOff = await cutOffSide(b)
+    await expect(
+      cutOff.authors.add({ name: 'lee', role: 'author' }, 'owner'),
+    ).rejects.toMatchObject({
       code: 'BLOG_UNSETTLED',
     })
   })
@@ -92,17 +98,23 @@ async function setUp(skewMs = 0) {
   const id = await create({}, 'bob')
   const link = await readPreviewLink(bob, id)
   const key = await readKey(people(bob, { do: 'invite', name: 'cho', role: 'admin' }))
-  // A token that is named after him is not his.
   const others = [
-    await createToken(owner, 'bob'),
+    await createToken(owner, 'build'),
     (await blog.tokens.create({ name: 'cron', scope: 'admin', createdBy: 'operator' })).token,
   ]
   const othersLink = await readPreviewLink(owner, id)
   const check = async (at = server) => {
     const use = async (each: string) => (await callApi(at, each, 'GET /api/tokens')).status
     const get = async (path: string) => (await at.request(path)).status
-    expect([...(await Promise.all(others.map(use))), await get(othersLink)]).toEqual([200, 200, 200])
-    return [await use(token), await use(child), await get(link), await get(`/admin/join?key=${key}`)]
+    expect([...(await Promise.all(others.map(use))), await get(othersLink)]).toEqual([
+      200, 200, 200,
+    ])
+    return [
+      await use(token),
+      await use(child),
+      await get(link),
+      await get(`/admin/join?key=${key}`),
+    ]
   }
   expect(await check()).toEqual(working)
   return { ...site, bob, check }
@@ -202,7 +214,12 @@ test('with one node down, tokens keep working, and a closure still stops them', 
   onTestFinished(() => cluster.stop())
   const [{ blog }, other] = cluster.servers
   const { accessId } = await blog.authors.add({ name: 'bob', role: 'admin' }, 'operator')
-  const { token } = await blog.tokens.create({ name: 'ci', scope: 'admin', createdBy: 'bob', accessId })
+  const { token } = await blog.tokens.create({
+    name: 'ci',
+    scope: 'admin',
+    createdBy: 'bob',
+    accessId,
+  })
   const use = async () =>
     (await other.fetch('/api/tokens', { headers: { authorization: `Bearer ${token}` } })).status
   await cluster.kill('n1')
@@ -235,12 +252,33 @@ describe('the tokens that will stop', () => {
     expect(await check()).toEqual(working)
   })
 
+  test('include one that is named after the user only if they are erased', async () => {
+    const { blog, owner } = await openAccountsSite()
+    const { token } = await blog.tokens.create({
+      name: 'SAM',
+      scope: 'read',
+      createdBy: 'operator',
+    })
+    await blog.authors.close('sam', 'owner')
+    expect(await blog.tokens.authenticate(token)).toBeDefined()
+    const page = await owner.post('/admin/erasing', { do: 'find', who: 'sam' })
+    expect(await page.text()).toContain('<strong>SAM</strong>')
+    await erase(blog, 'sam')
+    expect(await blog.tokens.authenticate(token)).toBeUndefined()
+  })
+
   test.each(['close', 'role'])('do not prevent "%s" if they cannot be listed', async (action) => {
     const { blog, owner, check } = await setUp()
     const error = new OperationError('BLOG_TIMEOUT', 'no response')
     const seen = (await blog.authors.read('bob'))?.roleVersion ?? ''
     blog.store.faults.inject({ call: 'queryIndex', type: 'tokens' }, { kind: 'fail', error })
-    const page = await people(owner, { do: action, name: 'bob', role: 'editor', seen, review: 'on' })
+    const page = await people(owner, {
+      do: action,
+      name: 'bob',
+      role: 'editor',
+      seen,
+      review: 'on',
+    })
     expect(await page.clone().text()).toContain('Some API tokens may be missing')
     await owner.post('/admin/people', await readForm(page, 'id="confirm-loss"'))
     expect(await check()).toEqual(stopped)
@@ -272,35 +310,37 @@ test('removing a passkey ends every session and app, but stops no API token', as
   expect(await check()).toEqual(working)
 })
 
-describe.each(['deleted', 'published'] as const)('the preview link of a post that was %s', (status) => {
-  const save = ({ posts }: Blog, id: string, input: PostInput) =>
-    posts.save(id, input, { by: 'owner', ifMatch: '*', mode: 'change' })
+describe.each(['deleted', 'published'] as const)(
+  'the preview link of a post that was %s',
+  (status) => {
+    const save = ({ posts }: Blog, id: string, input: PostInput) =>
+      posts.save(id, input, { by: 'owner', ifMatch: '*', mode: 'change' })
 
-  test('does not work when it is a draft again', async () => {
-    const { blog, server, owner, create } = await openAccountsSite()
-    const id = await create()
-    const link = await readPreviewLink(owner, id)
-    await save(blog, id, { body: 'Edited.' })
-    expect((await server.request(link)).status).toBe(200)
-    await save(blog, id, { status })
-    await save(blog, id, { status: 'draft' })
-    expect((await server.request(link)).status).toBe(404)
-    expect((await server.request(await readPreviewLink(owner, id))).status).toBe(200)
-  })
+    test('does not work when it is a draft again', async () => {
+      const { blog, server, owner, create } = await openAccountsSite()
+      const id = await create()
+      const link = await readPreviewLink(owner, id)
+      await save(blog, id, { body: 'Edited.' })
+      expect((await server.request(link)).status).toBe(200)
+      await save(blog, id, { status })
+      await save(blog, id, { status: 'draft' })
+      expect((await server.request(link)).status).toBe(404)
+      expect((await server.request(await readPreviewLink(owner, id))).status).toBe(200)
+    })
 
-  test('while it was unreachable does not work either', async () => {
-    const { blog, b, heal, server, owner, create } = await openAccountsSite()
-    const cutOff = await blogOn(b.store, { isSingleNode: false })
-    b.store.setHealth(1, 3)
-    const id = await create()
-    const link = await readPreviewLink(owner, id)
-    const ifMatch = [(await blog.posts.read(id))!.revision]
-    const options = { by: 'owner', mode: 'change' } as const
-    const { own } = (await cutOff.posts.save(id, { status }, { ...options, ifMatch }))!
-    await cutOff.posts.save(id, { status: 'draft' }, { ...options, ifMatch: own })
-    b.store.setHealth(3, 3)
-    await heal()
-    expect(await blog.posts.read(id)).toMatchObject({ status: 'draft' })
-    expect((await server.request(link)).status).toBe(404)
-  })
-})
+    test('while it was unreachable does not work either', async () => {
+      const { blog, b, heal, server, owner, create } = await openAccountsSite()
+      const cutOff = await cutOffSide(b)
+      const id = await create()
+      const link = await readPreviewLink(owner, id)
+      const ifMatch = [(await blog.posts.read(id))!.revision]
+      const options = { by: 'owner', mode: 'change' } as const
+      const { own } = (await cutOff.posts.save(id, { status }, { ...options, ifMatch }))!
+      await cutOff.posts.save(id, { status: 'draft' }, { ...options, ifMatch: own })
+      b.store.setHealth(3, 3)
+      await heal()
+      expect(await blog.posts.read(id)).toMatchObject({ status: 'draft' })
+      expect((await server.request(link)).status).toBe(404)
+    })
+  },
+)

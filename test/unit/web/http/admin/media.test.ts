@@ -101,7 +101,12 @@ describe('the media library', () => {
     for (let n = 0; n <= mediaPageFiles; n++) {
       app.clock.advance(1)
       const name = `picture ${n}.png`
-      await app.blog.media.put({ bytes: Buffer.from([n]), name, contentType: 'image/png', by: 'ann' })
+      await app.blog.media.put({
+        bytes: Buffer.from([n]),
+        name,
+        contentType: 'image/png',
+        by: 'ann',
+      })
     }
     const first = await library()
     expect(first).not.toContain('picture 0.png')

@@ -8,6 +8,7 @@ import type { Blog } from '../../../../../src/store/blog/blog.ts'
 import {
   callApi,
   createToken,
+  cutOffSide,
   openAccountsSite,
   openPost,
   readForm,
@@ -18,7 +19,6 @@ import {
   type AccountsSite,
 } from '../../../../support/accounts-site.ts'
 import { png } from '../../../../support/files.ts'
-import { blogOn } from '../../../../support/open-blog.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import {
@@ -105,12 +105,12 @@ test('a token does not share the autosaves of the user whose name it has', async
   const id = await create({}, 'sam')
   const route = `/api/posts/${id}/draft`
   const admin = await createToken(owner, 'backup')
-  await callApi(server, admin, `PUT ${route}?author=sam`, { body: 'By Sam.' })
+  await callApi(server, admin, `PUT ${route}?author=sam`, { fields: { body: 'By Sam.' } })
   for (const name of ['sam', 'Sam']) {
     const token = await createToken(owner, name, 'write')
     for (const query of ['', `?author=${name}`])
       expect((await callApi(server, token, `GET ${route}${query}`)).status, name).toBe(404)
-    await callApi(server, token, `PUT ${route}`, { body: 'By the token.' })
+    await callApi(server, token, `PUT ${route}`, { fields: { body: 'By the token.' } })
     expect(await readText(callApi(server, token, `GET ${route}`))).toContain('By the token.')
   }
   const stored = JSON.stringify(await blog.drafts.read(id, 'sam'))
@@ -122,7 +122,12 @@ test('a contributor lists only their own uploads, not those of a token with thei
   const { blog, server, owner } = await openAccountsSite()
   const cleo = await writerAt(server, blog, 'cleo', 'contributor')
   for (const by of ['cleo', 'owner'])
-    await blog.media.put({ bytes: Buffer.from(by), name: `${by}.txt`, contentType: 'text/plain', by })
+    await blog.media.put({
+      bytes: Buffer.from(by),
+      name: `${by}.txt`,
+      contentType: 'text/plain',
+      by,
+    })
   const body = new FormData()
   body.set('file', new File([Buffer.from(png)], 'token.png'))
   const headers = { authorization: `Bearer ${await createToken(owner, 'cleo', 'write')}` }
@@ -161,7 +166,9 @@ describe('handing over one post', () => {
     expect(await countDrafts()).toBe(0)
     expect(await handOver(owner, id, 'sam')).toBe(303)
     expect(await blog.posts.read(id)).toMatchObject({ revision, author: 'A guest' })
-    expect([await openPost(sam, id), await openPost(kim, id), await countDrafts()]).toEqual([200, 200, 1])
+    expect([await openPost(sam, id), await openPost(kim, id), await countDrafts()]).toEqual([
+      200, 200, 1,
+    ])
     expect(await readAsApp(site, id)).toEqual([200, 1])
     expect(await readText(sam.get('/admin/posts'))).toContain(title)
     expect(await readText(owner.get('/admin/posts?owner=sam'))).toContain(title)
@@ -169,7 +176,9 @@ describe('handing over one post', () => {
     const link = await readPreviewLink(sam, id)
 
     await handOver(owner, id, '')
-    expect([await openPost(sam, id), await openPost(kim, id), await countDrafts()]).toEqual([403, 200, 0])
+    expect([await openPost(sam, id), await openPost(kim, id), await countDrafts()]).toEqual([
+      403, 200, 0,
+    ])
     expect(await readAsApp(site, id)).toEqual([403, 0])
     expect((await server.request(link)).status).toBe(404)
   })
@@ -215,9 +224,7 @@ describe('handing over one post', () => {
 
   test('lets the user save it while it is unreachable, if their browser has opened it', async () => {
     const { blog, b, heal, owner, sam, kim, create } = await openAccountsSite()
-    const cutOff = await blogOn(b.store, { isSingleNode: false })
-    await cutOff.settings()
-    b.store.setHealth(1, 3)
+    const cutOff = await cutOffSide(b)
     const id = await create()
     await handOver(owner, id, 'sam')
     const path = `/admin/posts/${id}`
@@ -277,7 +284,10 @@ describe('handing over by byline', () => {
       runCommand(blog, (command) => assignAuthor(command, name, { byline: 'Sam Lund', dryRun }))
     const { stdout, stderr } = await assign('Sam', true)
     expect(stdout).toEqual([`sam\t${ids[0]}\t${title}`, `sam\t${ids[1]}\t${title}`])
-    expect(stderr).toEqual([expect.stringContaining(`Skipped ${ids[2]}`), 'Would hand over 2 posts.'])
+    expect(stderr).toEqual([
+      expect.stringContaining(`Skipped ${ids[2]}`),
+      'Would hand over 2 posts.',
+    ])
     expect(await recipients()).toEqual([undefined, undefined, 'kim', undefined])
     expect((await assign('sam')).stdout).toEqual(stdout)
     expect(await recipients()).toEqual(['sam', 'sam', 'kim', undefined])

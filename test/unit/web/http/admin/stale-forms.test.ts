@@ -274,7 +274,13 @@ describe('a form that predates a retraction', () => {
     await authors.add({ name: 'cy', role: 'admin' }, 'ben')
     if (action === 'reactivate') await authors.close('cy', 'ben')
     await expectSkipped(
-      () => open('/admin/people', `value="${action}"`, { do: action, name: 'cy', role: 'editor', review: '' }),
+      () =>
+        open('/admin/people', `value="${action}"`, {
+          do: action,
+          name: 'cy',
+          role: 'editor',
+          review: '',
+        }),
       () =>
         action === 'role'
           ? authors.setRole('cy', 'contributor', 'ben')

@@ -144,7 +144,12 @@ describe('/admin/media/delete', () => {
 
   test('is not available to authors', async () => {
     const { read, confirm } = await signInAs('author')
-    await app.blog.media.put({ bytes: Buffer.from('a'), name: 'hers.txt', contentType: 'text/plain', by: 'ann' })
+    await app.blog.media.put({
+      bytes: Buffer.from('a'),
+      name: 'hers.txt',
+      contentType: 'text/plain',
+      by: 'ann',
+    })
     expect(await read('/admin/media')).toContain('hers.txt')
     expect(await read('/admin/media')).not.toContain('/admin/media/delete')
     expect((await confirm()).status).toBe(403)
