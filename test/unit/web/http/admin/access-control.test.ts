@@ -17,9 +17,10 @@ let app: TestApp
 beforeEach(async () => {
   app = openTestApp()
   for (const role of roles) app.blog.addAccount(`an-${role}`, role)
-  // The post belongs to both its creator and its byline.
+  // The post belongs to both its creator and the user that it was handed over to.
   const options = { by: 'an-author', id: postId }
-  await app.blog.posts.create({ title: 'Own text', author: 'an-contributor' }, options)
+  await app.blog.posts.create({ title: 'Own text' }, options)
+  await app.blog.posts.handOver(postId, 'an-contributor', [])
   app.blog.calls.clear()
 })
 const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn(`an-${role}`)
