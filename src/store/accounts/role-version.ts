@@ -21,18 +21,32 @@ export function toRoleVersion(account: AuthorValue): string {
   return joinVersions([toRegistersVersion([role]), displayed])
 }
 
+function parseDisplayed(name: string, displayedVersion = '') {
+  const [, rank, clock] =
+    new RegExp(`${toVersion([name])}-(\\d)-(\\w+)`).exec(displayedVersion) ?? []
+  return clock === undefined ? undefined : { rank: Number(rank), clock: Number.parseInt(clock, 36) }
+}
+
+/** Whether the user demotes the account, even if the replica has missed its promotion. */
+export function lowersDisplayed(
+  name: string,
+  role: Role | 'none',
+  displayedVersion: string | undefined,
+): boolean {
+  return (parseDisplayed(name, displayedVersion)?.rank ?? 0) > roleRanks[role]
+}
+
 /** Whether the write would lose the merge with a version that the form displayed and the replica lacks. */
 function losesToDisplayed(
   name: string,
   stored: AuthorValue | undefined,
   role: Role | 'none',
-  displayedVersion = '',
+  displayedVersion: string | undefined,
 ): boolean {
-  const [, rank, clock] =
-    new RegExp(`${toVersion([name])}-(\\d)-(\\w+)`).exec(displayedVersion) ?? []
-  if (clock === undefined) return false
+  const displayed = parseDisplayed(name, displayedVersion)
+  if (displayed === undefined) return false
   if (stored === undefined) return true
-  return stored.role.clock < Number.parseInt(clock, 36) && Number(rank) < roleRanks[role]
+  return stored.role.clock < displayed.clock && displayed.rank < roleRanks[role]
 }
 
 /** @throws UnseenRetractionError unless both the user and the replica have seen what `role` would reverse. */
