@@ -32,6 +32,17 @@ test('each reset gives a new preview version, and changes nothing else', async (
   expect((await save(blog, post))?.post.previewVersion).toBe(versions[1])
 })
 
+test('a save of a deleted post that only reuses an idempotency key keeps its links ended', async () => {
+  const { blog } = await newBlog()
+  await create(blog)
+  const options = { by, ifMatch: '*', mode: 'change', idempotencyKey: 'reused' } as const
+  await blog.posts.save(id, { status: 'deleted' }, options)
+  const version = await readVersion(blog)
+  expect(version).toBeDefined()
+  await blog.posts.save(id, { title: 'Draft' }, options)
+  expect(await readVersion(blog)).toBe(version)
+})
+
 test('a reset of a missing or erased post returns undefined, and of an unreachable one fails', async () => {
   const { blog, riak } = await newBlog()
   expect(await blog.posts.resetPreviewLinks(blog.posts.freshId())).toBeUndefined()
