@@ -286,6 +286,30 @@ const checks = {
     find: 'hashId(heads)',
     replace: 'hashId(heads.slice(-1))',
   },
+  'preview-link-survives-deletion': {
+    workloads: ['previews'],
+    file: 'src/store/posts/posts.ts',
+    find: 'endsPreviews(checked, current, planned.next, nowMs)',
+    replace: 'false',
+  },
+  'latest-access-reset-wins': {
+    workloads: ['accounts'],
+    file: 'buckets/authors/access-resets.ts',
+    find: 'listAccessResets(account)',
+    replace: '$&.slice(-1)',
+  },
+  'handover-wins-over-removal': {
+    workloads: ['accounts'],
+    file: 'buckets/posts/handovers.ts',
+    find: "other === undefined ? to : ''",
+    replace: "to || (other ?? '')",
+  },
+  'stale-handover': {
+    workloads: ['accounts'],
+    file: 'src/store/posts/post-access.ts',
+    find: '!seen.includes(write)',
+    replace: 'false',
+  },
   'review-email-opt-in-wins': {
     workloads: ['accounts'],
     file: 'buckets/authors/review-emails.ts',

@@ -13,6 +13,9 @@ type Fields = Readonly<Record<string, string>>
 const publishStep = 'id="publish-step"'
 const askedSchema = z.object({ confirm: z.boolean().default(false) })
 
+export const findPreviewLink = ({ text }: HttpResponse): string | undefined =>
+  /\/preview\/\w+\?key=[\w.-]+/.exec(text)?.[0]
+
 /** What the publish step submits, if the response is one. */
 export function readPublishStep(response: HttpResponse | undefined): Fields | undefined {
   if (response?.text.includes(publishStep) !== true) return undefined

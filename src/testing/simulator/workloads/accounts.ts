@@ -1,11 +1,16 @@
-/** Accounts are closed, demoted and secured on one server while they are used and changed on another. */
+/**
+ * Accounts are closed, demoted and secured on one server while they are used and changed on another. It includes
+ * `issued-access.ts` and `handovers.ts`.
+ */
 
-import type { AuthorView } from '../../../store/blog/blog.ts'
+import type { AuthorView, Role } from '../../../store/blog/blog.ts'
 import { toFailedDelivery, type Actor } from '../clients/actor.ts'
 import { bearer, createToken, signInRequest, tokenSchema } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
 import { History, Write, type Effect } from '../model/history.ts'
+import { setUpHandovers } from './handovers.ts'
+import { IssuedAccess } from './issued-access.ts'
 import {
   administrator,
   defineWorkload,
@@ -31,6 +36,13 @@ const weights = {
   revokeToken: 3,
   disableReviewEmails: 1,
   enableReviewEmails: 1,
+  changeOwnPassword: 1,
+  promoteAuthor: 1,
+  issueToken: 1,
+  issueDescendant: 1,
+  handOver: 3,
+  takeBack: 2,
+  saveAsRecipient: 3,
 }
 
 type Aspect =
@@ -52,6 +64,7 @@ interface Account {
   readonly owner: AuthorView
   readonly history: History<Aspect>
   readonly settings: History<'review emails are on'>
+  readonly access: IssuedAccess
   readonly passwords: string[]
   readonly initialSession: HeaderMap
   readonly app: HeaderMap
@@ -60,25 +73,32 @@ interface Account {
 }
 
 const initialTokens = 6
+/** Unlike that of a draft, its preview link works before the cluster has settled. */
+const scheduled = { status: 'published', publishedAt: '2999-01-01T00:00:00Z' } as const
 const passkey = { id: 'cGFzc2tleQ', publicKey: 'a2V5', agent: '', counter: 0 }
 
-async function addAccount({ client }: Fixture, name: string): Promise<Account> {
-  const { owner, grant } = await client.store(async ({ authors, passkeys, apps }) => {
-    const account = await authors.add(
-      { name, role: 'admin', password: initialPassword },
-      administrator,
-    )
+async function addAccount(
+  { client }: Fixture,
+  name: string,
+  role: Role = 'admin',
+): Promise<Account> {
+  const { owner, post, grant } = await client.store(async ({ authors, passkeys, apps, posts }) => {
+    const account = await authors.add({ name, role, password: initialPassword }, administrator)
     await passkeys.addOwn(account, passkey)
     return {
       owner: account,
+      post: (await posts.create({ title: name, ...scheduled }, { by: name })).post,
       grant: await apps.grant(account, { client: 'https://app.example.org/', grants: ['create'] }),
     }
   })
   const { cookies } = (await client.request(signInRequest(name, initialPassword))).assertSuccess()
   const app = bearer(grant?.token ?? '')
+  const access = new IssuedAccess(name)
+  await access.setUp(client, owner, cookies, post.id)
   return {
     name,
     owner,
+    access,
     history: new History(),
     settings: new History(),
     passwords: [initialPassword],
@@ -86,6 +106,13 @@ async function addAccount({ client }: Fixture, name: string): Promise<Account> {
     app,
     sessions: [],
   }
+}
+
+function recordPassword(actor: Actor, { history, passwords }: Account, ...retracts: Aspect[]) {
+  const password = `the password of ${actor.word}`
+  passwords.push(password)
+  retracts.push('initial password works', 'initial session and app work')
+  return { password, write: history.add(actor.label, { retracts }) }
 }
 
 async function checkAccount(observer: Observer, account: Account): Promise<void> {
@@ -163,6 +190,9 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     await addAccount(fixture, 'user-b'),
     await addAccount(fixture, 'user-c'),
   ]
+  /** It is only ever promoted. */
+  const author = await addAccount(fixture, 'user-d', 'author')
+  const handovers = await setUpHandovers(fixture)
   /** `isNew`: created during the faults, so possibly on few replicas. */
   const tokens: (Credential & { readonly id: string; readonly isNew?: boolean })[] = []
   // Only the first use of a token in an hour is a write, so a race with a revocation needs unused ones.
@@ -181,9 +211,13 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     }
 
   const administer = (form: Record<string, string>, effect: Effect<Aspect>) =>
-    onAccount(async (actor, { name, history }) => {
+    onAccount(async (actor, { name, history, access }) => {
       const shown = effect.restores && (await actor.store(({ authors }) => authors.read(name)))
-      await actor.send(history.add(actor.label, effect), {
+      const write = history.add(actor.label, effect)
+      if (effect.retracts?.includes('account is open')) access.resets.add(write)
+      if (effect.retracts?.includes('account is an administrator'))
+        access.resets.addUnlessRepeated(write)
+      await actor.send(write, {
         to: 'POST /admin/people',
         headers: fixture.session,
         form: { ...form, name, seen: shown?.roleVersion ?? '' },
@@ -204,6 +238,9 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
 
   return {
     operations: {
+      ...handovers.operations,
+      issueToken: onAccount((actor, { access }) => access.issueToken(actor)),
+      issueDescendant: onAccount((actor, { access }) => access.issueDescendant(actor)),
       disableReviewEmails: switchReviewEmails(false),
       enableReviewEmails: switchReviewEmails(true),
       signIn: onAccount(async (actor, { name, sessions }) => {
@@ -224,18 +261,26 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         // The other redirect tells the user that only the cookie was removed.
         write.isAcknowledged = response.headers.get('location') === '/admin/login?signed=out'
       }),
-      changePassword: onAccount((actor, { name, history, passwords }) => {
-        const password = `the password of ${actor.word}`
-        passwords.push(password)
-        const write = history.retract(
-          actor.label,
-          'initial password works',
-          'initial session and app work',
-        )
-        return actor.call(write, ({ authors }) =>
-          authors.setPassword(name, password, administrator),
-        )
+      // An administrator recovers the account, and its user replaces the tokens.
+      changePassword: onAccount(async (actor, account) => {
+        const { name, access } = account
+        const { password, write } = recordPassword(actor, account, 'passkey exists')
+        access.resets.add(write)
+        await actor.call(write, ({ authors }) => authors.setPassword(name, password, administrator))
+        await access.issueToken(actor)
       }),
+      changeOwnPassword: onAccount((actor, account) => {
+        const { password, write } = recordPassword(actor, account)
+        return actor.call(write, async ({ authors }) => {
+          const owner = await authors.read(account.name)
+          return owner && authors.changeOwn(owner, { password })
+        })
+      }),
+      async promoteAuthor(actor) {
+        await actor.call(new Write(actor.label), ({ authors }) =>
+          authors.setRole(author.name, 'editor', administrator),
+        )
+      },
       endSessions: administer({ do: 'end' }, { retracts: ['initial session and app work'] }),
       changeProfile: onAccount((actor, { owner }) =>
         actor.call(new Write(actor.label), ({ authors }) =>
@@ -257,8 +302,9 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         return actor.call(new Write(actor.label), ({ passkeys }) => passkeys.use(name, use))
       }),
       removePasskey: onAccount((actor, { name, history }) =>
-        actor.execute(history.retract(actor.label, 'passkey exists'), ({ passkeys }) =>
-          passkeys.remove(name, passkey.id),
+        actor.execute(
+          history.retract(actor.label, 'passkey exists', 'initial session and app work'),
+          ({ passkeys }) => passkeys.remove(name, passkey.id),
         ),
       ),
       async createToken(actor) {
@@ -304,6 +350,8 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     },
     async check(observer) {
       for (const account of all) await checkAccount(observer, account)
+      for (const { access } of [...all, author]) await access.check(observer)
+      await handovers.check?.(observer)
       for (const token of tokens) {
         const response = await observer.find('/api/settings', token.headers)
         observer.report.requireAspect(token, 'credential works', response !== undefined)
@@ -311,8 +359,11 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     },
     async finish(observer) {
       const password = 'the final password'
-      for (const { name } of all) {
+      await handovers.finish?.(observer)
+      // A promotion stops nothing, and revives nothing.
+      for (const { name, access } of [...all, author]) {
         await observer.store(({ authors }) => authors.setRole(name, 'admin', administrator))
+        await access.check(observer)
         await observer.store(({ authors }) => authors.setPassword(name, password, administrator))
         const { cookies } = await observer.request(signInRequest(name, password))
         const isRestored = (await observer.find('/admin/settings', cookies)) !== undefined
