@@ -68,7 +68,7 @@ export const redirectsTo =
 
 export const reportsDone = redirectsTo(/\?done=/)
 
-/** The request that a confirmation page sends if nothing on it is selected. */
+/** The request that the confirmation page sends. */
 export function skipReview(request: HttpRequest): HttpRequest {
   if (request.body instanceof URLSearchParams) request.body.delete('review')
   return request

@@ -32,10 +32,13 @@ async function addPasskey(user: User, browser: account.Browser): Promise<HttpReq
   return owner.fill(page, 'id="passkey"', { set: { credential } })
 }
 
-const pressRemove = viaAccount(`name="remove" value="${passkeyId}"`)
-const removePasskey = (user: User, browser: account.Browser) =>
-  pressRemove(user, browser).then(skipReview)
-const confirmationForm = 'id="remaining-access"'
+const removePasskey = viaAccount(`name="remove" value="${passkeyId}"`)
+const changeLeakedPassword = viaAccount('name="old"', {
+  old: passwords.old,
+  ...account.newPassword(passwords.changed),
+  leaked: 'on',
+})
+const endsSessions = redirectsTo(/signed=ended/)
 
 async function createLink(user: User): Promise<string> {
   const { text } = await user.load(await viaUsers('link')(user))
@@ -50,7 +53,12 @@ async function createResetLink({ server: { blog, clock } }: User): Promise<strin
   return createResetUrl(web as AppContext, owner)
 }
 
+const resetPassword = (user: User, link: string): Promise<HttpRequest> =>
+  user.withCookie().fill(link, 'name="key"', { set: account.newPassword(passwords.linked) })
+
 const invite = viaUsers('invite', { name, email, role: 'editor' })
+const mayBeRejected = 'docs/accounts.md: a username needs proof that it is not taken or erased'
+const reactivate = (role: string) => ({ prepare: viaUsers('reactivate', { role }), mayBeRejected })
 
 const close = (effect: Operation['effect'] = {}): Operation => ({
   name: 'close the account',
@@ -103,9 +111,9 @@ const role = defineSubject<account.Browser>({
     revokeAll({ isSignedIn: false }),
     close({ isSignedIn: false }),
     {
-      name: 'invite the user again',
+      name: 'reactivate the account',
       follows: 'close the account',
-      prepare: invite,
+      ...reactivate('editor'),
       effect: { role: 'editor' },
     },
   ],
@@ -178,10 +186,9 @@ const credentials = defineSubject<account.Browser & { readonly link: string }>({
     {
       name: 'reset the password',
       regressions: /email address" overlaps/,
-      prepare: (user, { link }) =>
-        user.withCookie().fill(link, 'name="key"', { set: account.newPassword(passwords.linked) }),
+      prepare: (user, { link }) => resetPassword(user, link),
       isAcknowledged: reportsDone,
-      effect: { password: 'linked', isSignedIn: false },
+      effect: { password: 'linked', isSignedIn: false, passkeys: 0 },
       isRetraction: true,
     },
     {
@@ -194,8 +201,8 @@ const credentials = defineSubject<account.Browser & { readonly link: string }>({
       name: 'remove that passkey',
       follows: 'add a passkey',
       prepare: removePasskey,
-      isAcknowledged: reportsDone,
-      effect: { passkeys: 0 },
+      isAcknowledged: endsSessions,
+      effect: { passkeys: 0, isSignedIn: false },
       isRetraction: true,
     },
     close({ isSignedIn: false, passkeys: 0 }),
@@ -245,17 +252,13 @@ const signInMethods = defineSubject<account.Browser>({
     {
       name: 'remove the passkey',
       prepare: removePasskey,
-      isAcknowledged: reportsDone,
-      effect: { passkeys: 0 },
+      isAcknowledged: endsSessions,
+      effect: { passwordSessions: 0, passkeySessions: 0, passkeys: 0 },
       isRetraction: true,
     },
     {
-      name: 'change the password and remove all passkeys',
-      prepare: viaAccount('name="old"', {
-        old: passwords.old,
-        ...account.newPassword(passwords.changed),
-        removePasskeys: 'all',
-      }),
+      name: 'change a leaked password',
+      prepare: changeLeakedPassword,
       isAcknowledged: reportsDone,
       effect: { passwordSessions: 0, passkeySessions: 0, passkeys: 0 },
       isRetraction: true,
@@ -293,65 +296,80 @@ const sessions = defineSubject({
     {
       name: 'sign out everywhere',
       prepare: (user, { phone }) => viaAccount('name="end" value="all"')(user, phone),
-      isAcknowledged: redirectsTo(/signed=ended/),
+      isAcknowledged: endsSessions,
       effect: { laptop: false, phone: false },
       isRetraction: true,
     },
     {
-      name: 'remove a passkey and sign out everywhere',
-      prepare: async (user, laptop) =>
-        user.withCookie(laptop.cookie).fill(await pressRemove(user, laptop), confirmationForm),
-      isAcknowledged: redirectsTo(/signed=ended/),
+      name: 'remove a passkey',
+      prepare: removePasskey,
+      isAcknowledged: endsSessions,
       effect: { laptop: false, phone: false },
       isRetraction: true,
     },
   ],
 })
 
-/** Confirms a change to the account, with only the choices of one field selected. */
-const confirmOnly =
-  (press: (user: User) => Promise<HttpRequest>, field: string) =>
-  async (user: User): Promise<HttpRequest> => {
-    const request = await user.fill(await press(user), confirmationForm)
-    assert(request.body instanceof URLSearchParams)
-    if (!request.body.has(field)) throw new NotOffered(`nothing to select in ${field}`)
-    request.body.delete(field === 'resetPreviews' ? 'revokeToken[]' : 'resetPreviews')
-    return request
-  }
+const stopped = { isTokenValid: false, isDescendantValid: false, isLinkValid: false }
 
-/** The role is not a fact here, because it is a separate write that stays if a revocation fails. */
-const remainingAccess = defineSubject<{ readonly token: string; readonly link: string }>({
-  name: 'the access that outlasts an account',
+/** The draft is the user's own, so only the reset ends its link. */
+const issuedAccess = defineSubject({
+  name: 'the tokens and preview links of an account',
   async setUp(user) {
     const { blog } = user.server
-    await blog.authors.add({ name, role: 'editor', password: passwords.old }, 'first')
-    const { token } = await blog.tokens.create({ name: 'deploy', scope: 'write', createdBy: name })
+    await blog.authors.add({ name, role: 'editor', email, password: passwords.old }, 'first')
+    const { accessId } = (await blog.authors.setRole(name, 'admin', 'first')) ?? {}
+    const browser = await account.signIn(blog, 'laptop')
+    const { token } = await blog.tokens.create({
+      name: 'deploy',
+      scope: 'admin',
+      createdBy: name,
+      accessId,
+    })
+    const request = user.api(
+      'POST',
+      '/api/tokens',
+      { name: 'child', scope: 'read' },
+      { authorization: `Bearer ${token}` },
+    )
+    const { token: descendant } = JSON.parse((await user.load(request)).text) as { token: string }
     // Recording the first use is the second write.
-    await blog.tokens.authenticate(token)
-    const { post } = await blog.posts.create({ title: 'Plans', status: 'draft' }, { by: 'first' })
-    const { text } = await user.load(`/admin/posts/${post.id}`)
-    return { token, link: /\/preview\/\w+\?key=[\w.-]+/.exec(text)?.[0] ?? '' }
+    await blog.tokens.authenticate(descendant)
+    const { post } = await blog.posts.create({ title: 'Plans', status: 'draft' }, { by: name })
+    const { text } = await user.withCookie(browser.cookie).load(`/admin/posts/${post.id}`)
+    const link = /\/preview\/\w+\?key=[\w.-]+/.exec(text)?.[0] ?? ''
+    return { ...browser, token, descendant, link, resetLink: await createResetLink(user) }
   },
-  read: async ({ server }, { token, link }) => ({
+  read: async ({ server }, { token, descendant, link }) => ({
     isTokenValid: (await server.blog.tokens.authenticate(token)) !== undefined,
+    isDescendantValid: (await server.blog.tokens.authenticate(descendant)) !== undefined,
     isLinkValid: (await server.app.request(link)).ok,
   }),
   operations: [
+    { ...close(), effect: stopped },
+    { name: 'reactivate', follows: 'close the account', ...reactivate('admin'), effect: {} },
+    { ...changeRole('editor', {}), effect: stopped },
+    { ...changeRole('admin', {}), follows: 'change the role to editor', effect: {} },
     {
-      name: 'close the account and revoke its token',
-      prepare: confirmOnly(viaUsers('close'), 'revokeToken[]'),
+      name: 'change a leaked password',
+      prepare: changeLeakedPassword,
       isAcknowledged: reportsDone,
-      effect: { isTokenValid: false },
+      effect: stopped,
       isRetraction: true,
     },
     {
-      name: 'demote the user and reset preview links',
-      prepare: confirmOnly(viaUsers('role', { role: 'author' }), 'resetPreviews'),
+      name: 'reset the password',
+      prepare: (user, { resetLink }) => resetPassword(user, resetLink),
       isAcknowledged: reportsDone,
-      effect: { isLinkValid: false },
+      effect: stopped,
       isRetraction: true,
-      mayBeRejected:
-        'docs/accounts.md#locking-somebody-out: posts can be missed while nodes are down',
+    },
+    {
+      name: 'change the password',
+      prepare: account.changePassword,
+      isAcknowledged: reportsDone,
+      effect: {},
+      isRetraction: true,
     },
   ],
 })
@@ -403,7 +421,7 @@ const issuedLink = defineSubject<string>({
     {
       name: 'reactivate the administrator',
       follows: 'close the account',
-      prepare: viaUsers('invite', { name, email, role: 'admin' }),
+      ...reactivate('admin'),
       effect: { role: 'admin' },
     },
   ],
@@ -449,13 +467,17 @@ const reviewEmails = defineSubject<account.Browser>({
   ],
 })
 
-const defineInvitee = (title: string, setUp: (user: User) => Promise<unknown>) =>
+const defineInvitee = (
+  title: string,
+  opening: Pick<Operation, 'prepare' | 'mayBeRejected'>,
+  setUp: (user: User) => Promise<unknown>,
+) =>
   defineSubject({
     name: title,
     setUp,
     read: ({ server }) => account.readAccountFacts(server.blog),
     operations: [
-      { name: 'invite', prepare: invite, effect: { role: 'editor', displayName: name, email } },
+      { name: 'invite', ...opening, effect: { role: 'editor', displayName: name, email } },
       { ...changeRole('contributor', {}), follows: 'invite' },
       { ...close(), follows: 'invite' },
     ],
@@ -466,12 +488,12 @@ export const accountSubjects = [
   credentials,
   signInMethods,
   sessions,
-  remainingAccess,
+  issuedAccess,
   invitation,
   issuedLink,
   reviewEmails,
-  defineInvitee('an unused username', () => Promise.resolve()),
-  defineInvitee('a closed account', async ({ server: { blog } }) => {
+  defineInvitee('an unused username', { prepare: invite, mayBeRejected }, () => Promise.resolve()),
+  defineInvitee('a closed account', reactivate('editor'), async ({ server: { blog } }) => {
     await account.createAccount(blog)
     await blog.authors.close(name, 'first')
   }),

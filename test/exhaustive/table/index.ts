@@ -3,6 +3,7 @@
 import { accountSubjects } from './accounts.ts'
 import { postInApps } from './app-posts.ts'
 import { commentSubjects } from './comments.ts'
+import { handover } from './handovers.ts'
 import { mediaSubjects } from './media.ts'
 import { newPosts } from './new-posts.ts'
 import { postSubjects } from './posts.ts'
@@ -14,7 +15,7 @@ import { webhookSubjects } from './webhooks.ts'
 import { workingCopySubjects } from './working-copies.ts'
 
 export const table = {
-  accounts: [...accountSubjects, ...tokenSubjects],
+  accounts: [...accountSubjects, ...tokenSubjects, handover],
   comments: commentSubjects,
   media: mediaSubjects,
   posts: [...postSubjects, newPosts, postInApps],

@@ -261,6 +261,29 @@ const sharedDraft = defineSubject({
   ],
 })
 
+const endedLink = defineSubject({
+  name: 'the preview link of a draft that is deleted or published',
+  setUp: (user) => sharedDraft.setUp(user),
+  read: async ({ server }, link) => ({ isValid: (await server.app.request(String(link))).ok }),
+  operations: [
+    ...(['deleted', 'published'] as const).flatMap((status): Operation[] => [
+      {
+        name: `set the status to ${status}`,
+        prepare: viaApi('PATCH', () => ({ status })),
+        effect: { isValid: false },
+        isRetraction: true,
+      },
+      {
+        name: `make the ${status} post a draft again`,
+        follows: `set the status to ${status}`,
+        prepare: viaApi('PATCH', () => ({ status: 'draft' })),
+        effect: {},
+      },
+    ]),
+    { ...addSentence, effect: {} },
+  ],
+})
+
 const resendAsDraft: Operation = {
   name: 'send it back unchanged as a draft',
   prepare: viaApi('PATCH', ({ title, body }) => ({ title, body, status: 'draft' })),
@@ -418,6 +441,7 @@ export const postSubjects = [
   publishedPost,
   draft,
   sharedDraft,
+  endedLink,
   retractedPost,
   postInConflict,
   postWithSavedConflict,
