@@ -60,19 +60,22 @@ export function handOver(
   to: string,
   seen: readonly string[],
 ): Promise<PostView | undefined> {
-  return changeValue(options, id, (value, writeId) => {
+  const change = (value: PostValue, writeId: string): PostValue => {
     const stored = readHandover(value)
     const isUnseen = stored?.version.some((write) => !seen.includes(write)) === true
     // defence: handover-unseen-removal
     if (isUnseen && to !== '' && to !== stored.to) throw new UnseenRetractionError(['to'])
     return addHandover(value, writeId, to, seen)
-  })
+  }
+  // Cached pages and counts depend on the owners.
+  return changeValue(options, id, change, (merged) => options.events.emit(postChange(merged)))
 }
 
 async function changeValue(
-  { source, writer, deriver, absence, clock, random, log, events }: ResetOptions,
+  { source, writer, deriver, absence, clock, random, log }: ResetOptions,
   id: string,
   change: (value: PostValue, writeId: string) => PostValue,
+  onStored?: (merged: MergedPost) => void,
 ): Promise<PostView | undefined> {
   if (!isId(id)) return undefined
   const written = await writer
@@ -90,7 +93,7 @@ async function changeValue(
     return undefined
   }
   const { merged } = written
-  events.emit(postChange(merged))
+  onStored?.(merged)
   // The put has also merged any siblings, whose separate index entries the sweeper can no longer find.
   await waitAtMost(clock, limits.derivedInlineMsMax, deriver.derive(merged, false), (error) => {
     log.write('warn', 'slug and listing updates deferred to the sweeper', {
