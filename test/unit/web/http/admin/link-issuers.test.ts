@@ -93,6 +93,7 @@ test.each<[string, (blog: Blog, clock: FakeClock) => unknown]>([
   const readEntry = async () =>
     /<strong>cho<.*?<\/p>/.exec(await (await ana.get('/admin/people')).text())?.[0]
   expect(await readEntry()).toContain('Invitation pending')
+  clock.advance(1_000)
   await revoke(blog, clock)
   expect(await readEntry()).toContain('No password set')
 })

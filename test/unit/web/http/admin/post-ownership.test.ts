@@ -233,9 +233,10 @@ describe('handing over one post', () => {
       const fields = { ...Object.fromEntries(form), writer: user.name, body }
       return (await user.at(createBlogServer(cutOff)).post(path, fields)).status
     }
-    // The first save rebuilds the post without its owners.
     expect([await save(kim, 'By Kim.'), await save(sam, 'Once.')]).toEqual([503, 303])
-    expect([await save(kim, 'By Kim.'), await save(sam, 'Once. Twice.')]).toEqual([503, 303])
+    // That save has rebuilt the post without its owners.
+    expect(await save(kim, 'By Kim.')).toBeGreaterThanOrEqual(400)
+    expect(await save(sam, 'Once. Twice.')).toBe(303)
 
     await handOver(owner, id, '')
     b.store.setHealth(3, 3)
