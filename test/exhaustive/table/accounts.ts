@@ -227,6 +227,11 @@ const signInMethods = defineSubject<account.Browser>({
       passkeys: (await blog.passkeys.list(name)).length,
     }
   },
+  // The password still works.
+  whenOrdered: (first, { effect }) =>
+    first.name === 'remove the passkey' && effect['passwordSessions'] === 1
+      ? { passwordSessions: [1] }
+      : undefined,
   operations: [
     {
       name: 'sign in with the password',
@@ -267,7 +272,7 @@ const signInMethods = defineSubject<account.Browser>({
   ],
 })
 
-const sessions = defineSubject({
+const sessions = defineSubject<account.Browser & { readonly phone: account.Browser }>({
   name: 'the sessions of an account',
   async setUp({ server: { blog } }) {
     await account.createAccount(blog)

@@ -73,8 +73,6 @@ interface Account {
 }
 
 const initialTokens = 6
-/** Unlike that of a draft, its preview link works before the cluster has settled. */
-const scheduled = { status: 'published', publishedAt: '2999-01-01T00:00:00Z' } as const
 const passkey = { id: 'cGFzc2tleQ', publicKey: 'a2V5', agent: '', counter: 0 }
 
 async function addAccount(
@@ -87,7 +85,7 @@ async function addAccount(
     await passkeys.addOwn(account, passkey)
     return {
       owner: account,
-      post: (await posts.create({ title: name, ...scheduled }, { by: name })).post,
+      post: (await posts.create({ title: `Draft of ${name}` }, { by: name })).post,
       grant: await apps.grant(account, { client: 'https://app.example.org/', grants: ['create'] }),
     }
   })

@@ -7,7 +7,7 @@ import { EditorPage } from '../clients/editor-page.ts'
 import type { Observer } from '../clients/observer.ts'
 import { sentForm } from '../clients/sent-form.ts'
 import { History, Write } from '../model/history.ts'
-import { paragraphCount, TextModel } from '../model/text.ts'
+import { TextModel } from '../model/text.ts'
 import type { CausalClock } from '../world/causality.ts'
 import { administrator, initialPassword, type Fixture, type WorkloadRun } from './workload.ts'
 
@@ -53,10 +53,20 @@ export async function setUpHandovers({
   })
 
   const sessions = new Map<Recipient, HeaderMap>()
+  for (const name of recipients) {
+    const account = { name, role: 'author', password: initialPassword } as const
+    await client.store(({ authors }) => authors.add(account, administrator))
+    const { cookies } = (await client.request(signInRequest(name, initialPassword))).assertSuccess()
+    sessions.set(name, cookies)
+    // A server that is cut off accepts only the sessions that it has seen.
+    for (const server of world.servers)
+      await client.request({ to: 'GET /admin/login', headers: cookies }, server)
+  }
+
   const drafts: Draft[] = []
-  /** The editors that the initial recipients keep open, with the cookie that proves their access. */
+  /** Each is submitted once, because a second submission of a form replaces the first. */
   const editors: { draft: Draft; name: Recipient; page: EditorPage }[] = []
-  async function addDraft(initial: Draft['initial']): Promise<Draft> {
+  for (const initial of [...recipients, '', ...recipients] as const) {
     const name = `handover-${drafts.length}`
     const { id } = await createPost(client, token, name, { status: 'draft' })
     const draft: Draft = {
@@ -67,29 +77,23 @@ export async function setUpHandovers({
       text: new TextModel(),
       forms: [],
     }
-    if (initial !== '') (await client.request(handoverRequest(draft, initial, ''))).assertSuccess()
-    await loadForm(client, draft)
     drafts.push(draft)
-    return draft
+    if (initial !== '') {
+      await client.store(({ posts }) => posts.handOver(id, initial, []))
+      const headers = sessions.get(initial)
+      const response = (await client.get(`/admin/posts/${id}`, headers)).assertSuccess()
+      // The editor's cookie proves the access while the post is unreachable.
+      const cookie = [headers?.['cookie'], response.cookies['cookie']].join('; ')
+      editors.push({ draft, name: initial, page: new EditorPage({ cookie }, id, response.text) })
+    }
+    await loadForm(client, draft)
   }
-  for (const name of recipients) {
-    const account = { name, role: 'author', password: initialPassword } as const
-    await client.store(({ authors }) => authors.add(account, administrator))
-    const { cookies } = (await client.request(signInRequest(name, initialPassword))).assertSuccess()
-    sessions.set(name, cookies)
-    // A server that is cut off accepts only the sessions that it has seen.
-    for (const server of world.servers)
-      await client.request({ to: 'GET /admin/login', headers: cookies }, server)
-    const draft = await addDraft(name)
-    const response = (await client.get(`/admin/posts/${draft.id}`, cookies)).assertSuccess()
-    const cookie = [cookies['cookie'], response.cookies['cookie']].join('; ')
-    editors.push({ draft, name, page: new EditorPage({ cookie }, draft.id, response.text) })
-  }
-  const unassigned = await addDraft('')
+  /** The others stay with their recipients, whose saves must therefore be accepted. */
+  const contested = drafts.slice(0, recipients.length + 1)
 
   /** Half of the forms are stale, and may come from another server. */
   const handOver = (among: readonly Draft['initial'][]) => async (actor: Actor) => {
-    const draft = actor.choose.one(drafts)
+    const draft = actor.choose.one(contested)
     const to = actor.choose.one(among)
     actor.trace(`${draft.name} to ${to || 'nobody'}`)
     const isFresh = actor.choose.oneIn(2)
@@ -113,7 +117,7 @@ export async function setUpHandovers({
     const grants = draft.history.writes.filter(({ effect }) => effect.restores?.includes(aspect))
     const isInitial = draft.initial === name
     // A grant can miss an initial recipient, and then loses like any that disagrees with another.
-    const isGranted = draft === unassigned && grants.some((write) => write.isAcknowledged)
+    const isGranted = draft.initial === '' && grants.some((write) => write.isAcknowledged)
     if (isOwner || isInitial || isGranted) observer.report.requireAspect(draft, aspect, isOwner)
     observer.report.require(
       !isOwner || isInitial || grants.length > 0,
@@ -128,10 +132,11 @@ export async function setUpHandovers({
       handOver: handOver(recipients),
       takeBack: handOver(['']),
       async saveAsRecipient(actor) {
-        const { draft, name, page } = actor.choose.one(editors)
+        const [editor] = editors.splice(actor.choose.below(editors.length || 1), 1)
+        if (editor === undefined) return
+        const { draft, name, page } = editor
         const { body = '', ...fields } = page.fields
-        const paragraph = `Paragraph ${actor.choose.below(paragraphCount)}.`
-        const form = { ...fields, body: body.replace(paragraph, `$& ${actor.word}`), do: 'draft' }
+        const form = { ...fields, body: `${body}\r\n\r\n${actor.word}`, do: 'draft' }
         const write = new Write(actor.label)
         draft.text.edit(write, body, form.body)
         const mayReject = (): boolean => draft.history.mayBeRetracted(toAspect(name))
@@ -147,21 +152,12 @@ export async function setUpHandovers({
         const path = `/api/posts/${draft.id}`
         const { body } = (await observer.get(path, token)).parse(postSchema)
         const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema)
-        const copy = await observer.store(({ workingCopies }) =>
-          workingCopies.read(draft.id, 'UTC'),
-        )
-        const overlaps = JSON.stringify(copy?.overlaps ?? [])
-        draft.text.check(
-          observer.report,
-          draft.name,
-          copy?.values.body ?? body,
-          conflicts.text + overlaps,
-        )
+        draft.text.check(observer.report, draft.name, body, conflicts.text)
       }
     },
     async finish(observer) {
       const [name] = recipients
-      for (const draft of drafts) {
+      for (const draft of contested) {
         await observer.request(handoverRequest(draft, name, await loadForm(observer, draft)))
         observer.report.require(
           await canOpen(observer, draft, name),

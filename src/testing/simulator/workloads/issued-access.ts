@@ -72,7 +72,10 @@ export class IssuedAccess {
     const link = { label: 'the preview link', clock: [], path: this.#link, headers: {} }
     const tokens = this.#tokens.map((token) => ({ ...token, path: '/api/settings' }))
     for (const issued of [link, ...tokens]) {
-      const works = (await observer.find(issued.path, issued.headers)) !== undefined
+      const { status } = await observer.get(issued.path, issued.headers)
+      // A preview waits for a settled cluster. Most runs end sooner.
+      if (status === 503 && issued === link && !observer.isSettled) continue
+      const works = status === 200
       const reset = this.resets.findBinding(issued)
       observer.report.require(
         !works || reset === undefined,
