@@ -318,7 +318,9 @@ const sessions = defineSubject<account.Browser & { readonly phone: account.Brows
 const stopped = { isTokenValid: false, isDescendantValid: false, isLinkValid: false }
 
 /** The draft is the user's own, so only the reset ends its link. */
-const issuedAccess = defineSubject({
+const issuedAccess = defineSubject<
+  account.Browser & Record<'token' | 'descendant' | 'link' | 'resetLink', string>
+>({
   name: 'the tokens and preview links of an account',
   async setUp(user) {
     const { blog } = user.server
