@@ -20,14 +20,7 @@ import { backoffMs, type Backoff } from '../common/concurrency/backoff.ts'
 import { ignoreStoreError, StoreError } from '../common/errors.ts'
 import type { Job, JobRun } from '../common/jobs/job-runner.ts'
 import { limits } from '../common/limits.ts'
-import type { Clock, Log, Threads, SnapshotFile } from '../common/ports.ts'
-import type {
-  Blog,
-  ChangeBatch,
-  ChangeSubscription,
-  Checkpoint,
-  PostUpdate,
-} from '../store/blog/blog.ts'
+import type { ChangeBatch, ChangeSubscription, Checkpoint, PostUpdate } from '../store/blog/blog.ts'
 import {
   PaceStopped,
   proportionalPace,
@@ -35,6 +28,7 @@ import {
 } from '../common/jobs/background-pace.ts'
 import { loadDeclaredFields } from '../store/blog/declared-fields.ts'
 import type { IndexState } from './engine.ts'
+import type { SearchIndexerDeps } from './indexer-deps.ts'
 import { batchSearchPosts, toSearchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'
 
@@ -51,36 +45,6 @@ export const fullIndexProblem =
   'the search index is full: older posts are found only by title, tags and author'
 export const fullIndexAdvice =
   'set RINGPOST_SEARCH_URL to use OpenSearch (docs/opensearch.md), or raise RINGPOST_MEMORY_MB if it is below 768'
-
-export interface SearchIndexerDeps {
-  readonly blog: Pick<
-    Blog,
-    | 'site'
-    | 'postScan'
-    | 'listings'
-    | 'changes'
-    | 'events'
-    | 'follower'
-    | 'jobRunner'
-    | 'settings'
-    | 'declaredFields'
-  > &
-    Partial<Pick<Blog, 'localState'>>
-  readonly clock: Clock
-  readonly log: Log
-  readonly threads: Threads
-  readonly file: SnapshotFile
-  /** The worker script. */
-  readonly program: URL
-  /** Returns the server's request count. Indexing is throttled only while it increases. */
-  readonly requestCount?: (() => number) | undefined
-  /** The largest size of the index. The default is that of `MemoryBudget.searchIndex`. */
-  readonly bytesMax?: number | undefined
-  /** The size of the text cache for excerpts. The default is that of `MemoryBudget.searchTextChars`. */
-  readonly textCharsMax?: number | undefined
-  /** Maximum number of changed posts queued for indexing. Default: `defaultPendingChangesMax`. */
-  readonly pendingChangesMax?: number | undefined
-}
 
 export interface SearchIndexerState extends IndexState {
   /** Whether all posts have been indexed. If `isFull`, the oldest are indexed without their text. */

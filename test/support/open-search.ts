@@ -2,7 +2,7 @@
 
 import type { Clock, Log, Threads, AtomicFile } from '../../src/common/ports.ts'
 import { openSearch, type Search } from '../../src/search/search.ts'
-import type { SearchIndexerDeps } from '../../src/search/search-indexer.ts'
+import type { SearchIndexerDeps } from '../../src/search/indexer-deps.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { searchThreads } from '../../src/testing/simulator/world/search-threads.ts'

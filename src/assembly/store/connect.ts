@@ -4,8 +4,12 @@ import { dirname } from 'node:path'
 
 import { ignoreStoreError } from '../../common/errors.ts'
 import { readNodeFiles, type NodeFile } from '../../embedded/index.ts'
-import { connectRiak, type ConnectOptions } from '../../riak/client/connect-riak.ts'
-import type { Endpoint, FindEndpoint } from '../../riak/client/connection.ts'
+import {
+  connectRiak,
+  type ConnectOptions,
+  type Endpoint,
+  type FindEndpoint,
+} from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { Machine } from '../startup/machine.ts'
 

@@ -15,7 +15,7 @@ import {
   type NodeFile,
   type RunningNode,
 } from '../../embedded/index.ts'
-import type { Endpoint } from '../../riak/client/connection.ts'
+import type { Endpoint } from '../../riak/client/connect-riak.ts'
 import type { Environment } from '../startup/environment.ts'
 import type { Machine } from '../startup/machine.ts'
 import { connectTo, formatNodeAddress, toEndpoint } from './connect.ts'

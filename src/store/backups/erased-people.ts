@@ -23,15 +23,6 @@ export async function readErasures(
   return found?.value?.erasures ?? []
 }
 
-/** Like `readErasures`, but throws OperationError `BLOG_UNSETTLED` if one may be unreachable. */
-export async function findErasures(
-  { objects }: StoreCore,
-  name: string,
-): Promise<readonly string[]> {
-  const key = subscriberObjectKey(hashEmail(name))
-  return (await objects.find(subscribers, key, 'latest', 'the account'))?.value?.erasures ?? []
-}
-
 export async function isErasedAccount(core: StoreCore, name: string): Promise<boolean> {
   if ((await readErasures(core, name)).length === 0) return false
   const account = (await core.objects.read(authors, name, 'edit'))?.value

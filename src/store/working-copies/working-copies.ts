@@ -230,9 +230,9 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
           deferMsMax: deferMsMax[listOthers().length === 0 ? 'alone' : 'together'],
         }),
         pace: request.update === '' && request.orphan === undefined ? 'poll' : 'typing',
-        async change(state) {
+        change(state) {
           const isNew = state.document === undefined && room?.post === undefined
-          await authorize(post?.post, isNew ? account : state.owner)
+          authorize(post?.post, isNew ? account : state.owner)
           if (room !== undefined) rooms.recordPresence(room, { ...request, account })
           return state.receive(request, account)
         },
@@ -276,7 +276,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       })),
     receiveForm: (postId, account, form, authorize) =>
       update(postId, async (state) => {
-        await authorize(state.post?.post, state.document === undefined ? account : state.owner)
+        authorize(state.post?.post, state.document === undefined ? account : state.owner)
         return (await import('./forms.ts')).receiveForm(state, account, form)
       }),
     setDate: (postId, account, version, { at, zone }) =>

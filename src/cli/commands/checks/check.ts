@@ -6,7 +6,7 @@
 
 import type { Clock, Random, AtomicFile } from '../../../common/ports.ts'
 import type { Location } from '../../../common/cluster/location.ts'
-import type { FindEndpoint } from '../../../riak/client/connection.ts'
+import type { FindEndpoint } from '../../../riak/client/connect-riak.ts'
 import type { Content, RiakKv, RiakLogin } from '../../../riak/riak-kv.ts'
 import type { Blog } from '../../../store/blog/blog.ts'
 import type { ReachableNode, ProbedNode } from './probe-nodes.ts'

@@ -34,7 +34,8 @@ async function changeOriginal(input: PostInput): Promise<void> {
 }
 
 async function readChanges(since = ''): Promise<{ changes: object[]; next: string }> {
-  return JSON.parse((await garden.read(`/api/changes${since && `?since=${since}`}`)).text)
+  const { text } = await garden.read(`/api/changes${since && `?since=${since}`}`)
+  return JSON.parse(text) as { changes: object[]; next: string }
 }
 
 async function expectListed(isListed: boolean): Promise<void> {

@@ -183,6 +183,18 @@ describe('handing over one post', () => {
     expect((await server.request(link)).status).toBe(404)
   })
 
+  test('again does not bring back the preview links of the recipient', async () => {
+    const { blog, server, sam, create } = await openAccountsSite()
+    const id = await create()
+    await blog.posts.handOver(id, 'sam', [])
+    const link = await readPreviewLink(sam, id)
+    expect((await server.request(link)).status).toBe(200)
+    const { handover } = (await blog.posts.handOver(id, '', []))!
+    await blog.posts.handOver(id, 'sam', handover!.version)
+    expect((await server.request(link)).status).toBe(404)
+    expect((await server.request(await readPreviewLink(sam, id))).status).toBe(200)
+  })
+
   test('needs an editor and an existing user, and is not visible to readers', async () => {
     const { blog, server, owner, sam, create } = await openAccountsSite()
     const id = await create({ status: 'published', author: 'A guest' }, 'sam')
