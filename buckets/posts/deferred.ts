@@ -14,7 +14,7 @@
 
 import { systemActors } from '../../src/common/blog/reserved-names.ts'
 import { removeHiddenParts } from '../../src/content/syntax/hidden-parts.ts'
-import { defaultFields, type PostFields } from './fields/post-fields.ts'
+import { defaultFields, mayHaveBeenPublic, type PostFields } from './fields/post-fields.ts'
 import { applyEdit, type RevisionContent } from './edit.ts'
 import { toSide } from './merge-fields.ts'
 import { mergeWithoutBase } from './merge-without-base.ts'
@@ -82,7 +82,9 @@ export function replaySave(
   base: ReplayBase,
 ): readonly [Revision, Revision] {
   const isUnchanged =
-    edit.mayBePublicBody && save.fields.body === removeHiddenParts(base.fields.body)
+    edit.mayBePublicBody &&
+    mayHaveBeenPublic(base.fields) &&
+    save.fields.body === removeHiddenParts(base.fields.body)
   const { body } = (isUnchanged ? base : save).fields
   const input = edit.input.body === undefined ? edit.input : { ...edit.input, body }
   const { fields, conflicts, request } = applyEdit(base, { ...edit, input }, save)

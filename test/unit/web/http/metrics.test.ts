@@ -43,7 +43,7 @@ test.each([
   const response = await app.request('/metrics', { headers })
   expect(response.status).toBe(401)
   expect(response.headers.get('www-authenticate')).toBe('Bearer realm="metrics"')
-  expect(await response.text()).not.toContain('ringpost_build_info')
+  expect(await response.text()).toMatch(/^Send the metrics token .*\n$/)
 })
 
 test('/metrics is not found while no token is configured, also during an outage', async () => {

@@ -88,6 +88,7 @@ describe.each([
   test.each(['PUT', 'PATCH'])('is sent back with %s, and deletes nothing', async (method) => {
     const { site, path, read, ifMatch } = await readAnonymously()
     const same = await send(site, `${method} ${path}`, read, ifMatch)
+    expect(same.headers.get('ringpost-ignored')).toBe('body')
     expect(await same.json()).toMatchObject({ body, revision: read.revision })
     const renamed = await send(
       site,
@@ -120,6 +121,14 @@ describe.each([
     const saved = await send(site, `PATCH ${path}`, { body: `${read.body}!` }, ifMatch)
     expect(await saved.json()).toMatchObject({ body: `${read.body}!` })
   })
+})
+
+test('the hidden parts of a post that was never published can be deleted on their own', async () => {
+  const site = await openQueryBlog()
+  const { post } = await site.blog.posts.create({ title: 'Draft', body: source }, { by: 'ana' })
+  const change = { body: 'One.\n\nTwo.' }
+  const saved = await send(site, `PATCH /api/posts/${post.id}`, change, { 'if-match': '*' })
+  expect(await saved.json()).toMatchObject(change)
 })
 
 test('an anonymous body deletes nothing if its base is unreadable when it is sent back', async () => {
