@@ -50,6 +50,8 @@ export interface MediaValue {
   readonly shortName?: string | undefined
   /** The first upload, if known. */
   readonly added?: MediaAdded | undefined
+  /** The users who have uploaded it, sorted. Use `listUploaders`. */
+  readonly uploaders?: readonly string[] | undefined
   /** Image dimensions after applying the EXIF orientation. Absent if unknown or not an image. */
   readonly pixels?: readonly [width: number, height: number] | undefined
   /** Paths on the site that it was imported from, without a slash at either end; sorted. */
@@ -70,8 +72,6 @@ export interface MediaAdded {
   readonly atMs: number
   /** An account, or a token's name. */
   readonly by: string
-  /** Absent in uploads from 0.6.0 and earlier. */
-  readonly isByToken?: true
 }
 
 const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
@@ -84,10 +84,8 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
   generation: z.int().positive().optional(),
   names: z.array(z.string()),
   shortName: z.string().optional(),
-  added: z
-    .looseObject({ atMs: clockSchema, by: z.string(), isByToken: z.literal(true).exactOptional() })
-    .readonly()
-    .optional(),
+  added: z.looseObject({ atMs: clockSchema, by: z.string() }).readonly().optional(),
+  uploaders: z.array(z.string()).optional(),
   pixels: z.tuple([z.int().positive(), z.int().positive()]).readonly().optional(),
   formerly: z.array(z.string()).optional(),
   deleted: retractableSchema(registerSchema(z.boolean())).optional(),
@@ -114,6 +112,7 @@ const mergeFields = struct<MediaValue, keyof Layout>(
     names: stringSet,
     // Both names resolve to the file, so either will do.
     shortName: optional((a, b) => (a <= b ? a : b)),
+    uploaders: optional(stringSet),
     added: optional(highest<MediaAdded>(({ atMs }) => -atMs)),
     pixels: optional(largerJson),
     formerly: stringSet,
@@ -132,6 +131,11 @@ function dropReplacedNames(value: MediaValue, other: MediaValue): MediaValue {
   if ((value.generation ?? 0) < (other.generation ?? 0))
     return { ...value, names: [], shortName: undefined }
   return value
+}
+
+/** An API token is no uploader, but 0.6.0 recorded only the first name. */
+export function listUploaders({ uploaders, added }: MediaValue): readonly string[] {
+  return uploaders ?? (added === undefined ? [] : [added.by])
 }
 
 export const libraryField = 'added_bin'

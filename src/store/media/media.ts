@@ -12,10 +12,12 @@
 
 import {
   isDeletedFile,
+  listUploaders,
   media as mediaBucket,
   shortHashForPath,
   type MediaValue,
 } from '../../../buckets/media/bucket.ts'
+import { sortedUnique } from '../../../buckets/lattice.ts'
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { OperationError } from '../../common/errors.ts'
@@ -88,7 +90,7 @@ export function openMedia(options: StoreCore): StoredMedia {
   return {
     async put(input) {
       checkMedia(input)
-      const { name, contentType, by, size, idempotencyKey } = input
+      const { name, contentType, by, size, idempotencyKey, isByToken = false } = input
       const uploadKeys = idempotencyKey === undefined ? undefined : [hashId([by, idempotencyKey])]
       const describe = (known: MediaValue | undefined, mayBeDeleted: boolean): FileMetadata => {
         const isRetry = uploadKeys?.some((key) => known?.uploadKeys?.includes(key)) === true
@@ -100,13 +102,15 @@ export function openMedia(options: StoreCore): StoredMedia {
             `${name} was uploaded before, and may have been deleted on nodes that are down or recovering; upload it again later`,
           )
         }
+        const uploaders = [...(known ? listUploaders(known) : []), ...(isByToken ? [] : [by])]
         const generation = restores ? (known?.generation ?? 0) + 1 : known?.generation
         return {
           contentType,
           // A retry or an import may carry the name under which the file was deleted.
           generation: mustRestore ? generation : undefined,
           names: [name],
-          added: { atMs: clock.nowMs(), by, ...(input.isByToken === true && { isByToken: true }) },
+          added: { atMs: clock.nowMs(), by },
+          uploaders: by === systemActors.importer ? undefined : sortedUnique(uploaders),
           pixels: size && [size.width, size.height],
           uploadKeys,
           deleted: restores ? writeDeleted(known, false, by) : undefined,

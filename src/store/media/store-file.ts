@@ -20,7 +20,14 @@ import { readShortNameHolder } from './short-names.ts'
 
 export type FileMetadata = Pick<
   MediaValue,
-  'contentType' | 'generation' | 'names' | 'added' | 'pixels' | 'uploadKeys' | 'deleted'
+  | 'contentType'
+  | 'generation'
+  | 'names'
+  | 'added'
+  | 'uploaders'
+  | 'pixels'
+  | 'uploadKeys'
+  | 'deleted'
 >
 
 export interface Stored {
@@ -43,10 +50,8 @@ export async function storeFile(
   // A file that has left no trace counts as new, so that a first upload stays available.
   const mayBeDeleted =
     mayBeStale && (known !== undefined || (await readShortNameHolder(options, hash)) === hash)
-  const { contentType, generation, names, added, pixels, uploadKeys, deleted } = describe(
-    known,
-    mayBeDeleted,
-  )
+  const { contentType, generation, names, added, uploaders, pixels, uploadKeys, deleted } =
+    describe(known, mayBeDeleted)
   const defaultChunkBytes = limits.mediaChunkBytesMax
   const byteLength = bytes.length
   const { chunkCount, chunkBytes } = known ?? {
@@ -73,6 +78,7 @@ export async function storeFile(
     names,
     ...(shortName === undefined ? {} : { shortName }),
     ...(added === undefined ? {} : { added }),
+    ...(uploaders === undefined ? {} : { uploaders }),
     ...(pixels === undefined ? {} : { pixels }),
     ...(uploadKeys === undefined ? {} : { uploadKeys }),
     ...(deleted === undefined ? {} : { deleted }),

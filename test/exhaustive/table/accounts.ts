@@ -32,7 +32,9 @@ async function addPasskey(user: User, browser: account.Browser): Promise<HttpReq
   return owner.fill(page, 'id="passkey"', { set: { credential } })
 }
 
-const removePasskey = viaAccount(`name="remove" value="${passkeyId}"`)
+const pressRemove = viaAccount(`name="remove" value="${passkeyId}"`)
+const removePasskey = (user: User, browser: account.Browser) =>
+  pressRemove(user, browser).then(account.skipReview)
 const changeLeakedPassword = viaAccount('name="old"', {
   old: passwords.old,
   ...account.newPassword(passwords.changed),

@@ -59,18 +59,19 @@ describe('media files', () => {
     expect((riak.counts()['get'] ?? 0) - before).toBe(1)
   })
 
-  test('a repeated upload is deduplicated and only adds its name', async () => {
+  test('a repeated upload is deduplicated and only adds its name and uploader', async () => {
     const clock = fakeClock()
     const riak = memoryRiak(clock)
     const blog = await blogOn(riak, { clock })
     const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     const puts = riak.counts()['put']
     clock.advance(60_000)
+    await blog.media.put({ ...metadata, bytes: imageBytes(10) })
+    expect(riak.counts()['put']).toBe(puts)
     const again = await blog.media.put({ ...metadata, bytes: imageBytes(10), by: 'bob' })
     expect(again).toEqual({ file, isNew: false })
-    expect(riak.counts()['put']).toBe(puts)
     await blog.media.put({ ...metadata, bytes: imageBytes(10), name: 'b.png' })
-    expect(riak.counts()['put']).toBe(puts! + 1)
+    expect(riak.counts()['put']).toBe(puts! + 2)
   })
 
   test('reads distinguish a missing chunk, a corrupt chunk and an unknown hash', async () => {

@@ -65,11 +65,14 @@ function Row({ post, to }: ProposedHandover): Child {
   const details = [
     to && fill(messages.lostBy, { name: to }),
     startedBy && fill(tokens.details.createdBy, { name: startedBy }),
-    handover && (handover.to ? fill(messages.handedTo, { name: handover.to }) : messages.takenBack),
+    handover &&
+      (handover.to
+        ? fill(messages.handedTo, { name: handover.to })
+        : `${messages.label}: ${messages.nobody}`),
   ]
   const value = [id, to, ...(handover?.version ?? [])].join(' ')
   return (
-    <label>
+    <label class="handover">
       <input type="checkbox" name="post[]" value={value} checked={handover === undefined} />{' '}
       <a href={editorPath(id)}>{title || autosaves.untitled}</a>{' '}
       <small>{details.filter(Boolean).join(' · ')}</small>
@@ -77,7 +80,12 @@ function Row({ post, to }: ProposedHandover): Child {
   )
 }
 
-async function render(context: AdminContext, choice: Choice, result?: Child): Promise<Response> {
+async function render(
+  context: AdminContext,
+  choice: Choice,
+  result?: Child,
+  error?: string,
+): Promise<Response> {
   const { web, locale } = context
   const { byline, to } = choice
   const messages = locale.admin.handover
@@ -101,9 +109,9 @@ async function render(context: AdminContext, choice: Choice, result?: Child): Pr
           </p>
         </form>
         {rows.length === 0 ? (
-          <p>{messages.noPosts}</p>
+          result === undefined && <p>{messages.noPosts}</p>
         ) : (
-          <Form action={bulkHandoverPath} class="handovers">
+          <Form id="handovers" action={bulkHandoverPath}>
             <Hidden byline={byline} />
             {byline === undefined ? <p>{messages.upgrade}</p> : null}
             {rows.map((row) => (
@@ -116,7 +124,7 @@ async function render(context: AdminContext, choice: Choice, result?: Child): Pr
               </div>
             ) : (
               <>
-                <RecipientField accounts={accounts} chosen={to} />
+                <RecipientField accounts={accounts} chosen={to} error={error} />
                 <Submit label={messages.title} />
               </>
             )}
@@ -140,6 +148,10 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     .getAll('post[]')
     .filter((value) => !isTakingBack || parseHandoverVersion(value).length > 0)
     .slice(0, limits.handoverPostsMax)
+  const { handover: messages, faults } = locale.admin
+  const choice = { byline: field('byline') || undefined, to }
+  if (isTakingBack && selected.length === 0)
+    return render(context, choice, null, messages.chooseUser)
   const results = await mapConcurrent(selected, limits.storeConcurrency, async (value) => {
     const [id = '', proposed = ''] = value.split(' ')
     const recipient =
@@ -154,12 +166,11 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     }
   })
   const count = results.filter(Boolean).length
-  const { handover: messages, faults } = locale.admin
   const result = (
     <>
       <Notice>{formatPlural(locale, messages.changed, count)}</Notice>
       <Notice isBad>{count < selected.length ? faults.unseenRetraction : undefined}</Notice>
     </>
   )
-  return render(context, { byline: field('byline') || undefined, to }, result)
+  return render(context, choice, result)
 }

@@ -25,7 +25,7 @@ export async function show(context: AdminContext, error?: string): Promise<Respo
     title: messages.title,
     status: error === undefined ? 200 : 409,
     children: (
-      <Form action={handoverPath(id)} class="narrow">
+      <Form action={handoverPath(id)}>
         <Notice>{isDone ? messages.saved : undefined}</Notice>
         <h2>
           <a href={editorPath(id)}>{name}</a>

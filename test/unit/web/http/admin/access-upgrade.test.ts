@@ -192,7 +192,7 @@ describe('a post that only a byline gave a user', () => {
       const form = await readForm(owner.get('/admin/handover'), 'name="post[]"')
       form.set('do', action)
       expect(await readText(owner.post('/admin/handover', form))).toMatch(
-        /2 posts updated.*no posts/,
+        /2 posts updated. Byline Find posts $/,
       )
       expect(await listOpen()).toEqual(action === 'dismiss' ? [own] : [...lost, own])
       expect(await readText(owner.get('/admin'))).not.toContain(alert)

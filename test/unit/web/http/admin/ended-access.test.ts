@@ -300,7 +300,11 @@ test('removing a passkey ends every session and app, but stops no API token', as
   const { token: session } = await blog.sessions.start(account, { agent: 'another browser' })
   const app = (await blog.apps.grant(account, { client: 'app', grants: ['update'] }))!
   const server = createBlogServer(blog)
-  await bob.post('/admin/account/passkeys', { remove: passkey.id })
+  const asked = bob.post('/admin/account/passkeys', { remove: passkey.id, review: 'on' })
+  await bob.post(
+    '/admin/account/passkeys',
+    Object.fromEntries(await readForm(asked, 'confirm-loss')),
+  )
   expect(await blog.passkeys.list('bob')).toEqual([])
   expect([
     (await bob.get('/admin')).status,

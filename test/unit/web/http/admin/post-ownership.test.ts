@@ -138,6 +138,9 @@ test('a contributor lists only their own uploads, not those of a token with thei
   }
   expect(await list(owner)).toHaveLength(3)
   expect([await list(cleo), await list(cleo, '?find=owner')]).toEqual([['cleo.txt'], []])
+  const again = { bytes: Buffer.from('owner'), name: 'owner.txt', contentType: 'text/plain' }
+  await blog.media.put({ ...again, by: 'cleo' })
+  expect(await list(cleo)).toEqual(['cleo.txt', 'owner.txt'])
 })
 
 test('erasing a user erases the posts that they own, and names those that only have their byline', async () => {
@@ -279,6 +282,13 @@ describe('handing over by byline', () => {
     const form = await readForm(owner.get(page), 'name="post[]"')
     expect(await readText(owner.post('/admin/handover', form))).toContain('2 posts updated')
     expect(await recipients()).toEqual(['sam', 'sam', 'kim', undefined])
+  })
+
+  test('asks for a user if none is chosen', async () => {
+    const { owner, recipients } = await setUp()
+    const form = await readForm(owner.get('/admin/handover?byline=Sam+Lund'), 'name="post[]"')
+    expect(await readText(owner.post('/admin/handover', form))).toContain('Choose a user.')
+    expect(await recipients()).toEqual([undefined, undefined, 'kim', undefined])
   })
 
   test('skips a post that was taken back after the form was loaded', async () => {
