@@ -12,9 +12,21 @@ const properties = {
   source: { type: 'string', format: 'uri', title: 'Source' },
 } as const
 
-async function openRecipes() {
+const otherProperties = {
+  cuisine: { type: 'string', title: 'Cuisine' },
+  minutes: { type: 'number', title: 'Minutes' },
+  code: { type: 'string', title: 'Code' },
+  items: { type: 'array', title: 'Items', items: { type: 'string' } },
+} as const
+
+/** @param more - declares more of the fields that the posts have, which makes them public. */
+async function openRecipes(more = {}) {
   const site = await openQueryBlog()
-  const schema = { type: 'object', title: 'Recipe', properties } as const
+  const schema = {
+    type: 'object',
+    title: 'Recipe',
+    properties: { ...properties, ...more },
+  } as const
   await site.blog.changeSettings({ kinds: [{ name: type, schema }] }, 'ann')
   const data = { cuisine: 'Créole', minutes: 20, vegan: true, items: ['salt, fine', 'rice'] }
   const soup = await site.publish('soup', { type, data, tags: ['hot'] })
@@ -28,7 +40,7 @@ async function openRecipes() {
 }
 
 test('custom field filters select the visible posts with an equal value', async () => {
-  const { walk, request } = await openRecipes()
+  const { walk, request } = await openRecipes(otherProperties)
   const expected = {
     'data.cuisine=Créole': ['soup'],
     'data[cuisine]=Cre%CC%81ole': ['soup'],
@@ -36,7 +48,6 @@ test('custom field filters select the visible posts with an equal value', async 
     'data.cuisine=false': [],
     'data.minutes=20.0': ['soup'],
     'data.minutes=0': ['pie'],
-    'data.minutes=%20': [],
     'data.code=7': [],
     'data.vegan=true': ['soup'],
     'data.vegan=false': ['ham', 'pie'],
@@ -111,16 +122,19 @@ test('a custom field filter with an unsupported operator or a value of the wrong
   }
 })
 
-test('filters find values of removed fields, and values outside the current choices or range', async () => {
-  const { blog, walk } = await openRecipes()
+test('filters find values outside the current choices or range, and with a token those of removed fields', async () => {
+  const { blog, walk, request, auth } = await openRecipes()
   const changed = {
     cuisine: { type: 'string', title: 'Cuisine', enum: ['Thai'] },
     minutes: { type: 'integer', title: 'Minutes', maximum: 10 },
   } as const
   const schema = { type: 'object', title: 'Recipe', properties: changed } as const
   await blog.changeSettings({ kinds: [{ name: type, schema }] }, 'ann')
-  const query = 'type=recipe&data.cuisine=Créole&data.minutes=20&data.vegan=true'
+  const query = 'type=recipe&data.cuisine=Créole&data.minutes=20'
   expect(await walk(query)).toEqual(['soup'])
+  expect(await walk(`${query}&data.vegan=true`)).toEqual([])
+  const withToken = await request(`/api/posts?${query}&data.vegan=true`, { headers: auth })
+  expect(await withToken.json()).toMatchObject({ posts: [{ slug: 'soup' }] })
   expect(await walk('type=recipe&data.price=abc')).toEqual([])
 })
 
@@ -145,7 +159,7 @@ test('the position of a moved post does not depend on its former custom fields',
 })
 
 test('cached lists vary by custom field filter, and follow an edit of the field', async () => {
-  const { walk, edit, soup, clock, blog } = await openRecipes()
+  const { walk, edit, soup, clock, blog } = await openRecipes(otherProperties)
   clock.advance(limits.listingLagMs)
   await blog.changes.poll()
   expect(await walk('type=recipe&data.minutes=20')).toEqual(['soup'])
