@@ -260,11 +260,14 @@ fields(#{<<"title">> := Title, <<"body">> := Body, <<"summary">> := Summary, <<"
     Others = [<<"tag/", Tag/binary>> || Tag <- texts(Tags)]
         ++ [<<"author/", Key/binary>> || Key <- author_keys(Author)]
         ++ [<<"pinned">> || Pinned],
-    Omitted = flag(<<"unlisted">>, Fields) orelse has_hidden_original(Fields),
+    Hidden = maybe_member(<<"carries">>, Fields, fun has_hidden_original/1, false),
+    Omitted = flag(<<"unlisted">>, Fields) orelse Hidden,
     {current(Status, Kind, Omitted, Time, Others), texts(Aliases)}.
 
-has_hidden_original(#{<<"carries">> := #{<<"hiddenBy">> := _}}) -> true;
-has_hidden_original(_) -> false.
+has_hidden_original(#{<<"site">> := Site, <<"post">> := Post, <<"title">> := Title} = Carries) ->
+    texts([Site, Post, Title]),
+    Reason = fun(Value) -> one_of(Value, [<<"post">>, <<"site">>]) end,
+    maybe_member(<<"hiddenBy">>, Carries, Reason, false) =/= false.
 
 flag(Name, Fields) ->
     maybe_member(Name, Fields, fun(Value) -> one_of(Value, [true, false]) end, false).

@@ -167,9 +167,16 @@ function isFields(fields: unknown): fields is PostFields {
       fields['status'] === 'deleted') &&
     isFlag(fields['pinned']) &&
     isFlag(fields['unlisted']) &&
+    (fields['carries'] === undefined || isCrosspost(fields['carries'])) &&
     (fields['kind'] === 'post' || fields['kind'] === 'page') &&
     (fields['publishedAt'] === null || isIsoTime(fields['publishedAt']))
   )
+}
+
+function isCrosspost(carries: unknown): boolean {
+  if (!isJsonObject(carries)) return false
+  const { site, post, title, hiddenBy = 'post' } = carries
+  return [site, post, title].every(isText) && (hiddenBy === 'post' || hiddenBy === 'site')
 }
 
 function isFlag(value: unknown): boolean {

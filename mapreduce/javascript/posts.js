@@ -8,6 +8,7 @@ export const pieces = [
   mapPosts,
   readPost,
   isFields,
+  isCrosspost,
   isConflict,
   isLineRange,
   isLine,
@@ -61,7 +62,16 @@ function isFields(fields) {
     isOneOf(fields.pinned, [undefined, true, false]) &&
     isOneOf(fields.unlisted, [undefined, true, false]) &&
     isOneOf(fields.kind, ['post', 'page']) &&
+    (fields.carries === undefined || isCrosspost(fields.carries)) &&
     (fields.publishedAt === null || isoMs(fields.publishedAt) !== undefined)
+  )
+}
+
+function isCrosspost(carries) {
+  return (
+    isObject(carries) &&
+    isListOf([carries.site, carries.post, carries.title], isText) &&
+    isOneOf(carries.hiddenBy, [undefined, 'post', 'site'])
   )
 }
 
@@ -141,7 +151,7 @@ function listingRows(post, wanted) {
   }
   var fields = post.heads[0].fields
   if (fields.unlisted === true) return rows.list
-  if (isObject(fields.carries) && fields.carries.hiddenBy !== undefined) return rows.list
+  if (fields.carries !== undefined && fields.carries.hiddenBy !== undefined) return rows.list
   if (fields.status === 'published' && fields.kind === 'post' && fields.publishedAt !== null) {
     var atMs = isoMs(fields.publishedAt)
     addListingRow(rows, post, wanted, 'all', atMs, 1)

@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync } from 'node:fs'
-import { statfs } from 'node:fs/promises'
+import files from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 import { openStoreFiles } from '../../../src/assembly/store/store-files.ts'
@@ -10,8 +11,6 @@ import { firstNode as node, levelFolder } from '../../../src/embedded/commands/n
 import { fakeClock } from '../../support/fake-clock.ts'
 import { recordingLog } from '../../support/open-blog.ts'
 import { freshFolder, until } from '../../support/program.ts'
-
-vi.mock('node:fs/promises', { spy: true })
 
 let dataFolder: string
 
@@ -74,7 +73,15 @@ test('without room, rewrites nothing, accepts writes, warns once and retries', a
   const put = () =>
     disk.write([{ kind: 'put', key: Buffer.from('a'), value: Buffer.from('b') }], { sync: false })
   await put()
-  vi.mocked(statfs).mockResolvedValue(Object.assign(await statfs(dataFolder), { bavail: 0 }))
+  // `vi.mock` would miss a module that another test file has already loaded.
+  const full = Object.assign(await files.statfs(dataFolder), { bavail: 0 })
+  const statfs = vi.spyOn(files, 'statfs').mockResolvedValue(full)
+  syncBuiltinESMExports()
+  const freeDisk = (): void => {
+    statfs.mockRestore()
+    syncBuiltinESMExports()
+  }
+  onTestFinished(freeDisk)
   const { log, poll } = await start(() => disk.compact())
   await requestCompaction(dataFolder)
   expect([await poll(), await poll(), await poll()]).toEqual([0, 1, 2])
@@ -83,7 +90,7 @@ test('without room, rewrites nothing, accepts writes, warns once and retries', a
   expect(JSON.stringify(log.lines)).toContain('free 9 MB')
   expect(await oldValues()).toEqual({ state: 'no-room', missingMb: 9 })
   await put()
-  vi.mocked(statfs).mockRestore()
+  freeDisk()
   await poll()
   expect(await oldValues()).toEqual({ state: 'removed' })
 })

@@ -49,11 +49,15 @@ function ClusterProcedure(): Child {
         <ol id={procedureId}>
           <li>
             {messages.configure}
-            <pre tabindex={0}>{settings}</pre>
+            <pre tabindex={0}>
+              <code>{settings}</code>
+            </pre>
           </li>
           <li>
             {messages.backUp}
-            <pre tabindex={0}>{commands}</pre>
+            <pre tabindex={0}>
+              <code>{commands}</code>
+            </pre>
           </li>
           <li>{messages.wait}</li>
         </ol>

@@ -303,7 +303,10 @@ describe('successful responses match the OpenAPI document', () => {
     const [record] = await blog.erasures.list()
     vi.spyOn(blog.erasures, 'begin').mockResolvedValueOnce({ record: record!, isDone: false })
     expect((await call('erase', { body: person })).status).toBe(202)
-    expect((await call('eraseAgain')).json).toEqual({ written: 0 })
+    expect((await call('eraseAgain')).json).toMatchObject({
+      written: 0,
+      oldValues: { state: 'retained' },
+    })
     const { json } = await call('listErasures')
     expect(json).toMatchObject({ erasures: [{ kind: 'person' }, { kind: 'post' }] })
     expect(JSON.stringify(json)).not.toMatch(/rea@|Zebrafish/)
