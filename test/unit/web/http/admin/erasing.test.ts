@@ -64,7 +64,7 @@ describe('/admin/erasing', () => {
       /Riak keeps erased data.*href="#(force-compaction-on-a-cluster)".*id="\1"/s,
     )
     const manual = readFileSync('docs/erasing.md', 'utf8')
-    const code = [...html.matchAll(/<pre[^>]*>([^<]*)/g)].flatMap(([, text = '']) =>
+    const code = [...html.matchAll(/<pre[^>]*><code>([^<]*)/g)].flatMap(([, text = '']) =>
       text.split('\n'),
     )
     expect(code).toHaveLength(5)
