@@ -78,6 +78,7 @@ async function checkTarget(
   observer: Observer,
   target: Target,
   announced: readonly string[],
+  corrections: ReadonlySet<string>,
 ): Promise<void> {
   const { report } = observer
   const { name } = target
@@ -138,7 +139,10 @@ async function checkTarget(
   observer.requireEqual(
     'a crosspost shows the text of its original',
     name,
-    findMarkers(body).join(),
+    // Titles and bylines, which the article has too, are checked above.
+    findMarkers(body)
+      .filter((word) => !corrections.has(word))
+      .join(),
     findMarkers(original.body).join(),
   )
 }
@@ -237,6 +241,8 @@ export const crossposts: Workload<World> = defineWorkload(
       if (title !== '' && response?.status === 303) target.ownTitle = 'stored'
     }
 
+    const corrections = new Set<string>()
+
     return {
       operations: {
         crosspost: onTarget(async (actor, target) => {
@@ -263,9 +269,13 @@ export const crossposts: Workload<World> = defineWorkload(
         editOriginal: onOriginal({}, ({ word }, post) =>
           savePostRequest('PATCH', token, post, { body: `${post.body}\n\n${word}` }),
         ),
-        correctOriginal: onOriginal({}, ({ word }, post) =>
-          savePostRequest('PATCH', token, post, { title: `${post.slug} ${word}`, author: word }),
-        ),
+        correctOriginal: onOriginal({}, ({ word }, post) => {
+          corrections.add(word)
+          return savePostRequest('PATCH', token, post, {
+            title: `${post.slug} ${word}`,
+            author: word,
+          })
+        }),
         retractOriginal: onOriginal({ retracts: ['original is public'] }, ({ choose }, post) => {
           if (post.status !== 'published' || post.unlisted) return undefined
           return choose.one([
@@ -292,7 +302,7 @@ export const crossposts: Workload<World> = defineWorkload(
       },
       async check(observer) {
         const announced = await listAnnounced(observer)
-        for (const target of targets) await checkTarget(observer, target, announced)
+        for (const target of targets) await checkTarget(observer, target, announced, corrections)
       },
     }
   },

@@ -68,7 +68,7 @@ test('lists of details use the locale’s comma', async () => {
   await app.blog.tokens.create({ name: 'Backup', scope: 'read', expiresAt: null })
   const headers = { ...(await app.blog.signIn('ana')), 'accept-language': 'ja' }
   const page = await (await app.get('/admin/tokens', headers)).text()
-  expect(page).toMatch(/<small>作成：[^、]+、未使用<\/small>/)
+  expect(page).toMatch(/<small>\(作成：[^、]+、未使用\)<\/small>/)
 })
 
 test('an erasure accepts the localised confirmation word', async () => {
