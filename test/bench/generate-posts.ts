@@ -85,7 +85,9 @@ function createPostBuilder(nowMs: number): (post: SourcePost) => Promise<MergedP
       clock: nextClock(nowMs, []),
       savedAtMs: nowMs,
     })
-    return source.complete(await source.merged(newPost(post.id, revision)))
+    return source.complete(
+      await source.merged({ ...newPost(post.id, revision), isStartedByToken: false }),
+    )
   }
 }
 
