@@ -12,7 +12,7 @@ import type { App, AppOptions } from './store.ts'
 const secretCharsMin = 32
 const secretAdvice = `${secretCharsMin} or more random characters that all servers share; generate them with: openssl rand -hex 32`
 
-const optionsSchema = z.strictObject(
+const optionsSchema = z.object(
   {
     publicUrl: blogUrlSchema,
     // Another secret would invalidate the links in sent emails, so a short or binary one is accepted. HMACs work with bytes.

@@ -13,8 +13,8 @@ import { startWorker } from './worker.ts'
 const sizesDefault = [1_000]
 const connections = 16
 const cached = { 'accept-encoding': 'gzip, deflate, br' }
-/** A request with `Prefer` neither reads nor fills the response cache. */
-const uncached = { ...cached, prefer: 'handling=strict' }
+/** A request with `no-cache` neither reads nor fills the response cache. */
+const uncached = { ...cached, 'cache-control': 'no-cache' }
 const bySlug = `/api/posts?slug=${sizeSlug(0)}`
 const byTag = `/api/posts?tag=${sizeTag}`
 

@@ -40,8 +40,8 @@ const warmUp = { views: 10 * sampleSize, lists: 12, saves: 100 }
 /** A cached response takes so little CPU time that a round needs this many times more requests. */
 const cachedFactor = 20
 const compressed = { 'accept-encoding': 'gzip, deflate, br' }
-/** The cookie bypasses Ringpost's page cache, and `Prefer` its API response cache. */
-const bypassCache = { ...compressed, cookie: 'ringpost_fresh=1', prefer: 'handling=strict' }
+/** The cookie bypasses Ringpost's page cache, and `no-cache` its API response cache. */
+const bypassCache = { ...compressed, cookie: 'ringpost_fresh=1', 'cache-control': 'no-cache' }
 
 interface Blog extends BlogServer, Contender {
   readonly headers: Readonly<Record<string, string>>

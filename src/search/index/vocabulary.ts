@@ -13,7 +13,7 @@ import { firstNotBelow } from '../../common/collections/binary-search.ts'
 import { compareText } from '../../common/encoding/text.ts'
 import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
-import { distanceWithin } from './edit-distance.ts'
+import { distanceWithin } from '../../common/encoding/edit-distance.ts'
 
 /** An indexed word and its edit distance from a query word. */
 export interface FuzzyMatch {

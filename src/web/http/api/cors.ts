@@ -15,8 +15,7 @@ import { checkSameSite } from '../request/security.ts'
 /** Browsers do not accept `*` for a request with cookies. */
 export const corsHeaders: Readonly<Record<string, string>> = {
   'access-control-allow-origin': '*',
-  'access-control-expose-headers':
-    'ETag, Location, Retry-After, Allow, Ringpost-Ignored, Preference-Applied',
+  'access-control-expose-headers': 'ETag, Location, Retry-After, Allow',
 }
 
 export function addCorsHeaders(response: Response): Response {

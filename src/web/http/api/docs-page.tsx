@@ -129,9 +129,8 @@ curl -X PATCH ${url}/api/posts/ID \\
           <code>cursor</code> of the following request. It is null on the last page.
         </li>
         <li>
-          <strong>Unknown parameters and fields</strong> are listed in the{' '}
-          <code>Ringpost-Ignored</code> response header. Send <code>Prefer: handling=strict</code>{' '}
-          to have them rejected.
+          <strong>Unknown parameters and fields</strong> are rejected with 400 and 422. A resource
+          can be sent back as it was read.
         </li>
         <li>
           <strong>Errors</strong> are <a href={`#${bodyId('Problem')}`}>problem details</a> with a
@@ -164,10 +163,8 @@ function Group({ name, document }: { readonly name: string; readonly document: A
 function Operation(props: { path: string; method: string; operation: OperationDocument }): Child {
   const { path, method, operation } = props
   const { operationId, summary, description, security, requestBody } = operation
-  // Path parameters can be seen in the path, and the introduction describes `Prefer`.
-  const parameters = (operation.parameters ?? []).filter(
-    (each) => each.in !== 'path' && each.name !== 'Prefer',
-  )
+  // Path parameters can be seen in the path.
+  const parameters = (operation.parameters ?? []).filter((each) => each.in !== 'path')
   const [scope] = security.at(-1)?.['token'] ?? []
   return (
     <section class="operation" id={operationId}>

@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import { InvalidInputError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
+import { rejectUnknownFields } from '../../../common/validation/strict-input.ts'
 import { isMediaId, mediaPath, parseMediaId } from '../../../../buckets/media/urls.ts'
 import { toMediaJson, storeUpload } from '../files/uploads.ts'
 import { readFileUsage } from '../queries/file-usage.ts'
@@ -79,21 +80,24 @@ export const mediaEndpoints: readonly Endpoint[] = [
     scope: 'write',
     headers: ['Idempotency-Key'],
     query: z.object({
-      name: z.string().describe('The file name, for a raw upload.').exactOptional(),
+      name: z.string().describe('The file name. Defaults to the one in the form.').exactOptional(),
     }),
     takesFile: true,
     response: fileSchema,
     statuses: { 200: 'The file already exists.', 201: 'The file was stored.' },
     responseHeaders: ['Location'],
     errorCodes: ['BLOG_NOT_MEDIA', 'BLOG_BAD_FORM'],
-    run: ({ web, c, caller }) =>
-      web.uploads.receive(c.req.raw, async (files) => {
+    run: ({ web, c, caller, query }) =>
+      web.uploads.receive(c.req.raw, async (files, fieldNames) => {
         const [upload] = files
         if (upload === undefined || files.length > 1) {
           const message = 'must be one file: a part with a filename, or the body itself'
           throw new InvalidInputError([{ field: 'file', message }])
         }
-        const { file, isNew } = await storeUpload(web.blog.media, upload, caller.name, {
+        const message = 'is unknown; send only the file, with any other name in ?name='
+        rejectUnknownFields(fieldNames.map((name) => ({ path: [name], message })))
+        const named = { ...upload, ...query }
+        const { file, isNew } = await storeUpload(web.blog.media, named, caller.name, {
           ...idempotencyKey(c.req.raw.headers),
           isByToken: true,
         })

@@ -80,7 +80,7 @@ const problemSchema = defineResponse(
   },
 )
 
-const requestHeaders: Readonly<Record<RequestHeader | 'Prefer', Omit<Parameter, 'name' | 'in'>>> = {
+const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'in'>>> = {
   'If-Match': {
     required: true,
     description:
@@ -97,11 +97,6 @@ const requestHeaders: Readonly<Record<RequestHeader | 'Prefer', Omit<Parameter, 
     description:
       'A unique string of your choice. It makes the request safe to retry, including after a 503.',
     schema: { type: 'string', minLength: 1, maxLength: idempotencyKeyCharsMax },
-  },
-  Prefer: {
-    required: false,
-    description: '`handling=strict` rejects unknown parameters and fields.',
-    schema: { type: 'string' },
   },
 }
 
@@ -124,23 +119,13 @@ const responseHeaderSchemas: Readonly<Record<ResponseHeader, JsonSchema>> = {
   },
 }
 
-const ignoredHeader: JsonSchema = {
-  description: 'The percent-encoded names of any ignored parameters and fields.',
-  schema: { type: 'string' },
-}
-
 /** Errors that every request may get. */
 const commonErrors: readonly ErrorCode[] = [
   ...(['BLOG_BAD_PARAMETER', 'BLOG_BAD_REQUEST', 'BLOG_UNAUTHENTICATED'] as const),
   ...(Object.keys(problems) as ErrorCode[]).filter((code) => problems[code].status >= 500),
 ]
 
-const bodyErrors = [
-  'BLOG_BAD_JSON',
-  'BLOG_NOT_JSON',
-  'BLOG_BODY_TOO_LARGE',
-  'BLOG_INVALID_INPUT',
-] as const
+const bodyErrors = ['BLOG_BAD_JSON', 'BLOG_NOT_JSON', 'BLOG_BODY_TOO_LARGE'] as const
 
 export function describeApi(
   groups: Readonly<Record<string, readonly Endpoint[]>>,
@@ -201,9 +186,7 @@ function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument 
       return { name, in: 'path', required: true, schema: { type: 'string' } } as const
     }),
     ...queryParameters(endpoint.query),
-    ...[...headers, 'Prefer' as const].map(
-      (name) => ({ name, in: 'header', ...requestHeaders[name] }) as const,
-    ),
+    ...headers.map((name) => ({ name, in: 'header', ...requestHeaders[name] }) as const),
   ]
   const content = endpoint.takesFile === true ? fileContent : jsonContent(body, requestSchemas)
   return {
@@ -241,7 +224,7 @@ function describeResponses(endpoint: Endpoint): Readonly<Record<string, Response
     )
     responses[status] = {
       description,
-      headers: { ...headers, 'Ringpost-Ignored': ignoredHeader },
+      headers,
       ...(content === undefined ? {} : { content }),
     }
   }
@@ -268,7 +251,8 @@ function groupErrorsByStatus(endpoint: Endpoint): ReadonlyMap<number, readonly E
     ...(scope === 'none' ? [] : (['BLOG_FORBIDDEN'] as const)),
     ...(at.includes('{id}') ? (['BLOG_NOT_FOUND'] as const) : []),
     ...(body === undefined ? [] : bodyErrors),
-    ...(takesFile === true ? (['BLOG_BODY_TOO_LARGE', 'BLOG_INVALID_INPUT'] as const) : []),
+    ...(takesFile === true ? (['BLOG_BODY_TOO_LARGE'] as const) : []),
+    ...(at.startsWith('GET') ? [] : (['BLOG_INVALID_INPUT'] as const)),
     ...errorCodes,
   ])
   return new Map([...groupBy(codes, (code) => problems[code].status)].sort(([a], [b]) => a - b))

@@ -12,21 +12,14 @@ type Fields = Readonly<Record<string, z.ZodType>>
 type DefineSchema = <F extends Fields>(id: string, description: string, fields: F) => z.ZodObject<F>
 
 const registerIn =
-  (
-    registry: SchemaRegistry,
-    make: <F extends Fields>(fields: F) => z.ZodObject<F> = z.object,
-  ): DefineSchema =>
+  (registry: SchemaRegistry): DefineSchema =>
   (id, description, fields) => {
-    const schema = make(fields)
+    const schema = z.object(fields)
     registry.add(schema, { id, description })
     return schema
   }
 
 export const defineRequest: DefineSchema = registerIn(requestSchemas)
-/** Rejects unknown fields, so that a misspelt field is not silently ignored. */
-export const defineStrictRequest: DefineSchema = registerIn(requestSchemas, (fields) =>
-  z.object(fields).strict(),
-)
 export const defineResponse: DefineSchema = registerIn(responseSchemas)
 
 /** Makes every field optional. */

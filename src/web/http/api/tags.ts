@@ -6,7 +6,7 @@ import { parseTagSegment } from '../urls/links.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { postPageFields } from './post-schemas.ts'
 import { isCachedList, listPosts } from './post-list.ts'
-import { lenientParams, taggedPostsQuery } from './post-query.ts'
+import { taggedPostsQuery } from './post-query.ts'
 import { defineResponse } from './schema-names.ts'
 
 const tagsSchema = defineResponse('Tags', 'All tags, with their post counts.', {
@@ -44,7 +44,6 @@ export const tagEndpoints: readonly Endpoint[] = [
     details: 'The tag is normalised, so `Eventual Consistency` matches `eventual-consistency`.',
     scope: 'none',
     query: taggedPostsQuery,
-    lenient: lenientParams,
     response: tagSchema,
     statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
     isCached: isCachedList,

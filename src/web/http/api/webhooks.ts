@@ -148,7 +148,6 @@ export const webhookEndpoints: readonly Endpoint[] = [
     scope: 'admin',
     response: deliverySchema,
     statuses: { 200: 'The outcome, whether or not the receiver accepted the event.' },
-    errorCodes: ['BLOG_INVALID_INPUT'],
     run: async ({ web, id }) => ({ value: toDelivery(await sendTestEvent(web, id())) }),
   }),
 ]

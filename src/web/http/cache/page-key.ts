@@ -49,7 +49,7 @@ export function sharedKey(target: string): string | undefined {
   // defence: personal-pages
   if (postPath.test(target) && personalParameter.test(target)) return undefined
   const key = publicPageKey(target)
-  // A request with ignored parameters matches no entry here. Its endpoint finds the entry, and reports them.
+  // A request with a cache buster or an invalid parameter matches no entry here, so its endpoint handles it.
   if (apiListPath.test(key)) return key + getQuery(target)
   const cursor = commentedPath.test(key) ? getCommentCursor(target) : undefined
   if (cursor === undefined) return key
@@ -60,7 +60,7 @@ export function commentPageKey(path: string, cursor: string): string {
   return `${path}?comments=${encodeURIComponent(cursor)}`
 }
 
-/** The key of an API response: its URL with only the accepted parameters, encoded as most clients do. */
+/** The key of an API response: its URL with these parameters, encoded as most clients do. */
 export function apiKey(path: string, parameters: [name: string, value: string][]): string {
   const query = new URLSearchParams(parameters).toString().replaceAll('%2C', ',')
   return normalisePath(path) + (query === '' ? '' : `?${query}`)

@@ -14,7 +14,12 @@ import type { Media, MediaFile } from '../../../store/blog/blog.ts'
 import { readImageSize } from '../rendering/image-sizes.ts'
 import { WebError } from '../request/problem.ts'
 import { readBody } from '../request/read-body.ts'
-import { parseBoundary, getDispositionParameter, parseMultipart } from './multipart.ts'
+import {
+  parseBoundary,
+  getDispositionParameter,
+  parseMultipart,
+  type FormPart,
+} from './multipart.ts'
 
 /** The limit on the total declared size of concurrent uploads. Further uploads get a 503. */
 export const uploadsHeldBytesMax = 268_435_456
@@ -29,11 +34,14 @@ export interface Uploads {
   /**
    * Reads the files of a multipart form, or the raw body as one file.
    *
-   * @param handle - the files' memory stays reserved while it runs.
+   * @param handle - also gets the names of the form's text fields. The files' memory stays reserved while it runs.
    * @throws WebError BLOG_BODY_TOO_LARGE (before reading, if the declared length is too large) or BLOG_BAD_FORM;
    *   OperationError BLOG_OVERLOADED if the memory limit is reached.
    */
-  receive<T>(request: Request, handle: (files: readonly UploadedFile[]) => Promise<T>): Promise<T>
+  receive<T>(
+    request: Request,
+    handle: (files: readonly UploadedFile[], fieldNames: readonly string[]) => Promise<T>,
+  ): Promise<T>
   /**
    * Reserves `bytesMax` while `handle` runs.
    * @throws OperationError BLOG_OVERLOADED
@@ -72,25 +80,27 @@ export function createUploads(): Uploads {
       return hold(isDeclared ? length : bytesMax, async () => {
         const expected = isDeclared ? length : 0
         const body = await readBody(request, bytesMax, { expected, tooLargeMessage })
-        return await handle(await extractFiles(request, body, boundary))
+        if (boundary === undefined) return await handle([toRawFile(request, body)], [])
+        const parts = await parseMultipart(body, boundary)
+        const fields = parts.filter(({ fileName }) => fileName === undefined)
+        return await handle(
+          selectFiles(parts),
+          fields.map(({ name }) => name),
+        )
       })
     },
   }
 }
 
-async function extractFiles(
-  request: Request,
-  body: Buffer,
-  boundary: string | undefined,
-): Promise<readonly UploadedFile[]> {
-  if (boundary === undefined) {
-    const disposition = request.headers.get('content-disposition') ?? ''
-    const name =
-      new URL(request.url).searchParams.get('name') ??
-      getDispositionParameter(disposition, 'filename')
-    return [{ name: name ?? '', bytes: body }]
-  }
-  const parts = await parseMultipart(body, boundary)
+function toRawFile(request: Request, bytes: Buffer): UploadedFile {
+  const disposition = request.headers.get('content-disposition') ?? ''
+  const name =
+    new URL(request.url).searchParams.get('name') ??
+    getDispositionParameter(disposition, 'filename')
+  return { name: name ?? '', bytes }
+}
+
+function selectFiles(parts: readonly FormPart[]): readonly UploadedFile[] {
   return parts.flatMap(({ fileName, bytes }) =>
     // Browsers send an empty part if no file was chosen.
     fileName === undefined || (fileName === '' && bytes.length === 0)

@@ -94,19 +94,11 @@ test('the API keeps a canonical URL that a PUT omits or gets wrong, and clears a
   const fields = { title: 'Boats', body: 'Text.' }
   const created = await app.send('POST', '/api/posts', { ...fields, canonicalUrl: original })
   const { id } = (await created.json()) as PostView
-  const put = (change: object, headers = {}) =>
-    app.send(
-      'PUT',
-      `/api/posts/${id}`,
-      { ...fields, ...change },
-      { headers: { 'if-match': '*', ...headers } },
-    )
+  const put = (change: object) =>
+    app.send('PUT', `/api/posts/${id}`, { ...fields, ...change }, { headers: { 'if-match': '*' } })
   expect(await (await put({ body: 'New.' })).json()).toMatchObject({ canonicalUrl: original })
   for (const canonicalUrl of [null, 'javascript:alert(1)']) {
-    const response = await put({ canonicalUrl })
-    expect(response.headers.get('ringpost-ignored')).toBe('canonicalUrl')
-    expect(await response.json()).toMatchObject({ canonicalUrl: original })
-    expect((await put({ canonicalUrl }, { prefer: 'handling=strict' })).status).toBe(422)
+    expect((await put({ canonicalUrl })).status).toBe(422)
   }
   expect(await (await put({ canonicalUrl: '' })).json()).toMatchObject({ canonicalUrl: '' })
 })

@@ -25,13 +25,8 @@ test('pages, feeds and exports have the language and the math of a post', async 
   expect(parsePostFile(formatPostFile(post))).toMatchObject({ fields: german })
 })
 
-test('strict handling validates the language, and a PUT keeps omitted settings', async () => {
-  const invalid = await app.send(
-    'POST',
-    '/api/posts',
-    { ...german, language: 'german' },
-    { headers: { prefer: 'handling=strict' } },
-  )
+test('the API validates the language, and a PUT keeps omitted settings', async () => {
+  const invalid = await app.send('POST', '/api/posts', { ...german, language: 'german' })
   expect(invalid.status).toBe(422)
   const created = await app.send('POST', '/api/posts', { ...german, language: 'de-at' })
   const { id } = (await created.json()) as { id: string }

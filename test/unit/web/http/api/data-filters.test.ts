@@ -77,7 +77,7 @@ test('a missing value counts as false even if the content type is not declared',
   expect(await walk('type=book&data.signed=true')).toEqual(['read'])
 })
 
-test('unusable filters and totals are reported as ignored, or rejected under strict handling', async () => {
+test('unusable filters and totals get 400', async () => {
   const { request } = await openRecipes()
   for (const [base, name, value] of [
     ['/api/posts?', 'data.minutes', '20'],
@@ -90,9 +90,10 @@ test('unusable filters and totals are reported as ignored, or rejected under str
   ] as const) {
     const path = `${base}&${name}=${value}`
     const response = await request(path)
-    expect(response.headers.get('ringpost-ignored'), path).toBe(name)
-    expect(await response.text()).toBe(await (await request(base)).text())
-    expect((await request(path, { headers: { prefer: 'handling=strict' } })).status).toBe(400)
+    expect([response.status, await response.text()], path).toEqual([
+      400,
+      expect.stringContaining(name),
+    ])
   }
 })
 

@@ -88,7 +88,6 @@ describe.each([
   test.each(['PUT', 'PATCH'])('is sent back with %s, and deletes nothing', async (method) => {
     const { site, path, read, ifMatch } = await readAnonymously()
     const same = await send(site, `${method} ${path}`, read, ifMatch)
-    expect(same.headers.get('ringpost-ignored')).toBe('body')
     expect(await same.json()).toMatchObject({ body, revision: read.revision })
     const renamed = await send(
       site,

@@ -385,4 +385,56 @@ describe('error responses of every operation match the OpenAPI document', () => 
       }
     }
   })
+
+  test('unknown parameters and fields', async () => {
+    const { json: post } = await call('createPost', { body: { title: 'x' } })
+    const sent = { params: { id: post.id }, headers: { 'if-match': '*' } }
+    for (const id of names()) {
+      expect((await call(id, { ...sent, query: '?stray=1' })).json, id).toMatchObject({
+        status: 400,
+        detail: expect.stringContaining('stray is unknown') as string,
+      })
+      // An upload's body is the file.
+      if (api.operations.get(id)!.method === 'GET' || id === 'uploadFile') continue
+      expect((await call(id, { ...sent, body: { stray: 1 } })).json, id).toMatchObject({
+        status: 422,
+        errors: [{ field: 'stray' }],
+      })
+    }
+  })
+})
+
+test('each resource can be sent back as it was read, which changes nothing', async () => {
+  const relations = [{ type: 'cites', to: 'https://example.org/' }]
+  const fields = { title: 'Quay', body: 'Boats.', tags: ['Sea'], status: 'published', relations }
+  const post = await callValid('createPost', { body: { ...fields, type: 'x', data: { a: 1 } } })
+  const params = { id: post.id, revision: post.revision }
+  const headers = { 'if-match': post.revision }
+  const comment = await callValid('addComment', { params, body: { author: 'Bo', body: 'Hi' } })
+  const read = async (id: string, sent: RequestOptions = { params }) => (await call(id, sent)).json
+  const [version] = (await callValid('keepDraft', { params, body: { fields } })).versions
+  await search.flush?.(10_000)
+  const copies = [
+    await read('readPost', { params, query: '?include=commentCount' }),
+    await read('readPost', { params, token: 'none' }),
+    await read('readRevision'),
+    Reflect.get(await read('readWorkingCopy'), 'fields'),
+    (await read('listPosts', { query: '?slug=quay&view=summary' })).posts[0]!,
+    (await read('search', { query: '?q=quay' })).posts[0]!,
+  ]
+  const ofComment = { params: { id: comment.id } }
+  const cases: Readonly<Record<string, readonly [string, RequestOptions, readonly unknown[]]>> = {
+    replacePost: ['readPost', { params, headers }, copies],
+    changePost: ['readPost', { params, headers }, copies],
+    keepDraft: ['readDraft', { params }, [version]],
+    decideComment: ['readComment', ofComment, [await read('readComment', ofComment)]],
+    changeSettings: ['readSettings', {}, [await read('readSettings')]],
+  }
+  const updates = [...api.operations].filter(([, { method }]) => /PUT|PATCH/.test(method))
+  expect(Object.keys(cases).sort()).toEqual(updates.map(([id]) => id).sort())
+  for (const [id, [readId, sent, bodies]] of Object.entries(cases)) {
+    const before = await read(readId, sent)
+    for (const body of bodies) await callValid(id, { ...sent, body: body as object })
+    expect(await read(readId, sent), id).toEqual(before)
+  }
 })

@@ -23,7 +23,7 @@ async function openCachingBlog() {
   return { ...site, id, queries, warm }
 }
 
-test.each(['/api/posts?slug=a&typo=1', '/api/tags/t'])(
+test.each(['/api/posts?slug=a&_=1', '/api/tags/t'])(
   'a cache hit for %s has the same headers and bytes as a miss',
   async (path) => {
     const { warm, request } = await openCachingBlog()
@@ -38,14 +38,14 @@ test.each(['/api/posts?slug=a&typo=1', '/api/tags/t'])(
   },
 )
 
-test('a token, Prefer, no-cache and a read quorum bypass the cache', async () => {
+test('a token, no-cache and a read quorum bypass the cache', async () => {
   const { warm, list, auth, queries, request } = await openCachingBlog()
   await warm('/api/posts?slug=a')
-  for (const headers of [auth, { prefer: 'handling=strict' }, { 'cache-control': 'no-cache' }]) {
+  for (const headers of [auth, { 'cache-control': 'no-cache' }]) {
     await list('slug=a', headers)
   }
   for (const query of ['r=1', 'r=1', 'status=draft']) await list(query)
-  expect(queries).toHaveBeenCalledTimes(6)
+  expect(queries).toHaveBeenCalledTimes(5)
   expect((await request('/api/posts?status=draft')).status).toBe(401)
 })
 
@@ -88,16 +88,16 @@ test('the cache is not used while the change feed fails', async () => {
   expect(queries).toHaveBeenCalledOnce()
 })
 
-test('concurrent requests share one query, whatever their ignored parameters', async () => {
+test('concurrent requests share one query, whatever their cache buster', async () => {
   const { warm, request, queries } = await openCachingBlog()
   await warm('/api/posts')
-  const requests = Array.from({ length: 20 }, (_, n) =>
-    request(`/api/posts?limit=5&_=${n}&order=${n}`),
-  )
-  const [first] = await Promise.all(requests)
+  const requests = Array.from({ length: 20 }, (_, n) => request(`/api/posts?limit=5&_=${n}`))
+  await Promise.all(requests)
   expect(queries).toHaveBeenCalledOnce()
-  expect(first?.headers.get('ringpost-ignored')).toBe('_, order')
-  expect((await request('/api/posts?limit=5')).headers.has('ringpost-ignored')).toBe(false)
+  expect(
+    (await request('/api/posts?limit=5', { headers: { prefer: 'handling=strict' } })).status,
+  ).toBe(200)
+  expect((await request('/api/posts?limit=5&per_page=5')).status).toBe(400)
   expect(queries).toHaveBeenCalledOnce()
 })
 

@@ -80,24 +80,19 @@ describe('post filters', () => {
   })
 
   test.each([
-    ['status=draft', 'order=oldest', 'order cannot be combined'],
     ['', 'order=date', 'order must be'],
     ['', 'find=soup', '/api/search'],
     ['author=bo', 'by=a', 'either author or by'],
     ['by=bo', 'author=', 'author must have'],
+    ['status=draft', 'by=', 'by must have'],
     ['', 'type=', 'type must have'],
     ['', 'tag=', 'tag must have'],
     ['', 'pr=0', 'pr must be'],
     ['', 'include=authors', 'commentCount'],
     ['', 'fields=title,content', 'excerpt'],
-  ])('?%s ignores and reports %s, unless handling is strict', async (valid, invalid, detail) => {
-    const list = (query: string, prefer = '') =>
-      site.request(`/api/posts?${query}`, { headers: { ...site.auth, prefer } })
-    const lenient = await list(`${valid}&${invalid}`)
-    expect(lenient.headers.get('ringpost-ignored')).toBe(invalid.split('=')[0])
-    expect(await lenient.json()).toEqual(await (await list(valid)).json())
-    const strict = await list(`${valid}&${invalid}`, 'handling=strict')
-    expect([strict.status, await strict.text()]).toEqual([400, expect.stringContaining(detail)])
+  ])('?%s rejects %s', async (valid, invalid, detail) => {
+    const response = await site.request(`/api/posts?${valid}&${invalid}`, { headers: site.auth })
+    expect([response.status, await response.text()]).toEqual([400, expect.stringContaining(detail)])
   })
 
   test.each(['', '&kind=page', '&status=published'])(
@@ -185,7 +180,6 @@ describe('post fields', () => {
       ...auth,
       'content-type': 'application/json',
       'if-match': '*',
-      prefer: 'handling=strict',
     }
     const send = async (method: string, path: string, json?: object): Promise<PostJson> => {
       const init = { method, headers, body: json ? JSON.stringify(json) : null }

@@ -23,7 +23,6 @@ async function startServer(pbPort: number) {
         'content-type': 'application/json',
         'idempotency-key': 'one',
         'if-match': '*',
-        prefer: 'handling=strict',
       },
       body: body === undefined ? null : JSON.stringify(body),
     })

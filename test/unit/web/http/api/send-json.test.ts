@@ -49,7 +49,7 @@ test.each(['/api/posts', '/api/tags', '/api/tags/a'])(
     const headers = { 'if-none-match': first.headers.get('etag')! }
     const second = await app.get(url, headers)
     expect([second.status, await second.text()]).toEqual([304, ''])
-    expect(first.headers.get('vary')).toBe('authorization, accept-encoding, prefer')
+    expect(first.headers.get('vary')).toBe('authorization, accept-encoding')
     for (const name of ['etag', 'vary', 'cache-control', 'access-control-allow-origin']) {
       expect(second.headers.get(name), name).toBe(first.headers.get(name))
     }

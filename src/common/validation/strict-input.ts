@@ -1,0 +1,118 @@
+/** Parses the input of the API and the library, and rejects every field that would have no effect. */
+
+import { z } from 'zod'
+
+import { distanceWithin } from '../encoding/edit-distance.ts'
+import { isJsonObject } from '../encoding/json.ts'
+import { InvalidInputError, type Issue } from '../errors.ts'
+
+/** The number of unknown names that one error lists. */
+export const unknownNamesMax = 20
+const nameCharsMax = 64
+/** A name is near if it differs in at most a third of its characters, and in at most this many. */
+const editsMax = 3
+
+type Input = Readonly<Record<string, unknown>>
+
+interface ReadOnlyFields {
+  readonly names: readonly string[]
+  readonly isRead: (sent: Input) => boolean
+}
+
+const readOnlyFields = new WeakMap<z.core.$ZodType, ReadOnlyFields>()
+
+export const hasIdOrRevision = (sent: Input): boolean => 'id' in sent || 'revision' in sent
+
+/**
+ * Lets a client send a resource back as it read it.
+ * @param names - further fields, which the schema accepts and removes if `isRead` is true.
+ */
+export function withReadOnly<Schema extends z.ZodObject>(
+  schema: Schema,
+  names: readonly string[],
+  isRead: ReadOnlyFields['isRead'] = hasIdOrRevision,
+): Schema {
+  readOnlyFields.set(schema, { names, isRead })
+  return schema
+}
+
+export const shortenName = (name: string): string =>
+  name.slice(0, nameCharsMax).toWellFormed() || '""'
+
+/** Ignores case and separators, so that `published_at` is `publishedAt`. */
+const simplify = (name: string): string => name.toLowerCase().replaceAll(/[_ -]/g, '')
+
+/** Names the nearest valid name, or all of them if none is near. */
+export function describeUnknownName(name: string, known: readonly string[]): string {
+  if (known.length === 0) return 'is unknown; omit it'
+  const sent = simplify(shortenName(name))
+  const max = Math.min(editsMax, Math.ceil(sent.length / 3))
+  const distances = known.map((each) => distanceWithin(max, sent, simplify(each)))
+  const least = Math.min(...distances)
+  return least <= max
+    ? `is unknown; did you mean ${known[distances.indexOf(least)]}?`
+    : `is unknown; use one of ${known.join(', ')}`
+}
+
+export interface UnknownField {
+  readonly path: readonly (string | number)[]
+  readonly value: unknown
+  readonly message: string
+}
+
+/** Finds the keys that a schema would remove. A loose object has none. The depth is bounded by the schema's. */
+export function* findUnknownFields(
+  schema: z.core.$ZodType,
+  sent: unknown,
+  path: UnknownField['path'] = [],
+): Generator<UnknownField> {
+  const { def } = schema._zod
+  if ('innerType' in def) yield* findUnknownFields(def.innerType as z.core.$ZodType, sent, path)
+  else if (schema instanceof z.ZodPipe) yield* findUnknownFields(schema.in, sent, path)
+  else if (schema instanceof z.ZodArray && Array.isArray(sent)) {
+    for (const [at, item] of sent.entries())
+      yield* findUnknownFields(schema.element, item, [...path, at])
+  } else if (schema instanceof z.ZodObject && isJsonObject(sent)) {
+    if (schema.def.catchall instanceof z.ZodUnknown) return
+    const shape: Readonly<Record<string, z.ZodType>> = schema.shape
+    const readOnly = readOnlyFields.get(schema)
+    for (const [name, value] of Object.entries(sent)) {
+      const field = Object.hasOwn(shape, name) ? shape[name] : undefined
+      const at = [...path, name]
+      if (field !== undefined) yield* findUnknownFields(field, value, at)
+      else if (readOnly?.names.includes(name) !== true)
+        yield { path: at, value, message: describeUnknownName(name, Object.keys(shape)) }
+      else if (!readOnly.isRead(sent))
+        yield {
+          path: at,
+          value,
+          message: `is read-only; set only ${Object.keys(shape).join(', ')}`,
+        }
+    }
+  }
+}
+
+/** @throws InvalidInputError naming the first of these fields, if there are any. */
+export function rejectUnknownFields(fields: Iterable<Omit<UnknownField, 'value'>>): void {
+  const issues: Issue[] = []
+  for (const { path, message } of fields) {
+    issues.push({ field: path.map((part) => shortenName(String(part))).join('.'), message })
+    if (issues.length === unknownNamesMax) break
+  }
+  if (issues.length > 0) throw new InvalidInputError(issues)
+}
+
+/**
+ * @param name - what errors call the input as a whole.
+ * @throws InvalidInputError naming each unknown field, or else each invalid one.
+ */
+export function parseStrictly<T>(name: string, schema: z.ZodType<T>, sent: unknown): T {
+  rejectUnknownFields(findUnknownFields(schema, sent))
+  const parsed = schema.safeParse(sent, {
+    error: ({ input }) => (input === undefined ? 'is missing' : undefined),
+  })
+  if (parsed.success) return parsed.data
+  throw new InvalidInputError(
+    parsed.error.issues.map(({ path, message }) => ({ field: path.join('.') || name, message })),
+  )
+}
