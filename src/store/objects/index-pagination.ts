@@ -10,6 +10,7 @@
 import { isTermWithPrefix, rangeEndSince, termRange } from '../../../buckets/bucket.ts'
 import { isSingleObjectError } from '../../common/errors.ts'
 import { PromiseCache } from '../../common/concurrency/promise-cache.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { limits } from '../../common/limits.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { IndexQuery, RiakKv } from '../../riak/riak-kv.ts'
@@ -36,6 +37,8 @@ export interface IndexPageQuery<T> {
   readonly clock: Clock
   readonly index: Index
   readonly prefix: string
+  /** Terms with these prefixes are included in order, as if they had `prefix`. */
+  readonly mergedPrefixes?: readonly string[]
   /** Start after this term. */
   readonly from?: string | undefined
   /** Stop after this term. */
@@ -115,20 +118,27 @@ export async function readIndexedObject<T>(
 }
 
 async function positionsAfter(
-  { riak, index, prefix, sinceMs, to }: IndexPageQuery<unknown>,
+  { riak, index, prefix, mergedPrefixes = [], sinceMs, to }: IndexPageQuery<unknown>,
   after: string | undefined,
   countMax: number,
 ): Promise<readonly IndexPosition[]> {
   if (to !== undefined && after !== undefined && after >= to) return []
-  const { entries } = await riak.queryIndex({
-    ...index,
-    ...termRange(prefix, after),
-    ...(to === undefined ? {} : { to }),
-    ...(sinceMs === undefined ? {} : { to: rangeEndSince(prefix, sinceMs) }),
-    returnTerms: true,
-    maxResults: countMax,
-  })
-  return entries.map(({ key, term = '' }) => ({ key, term }))
+  const range = termRange(prefix, after)
+  const end = sinceMs === undefined ? (to ?? range.to) : rangeEndSince(prefix, sinceMs)
+  const readRange = async (actual: string): Promise<readonly IndexPosition[]> => {
+    const { entries } = await riak.queryIndex({
+      ...index,
+      from: actual + range.from.slice(prefix.length),
+      to: actual + end.slice(prefix.length),
+      returnTerms: true,
+      maxResults: countMax,
+    })
+    return entries.map(({ key, term = '' }) => ({ key, term: prefix + term.slice(actual.length) }))
+  }
+  if (mergedPrefixes.length === 0) return readRange(prefix)
+  const ranges = await Promise.all([prefix, ...mergedPrefixes].map(readRange))
+  const merged = ranges.flat().sort((a, b) => compareText(a.term, b.term))
+  return merged.slice(0, countMax)
 }
 
 /** Counts are cached because every admin page shows them. */

@@ -25,23 +25,23 @@ export const toAuthorKey = (name: string): string => authorKey(name.toWellFormed
 export const getPublishedMs = (post: Pick<PostView, 'publishedAt'>): number =>
   Date.parse(post.publishedAt ?? '')
 
-/** Checks the filters for which a listing entry has the fields. */
+/** Checks the filters for which a listing entry or a row has the fields. Their index has selected the kind. */
 export function matchesEntry(
   query: ResolvedQuery,
-  post: Pick<PostView, 'tags' | 'author' | 'kind' | 'publishedAt'>,
+  post: Pick<PostView, 'tags' | 'author' | 'publishedAt'>,
 ): boolean {
-  const { tag, author, kind, fromMs, beforeMs } = query
+  const { tag, author, fromMs, beforeMs } = query
   return (
     (tag === undefined || tag.keys.some((key) => post.tags.includes(key))) &&
     (author === undefined || authorKeys(post.author).includes(toAuthorKey(author))) &&
-    (kind === undefined || post.kind === kind) &&
     (fromMs === undefined || getPublishedMs(post) >= fromMs) &&
     (beforeMs === undefined || getPublishedMs(post) < beforeMs)
   )
 }
 
 export function matchesPost(query: ResolvedQuery, post: PostView, nowMs: number): boolean {
-  const { status, slug, type, data, by, find = '' } = query
+  const { status, slug, kind, type, data, by, find = '' } = query
+  if (kind !== undefined && post.kind !== kind) return false
   if (!matchesEntry(query, post) || (type !== undefined && post.type !== type)) return false
   // Readers may be shown the custom fields of a crosspost's original instead of its own.
   if (data !== undefined && (post.carries !== undefined || data(post.data ?? {}) !== true))
