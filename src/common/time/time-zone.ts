@@ -72,6 +72,11 @@ export function localTimeToUtc(zone: string, localTime: string): string | undefi
   return new Date(wall - (isLater ? after : before)).toISOString()
 }
 
+/** The same in epoch ms, and NaN for an invalid time. Unknown zones fall back to UTC. */
+export function localTimeToMs(zone: string, localTime: string): number {
+  return Date.parse(localTimeToUtc(zone, localTime) ?? `${localTime}Z`)
+}
+
 /** The English abbreviation shown after a time: `UTC`, `GMT+9`, `EST`. */
 export function zoneAbbreviation(zone: string, ms: number): string {
   if (zone === 'UTC' || !isZone(zone) || Number.isNaN(ms)) return 'UTC'
@@ -93,8 +98,7 @@ export function monthBounds(
 ): { readonly fromMs: number; readonly untilMs: number } {
   const next = new Date(`${month}-01T00:00:00Z`)
   next.setUTCMonth(next.getUTCMonth() + 1)
-  const startOfDay = (day: string): number =>
-    Date.parse(localTimeToUtc(zone, `${day}T00:00:00`) ?? day)
+  const startOfDay = (day: string): number => localTimeToMs(zone, `${day}T00:00`)
   return { fromMs: startOfDay(`${month}-01`), untilMs: startOfDay(next.toISOString().slice(0, 10)) }
 }
 

@@ -42,7 +42,7 @@ export function getInputType({ type, format, enum: choices }: ContentTypeField):
   return ({ date: 'date', 'date-time': 'time', uri: 'address' } as const)[format]
 }
 
-const storedTime = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
+export const storedTime: RegExp = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
 
 /** @param zone - the time zone for displaying times. */
 export function formatFieldValue(value: DataValue, zone: string): string {
@@ -74,12 +74,14 @@ export function parseFieldValue(
  * @param contentType - if undefined, only the shape is validated. The same applies to fields that the type lacks, which
  *   may predate a schema change.
  * @param prefix - the prefix of field names in errors.
+ * @param zone - the time zone of days, and of times without an offset.
  */
 export function checkData(
   issues: Issues,
   input: unknown,
   contentType: ContentType | undefined,
   prefix = 'data',
+  zone?: string,
 ): PostData {
   const parsed = postDataSchema.safeParse(input)
   if (!parsed.success) {
@@ -97,7 +99,7 @@ export function checkData(
     const field = contentType?.schema.properties[name]
     return [
       name,
-      field === undefined ? value : checkValue(issues, `${prefix}.${name}`, value, field),
+      field === undefined ? value : checkValue(issues, `${prefix}.${name}`, value, field, zone),
     ] as const
   })
   return normaliseData(Object.fromEntries(checked))
@@ -108,6 +110,7 @@ function checkValue(
   name: string,
   value: DataValue,
   field: ContentTypeField,
+  zone: string | undefined,
 ): DataValue {
   const reject = (problem: string | Reason): DataValue => {
     issues.add(name, problem)
@@ -134,7 +137,7 @@ function checkValue(
   if (inputType === 'date') {
     return isDate(value) ? value : reject('must be a date such as 2026-11-23')
   }
-  return inputType === 'time' ? (issues.time(name, value) ?? value) : value
+  return inputType === 'time' ? (issues.time(name, value, zone) ?? value) : value
 }
 
 function checkNumber(
