@@ -820,7 +820,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'filter-undeclared-fields': {
     against: 'Confirming the value of a removed custom field with a filter',
     by: 'anonymous filters see only declared fields',
-    without: 'return { ...query, tag, order, sort, data: matches }',
+    without: 'return { ...resolved, sort, data: matches }',
     test: 'test/unit/web/http/api/undeclared-fields.test.ts',
   },
   'etag-of-public-fields': {
@@ -843,7 +843,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'template-undeclared-fields': {
     against: 'A template that prints a removed custom field',
     by: 'templates get only declared fields',
-    without: 'const data = post.data ?? {}',
+    without: 'const publicData = post.data ?? {}',
     test: 'test/unit/web/http/templates.test.ts',
   },
   'json-ld-undeclared-fields': {

@@ -12,7 +12,7 @@ import {
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
 import { reason, type Reason } from '../../../common/validation/faults.ts'
-import type { Issues } from '../../../common/validation/input-issues.ts'
+import { isLocalTime, parseTime, type Issues } from '../../../common/validation/input-issues.ts'
 import { toWellFormedJson } from '../../../common/encoding/json.ts'
 import { normaliseWebUrl, trimmedParts } from '../../../common/encoding/text.ts'
 import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
@@ -40,6 +40,28 @@ export function getInputType({ type, format, enum: choices }: ContentTypeField):
   if (choices !== undefined) return 'choice'
   if (format === undefined) return 'line'
   return ({ date: 'date', 'date-time': 'time', uri: 'address' } as const)[format]
+}
+
+/** Whether a stored value is of the field's current type. Choices and ranges do not affect its meaning, so they are not checked. */
+export function fitsField(field: ContentTypeField, value: DataValue): boolean {
+  const inputType = getInputType(field)
+  if (inputType === 'lines') return typeof value === 'object'
+  if (inputType === 'tick') return typeof value === 'boolean'
+  if (inputType === 'number') return typeof value === 'number'
+  if (typeof value !== 'string') return false
+  if (inputType === 'date') return isDate(value)
+  if (inputType === 'time') return parseTime(value) !== undefined && !isLocalTime(value)
+  return inputType !== 'address' || (/^https?:\/\//i.test(value) && URL.canParse(value))
+}
+
+/** For templates and structured data, whose readers interpret a value by its field's type. */
+export function omitUnfitting(data: PostData, contentType: ContentType | undefined): PostData {
+  const fields = new Map(Object.entries(contentType?.schema.properties ?? {}))
+  const fitting = Object.entries(data).filter(([name, value]) => {
+    const field = fields.get(name)
+    return field === undefined || fitsField(field, value)
+  })
+  return Object.fromEntries(fitting)
 }
 
 export const storedTime: RegExp = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/

@@ -11,6 +11,7 @@ import type {
   ContentTypeField,
   ContentTypeSchema,
 } from '../../../../buckets/sites/content-types.ts'
+import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
 
 /** Properties whose value is a nested object, with its type and the property that receives the field's text. */
 const nestedTypes: Readonly<Record<string, readonly [type: string, property: string]>> = {
@@ -46,16 +47,14 @@ const details: Readonly<Record<string, string>> = {
 }
 
 /** @returns undefined if the content type has no schema.org type. */
-export function contentTypeJsonLd(
-  { name: typeName, schema }: ContentType,
-  post: PostSubject,
-): object | undefined {
+export function contentTypeJsonLd(contentType: ContentType, post: PostSubject): object | undefined {
+  const { name: typeName, schema } = contentType
   const type = schema['x-schema-org']
   if (type === undefined) return undefined
   const { title, description, html, url, image, author } = post
   // defence: json-ld-undeclared-fields
   const data = pickPublicData(
-    { ...post, type: typeName },
+    { type: typeName, data: omitUnfitting(post.data, contentType) },
     { [typeName]: Object.keys(schema.properties) },
   )
   const publishedAt = post.publishedAt ?? undefined

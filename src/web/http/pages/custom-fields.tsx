@@ -14,7 +14,11 @@ import {
 } from '../../../../buckets/sites/content-types.ts'
 import { normaliseWebUrl } from '../../../common/encoding/text.ts'
 import type { PostView, SiteSettings } from '../../../store/blog/blog.ts'
-import { getInputType } from '../../../store/blog/input/custom-fields.ts'
+import {
+  fitsField,
+  getInputType,
+  type FieldInputType,
+} from '../../../store/blog/input/custom-fields.ts'
 import { localiseHtml } from '../rendering/localize-html.ts'
 import { renderPostMarkdown } from '../../../content/markdown/markdown.ts'
 import { removeHiddenParts } from '../../../content/syntax/hidden-parts.ts'
@@ -181,11 +185,18 @@ function ListFields(source: FieldSource): Child {
 /** The schema.org properties that are rendered as numbered lists. */
 const ordered: ReadonlySet<string> = new Set(['recipeInstructions', 'step'])
 
+/** A value that predates its field's type is shown as it was stored, and so is a date that is only a year or a month. */
+function chooseFormat({ field, value }: FieldValue): FieldInputType {
+  const inputType = fitsField(field, value) ? getInputType(field) : 'line'
+  return inputType === 'date' && !/-\d\d-/.test(String(value)) ? 'line' : inputType
+}
+
 /** The value as plain text, one for each entry of a list. */
-function formatValues({ field, value }: FieldValue): readonly string[] {
+function formatValues(fieldValue: FieldValue): readonly string[] {
+  const { value } = fieldValue
   if (typeof value === 'object') return value
   const text = String(value)
-  const inputType = getInputType(field)
+  const inputType = chooseFormat(fieldValue)
   const { messages, dates } = useLocale()
   if (inputType === 'tick') return [messages.post.yes]
   if (inputType === 'date') return [dates.calendarDate(text)]
@@ -194,7 +205,7 @@ function formatValues({ field, value }: FieldValue): readonly string[] {
 
 function Value(fieldValue: FieldValue): Child {
   const text = formatValues(fieldValue).join(useLocale().comma)
-  const inputType = getInputType(fieldValue.field)
+  const inputType = chooseFormat(fieldValue)
   if (inputType === 'address') {
     const url = normaliseWebUrl(text)
     return url === undefined ? text : <a href={url}>{url.replace(/^https?:\/\/|\/$/g, '')}</a>

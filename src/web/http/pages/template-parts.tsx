@@ -9,6 +9,7 @@ import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts
 import { addBasePath, addBasePathToHtml } from '../../../common/blog/base-path.ts'
 import { normaliseUrlOrPath } from '../../../common/encoding/text.ts'
 import { withPunctuation } from '../../../content/markdown/punctuation.ts'
+import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { LayoutData } from '../page-data/layout-data.ts'
 import { getPostLanguage } from '../page-data/related-posts.ts'
@@ -17,6 +18,7 @@ import type { RenderedPost } from '../rendering/rendered-posts.ts'
 import type { PartName } from '../themes/templates.ts'
 import { postPath } from '../urls/links.ts'
 import { findCoverUrl } from './covers.ts'
+import { findContentType } from './custom-fields.tsx'
 
 /** Sanitised HTML has no comments, so a post cannot forge the markers. */
 export function Part(props: { web: AppContext; name: PartName; children: Child }): Child {
@@ -39,7 +41,8 @@ export interface PostContent {
 function toTemplatePost(web: AppContext, layout: LayoutData, { post, rendered }: PostContent) {
   const { title, slug, summary, author, publishedAt, kind, tags, type = '' } = post
   // defence: template-undeclared-fields
-  const data = pickPublicData(post, web.blog.declaredFields())
+  const publicData = pickPublicData(post, web.blog.declaredFields())
+  const data = omitUnfitting(publicData, findContentType({ post, kinds: layout.settings.kinds }))
   const url = web.links.absolute(postPath(post))
   // Punctuation is converted only inside an article.
   const start = `<article class="post" lang="${getPostLanguage(post) ?? layout.settings.language}">`

@@ -288,3 +288,29 @@ test('the example renders valid pages, with its own layout for an event', async 
   )
   expect(errors).toEqual([])
 })
+
+test.each([
+  [{ type: 'boolean' }, 'no'],
+  [{ type: 'boolean' }, 0],
+  [{ type: 'number' }, 'many'],
+  [{ type: 'string', format: 'date-time' }, '2027-05-08'],
+  [{ type: 'string', format: 'date-time' }, 5],
+  [{ type: 'string', format: 'date' }, '2027-05-08T02:00:00.000Z'],
+  [{ type: 'string', format: 'date' }, 'Room 5'],
+  [{ type: 'string', format: 'uri' }, 'sold.out'],
+] as const)(
+  'a field of type %j shows the older value %j as stored, but not to templates or in structured data',
+  async (old, value) => {
+    const fields = { type: 'event', data: { old: value, town: 'Ely' } }
+    const { app, read, readJson } = await openBlog(printJson('post.data'), fields)
+    const properties = { old, town: { type: 'string' } } as const
+    const schema = { type: 'object', title: 'Event', 'x-schema-org': 'Event', properties } as const
+    const kinds = [{ name: 'event', schema }]
+    await app.blog.changeSettings({ kinds, timeZone: 'America/Los_Angeles' }, 'ann')
+    const page = await read()
+    expect(page).toContain(`<dd dir="auto">${value}</dd>`)
+    expect(await read('/feed.json')).toContain(`>${value}</dd>`)
+    expect(page).not.toContain('"old":')
+    expect(await readJson()).toEqual({ town: 'Ely' })
+  },
+)
