@@ -11,7 +11,10 @@ import type { MergedPost } from '../posts/merged-post.ts'
 import type { DataFilter, FieldSort } from './data-filter.ts'
 import type { TagFilter } from './tag-filter.ts'
 
-export interface ResolvedQuery extends Omit<PostQuery, 'tag' | 'data' | 'order' | 'from' | 'before'> {
+export interface ResolvedQuery extends Omit<
+  PostQuery,
+  'tag' | 'data' | 'order' | 'from' | 'before'
+> {
   readonly fromMs: number | undefined
   readonly beforeMs: number | undefined
   readonly order: DateOrder

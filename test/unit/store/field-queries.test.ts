@@ -53,3 +53,13 @@ test('an item with a conflict is sorted by the value that readers see', async ()
   const titles = data?.['price'] === 9 ? 'BCDA' : 'ABCD'
   expect(await list(a, { limit: 4 })).toEqual({ titles, total: 4 })
 })
+
+test('an item whose siblings differ in kind is listed once', async () => {
+  const { a, b, makeSiblings, first } = await openEvents()
+  await savePost(a, first, { kind: 'page' })
+  await savePost(b, first, { data: { price: -1, town: 'New' } })
+  await makeSiblings()
+  expect(await list(a)).toEqual({ titles: 'AB', total: 4 })
+  const { titles } = await list(a, { order: 'oldest', total: false, limit: 9 })
+  expect(Array.from(titles).sort().join('')).toBe('ABCD')
+})

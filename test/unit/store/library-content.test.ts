@@ -5,11 +5,13 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import type { ContentType, Post, PostChange, SiteStore } from '../../../src/index.ts'
 import { createStore } from '../../../src/library/create-store.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
 
 const beforeSearchStart = vi.fn<() => Promise<void>>()
+let blog: Blog
 let store: SiteStore
 let failingType: string | undefined
 
@@ -21,7 +23,7 @@ beforeEach(async () => {
       if (type === failingType) throw lost()
     },
   })
-  const blog = await blogOn(riak, { isSingleNode: true, clock })
+  blog = await blogOn(riak, { isSingleNode: true, clock })
   store = createStore(blog, {
     clock,
     log: recordingLog(),
@@ -55,6 +57,29 @@ test('updating with a search result keeps its other fields and later saves', asy
   const saved = await store.posts.update(result, { ...result, title: 'Ships' })
   expect(saved).toMatchObject({ ...fields, ...later, title: 'Ships' })
   await expect(store.posts.update(saved, { snippet: 'Text' } as never)).rejects.toThrow('snippet')
+})
+
+test('posts.list applies an order with a status, or rejects it', async () => {
+  for (const title of ['2092', '2093', '2091'])
+    await publish({ title, slug: title, publishedAt: `${title}-01-01T00:00:00Z` })
+  const { posts } = await store.posts.list({ status: 'scheduled', order: 'oldest' })
+  expect(posts.map(({ title }) => title)).toEqual(['2091', '2092', '2093'])
+  const lookup = await store.posts.list({ status: 'scheduled', slug: '2092', order: 'newest' })
+  expect(lookup.posts).toHaveLength(1)
+  for (const query of [
+    { status: 'scheduled', order: 'newest' },
+    { status: 'published', order: 'oldest' },
+    { status: 'draft', type: 'boat', order: 'data.masts' },
+  ] as const)
+    await expect(store.posts.list(query)).rejects.toThrow('order: cannot be applied with status')
+})
+
+test('a day in publishedAt, from and before starts in the time zone of the site', async () => {
+  await blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
+  const { id, publishedAt } = await publish({ publishedAt: '2020-05-08' })
+  expect(publishedAt).toBe('2020-05-07T15:00:00.000Z')
+  expect((await store.posts.list({ from: '2020-05-08' })).posts).toMatchObject([{ id }])
+  expect((await store.posts.list({ before: '2020-05-08' })).posts).toEqual([])
 })
 
 test('posts.list filters by custom fields, and returns a total on request', async () => {

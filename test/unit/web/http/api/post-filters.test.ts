@@ -53,10 +53,12 @@ describe('post filters', () => {
     ['kind=page&type=recipe', 'menu'],
     ['kind=page&tag=good-food', 'menu'],
     ['kind=page&from=2030-01-01', ''],
-    ['type=recipe', 'cake soup'],
-    ['type=recipe&order=oldest', 'soup cake'],
+    ['type=recipe', 'menu cake soup'],
+    ['type=recipe&kind=post', 'cake soup'],
+    ['type=recipe&order=oldest', 'soup cake menu'],
+    ['type=recipe&author=ana-lund&total=true', 'menu soup'],
     ['type=recipe&author=bo', 'cake'],
-    ['type=recipe&from=2020-01-02', 'cake'],
+    ['type=recipe&from=2020-01-02', 'menu cake'],
     ['type=recipe&before=2020-01-02&order=oldest', 'soup'],
     ['from=2020-01-02&before=2020-01-03', 'cake'],
     ['from=2020-01-03T01:00:00%2B01:00&before=2099-01-01', 'boats'],
@@ -115,6 +117,9 @@ describe('post filters', () => {
     ['before=2020-01-03T01:00:00+01:00', '%2B'],
     ['slug=', 'slug must have'],
     ['status=draft&tag=', 'tag must have'],
+    ['status=draft&by=', 'by must have'],
+    ['by=%20', 'by must have'],
+    ['status=draft&find=%20', 'find must not be empty'],
     ['slug=&order=date&tag=', 'slug must have'],
     ['pr=most', 'pr must be'],
     ['kind=page&cursor=zzz~1', 'zzz'],
@@ -133,6 +138,16 @@ describe('post filters', () => {
     expect((await site.list('slug=unlisted-page&view=summary')).posts).toMatchObject([
       { unlisted: true, url: 'https://blog.example/pages/unlisted-page' },
     ])
+  })
+})
+
+test('a filter with status finds a post behind 150 later ones on the first page', async () => {
+  const { publish, list } = await openQueryBlog()
+  await publish('ferry', { status: 'draft', tags: ['sea'] })
+  for (let n = 0; n < 150; n++) await publish(`note-${n}`, { status: 'draft' })
+  expect(await list('status=draft&tag=sea')).toMatchObject({
+    posts: [{ slug: 'ferry' }],
+    next: null,
   })
 })
 

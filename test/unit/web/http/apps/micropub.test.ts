@@ -1,6 +1,6 @@
 /** The numbers in titles refer to the server tests of micropub.rocks. */
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 import { limits } from '../../../../../src/common/limits.ts'
 import type { Blog, PostView } from '../../../../../src/store/blog/blog.ts'
@@ -372,4 +372,12 @@ test('a draft that an app publishes takes the slug of a deleted post, and keeps 
   await send({ action: 'update', url, replace: { 'post-status': ['published'] } })
   await send({ action: 'update', url, replace: { content: ['Second'] } })
   expect(await stored(deleted)).toMatchObject({ slug: 'slipway', body: 'Second', conflicts: [] })
+})
+
+test('a Micropub date without a time starts in the time zone of the site', async () => {
+  await blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
+  onTestFinished(async () => void (await blog.changeSettings({ timeZone: 'UTC' }, 'ann')))
+  await page('/')
+  const url = await app.create('h=entry&content=Dawn&published=2020-05-08')
+  expect((await stored(url)).publishedAt).toBe('2020-05-07T15:00:00.000Z')
 })
