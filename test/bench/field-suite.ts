@@ -19,12 +19,16 @@ const unfiltered = '/api/posts?type=event'
 /** Half of the items match. */
 const range = `${unfiltered}&data.starts[gte]=2027-01-01&order=data.starts&total=true`
 
-/** Both bypass the response cache with `Prefer`. With `no-cache`, each query also reloads the type's index rows. */
-const repeated = { prefer: 'handling=strict' }
+/** With `no-cache`, each query also reloads the type's index rows. */
 const benchmarks = [
-  ['api.range.repeated', repeated],
-  ['api.range.first', { ...repeated, 'cache-control': 'no-cache' }],
+  ['api.range.repeated', {}],
+  ['api.range.first', { 'cache-control': 'no-cache' }],
 ] as const
+
+let boundMs = Date.parse('3000-01-01')
+/** A new date bound in each request bypasses the response cache, but not the cached rows. */
+const listUncachedPaths = (path: string): string[] =>
+  Array.from({ length: 20_000 }, () => `${path}&before=${new Date(boundMs++).toISOString()}`)
 
 async function addEvents(url: string, token: string, count: number): Promise<void> {
   const send = async (method: string, path: string, json: object): Promise<void> => {
@@ -62,14 +66,14 @@ export const fieldSuite: Suite = {
     context.logProgress(`api.range: adding ${count} items`)
     await addEvents(url, token, count)
     const round = (path: string, headers: Record<string, string>) => (seconds: number) =>
-      load.call('round', { url, paths: [path], headers, connections: 1, seconds })
+      load.call('round', { url, paths: listUncachedPaths(path), headers, connections: 1, seconds })
     for (const [name, headers] of benchmarks.filter(([each]) => context.wants(each))) {
       await measureWithBaseline(context, {
         name: `${name}@${count}`,
         unit: 'requests/s',
         pid,
         program: round(range, headers),
-        floor: round(unfiltered, repeated),
+        floor: round(unfiltered, {}),
       })
     }
   },

@@ -12,7 +12,7 @@ import {
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
 import { reason, type Reason } from '../../../common/validation/faults.ts'
-import type { Issues } from '../../../common/validation/input-issues.ts'
+import { isLocalTime, parseTime, type Issues } from '../../../common/validation/input-issues.ts'
 import { toWellFormedJson } from '../../../common/encoding/json.ts'
 import { normaliseWebUrl, trimmedParts } from '../../../common/encoding/text.ts'
 import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
@@ -42,7 +42,29 @@ export function getInputType({ type, format, enum: choices }: ContentTypeField):
   return ({ date: 'date', 'date-time': 'time', uri: 'address' } as const)[format]
 }
 
-const storedTime = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
+/** Whether a stored value is of the field's current type. Choices and ranges do not affect its meaning, so they are not checked. */
+export function fitsField(field: ContentTypeField, value: DataValue): boolean {
+  const inputType = getInputType(field)
+  if (inputType === 'lines') return typeof value === 'object'
+  if (inputType === 'tick') return typeof value === 'boolean'
+  if (inputType === 'number') return typeof value === 'number'
+  if (typeof value !== 'string') return false
+  if (inputType === 'date') return isDate(value)
+  if (inputType === 'time') return parseTime(value) !== undefined && !isLocalTime(value)
+  return inputType !== 'address' || (/^https?:\/\//i.test(value) && URL.canParse(value))
+}
+
+/** For templates and structured data, whose readers interpret a value by its field's type. */
+export function omitUnfitting(data: PostData, contentType: ContentType | undefined): PostData {
+  const fields = new Map(Object.entries(contentType?.schema.properties ?? {}))
+  const fitting = Object.entries(data).filter(([name, value]) => {
+    const field = fields.get(name)
+    return field === undefined || fitsField(field, value)
+  })
+  return Object.fromEntries(fitting)
+}
+
+export const storedTime: RegExp = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
 
 /** @param zone - the time zone for displaying times. */
 export function formatFieldValue(value: DataValue, zone: string): string {
@@ -74,12 +96,14 @@ export function parseFieldValue(
  * @param contentType - if undefined, only the shape is validated. The same applies to fields that the type lacks, which
  *   may predate a schema change.
  * @param prefix - the prefix of field names in errors.
+ * @param zone - the time zone of days, and of times without an offset.
  */
 export function checkData(
   issues: Issues,
   input: unknown,
   contentType: ContentType | undefined,
   prefix = 'data',
+  zone?: string,
 ): PostData {
   const parsed = postDataSchema.safeParse(input)
   if (!parsed.success) {
@@ -97,7 +121,7 @@ export function checkData(
     const field = contentType?.schema.properties[name]
     return [
       name,
-      field === undefined ? value : checkValue(issues, `${prefix}.${name}`, value, field),
+      field === undefined ? value : checkValue(issues, `${prefix}.${name}`, value, field, zone),
     ] as const
   })
   return normaliseData(Object.fromEntries(checked))
@@ -108,6 +132,7 @@ function checkValue(
   name: string,
   value: DataValue,
   field: ContentTypeField,
+  zone: string | undefined,
 ): DataValue {
   const reject = (problem: string | Reason): DataValue => {
     issues.add(name, problem)
@@ -134,7 +159,7 @@ function checkValue(
   if (inputType === 'date') {
     return isDate(value) ? value : reject('must be a date such as 2026-11-23')
   }
-  return inputType === 'time' ? (issues.time(name, value) ?? value) : value
+  return inputType === 'time' ? (issues.time(name, value, zone) ?? value) : value
 }
 
 function checkNumber(
