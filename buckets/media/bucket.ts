@@ -133,7 +133,7 @@ function dropReplacedNames(value: MediaValue, other: MediaValue): MediaValue {
   return value
 }
 
-/** An API token is no uploader, but 0.6.0 recorded only the first name. */
+/** The users who uploaded the file. For a file of 0.6.0, it is the first uploader's name, which may be a token's. */
 export function listUploaders({ uploaders, added }: MediaValue): readonly string[] {
   return uploaders ?? (added === undefined ? [] : [added.by])
 }

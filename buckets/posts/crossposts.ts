@@ -36,7 +36,7 @@ export function withOriginal<T extends CopiedFields>(post: T, carries: Crosspost
   return { ...others, ...texts, ...normaliseTags(tags), carries } as T
 }
 
-/** Of two concurrent observations of an original, one that hides the crosspost wins, and otherwise the later. */
+/** Merges two concurrent records of the original's state. One that hides the crosspost wins, and otherwise the later one. */
 export function mergeCarries(
   base: Crosspost | undefined,
   earlier: Crosspost,

@@ -2,14 +2,17 @@
 
 import { z } from 'zod'
 
-import { blogUrlSchema, metricsTokenSchema } from '../assembly/startup/environment.ts'
+import {
+  blogUrlSchema,
+  metricsTokenSchema,
+  secretCharsMin,
+} from '../assembly/startup/environment.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import { createApp as createBlogApp } from '../web/http/app.tsx'
 import { parseArgument } from './arguments.ts'
 import type { StorePorts } from './ports.ts'
 import type { App, AppOptions } from './store.ts'
 
-const secretCharsMin = 32
 const secretAdvice = `${secretCharsMin} or more random characters that all servers share; generate them with: openssl rand -hex 32`
 
 const optionsSchema = z.object(

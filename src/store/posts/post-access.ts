@@ -31,7 +31,7 @@ export function withPreviewVersion(post: PostView, value: PostValue): PostView {
 }
 
 /**
- * Whether a save ends the post's preview links for good: it deletes or publishes the post, or reverses either. The links
+ * Whether a save ends the post's preview links permanently: it deletes or publishes the post, or reverses either. The links
  * of an unlisted post redirect to it, so they end only when it is no longer public.
  */
 export function endsPreviews(

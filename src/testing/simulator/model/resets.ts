@@ -1,4 +1,4 @@
-/** The writes that stop tokens or preview links for good. Nothing reverses them, but new ones can be issued. */
+/** The writes that stop tokens or preview links permanently. Nothing reverses them, but new ones can be issued. */
 
 import type { CausalClock } from '../world/causality.ts'
 import type { Write } from './history.ts'

@@ -1,4 +1,4 @@
-/** The API tokens and preview links that one user of `accounts` has issued, which an access reset stops for good. */
+/** The API tokens and preview links that one user of `accounts` has issued, which an access reset stops permanently. */
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'

@@ -134,7 +134,7 @@ describe('tokens, their descendants, preview links and invitations', () => {
   test.each<[string, Change]>([
     ['closed', ({ owner }) => people(owner, { do: 'close', name: 'bob' })],
     ['demoted', ({ blog }) => blog.authors.setRole('bob', 'editor', 'owner')],
-  ])('stop for good when the account is %s', async (change, end) => {
+  ])('stop permanently when the account is %s', async (change, end) => {
     const site = await setUp()
     const { authors } = site.blog
     await end(site)
