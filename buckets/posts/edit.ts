@@ -1,9 +1,12 @@
 /** Applies a save request to its base version. */
 
-import { restoreHiddenData } from './fields/declared-fields.ts'
-import { mapOptionalFields } from './fields/optional-fields.ts'
-import { normaliseText, normaliseFields } from './fields/post-fields.ts'
-import { pickSystemFields, type PostFields, type EditableFields } from './fields/post-fields.ts'
+import {
+  editableFieldNames,
+  normaliseFields,
+  normaliseText,
+  type EditableFields,
+  type PostFields,
+} from './fields/post-fields.ts'
 import { isEdited, isRetracted, isTaggedBy, tagRetractions } from './retractions.ts'
 import { hashRequest } from './retries.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
@@ -23,9 +26,9 @@ export function applyEdit(
   { author, savedAtMs, request = '' }: Pick<Revision, 'author' | 'savedAtMs' | 'request'>,
   repeatsUnpublish = true,
 ): RevisionContent & { readonly isChanged: boolean; readonly request: string } {
-  const { input, mode, resolves, retracts } = edit
+  const { input, dataKeys, resolves, retracts } = edit
   const before = withoutMetadata(base.fields)
-  const after = nextFields(before, withHiddenData(before, edit), mode, savedAtMs)
+  const after = nextFields(before, edit, savedAtMs)
   const resolved = new Set(resolves)
   const conflicts = base.conflicts.filter(({ id }) => !resolved.has(id))
   const isChanged = !isEqualFields(after, before) || conflicts.length < base.conflicts.length
@@ -34,7 +37,7 @@ export function applyEdit(
   // The same new content on the same base is a retry, and must produce the same revision. A retraction without an edit
   // may be identical to an earlier one that has since been reversed, so only its nonce identifies it.
   const tagSeed = isEdited(before, after)
-    ? [author, edit.base, { ...input, body: normaliseText(input.body ?? '') }]
+    ? [author, edit.base, { ...input, body: normaliseText(input.body ?? '') }, ...(dataKeys ?? [])]
     : edit.nonce
   const { isUnconfirmed } = base.fields
   const wasUnpublished = base.fields.wasUnpublished ?? isRetracted(base.fields, 'unpublished')
@@ -58,59 +61,46 @@ export function applyEdit(
   }
 }
 
-/** What happens to an editable field that a PUT omits. System fields are always kept. */
-const whenAbsent: Readonly<Record<keyof EditableFields, 'kept' | 'reset'>> = {
-  title: 'reset',
-  body: 'reset',
-  summary: 'reset',
-  tags: 'reset',
-  status: 'reset',
-  kind: 'reset',
-  type: 'reset',
-  data: 'reset',
-  slug: 'kept',
-  aliases: 'kept',
-  relations: 'kept',
-  author: 'kept',
-  publishedAt: 'kept',
-  tagNames: 'kept',
-  // A client that is unaware of a field must not clear it, reopen comments or list an unlisted post.
-  ...mapOptionalFields(() => 'kept'),
+/** The values that a request with the mode `replace` gives to the fields that it omits. */
+export const resetFields: Edit['input'] = {
+  title: '',
+  body: '',
+  summary: '',
+  tags: [],
+  status: 'draft',
+  kind: 'post',
+  type: '',
+  data: {},
 }
+
+const withResets = ({ input, mode }: Edit): Edit['input'] =>
+  mode === 'replace' ? { ...resetFields, ...input } : input
 
 /** The editable fields that a request sets or resets. */
-export function listEditedFields({ input, mode }: Edit): readonly (keyof EditableFields)[] {
-  const isSet = (name: keyof EditableFields): boolean =>
-    name in input || (mode === 'replace' && whenAbsent[name] === 'reset')
-  const names = Object.keys(whenAbsent) as (keyof EditableFields)[]
+export function listEditedFields(edit: Edit): readonly (keyof EditableFields)[] {
+  const input = withResets(edit)
   // Removing the type also removes the custom fields.
-  return names.filter((name) => isSet(name) || (name === 'data' && input.type === ''))
+  return editableFieldNames.filter(
+    (name) => name in input || (name === 'data' && input.type === ''),
+  )
 }
 
-function withHiddenData(base: PostFields, edit: Edit): Edit['input'] {
-  const { input, mode, keepsUndeclared } = edit
-  const type = input.type ?? (mode === 'change' ? base.type : undefined)
-  if (keepsUndeclared === undefined || type !== base.type) return input
-  if (!listEditedFields(edit).includes('data')) return input
-  // defence: undeclared-values-survive
-  return { ...input, data: restoreHiddenData(base, input.data, keepsUndeclared) }
-}
-
-function nextFields(
+/** Sets the fields of `input`, and keeps all others. See `Edit.dataKeys`. */
+export function applyInput(
   base: PostFields,
-  input: Partial<PostFields>,
-  mode: Edit['mode'],
-  nowMs: number,
+  input: Edit['input'],
+  dataKeys: Edit['dataKeys'],
 ): PostFields {
+  const fields = normaliseFields(input, base)
+  if (dataKeys === undefined || fields.type !== base.type) return fields
+  const replaced = new Set(dataKeys)
+  const kept = Object.entries(base.data ?? {}).filter(([name]) => !replaced.has(name))
+  return normaliseFields({ data: { ...Object.fromEntries(kept), ...input.data } }, fields)
+}
+
+function nextFields(base: PostFields, edit: Edit, nowMs: number): PostFields {
   const { slug } = base
-  const isPreserved = ([name]: [string, unknown]): boolean =>
-    whenAbsent[name as keyof EditableFields] === 'kept'
-  const preserved = {
-    ...Object.fromEntries(Object.entries(base).filter(isPreserved)),
-    ...pickSystemFields(base),
-  }
-  const fields =
-    mode === 'change' ? normaliseFields(input, base) : normaliseFields({ ...preserved, ...input })
+  const fields = applyInput(base, withResets(edit), edit.dataKeys)
   const dated = withPublication({ ...fields, slug: fields.slug === '' ? slug : fields.slug }, nowMs)
   // Deleting a crosspost is final, because no content is lost.
   const isWithdrawn = dated.carries !== undefined && dated.status === 'deleted'

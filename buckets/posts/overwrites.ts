@@ -41,9 +41,9 @@ type OverwriteRule = (pending: Revision, field: keyof EditableFields) => boolean
 export function createNamedBaseRule(
   base: RevisionContent & Pick<Revision, 'clock'>,
   edit: Edit,
+  isPatch: boolean,
 ): OverwriteRule {
-  const isUndo =
-    edit.mode === 'change' && !applyEdit(base, edit, { author: '', savedAtMs: 0 }).isChanged
+  const isUndo = isPatch && !applyEdit(base, edit, { author: '', savedAtMs: 0 }).isChanged
   return ({ clock, fields }, field) =>
     clock <= base.clock && (isUndo || isAddition(base.fields, fields, field))
 }
@@ -76,7 +76,7 @@ export function listOverwrites(
     .filter((field) => !retractedFields.has(field) || field === 'publishedAt')
     .map((field) => {
       const ids = pending
-        .filter((save) => setsField(save, field) && isOverwritten(save.revision, field))
+        .filter((save) => setsField(save, field, edit) && isOverwritten(save.revision, field))
         .map(({ revision }) => revision.id)
         .filter((id) => !earlier.some(({ overwrites }) => overwrites?.[field]?.includes(id)))
       return [field, ids] as const
@@ -85,10 +85,18 @@ export function listOverwrites(
   return entries.length === 0 ? undefined : Object.fromEntries(entries)
 }
 
-function setsField({ revision, deferred }: PendingSave, field: keyof EditableFields): boolean {
+/** Whether a pending save sets something that `later` sets in this field. */
+function setsField(
+  { revision, deferred }: PendingSave,
+  field: keyof EditableFields,
+  later: Edit,
+): boolean {
   if (deferred?.fields.deferred === undefined) return true
+  const edit = deferred.fields.deferred
+  const laterKeys = field === 'data' && later.dataKeys && new Set(later.dataKeys)
+  const isDisjoint = laterKeys && edit.dataKeys?.every((name) => !laterKeys.has(name))
   return (
-    listEditedFields(deferred.fields.deferred).includes(field) ||
+    (listEditedFields(edit).includes(field) && isDisjoint !== true) ||
     !isSameJson(revision.fields[field], deferred.fields[field])
   )
 }

@@ -26,7 +26,7 @@ import {
   storedContentTypesSchema,
   type StoredContentType,
 } from './content-types.ts'
-import { themeSettingsSchema, type ThemeSettings } from './theme.ts'
+import { mergeThemes, themeRegisterSchema, type ThemeRegister } from './theme-register.ts'
 
 export interface SiteLink {
   readonly name: string
@@ -73,7 +73,7 @@ export interface SiteValue {
   readonly webmentions?: Register<'on' | 'off'>
   readonly views?: Register<'on' | 'off'>
   /** The theme. */
-  readonly look?: Register<ThemeSettings>
+  readonly look?: ThemeRegister
   /** Custom content types, merged independently by name. */
   readonly kinds?: readonly StoredContentType[]
   /** Redirects from the former URLs of imported and renamed tags, and of feeds (`feed-redirects.ts`). Sorted. */
@@ -87,7 +87,7 @@ const linkSchema: z.ZodType<SiteLink> = z.looseObject({ name: z.string(), url: z
 
 const links = registerSchema<readonly SiteLink[]>(z.array(linkSchema))
 
-/** Settings that are replaced as a whole. */
+/** Settings that are stored in one register each. */
 export type StoredSetting = Exclude<
   keyof SiteValue,
   'schema' | 'isPartial' | 'kinds' | 'tagAddresses' | 'commentOrigins'
@@ -109,7 +109,7 @@ const settings = {
   commentDays: z.exactOptional(retractableSetting<number | null>(z.int().nullable())),
   webmentions: z.exactOptional(retractableSetting<'on' | 'off'>(z.enum(['on', 'off']))),
   views: z.exactOptional(retractableSetting<'on' | 'off'>(z.enum(['on', 'off']))),
-  look: z.exactOptional(registerSchema<ThemeSettings>(themeSettingsSchema)),
+  look: z.exactOptional(themeRegisterSchema),
 } satisfies Record<StoredSetting, unknown>
 
 export const storedSettings: readonly StoredSetting[] = Object.keys(settings) as StoredSetting[]
@@ -171,6 +171,7 @@ export const mergeSites: Merge<SiteValue> = struct<SiteValue>({
   schema: same,
   isPartial: partialIfBoth,
   ...settingRules,
+  look: optional(mergeThemes),
   kinds: keyed('name', mergeContentType),
   commentOrigins: mergeOrigins,
   tagAddresses: keyed(

@@ -41,9 +41,14 @@ export interface ThemeSettings {
   readonly css?: string
 }
 
+/** An RFC 7396 merge patch: null removes a key. */
+export type ThemePatch = {
+  readonly [Name in keyof ThemeSettings]?: Required<ThemeSettings>[Name] | null
+}
+
 function defineTheme(
   object: <T extends z.ZodRawShape>(shape: T) => z.ZodObject<z.util.Writeable<T>>,
-): z.ZodType<ThemeSettings> {
+) {
   return object({
     preset: z.string().exactOptional(),
     accent: z.string().exactOptional(),
@@ -72,6 +77,15 @@ function defineTheme(
 export const themeSettingsSchema: z.ZodType<ThemeSettings> = defineTheme(z.looseObject)
 /** Removes the names that this version does not know. */
 export const knownThemeSchema: z.ZodType<ThemeSettings> = defineTheme(z.object)
+
+export const themePatchSchema: z.ZodType<ThemePatch> = z.looseObject(
+  Object.fromEntries(
+    Object.entries(defineTheme(z.looseObject).shape).map(([name, schema]) => [
+      name,
+      schema.unwrap().nullable().exactOptional(),
+    ]),
+  ),
+)
 
 export const presetNames = ['quiet', 'magazine', 'workshop', 'poster', 'letter'] as const
 export const fontNames = ['book', 'modern', 'typewriter'] as const

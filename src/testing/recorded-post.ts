@@ -58,8 +58,8 @@ export class RecordedPost {
 
   /** @param everything - covers all requests so far, any of which an unknown base may include. */
   addSave(label: string, input: PostInput, options: SaveOptions, everything: CausalClock): Write {
-    const { ifMatch, mode, isForm = false, resolves = [] } = options
-    const key = JSON.stringify([ifMatch, mode, input, resolves])
+    const { ifMatch, mode, isForm = false, resolves = [], dataKeys } = options
+    const key = JSON.stringify([ifMatch, mode, input, resolves, dataKeys])
     const retried = ifMatch === '*' ? undefined : this.#saves.get(key)
     if (retried !== undefined) return retried
 
@@ -69,17 +69,17 @@ export class RecordedPost {
     const holdsInBase = (aspect: Aspect): boolean =>
       bases.length > 0 &&
       bases.every((base) => listAspects(base?.post ?? {}, hidden, true).includes(aspect))
-    this.#allowRetractions(label, listAspects(input, isPut ? hidden : visible, false))
+    this.#allowRetractions(label, listAspects(input, visible, false))
     const write = this.history.add(label, {
       ...(ifMatch !== '*' && { base: this.history.withBases(clock) }),
       // A PUT or a form states every field, so only a changed value is certainly a retraction.
       retracts: listAspects(input, visible, false).filter(
         (aspect) => !(isPut || isForm) || holdsInBase(aspect),
       ),
-      restores: listAspects(input, isPut ? visible : hidden, true),
+      restores: listAspects(input, hidden, true),
     })
     this.#saves.set(key, write)
-    if (input.body !== undefined || isPut || resolves.length > 0) {
+    if (input.body !== undefined || resolves.length > 0) {
       this.#bodies.push({ write, words: countWords(input.body ?? '') })
     }
     return write

@@ -244,7 +244,7 @@ function writingTests(getFixture: () => BlogFixture): void {
       etag,
     )
     expect(replaced.status).toBe(200)
-    expect(await read(two)).toMatchObject({ title: 'Live', body: 'Third.', tags: [] })
+    expect(await read(two)).toMatchObject({ title: 'Live', body: 'Third.', tags: ['live'] })
     const any = { 'if-match': '*' }
     expect((await getFixture().send(two, 'DELETE', path, {}, any)).status).toBe(200)
     await until('both servers return 410', eventuallyMs, async () => {

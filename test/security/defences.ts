@@ -832,7 +832,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'undeclared-values-survive': {
     against: 'Deleting hidden custom fields by sending back an anonymous response',
     by: 'a save with only declared fields keeps the others',
-    without: 'return input',
+    without: 'return undefined',
     test: 'test/unit/web/http/api/undeclared-fields.test.ts',
   },
   'no-stale-removed-fields': {

@@ -3,7 +3,7 @@
  * and a type that was never declared hides none. Pure.
  */
 
-import type { PostData, PostFields } from './post-fields.ts'
+import type { PostFields } from './post-fields.ts'
 
 /** The field names of each content type that has ever been declared. */
 export type DeclaredFields = Readonly<Record<string, readonly string[]>>
@@ -34,15 +34,4 @@ export function pickPublicData<Value>(
   return Object.fromEntries(
     Object.entries(data).filter(([name]) => isPublicField(declared, type, name)),
   )
-}
-
-/** Adds the hidden values of `base` to data that was written without knowing them. */
-export function restoreHiddenData(
-  base: Typed,
-  data: PostData | undefined,
-  declared: DeclaredFields,
-): PostData {
-  const hidden = new Set(listHiddenFields(base, declared))
-  const kept = Object.entries(base.data ?? {}).filter(([name]) => hidden.has(name))
-  return { ...Object.fromEntries(kept), ...data }
 }

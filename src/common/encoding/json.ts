@@ -15,6 +15,12 @@ export function isJsonObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
+/** The values that an RFC 7396 merge patch sets. */
+export function withoutNulls<T extends object>(patch: T): { [K in keyof T]: Exclude<T[K], null> } {
+  const entries = Object.entries(patch).filter(([, value]) => value !== null)
+  return Object.fromEntries(entries) as { [K in keyof T]: Exclude<T[K], null> }
+}
+
 /** Returns undefined for invalid JSON. */
 export function tryParseJson(text: string): unknown {
   try {

@@ -20,12 +20,13 @@ export async function findOverwrites(
   post: MergedPost,
   base: View | undefined,
   edit: Edit,
-  { by, ifMatch, isForm }: SaveOptions,
+  { by, ifMatch, isForm, mode }: SaveOptions,
 ): Promise<Revision['overwrites']> {
   if (!post.view.isPending && post.view.waiting === undefined) return undefined
   // A form resends every field, and a provisional base already shows a pending save.
   const isEligible = base !== undefined && base.provisional === undefined && isForm !== true
-  const rule = ifMatch === '*' ? () => true : isEligible && createNamedBaseRule(base, edit)
+  const rule =
+    ifMatch === '*' ? () => true : isEligible && createNamedBaseRule(base, edit, mode === 'change')
   if (rule === false) return undefined
   const own = await listOwnSaves(history, post, edit, by)
   return listOverwrites(buildRevisionGraph(post.value, post.bases), edit, own, rule)

@@ -31,8 +31,9 @@ export function identifyRequest(
     mode,
     ifMatch,
     resolves = [],
+    dataKeys,
     idempotencyKey,
-    submitted = { input, resolves },
+    submitted = { input, resolves, dataKeys },
   }: SaveOptions,
 ): Pick<Edit, 'nonce'> & RequestIdentity {
   const base = ifMatch === '*' && idempotencyKey !== undefined ? ifMatch : parents
@@ -83,5 +84,6 @@ export function chooseRequest(
   if (!reversesRetraction(base.fields, fields)) return { request: next, edit }
   const input = pickNewRetractions(base.fields, fields)
   if (Object.keys(input).length === 0) return { request: last, edit }
-  return { request: next, edit: { ...edit, input, mode: 'change', resolves: [], retracts: [] } }
+  const { dataKeys: _unapplied, ...others } = edit
+  return { request: next, edit: { ...others, input, resolves: [], retracts: [] } }
 }

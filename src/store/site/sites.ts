@@ -16,6 +16,7 @@ import {
   listAllowedOrigins,
   type StoredOrigin,
 } from '../../../buckets/sites/comment-origins.ts'
+import { limitToKeys } from '../../../buckets/sites/theme-register.ts'
 import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import {
@@ -183,11 +184,15 @@ export function openSite(
   const change = async (
     requested: SettingsChange,
     by: string,
-    { isGuess = false, seenOrigins, seen: displayedVersion, ...tuning }: SettingsOptions,
+    { isGuess = false, seenOrigins, lookKeys, seen: displayedVersion, ...tuning }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
     const wanted = isGuess ? onlyUnset(requested, last) : requested
+    const replacedKeys = Object.entries(before.look).filter(
+      ([key]) => lookKeys?.includes(key) ?? true,
+    )
+    const replaced = { ...before, look: Object.fromEntries(replacedKeys) }
     const mustWrite = (name: StoredSetting): boolean =>
       !isKnown() ||
       found?.value?.[name]?.clock !== last[name]?.clock ||
@@ -195,7 +200,7 @@ export function openSite(
       (name === 'timeZone' && last.timeZone === undefined) ||
       // An unreachable replica may hold a different value.
       !cluster.isSettled() ||
-      canonicalJson(wanted[name]) !== canonicalJson(before[name])
+      canonicalJson(wanted[name]) !== canonicalJson(replaced[name])
     // An inferred value must lose to any stored value that is currently unreachable.
     const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
     const { commentOrigins } = wanted
@@ -203,7 +208,10 @@ export function openSite(
     if (commentOrigins && !seenOrigins && !isKnown()) throw unsettled('the settings object')
     const origins =
       commentOrigins && planOriginWrites(commentOrigins, seenOrigins, last.commentOrigins, write)
-    const delta = { ...buildDelta(wanted, mustWrite, last, write), ...buildOriginsField(origins) }
+    const delta = {
+      ...buildDelta(wanted, mustWrite, last, write, lookKeys),
+      ...buildOriginsField(origins),
+    }
     assertRetractionsSeen(last, delta, displayedVersion)
     return registerCount(delta) > 0 || hasWriteQuorum(tuning) ? store(delta, found, tuning) : before
   }
@@ -403,13 +411,16 @@ function buildDelta(
   mustWrite: (name: StoredSetting) => boolean,
   value: SiteValue,
   write: Write,
+  lookKeys: SettingsOptions['lookKeys'],
 ): SiteValue {
   const names = namesIn(wanted).filter(mustWrite)
   const kinds = changedContentTypes(wanted.kinds ?? [], value.kinds ?? [], write)
-  const registers = names.map((name) => {
+  const registers = names.flatMap((name): [StoredSetting, Setting][] => {
     const clock = nextClock(write.nowMs, [value[name]?.clock ?? 0])
     const register = { value: wanted[name], clock, by: write.by }
-    return [name, supersede(name, value[name], register, write.nonce)] as const
+    if (name === 'look' && lookKeys)
+      return lookKeys.length === 0 ? [] : [[name, limitToKeys(register, lookKeys)]]
+    return [[name, supersede(name, value[name], register, write.nonce)]]
   })
   return {
     schema: 1,

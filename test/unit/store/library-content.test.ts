@@ -352,10 +352,18 @@ describe('contentTypes', () => {
     expect((await store.contentTypes.list()).contentTypes).toEqual([{ ...book, name: 'event' }])
   })
 
-  test('makes posts.create validate the fields of the type, but not apply x-kind', async () => {
+  test('makes posts.create validate the fields of the type, and apply x-kind', async () => {
     await store.contentTypes.set(event)
     await expect(publish({ type: 'event', data: { starts: 'soon' } })).rejects.toThrow('starts')
-    expect(await publish({ type: 'event' })).toMatchObject({ kind: 'post' })
+    expect(await publish({ type: 'event' })).toMatchObject({ kind: 'page' })
+    expect(await publish({ type: 'event', kind: 'post' })).toMatchObject({ kind: 'post' })
+  })
+
+  test('posts.update merges custom fields, unless it gets a complete post', async () => {
+    const post = await publish({ type: 'note', data: { a: 1, b: 2, c: 3 } })
+    const merged = await store.posts.update(post, { data: { a: 4, b: null } })
+    expect(merged.data).toEqual({ a: 4, c: 3 })
+    expect((await store.posts.update(merged, { ...merged, data: { a: 5 } })).data).toEqual({ a: 5 })
   })
 
   test.each(

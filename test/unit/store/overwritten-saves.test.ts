@@ -2,6 +2,9 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 
+import { applyEdit } from '../../../buckets/posts/edit.ts'
+import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
+import { withoutMetadata, type Edit } from '../../../buckets/posts/schema.ts'
 import type { PostInput, SaveOptions } from '../../../src/store/blog/blog.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { blogOn } from '../../support/open-blog.ts'
@@ -11,10 +14,13 @@ import { createPost, savePost, useHiddenVersions } from '../../support/save-post
 const body = 'One.\n\nTwo.\n\nThree.'
 const withNumber = (text: string) => `${text}\n\nCall 555 0100.`
 
-async function failOver(fault: 'one node down' | 'a partition' | 'no replica' = 'one node down') {
+async function failOver(
+  fault: 'one node down' | 'a partition' | 'no replica' = 'one node down',
+  input: PostInput = {},
+) {
   const sides = await partitionedBlogs()
   const { a } = sides
-  const post = await createPost(a, { body })
+  const post = await createPost(a, { body, ...input })
   if (fault !== 'no replica') await sides.heal()
   const b = await blogOn(sides.b.store, { isSingleNode: false })
   sides.b.store.setHealth(2, 3)
@@ -58,6 +64,15 @@ describe.each(['one node down', 'a partition', 'no replica'] as const)(
       expect(await heal()).toMatchObject({ body: pending.body, summary: 'Kept' })
     })
 
+    test('keeps the pending change of another custom field', async () => {
+      const item = { type: 'note', data: { a: 1, b: 1, c: 1 } }
+      const { b, unreadable, overwrite, heal } = await failOver(fault, item)
+      await savePost(b, unreadable, { data: { a: 2 } }, { dataKeys: ['a', 'b'] })
+      await overwrite({ data: { d: 3 } }, { dataKeys: ['d'] })
+      const { data, conflicts } = await heal()
+      expect([data, conflicts]).toEqual([{ a: 2, c: 1, d: 3 }, []])
+    })
+
     test('overwrites several pending saves', async () => {
       const { b, unreadable, overwrite, heal } = await failOver(fault)
       await savePost(b, unreadable, { body: withNumber(body) })
@@ -67,6 +82,44 @@ describe.each(['one node down', 'a partition', 'no replica'] as const)(
     })
   },
 )
+
+test.each(['before', 'after'])(
+  'custom fields can be changed on a pending response without a type, %s its replay',
+  async (when) => {
+    const item = { type: 'note', data: { a: 1, b: 1, c: 1 } }
+    const { a, b, unreadable, heal } = await failOver('no replica', item)
+    const pending = await savePost(b, unreadable, { data: { a: 2 } }, { dataKeys: ['a'] })
+    if (when === 'after') await heal()
+    await savePost(
+      when === 'after' ? a : b,
+      pending,
+      { title: 'New', data: { d: 3 } },
+      { dataKeys: ['b', 'd'] },
+    )
+    const { data, conflicts } = await heal()
+    expect([data, conflicts]).toEqual([{ a: 2, c: 1, d: 3 }, []])
+  },
+)
+
+test('a pending PUT of 0.6.0 still resets the fields that it omits', () => {
+  const fields = {
+    ...defaultFields,
+    status: 'published',
+    slug: 'a',
+    type: 'note',
+    data: { a: 1 },
+  } as const
+  const edit: Edit = {
+    base: [],
+    input: { title: 'B' },
+    mode: 'replace',
+    resolves: [],
+    retracts: [],
+    nonce: '',
+  }
+  const saved = applyEdit({ fields, conflicts: [] }, edit, { author: 'ana', savedAtMs: 0 })
+  expect(withoutMetadata(saved.fields)).toEqual({ ...defaultFields, title: 'B', slug: 'a' })
+})
 
 describe('a save that overwrites a pending one', () => {
   test('keeps only the pending changes as conflicts, from which they can be restored', async () => {
@@ -95,11 +148,11 @@ describe('a save that overwrites a pending one', () => {
     expect(await heal()).toMatchObject({ body, conflicts: [{ field: 'body' }] })
   })
 
-  test('resets the fields that a PUT omits', async () => {
+  test('keeps the fields that a PUT omits', async () => {
     const { b, unreadable, overwrite, heal } = await failOver()
     await savePost(b, unreadable, { summary: 'Call 555 0100.' })
     await overwrite({ title: 'Post', body, status: 'published' }, { mode: 'replace' })
-    expect(await heal()).toMatchObject({ summary: '', language: 'de' })
+    expect(await heal()).toMatchObject({ summary: 'Call 555 0100.', language: 'de' })
   })
 
   test('merges with concurrent and later edits of the same field', async () => {

@@ -92,7 +92,7 @@ describe('creating a post', () => {
 })
 
 describe('saving and reading posts', () => {
-  test('PUT resets omitted fields except slug, aliases, byline and date, whereas PATCH keeps them', async () => {
+  test('PUT and PATCH keep omitted fields', async () => {
     const blog = await blogOn(memoryRiak())
     const post = await createPost(blog, {
       title: 'A',
@@ -110,10 +110,10 @@ describe('saving and reading posts', () => {
     expect(put?.post).toMatchObject({
       title: 'New',
       slug: 'kept',
-      body: '',
-      summary: '',
-      tags: [],
-      status: 'draft',
+      body: 'b',
+      summary: 's',
+      tags: ['t'],
+      status: 'published',
       author: 'Ann Author',
       publishedAt: '2015-03-04T05:06:07.000Z',
       aliases: ['old.html'],

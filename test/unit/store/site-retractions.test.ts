@@ -7,6 +7,7 @@ import { largerJson } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { mergeSites, siteSchema, type SiteValue } from '../../../buckets/sites/bucket.ts'
 import { buildOriginsField } from '../../../buckets/sites/comment-origins.ts'
+import { limitToKeys } from '../../../buckets/sites/theme-register.ts'
 import type { Blog, SettingsChange } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -131,4 +132,43 @@ describe('settings with retractions', () => {
     { requiredKeys: ['schema'] },
   )
   mergeLaws(mergeSites, values)
+})
+
+describe('the theme', () => {
+  const patch =
+    (key: 'css' | 'icon', value: string): Write =>
+    (blog) =>
+      blog.changeSettings({ look: { [key]: value } }, 'ann', { lookKeys: [key] })
+  const look = { preset: 'poster', icon: '/icon.png' }
+
+  test.each([
+    ['another key', set({ look }), patch('css', 'p{}'), { preset: 'poster', css: 'p{}' }],
+    ['the whole theme', set({ look }), set({ look: { icon: '/b.png' } }), { icon: '/b.png' }],
+  ])('merges the removal of a key with a later write of %s', async (_, setUp, later, merged) => {
+    const blog = await diverge('settings', setUp, patch('icon', ''), later)
+    expect((await blog.settings()).look).toEqual(merged)
+  })
+
+  test('keeps the keys that a server could not read', async () => {
+    const blog = await diverge('settings', set(), set({ look }), patch('css', 'p{}'))
+    expect((await blog.settings()).look).toEqual({ ...look, css: 'p{}' })
+  })
+
+  const text = fc.constantFrom('a', 'b')
+  const write = fc
+    .record({
+      value: fc.record({ css: text, icon: text }, { requiredKeys: [], noNullPrototype: true }),
+      clock: fc.integer({ min: 1, max: 4 }),
+      by: text,
+      isWhole: fc.boolean(),
+      removed: fc.constantFrom('css', 'icon'),
+    })
+    .map(({ isWhole, removed, ...register }): SiteValue => {
+      const keys = [removed, ...Object.keys(register.value)]
+      return { schema: 1, look: isWhole ? register : limitToKeys(register, keys) }
+    })
+  mergeLaws(
+    mergeSites,
+    fc.array(write, { minLength: 1, maxLength: 3 }).map((writes) => writes.reduce(mergeSites)),
+  )
 })

@@ -9,6 +9,7 @@ import { administrator, defineWorkload, siteTitle, type Workload } from './workl
 
 const weights = {
   changeTagline: 2,
+  changeImage: 2,
   closeComments: 1,
   openComments: 2,
   allowOrigin: 2,
@@ -27,6 +28,7 @@ const settingsSchema = z.object({
   tagline: z.string(),
   comments: z.string(),
   commentOrigins: z.array(z.string()),
+  look: z.record(z.string(), z.unknown()),
 })
 const uploadSchema = z.object({ url: z.string() })
 const acknowledged = (writes: ReadonlyMap<string, Write>): string[] =>
@@ -44,6 +46,7 @@ export const site: Workload = defineWorkload(
       blog.changeSettings({ commentOrigins: [origin.name] }, administrator),
     )
     const taglines = new Map<string, Write>()
+    const images = ['icon', 'card'].map((key) => ({ key, writes: new Map<string, Write>() }))
     const redirects = new Map<string, Write>()
     /** By URL. */
     const uploads = new Map<string, string>()
@@ -70,6 +73,10 @@ export const site: Workload = defineWorkload(
       operations: {
         changeTagline: (actor) =>
           changeSettings(actor, actor.track(taglines), { tagline: actor.word }),
+        changeImage(actor) {
+          const { key, writes } = actor.choose.one(images)
+          return changeSettings(actor, actor.track(writes), { look: { [key]: `/${actor.word}` } })
+        },
         closeComments: switchComments(false),
         openComments: switchComments(true),
         // The form has seen no write, so it can reverse no retraction.
@@ -135,7 +142,7 @@ export const site: Workload = defineWorkload(
         const { report } = observer
         const response = await observer.get('/api/settings')
         observer.requireSameEverywhere('settings', 'the site', response.text)
-        const { title, tagline, comments, commentOrigins } = response.parse(settingsSchema)
+        const { title, tagline, comments, commentOrigins, look } = response.parse(settingsSchema)
         const hasTagline = acknowledged(taglines).length === 0 || taglines.has(tagline)
         report.require(
           title === siteTitle && hasTagline,
@@ -143,6 +150,14 @@ export const site: Workload = defineWorkload(
           'settings do not revert',
           `The settings reverted to the title "${title}" and the tagline "${tagline}".`,
         )
+        for (const { key, writes } of images) {
+          report.require(
+            acknowledged(writes).length === 0 || writes.has(String(look[key]).slice(1)),
+            'durability',
+            'a change of the theme keeps its other keys',
+            `The theme has lost its ${key}.`,
+          )
+        }
         report.requireAspect(
           { name: 'the site', history: settings },
           'site accepts comments',

@@ -2,15 +2,11 @@
 
 import { hashId } from '../../../../buckets/canonical-json.ts'
 import { customFieldName } from '../../../../buckets/posts/field-parts.ts'
-import {
-  isPublicField,
-  listHiddenFields,
-  pickPublicData,
-  type DeclaredFields,
-} from '../../../../buckets/posts/fields/declared-fields.ts'
+import { isPublicField, pickPublicData } from '../../../../buckets/posts/fields/declared-fields.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
-import type { PostInput, PostView } from '../../../store/blog/blog.ts'
+import type { PostView } from '../../../store/blog/blog.ts'
 import { loadDeclaredFields } from '../../../store/blog/declared-fields.ts'
+import type { PostPatch } from '../../../store/blog/input/post-patch.ts'
 import type { AppContext } from '../context/app-context.ts'
 
 /** @throws StoreError if a post has a type and the settings are unknown. */
@@ -45,22 +41,22 @@ export function toPublicTag(stored: PostView, shown: PostView): string {
 
 /**
  * A `data` with only declared fields may have been read without a token, so it says nothing about the others.
- * The save decides which type applies, because the post may be unreadable now.
  *
- * @returns `SaveOptions.keepsUndeclared`.
+ * @returns `SaveOptions.dataKeys` for a request that replaces `data`.
  */
-export async function selectTypesToKeep(
+export async function listReplacedKeys(
   { blog }: AppContext,
-  { type, data }: PostInput,
-): Promise<DeclaredFields | undefined> {
-  if (type === '' || (type ?? data) === undefined) return undefined
+  id: string,
+  { type: sent, data }: PostPatch,
+): Promise<readonly string[] | undefined> {
+  if (!data || sent === '') return undefined
+  const type = sent ?? (await blog.posts.read(id, { seen: [] }).catch(ignoreStoreError))?.type ?? ''
   // Another server may have hidden a field more recently than this one has read the settings.
   await blog.settings().catch(ignoreStoreError)
   const declared = blog.declaredFields() ?? {}
-  const matching = Object.entries(declared).filter(
-    ([name]) =>
-      name === (type ?? name) &&
-      listHiddenFields({ type: name, data: data ?? {} }, declared).length === 0,
-  )
-  return matching.length === 0 ? undefined : Object.fromEntries(matching)
+  const mayBePublic =
+    Object.hasOwn(declared, type) &&
+    Object.keys(data).every((name) => isPublicField(declared, type, name))
+  // defence: undeclared-values-survive
+  return mayBePublic ? declared[type] : undefined
 }

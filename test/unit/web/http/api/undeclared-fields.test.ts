@@ -78,6 +78,7 @@ describe.each([
     const post = await site.read()
     const etag = (await site.get()).headers.get('etag') ?? ''
     expect(await site.save('PUT', post, etag)).toEqual(data)
+    expect(await site.save('PATCH', post, etag)).toEqual(data)
     expect(await site.save('PATCH', { data: post.data }, post.revision)).toEqual(data)
     expect((await site.read()).revision).toBe(post.revision)
   })
@@ -104,14 +105,17 @@ describe.each([
   })
 })
 
-test('a save replaces undeclared values only if it names one or changes the type', async () => {
+test('a whole post replaces undeclared values only if it names one or changes the type', async () => {
   const site = await openEvent()
   await declare(site, 'place')
-  expect(await site.save('PATCH', { data: { place: 'Pier' } })).toEqual({ ...data, place: 'Pier' })
-  expect(await site.save('PATCH', { data: { phone: '1' } })).toEqual({ phone: '1' })
-  expect(await site.save('PATCH', { data: { phone: '' } })).toEqual({})
-  await site.save('PATCH', { data })
-  expect(await site.save('PATCH', { type: 'other', data: { a: 1 } })).toEqual({ a: 1 })
+  const post = await site.read()
+  const save = (change: object, method = 'PUT') => site.save(method, { ...post, ...change })
+  expect(await save({ data: { place: 'Pier' } })).toEqual({ ...data, place: 'Pier' })
+  expect(await save({ data: {}, type: undefined })).toEqual({ ...data, place: undefined })
+  expect(await save({ data: { phone: data.phone } })).toEqual({ phone: data.phone })
+  expect(await save({ data: { phone: null } }, 'PATCH')).toEqual({})
+  await site.edit(site.id, { data })
+  expect(await save({ type: 'other', data: { a: 1 } })).toEqual({ a: 1 })
 })
 
 test('a save that waits for its base keeps undeclared values too', async () => {
@@ -123,9 +127,9 @@ test('a save that waits for its base keeps undeclared values too', async () => {
   const other = await openQueryBlog(site)
   other.hooks.get = (next, { type }) => (type === 'revisions' ? Promise.reject(outage) : next())
   const response = await other.request(`/api/posts/${site.id}`, {
-    method: 'PATCH',
+    method: 'PUT',
     headers: { ...other.auth, 'content-type': 'application/json', 'if-match': revision },
-    body: JSON.stringify({ data: { place: 'Pier' } }),
+    body: JSON.stringify({ title: 'picnic', body: '', data: { place: 'Pier' } }),
   })
   expect(response.headers.get('ringpost-merge')).toBe('pending')
   await site.edit(site.id, { summary: 'Replays the save.' })
