@@ -16,6 +16,7 @@ import {
   listAllowedOrigins,
   type StoredOrigin,
 } from '../../../buckets/sites/comment-origins.ts'
+import { limitToKeys } from '../../../buckets/sites/theme-register.ts'
 import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import {
@@ -29,6 +30,7 @@ import {
   type StoredContentType,
 } from '../../../buckets/sites/content-types.ts'
 import { isSameData } from '../../common/encoding/json.ts'
+import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import { systemActors } from '../../common/blog/reserved-names.ts'
 import { defaultSiteName } from '../../common/blog/site-names.ts'
@@ -45,7 +47,7 @@ import type {
 } from '../blog/blog.ts'
 import { planOriginWrites } from './comment-origins.ts'
 import { assertRetractionsSeen, toSettingsVersion } from './settings-version.ts'
-import { checkSettings } from './site-input.ts'
+import { checkSettings, rejectNewThemeKeys } from './site-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
@@ -183,11 +185,15 @@ export function openSite(
   const change = async (
     requested: SettingsChange,
     by: string,
-    { isGuess = false, seenOrigins, seen: displayedVersion, ...tuning }: SettingsOptions,
+    { isGuess = false, seenOrigins, lookKeys, seen: displayedVersion, ...tuning }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
     const wanted = isGuess ? onlyUnset(requested, last) : requested
+    const replacedKeys = Object.entries(before.look).filter(
+      ([key]) => lookKeys?.includes(key) ?? true,
+    )
+    const replaced = { ...before, look: Object.fromEntries(replacedKeys) }
     const mustWrite = (name: StoredSetting): boolean =>
       !isKnown() ||
       found?.value?.[name]?.clock !== last[name]?.clock ||
@@ -195,7 +201,7 @@ export function openSite(
       (name === 'timeZone' && last.timeZone === undefined) ||
       // An unreachable replica may hold a different value.
       !cluster.isSettled() ||
-      canonicalJson(wanted[name]) !== canonicalJson(before[name])
+      canonicalJson(wanted[name]) !== canonicalJson(replaced[name])
     // An inferred value must lose to any stored value that is currently unreachable.
     const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
     const { commentOrigins } = wanted
@@ -203,7 +209,10 @@ export function openSite(
     if (commentOrigins && !seenOrigins && !isKnown()) throw unsettled('the settings object')
     const origins =
       commentOrigins && planOriginWrites(commentOrigins, seenOrigins, last.commentOrigins, write)
-    const delta = { ...buildDelta(wanted, mustWrite, last, write), ...buildOriginsField(origins) }
+    const delta = {
+      ...buildDelta(wanted, mustWrite, last, write, lookKeys),
+      ...buildOriginsField(origins),
+    }
     assertRetractionsSeen(last, delta, displayedVersion)
     return registerCount(delta) > 0 || hasWriteQuorum(tuning) ? store(delta, found, tuning) : before
   }
@@ -238,6 +247,10 @@ export function openSite(
       await objects.mergeInto(sites, settingsKey, { schema: 1 })
     },
     async changeSettings(wanted, by, options = {}) {
+      if (wanted.look) {
+        const stored = await read().catch(ignoreStoreError)
+        rejectNewThemeKeys(wanted.look, options.lookKeys ?? [], stored?.look ?? {})
+      }
       const checked = checkSettings(wanted, clock.nowMs())
       return queue.run(`${sites.type}/${settingsKey}`, () => change(checked, by, options))
     },
@@ -403,13 +416,16 @@ function buildDelta(
   mustWrite: (name: StoredSetting) => boolean,
   value: SiteValue,
   write: Write,
+  lookKeys: SettingsOptions['lookKeys'],
 ): SiteValue {
   const names = namesIn(wanted).filter(mustWrite)
   const kinds = changedContentTypes(wanted.kinds ?? [], value.kinds ?? [], write)
-  const registers = names.map((name) => {
+  const registers = names.flatMap((name): [StoredSetting, Setting][] => {
     const clock = nextClock(write.nowMs, [value[name]?.clock ?? 0])
     const register = { value: wanted[name], clock, by: write.by }
-    return [name, supersede(name, value[name], register, write.nonce)] as const
+    if (name === 'look' && lookKeys)
+      return lookKeys.length === 0 ? [] : [[name, limitToKeys(register, lookKeys)]]
+    return [[name, supersede(name, value[name], register, write.nonce)]]
   })
   return {
     schema: 1,

@@ -60,6 +60,23 @@ test('passing a post back as it was read changes nothing', async () => {
   expect(await store.posts.update(post, post)).toEqual(post)
 })
 
+test('a revision that is passed back is restored', async () => {
+  const edited = await store.posts.update(post, { title: 'Ships' })
+  const revision = await store.posts.revision(post.id, post.revision)
+  expect(await store.posts.update(edited, revision!)).toMatchObject({ id: post.id, title: 'Boats' })
+})
+
+test.each([
+  [{ published_at: '2090-01-01' }, 'published_at: is unknown; did you mean publishedAt?'],
+  [{ isPublic: false }, 'isPublic: is read-only'],
+  [{ relations: [{ type: 'cites', to: 'tag:x', note: 'x' }] }, 'relations.0.note: is unknown'],
+])('a write with %j is rejected', async (sent, message) => {
+  const fields = { title: 'New', ...sent }
+  await expect(store.posts.create(fields)).rejects.toThrow(message)
+  await expect(store.posts.update(post, fields)).rejects.toThrow(message)
+  expect(await store.posts.get(post.id)).toEqual(post)
+})
+
 test('a stale draft that is passed back whole does not unpublish the post', async () => {
   const draft = await store.posts.create({ title: 'Trains' })
   await store.posts.update(draft, { status: 'published' })

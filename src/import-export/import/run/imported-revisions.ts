@@ -2,14 +2,13 @@
 
 import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
 import { systemActors } from '../../../common/blog/reserved-names.ts'
-import type { Posts, PostView, RevisionSummary, SaveResult } from '../../../store/blog/blog.ts'
+import type { Posts, PostView, SaveResult } from '../../../store/blog/blog.ts'
+import { listRevisions } from '../../../store/blog/list-revisions.ts'
 
 export interface Imported {
   readonly revisionId: string
   readonly fields: PostFields
 }
-
-const revisionPageSize = 100
 
 /**
  * Finds the newest imported revision, skipping later edits by authors.
@@ -36,17 +35,4 @@ export function adoptPublication(
   const publishedAt = last.fields.publishedAt ?? post.publishedAt
   const options = { ifMatch: [last.revisionId], mode: 'change', by: systemActors.importer } as const
   return posts.save(post.id, { status: 'published', publishedAt }, options)
-}
-
-/** Yields a post's revisions, newest first. */
-export async function* listRevisions(posts: Posts, id: string): AsyncGenerator<RevisionSummary> {
-  let cursor: string | null = ''
-  while (cursor !== null) {
-    const page: Awaited<ReturnType<Posts['revisions']>> = await posts.revisions(id, {
-      limit: revisionPageSize,
-      cursor: cursor || undefined,
-    })
-    yield* page?.revisions ?? []
-    cursor = page?.next ?? null
-  }
 }

@@ -121,3 +121,16 @@ test.each([
   expect(await send('PATCH', '/settings', json)).toMatchObject(rejection(field, advice))
   expect(await send('GET', '/settings')).toEqual(before)
 })
+
+test('an unknown key that look has already can be sent back or removed, but not changed', async () => {
+  const { app, send } = await openApp()
+  const look = { name: 'Mine', blocks: [{ id: 'tags', note: 'Keep' }] }
+  const json = JSON.stringify({ schema: 1, look: { value: look, clock: 1, by: 'ann' } })
+  await app.blog.backups.restore({ type: 'sites', key: 'settings', json })
+  const patch = (change: object) => send('PATCH', '/settings', { look: change })
+  const moved = { ...look, blocks: [{ id: 'about' }, ...look.blocks] }
+  expect(await patch(moved)).toMatchObject({ look: moved })
+  expect(await patch({ name: 'Yours' })).toMatchObject(rejection('look.name'))
+  expect(await patch({ acent: null })).toMatchObject(rejection('look.acent'))
+  expect(await patch({ name: null })).not.toHaveProperty('look.name')
+})
