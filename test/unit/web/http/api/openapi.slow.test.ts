@@ -428,6 +428,7 @@ test('each resource can be sent back as it was read, which changes nothing', asy
     changePost: ['readPost', { params, headers }, copies],
     keepDraft: ['readDraft', { params }, [version]],
     decideComment: ['readComment', ofComment, [await read('readComment', ofComment)]],
+    renameTag: ['listTags', { params: { tag: 'sea' } }, [{ tag: 'sea', name: 'Sea', count: 1 }]],
     changeSettings: ['readSettings', {}, [await read('readSettings')]],
   }
   const updates = [...api.operations].filter(([, { method }]) => /PUT|PATCH/.test(method))

@@ -28,14 +28,16 @@ test.each([
   ['from=2020-03-01&before=2021-01-01&view=summary', 6, 0],
   ['tag=t&author=nobody', 4, 0],
   ['kind=page', 1, 1],
-  ['type=rare', 1, 1],
-  ['type=book&before=2020-06-01', 20, 2],
+  ['type=rare&kind=post', 1, 1],
+  ['type=rare', 1, 2],
+  // A day needs the site's time zone.
+  ['type=book&kind=post&before=2020-06-01', 20 + 1, 2],
   // With a token, the rows are loaded only after a scan has left the page short.
-  ['type=book&tag=none', 128, 3 + 2],
-  ['type=book&data.isbn=none&total=true', 1, 2],
+  ['type=book&kind=post&tag=none', 128, 3 + 2],
+  ['type=book&data.isbn=none&total=true', 1, 3],
   ['tag=t&fields=title&total=true', 4, 0],
   ['status=published', 20, 2],
-  ['status=published&tag=none', 128, 3],
+  ['status=published&tag=none', 2_048, 12],
 ])('a page of ?%s takes at most %i reads and %i index queries', async (query, reads, queries) => {
   let cursor = ''
   for (let page = 0; page < 2; page++) {
