@@ -74,3 +74,66 @@ test.each([
 ])('the choices for %s are the whole sides', (_, base, earlier, later) => {
   expect(mergeChoices({ base, earlier, later })).toEqual({ earlier, later })
 })
+
+/** `{base|earlier|later}` collides, and `[old|new]` is an edit by one side. */
+test.each([
+  'The ferry leaves[| from the north pier] at 9. A ticket costs {$30|$35|$40}.',
+  'We open at [8|7]. A ticket costs {$30|$35|$40}.',
+  'We sail to [Oslo|Bergen]. It costs {$30|$35|$40}.',
+  'We sail to {Oslo|Rome|Bern}. It costs [$30|$35].',
+  'A ticket costs {30|35|40} euros. [12|8] seats are left.',
+  'It costs {5|6|7}. We open at [six|ten].',
+  'It costs {5|6|7}.[ We open at six.|]',
+  'It costs {5|6|7}.[| We open at six.]',
+  '[We open at 8. |]A ticket costs {$30|$35|$40}.',
+  'A ticket costs {$30|$35|$40}.[| 12 seats are left.]',
+  '[Soup is served all day. |]{12|8|9} seats are left.',
+  '- Take plan [B|C]. It costs {5|6|7}. Ask for [Ann|Bob]. She knows.',
+  '> We open at [8|7].\n> A ticket for the ferry costs {$30|$35|$40}.',
+])('either choice keeps the edit of a neighbouring sentence in "%s"', (pattern) => {
+  const write = (disputed: number, isEdited: boolean): string =>
+    pattern
+      .replace(/\{(.*?)\}/g, (_, all: string) => all.split('|')[disputed]!)
+      .replace(/\[(.*?)\|(.*?)\]/g, isEdited ? '$2' : '$1')
+  for (const editor of sides) {
+    const versions = {
+      base: write(0, false),
+      earlier: write(1, editor === 'earlier'),
+      later: write(2, editor === 'later'),
+    }
+    expect(mergeChoices(versions)).toEqual({ earlier: write(1, true), later: write(2, true) })
+  }
+})
+
+test.each([
+  ['Wir fahren am 3. März ab.', 'Wir fahren am 4. April ab.', 'Wir fahren am 5. März ab.'],
+  ['Wir fahren am 3. März ab.', 'Wir fahren am Montag.', 'Wir fahren am 5. März ab.'],
+  ['Wir fahren am 3. 5. 2026.', 'Wir fahren am 4. 6. 2026.', 'Wir fahren am 7. 5. 2026.'],
+  ['We sail on Jan. 5 at noon.', 'We sail on Feb. 6 at noon.', 'We sail on Jan. 7 at noon.'],
+  ['Please ask Dr. Smith.', 'Please ask Ann.', 'Please ask Prof. Smith.'],
+])('a choice does not assemble a date or name from "%s" and "%s"', (base, earlier, later) => {
+  expect(mergeChoices({ base, earlier, later })).toEqual({ earlier, later })
+})
+
+test('a choice does not cut a sentence at an abbreviation that another sentence repeats', () => {
+  const choices = mergeChoices({
+    base: 'Call Dr. Lee on deck 5. Please ask Dr. Smith about cabins. 12 seats are left.',
+    earlier: 'Call Dr. Lee on deck 6. Please ask Dr. Smith about cabins. 12 seats are left.',
+    later: 'Call Dr. Lee on deck 7. 12 seats are left.',
+  })
+  expect(choices.earlier).toMatch(/deck 6\.( Please ask Dr\. Smith about cabins\.)? 12 seats/)
+})
+
+test('a choice keeps the clean merge of a sentence with an abbreviation', () => {
+  const write = (adverb: string, name: string, price: number): string =>
+    `For a cabin on the night ferry, please ask Dr. ${name} very ${adverb}. It costs ${price} euros.`
+  const versions = {
+    base: write('soon', 'Smith', 5),
+    earlier: write('soon', 'Jones', 6),
+    later: write('politely', 'Smith', 7),
+  }
+  expect(mergeChoices(versions)).toEqual({
+    earlier: write('politely', 'Jones', 6),
+    later: write('politely', 'Jones', 7),
+  })
+})
