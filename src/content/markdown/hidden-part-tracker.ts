@@ -4,6 +4,7 @@ import { Tokenizer, type MarkedExtension } from 'marked'
 
 import { findHiddenHtml, removeHiddenHtml } from '../syntax/hidden-html.ts'
 import { normaliseLabel } from '../syntax/hidden-parts.ts'
+import { keepImages, unwrapNoscript } from '../syntax/lazy-images.ts'
 
 /** The label of `[label]`, `[label][]` or `[text][label]`. */
 const lastLabel = /\[((?:\\.|[^[\]\\])+)\](?:\[\])?$/s
@@ -50,7 +51,14 @@ export class HiddenPartTracker {
     // defence: hidden-elements
     const parts = findHiddenHtml(html)
     this.#hasHiddenHtml ||= parts.length > 0
-    return removeHiddenHtml(html, parts)
+    if (parts.length === 0) return html
+    // Of a `<noscript>`, only the images that it does not hide itself are public.
+    const visible = removeHiddenHtml(html, parts, ({ start, contentStart, contentEnd }) =>
+      /^<noscript/i.test(html.slice(start, contentStart))
+        ? keepImages(removeHiddenHtml(html.slice(contentStart, contentEnd)))
+        : '',
+    )
+    return unwrapNoscript(visible)
   }
 
   /** The tags of a component are dropped, except that a hidden one hides its children. */

@@ -8,7 +8,7 @@ import { applyEdits, type Edit } from './fences.ts'
 import { blocks, createProseTagTest, nonTextTags } from './html-elements.ts'
 import { replacementTags, voidNames } from './html-elements.ts'
 
-type Attributes = Readonly<Record<string, string>>
+export type Attributes = Readonly<Record<string, string>>
 
 const hidingStyle = /(?:^|;)\s{0,99}(?:display\s*:\s*none|visibility\s*:\s*hidden)\b/i
 
@@ -129,7 +129,7 @@ function readTokens(html: string): readonly Token[] {
 }
 
 /** The first of two attributes with the same name applies. */
-function parseAttributes(text: string): Attributes {
+export function parseAttributes(text: string): Attributes {
   const entries = Array.from(text.matchAll(attribute), ([, name = '', double, single, bare]) => [
     name.toLowerCase(),
     unescapeHtml(double ?? single ?? bare ?? ''),
@@ -210,15 +210,20 @@ export function findHiddenHtml(
 /**
  * Removes hidden parts from rendered HTML. Dropped elements keep their tags, so that the sanitiser reports them. The
  * result is not safe yet.
+ *
+ * @param keep - returns what remains of a dropped element's content.
  */
 export function removeHiddenHtml(
   html: string,
   parts: readonly HiddenHtml[] = findHiddenHtml(html),
+  keep?: (part: HiddenHtml) => string,
 ): string {
   if (parts.length === 0) return html
   // The separator keeps the neighbours from joining into a tag.
-  const edits = parts.map(({ kind, start, end, contentStart, contentEnd }): Edit =>
-    kind === 'dropped' ? [contentStart, contentEnd, ''] : [start, end, separator],
+  const edits = parts.map((part): Edit =>
+    part.kind === 'dropped'
+      ? [part.contentStart, part.contentEnd, keep?.(part) ?? '']
+      : [part.start, part.end, separator],
   )
   return applyEdits(html, edits).replace(/<p>(?:<!-- -->\s*)+<\/p>\n?/g, '')
 }

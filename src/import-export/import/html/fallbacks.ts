@@ -5,15 +5,19 @@
  *     <img class="emoji" alt="😀" src="…/1f600.svg">       ──▶  😀
  */
 
-import { replaceEnclosed } from '../../../content/syntax/fences.ts'
+import { unwrapNoscript } from '../../../content/syntax/lazy-images.ts'
 
 /** @param html - HTML, or masked Markdown (`literals.ts`). */
 export function applyFallbacks(html: string): string {
   const withEmoji = /emoji|smil/i.test(html)
     ? html.replace(/<img\b[^<>]{1,4000}>/gi, (tag) => emojiFromImage(tag) ?? tag)
     : html
-  return /<noscript/i.test(withEmoji) ? withoutNoscript(withEmoji) : withEmoji
+  return unwrapNoscript(withEmoji, isLink)
 }
+
+/** Such a fallback leads to what the script would have shown, such as a poll. */
+const isLink = (content: string): boolean =>
+  /<a\s/i.test(content) && !/javascript|<(?:img|iframe|video|audio|embed)/i.test(content)
 
 const readAttribute = (tag: string, name: string): string => {
   const [, double, single] =
@@ -38,35 +42,3 @@ function emojiFromImage(tag: string): string | undefined {
   const chars = codes?.split(/[-_]/).map((code) => String.fromCodePoint(Number.parseInt(code, 16)))
   return chars?.join('') ?? (alt === '' ? undefined : alt)
 }
-
-const mediaTag = /<(?:img|iframe|video|audio|source|embed)\b[^<>]{1,4000}>/gi
-
-/** Drops fallbacks that duplicate a lazy-loaded image or contain only a tracking pixel. */
-function withoutNoscript(html: string): string {
-  const replaced = (replace: (inner: string) => string): string =>
-    replaceEnclosed(html, /<noscript\b[^<>]{0,400}>/gi, '</noscript>', replace)
-  const outside = new Set(
-    (replaced(() => '').match(mediaTag) ?? []).flatMap((tag) =>
-      Array.from(tag.matchAll(/=\s*["']([^"']*)/g), ([, value = '']) => value)
-        .flatMap((value) => value.split(/,?\s+/))
-        .map(baseFileName),
-    ),
-  )
-  return replaced((inner) => {
-    const media = (inner.match(mediaTag) ?? []).filter((tag) => !isTrackingPixel(tag))
-    const isNew = media.some((tag) => !outside.has(baseFileName(readAttribute(tag, 'src'))))
-    const isLink = media.length === 0 && /<a\s/i.test(inner) && !/javascript|<img/i.test(inner)
-    return isNew || isLink ? inner : ''
-  })
-}
-
-/** `https://a.example/sea-300x200.jpg?w=9` → `sea.jpg`, so that different sizes of an image compare equal. */
-const baseFileName = (url: string): string =>
-  url
-    .replace(/[?#].*$/, '')
-    .replace(/^.*\//, '')
-    .replace(/-\d+x\d+(?=\.\w+$)/, '')
-
-const isTrackingPixel = (tag: string): boolean =>
-  /display:\s*none/.test(tag) ||
-  ['width', 'height'].some((side) => /^[01]$/.test(readAttribute(tag, side)))

@@ -2,6 +2,7 @@
 
 import { DomHandler, Parser } from 'htmlparser2'
 import { isHiddenElement, katexHtmlClass } from '../../../content/syntax/hidden-html.ts'
+import { readImageSource } from '../../../content/syntax/lazy-images.ts'
 import { voidNames } from '../../../content/syntax/html-elements.ts'
 import { escapeAttribute, escapeText } from './escape-html.ts'
 import { oneLine } from '../../../common/encoding/text.ts'
@@ -58,11 +59,8 @@ class DepthLimitedHandler extends DomHandler {
       katexHtmlClass.test(classes) ||
       boilerplateClass.test(classes)
     const name = isDropped ? 'template' : /^(?:listing|xmp)$/.test(tag) ? 'pre' : tag
-    // Lazy-loaded images have their URL in a data attribute.
-    const lazySource = attributes['data-src'] ?? attributes['data-lazy-src']
-    const isLazy =
-      name === 'img' && lazySource !== undefined && /^(?:data:|$)/.test(attributes['src'] ?? '')
-    super.onopentag(name, isLazy ? { ...attributes, src: lazySource } : attributes)
+    const src = name === 'img' ? readImageSource(attributes) : ''
+    super.onopentag(name, src === '' ? attributes : { ...attributes, src })
   }
 }
 
