@@ -96,7 +96,10 @@ export async function prepareStore(
   const partialPath = `${path}-begun`
   rmSync(partialPath, { recursive: true, force: true })
   mkdirSync(partialPath, { recursive: true })
-  await startProgram({ args: ['index', 'verify'], env: { RINGPOST_DATA: partialPath } }).done()
+  await startProgram({
+    args: ['token', 'create', '--name', 'bench'],
+    env: { RINGPOST_DATA: partialPath },
+  }).done()
   // All posts get one save time. If it were within the last day, every poll for changes would list them all.
   const clock = { ...systemClock(), nowMs: () => Date.now() - 2 * dayMs }
   await makeStore(partialPath, posts, clock, length)

@@ -123,7 +123,7 @@ describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
       RINGPOST_DATA: join(path(), 'nowhere'),
     })
     expect([noStore.code, noStore.output]).toEqual([
-      1,
+      2,
       expect.stringContaining('no embedded store'),
     ])
     const cluster = await runToEnd(['riak', 'checkpoint', join(path(), 'copy')], {

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { openClusterNode } from '../support/listening-node.ts'
-import { freePort, runToEnd, serve, stage, until } from '../support/program.ts'
+import { createToken, freePort, runToEnd, serve, stage, until } from '../support/program.ts'
 
 const { env, remember } = stage('doctor')
 const secret = { SESSION_SECRET: 'thirty-two characters of a secret' }
@@ -22,7 +22,8 @@ interface Report {
 }
 
 describe('ringpost doctor', () => {
-  test('--json --all reports no problems for a new data folder', async () => {
+  test('--json --all reports no problems for a new blog', async () => {
+    await createToken(env())
     const result = await runToEnd(['doctor', '--json', '--all'], env())
     expect(result.code, result.output).toBe(0)
     const report = JSON.parse(result.stdout) as Report

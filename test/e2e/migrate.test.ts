@@ -14,7 +14,16 @@ import { dumpStore } from '../support/dump-store.ts'
 import { fillErasable, word } from '../support/erasable-blog.ts'
 import { FormBrowser } from '../support/form-browser.ts'
 import { blogOn } from '../support/open-blog.ts'
-import { createPost, run, runToEnd, openNode, serve, stage, until } from '../support/program.ts'
+import {
+  createPost,
+  createToken,
+  run,
+  runToEnd,
+  openNode,
+  serve,
+  stage,
+  until,
+} from '../support/program.ts'
 import { connect } from '../support/riak-client.ts'
 import { fillRichBlog } from '../support/rich-blog.ts'
 import { findObjectsContaining } from '../support/stored-bytes.ts'
@@ -178,7 +187,7 @@ test('migrate explains a missing source and an unusable target, and authenticate
   const bare = await startTarget({ bucketTypes: {} })
   expect(await expectExit(2, ['migrate', '--to', bare.nodes])).toContain('there is no blog in')
   expect(existsSync(join(path(), 'data'))).toBe(false)
-  await expectExit(0, ['settings', 'set', 'title', 'Fish'])
+  await createToken(env())
   expect(await expectExit(2, ['migrate', '--to', bare.nodes])).toContain('cluster/bucket-types.sh')
 
   const { nodes, ca } = await startTarget({ security: { users: { blog: { password } } } })
@@ -195,7 +204,7 @@ test('migrate explains a missing source and an unusable target, and authenticate
 })
 
 test('export and import list what an export leaves out', async () => {
-  await expectExit(0, ['author', 'list']) // Creates the blog.
+  await createToken(env())
   for (const name of ['export', 'import']) {
     const output = await expectExit(0, [name, join(path(), 'blog.zip')])
     expect(output).toMatch(/does not include.*passkeys.*view counts.*ringpost migrate/s)

@@ -1,6 +1,6 @@
 /** The `ringpost settings` command. */
 import { describe, expect, test } from 'vitest'
-import { runToEnd, serve, stage, until } from '../support/program.ts'
+import { createToken, runToEnd, serve, stage, until } from '../support/program.ts'
 
 describe('ringpost settings', () => {
   const { env, remember } = stage('settings')
@@ -23,6 +23,7 @@ describe('ringpost settings', () => {
   }, 120_000)
 
   test('exits with 2 and changes nothing for an unknown name or an invalid value', async () => {
+    await createToken(env())
     const name = await runToEnd(['settings', 'set', 'titel', 'x'], env())
     expect([name.code, name.output]).toEqual([
       2,

@@ -76,9 +76,11 @@ describe('several sites on one server', () => {
       expect(commandOutput).not.toContain('is not served yet')
       await runCommand(['author', 'add', 'ada', '--role', 'admin', '--site', site], `${password}\n`)
     }
-    const mistyped = await runCommand(['author', 'list', '--site', 'gradn'])
-    expect(mistyped).toContain('The site "gradn" is not served yet')
-    expect(mistyped).toContain('available sites: blog, garden')
+    const mistyped = await runToEnd(['author', 'list', '--site', 'gradn'], server.env)
+    expect([mistyped.code, mistyped.output]).toEqual([
+      2,
+      expect.stringContaining('available sites: blog, garden'),
+    ])
     const token = await createToken({ ...server.env, RINGPOST_SITE: 'garden' })
     const post = (host: string): Promise<Response> =>
       fetch(`${server.url}/api/posts`, {

@@ -21,7 +21,8 @@ test('a command for an additional site knows the failures that the servers of th
       firstSite: 'blog',
       machine: systemMachine('error'),
       terminal: { print, printStderr: print, prompt: print, isInteractive: false },
-      program: 'ringpost export',
+      program: 'ringpost import',
+      purpose: 'import',
     })
     onTestFinished(() => store.close())
     return store

@@ -41,10 +41,12 @@ test('export and migrate fail on an empty data folder, and a blog without posts 
   await expect(exportGraph(request, undefined, { format: 'cypher' })).rejects.toThrow(
     'there is no blog in',
   )
-  await expect(runMigrate(request, { to: '127.0.0.1:1' })).rejects.toThrow('there is no blog in')
+  await expect(runMigrate(request, { to: await startNode() })).rejects.toThrow(
+    'there is no blog in',
+  )
   expect(readdirSync(mountPoint)).toEqual([])
 
-  await (await openCommandStore(request)).close()
+  await (await openCommandStore({ ...request, purpose: 'create' })).close()
   await backUp()
   expect(readdirSync(folder.path)).toEqual(['blog.zip', 'data'])
 })

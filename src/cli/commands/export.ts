@@ -16,7 +16,6 @@ import { publicUrl } from '../../assembly/startup/environment.ts'
 import { isAlive } from '../../common/terminal/processes.ts'
 import { exportOmissions } from './export-omissions.ts'
 import {
-  assertBlogExists,
   openCommandStore,
   type CommandStore,
   type StoreRequest,
@@ -43,8 +42,7 @@ export async function runExport(
   destination: string,
   flags: ExportFlags,
 ): Promise<void> {
-  assertBlogExists(request.environment, 'export')
-  const store = await openCommandStore(request)
+  const store = await openCommandStore({ ...request, purpose: 'export' })
   const result = await writeExport(request, store, destination, flags).finally(() => store.close())
   printSummary(destination, result, flags, request.terminal)
 }

@@ -17,7 +17,7 @@ import {
 import { encodeLines } from '../../import-export/export/lines.ts'
 import { pluralise } from '../../common/encoding/text.ts'
 import { publicUrl } from '../../assembly/startup/environment.ts'
-import { assertBlogExists, withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
+import { withBlog, type StoreRequest } from '../../assembly/store/open-store.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import { systemCode } from '../../common/errors.ts'
 import { failOnDataLoss } from './report-data-loss.ts'
@@ -34,8 +34,7 @@ export async function exportGraph(
   if (format === 'csv' && destination === undefined) {
     throw new CommandError('CSV output is two files: specify a new folder for them', 2)
   }
-  assertBlogExists(environment, 'export the graph')
-  await withBlog(request, async (blog) => {
+  await withBlog({ ...request, purpose: 'export' }, async (blog) => {
     await failOnDataLoss(blog, 'cannot export the graph')
     const source: GraphSource = {
       blog,

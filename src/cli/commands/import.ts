@@ -70,7 +70,8 @@ export async function runImport(
     // Continue at normal priority if that is not permitted.
   }
   const { format, dryRun: isDryRun = false } = flags
-  const request = { ...command, sync: flags.storageSync === 'on' }
+  const purpose = isDryRun ? 'preview' : 'import'
+  const request: StoreRequest = { ...command, purpose, sync: flags.storageSync === 'on' }
   const run = { name: basename(resolve(path)), isDryRun, isVerbose: flags.verbose === true }
   if (format === 'json' || (await isRingpostExport(path)))
     return importRingpostExport(request, path, run)

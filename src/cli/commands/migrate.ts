@@ -1,5 +1,6 @@
 /** `ringpost migrate --to HOST:PORT,…`: opens both stores and runs one pass. */
 
+import { assertBlogExists } from '../../assembly/store/blog-guard.ts'
 import { connect, findLocalSecret } from '../../assembly/store/connect.ts'
 import { readTargetLogin } from '../startup/target-login.ts'
 import { sleep } from '../../common/concurrency/async.ts'
@@ -24,7 +25,6 @@ import { assessBucketTypes, findBucketTypeFaults } from './checks/bucket-types.t
 import { formatFinding } from './checks/finding.ts'
 import { printMigrationReport } from './migrate-report.ts'
 import {
-  assertBlogExists,
   getClusterRequirements,
   openBlogOn,
   openRiak,
@@ -49,7 +49,7 @@ export async function runMigrate(
   const { environment, terminal } = request
   const nodes = parseTarget(flags.to)
   const isEmbedded = environment.riakNodes === undefined
-  assertBlogExists(environment, 'migrate')
+  assertBlogExists(request)
   const target = await connectTarget(request, nodes)
   try {
     const source = await openRiak(request)

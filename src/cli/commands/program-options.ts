@@ -8,6 +8,7 @@ import {
 } from '../../assembly/startup/environment.ts'
 import type { Machine } from '../../assembly/startup/machine.ts'
 import { tuneV8 } from '../startup/tune-v8.ts'
+import type { Purpose } from '../../assembly/store/blog-guard.ts'
 import type { StoreRequest, BlogCommand } from '../../assembly/store/open-store.ts'
 import { systemTerminal, type Terminal } from '../../common/terminal/terminal.ts'
 
@@ -36,6 +37,8 @@ export async function open(
 type Run<Context, Args extends unknown[]> = (context: Context, ...given: Args) => Promise<void>
 type ActionFactory<Code, Subject> = <Args extends unknown[]>(
   choose: (code: Code) => Run<Subject, Args>,
+  /** Without one, the command fails unless the blog exists. */
+  purpose?: Purpose,
 ) => (this: Command, ...given: Args) => Promise<void>
 
 /** Creates Commander actions from one module's functions. */
@@ -47,22 +50,26 @@ interface Actions<Code> {
 }
 
 export function createActions<Code>(terminal: Terminal, load: () => Promise<Code>): Actions<Code> {
-  const onStore: Actions<Code>['onStore'] = (choose) =>
+  const onStore: Actions<Code>['onStore'] = (choose, purpose) =>
     async function (...args) {
       // `--site` overrides RINGPOST_SITE.
       const { site } = this.opts<{ readonly site?: string }>()
       const opened = await open({ RINGPOST_SITE: site })
       const firstSite = site === undefined ? undefined : readEnvironment().site
-      const request = { ...opened, firstSite, program: fullCommandName(this), terminal }
+      const request = { ...opened, firstSite, purpose, program: fullCommandName(this), terminal }
       const code = await load()
       tuneV8('command', opened.machine.memory)
       await choose(code)(request, ...args)
     }
-  const onBlog: Actions<Code>['onBlog'] = (choose) =>
-    onStore((code) => async (request, ...args) => {
-      const { withBlog } = await import('../../assembly/store/open-store.ts')
-      await withBlog(request, (blog) => choose(code)({ ...request, blog }, ...args))
-    })
+  const onBlog: Actions<Code>['onBlog'] = (choose, purpose) =>
+    onStore(
+      (code) =>
+        async (request, ...args) => {
+          const { withBlog } = await import('../../assembly/store/open-store.ts')
+          await withBlog(request, (blog) => choose(code)({ ...request, blog }, ...args))
+        },
+      purpose,
+    )
   return { onStore, onBlog }
 }
 

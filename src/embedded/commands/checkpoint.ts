@@ -57,7 +57,7 @@ export function createCheckpointCommand(
     })
 }
 
-/** @throws CommandError (1) if the checkpoint cannot be written, (2) if the target exists. */
+/** @throws CommandError (1) if the checkpoint cannot be written, (2) if the target exists or the store does not. */
 export async function takeCheckpoint(
   targetPath: string,
   { environment, machine, terminal, tenant }: NodeCommandContext,
@@ -81,7 +81,7 @@ export async function takeCheckpoint(
   }
   const folder = levelFolder(dataFolder)
   if ((await stat(folder).catch(ignoreMissing)) === undefined) {
-    throw new CommandError(`there is no embedded store in the data folder ${dataFolder}`)
+    throw new CommandError(`there is no embedded store in the data folder ${dataFolder}`, 2)
   }
   const disk = await whenFolderIsFree({ environment, machine, terminal }, () =>
     machine.openDisk(folder, 'command'),

@@ -1,10 +1,8 @@
 /** Checks that a target is empty or was migrated from this source. Blogs have no id, so the evidence is their data. */
 
 import { authors } from '../../../buckets/authors/bucket.ts'
-import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { resolveSiblings } from '../../../buckets/bucket.ts'
 import { classifyRevision, posts } from '../../../buckets/posts/bucket.ts'
-import { sites, storedSettings } from '../../../buckets/sites/bucket.ts'
 import { limits } from '../../common/limits.ts'
 import { equalBytes } from '../../common/encoding/bytes.ts'
 import { formatLocation, type Location } from '../../common/cluster/location.ts'
@@ -12,37 +10,15 @@ import type { Clock } from '../../common/ports.ts'
 import type { Sibling } from '../../riak/riak-kv.ts'
 import { hasErasure, isDeletionRecorded } from './deletions.ts'
 import { MigrationError } from './errors.ts'
-import {
-  isDeletedOnlyByErasure,
-  isEpoch,
-  isPermanent,
-  isUserData,
-  mergeValues,
-} from './key-rules.ts'
-import { listKeys, readObject, type RiakReader } from './raw-objects.ts'
+import { isDeletedOnlyByErasure, isEpoch, isPermanent, mergeValues } from './key-rules.ts'
+import { readObject, type RiakReader } from './raw-objects.ts'
+import { findUserData } from './source.ts'
 import { siteStateLocation } from './target.ts'
 
 interface Stores {
   readonly source: RiakReader
   readonly target: RiakReader
   readonly clock: Clock
-}
-
-async function findUserData(
-  riak: RiakReader,
-  bucket: string,
-  clock: Clock,
-): Promise<Location | undefined> {
-  for (const { type } of bucketTypes) {
-    for await (const key of listKeys(riak, { type, bucket }, clock)) {
-      const at = { type, bucket, key }
-      if (isUserData(at) && (await readObject(riak, at)).siblings.length > 0) return at
-    }
-  }
-  // A server stores empty settings when it first starts.
-  const at = { type: sites.type, bucket, key: 'settings' }
-  const { value } = resolveSiblings(sites, (await readObject(riak, at)).siblings)
-  return storedSettings.some((name) => value?.[name] !== undefined) ? at : undefined
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Reads and compares objects without parsing them. Every request involves all primary replicas. */
+/** Reads and compares objects without parsing them. By default, a request involves all primary replicas. */
 
 import { peekable, retryWhileBusy } from '../../common/concurrency/async.ts'
 import { sha256 } from '../../common/encoding/ids.ts'
@@ -8,6 +8,7 @@ import { pageKeys } from '../../riak/index-pages.ts'
 import type {
   CausalContext,
   Content,
+  GetOptions,
   IndexQuery,
   PutOptions,
   RiakKv,
@@ -41,8 +42,12 @@ export function markAsCopy({ value, contentType, indexes, userMeta }: Sibling): 
   return { value, contentType, indexes, userMeta: { ...userMeta, [copyMarker]: '1' } }
 }
 
-export async function readObject(riak: RiakReader, at: Location): Promise<RawObject> {
-  const found = await riak.get(at, { r: 'all', pr: 'all', timeoutMs: requestTimeoutMs })
+export async function readObject(
+  riak: RiakReader,
+  at: Location,
+  quorums: GetOptions = { r: 'all', pr: 'all' },
+): Promise<RawObject> {
+  const found = await riak.get(at, { ...quorums, timeoutMs: requestTimeoutMs })
   return { ...found, siblings: found?.siblings.filter(({ isTombstone }) => !isTombstone) ?? [] }
 }
 

@@ -2,12 +2,14 @@
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { resolveSiblings } from '../../../buckets/bucket.ts'
-import { otherSites, othersKey } from '../../../buckets/sites/bucket.ts'
+import { otherSites, othersKey, sites, storedSettings } from '../../../buckets/sites/bucket.ts'
 import { OperationError } from '../../common/errors.ts'
-import { formatLocation } from '../../common/cluster/location.ts'
+import { formatLocation, type Location } from '../../common/cluster/location.ts'
 import { siteNamePattern } from '../../common/blog/site-names.ts'
-import { callKinds, type RiakKv } from '../../riak/riak-kv.ts'
-import { readObject, type RiakReader } from './raw-objects.ts'
+import type { Clock } from '../../common/ports.ts'
+import { callKinds, type GetOptions, type RiakKv } from '../../riak/riak-kv.ts'
+import { isUserData } from './key-rules.ts'
+import { listKeys, readObject, type RiakReader } from './raw-objects.ts'
 
 /** Listing buckets scans every key of a bucket type. */
 const listBucketsTimeoutMs = 300_000
@@ -51,4 +53,23 @@ export async function listStoredSites(riak: RiakKv): Promise<readonly string[]> 
       names.add(name)
   }
   return [...names].filter((name) => siteNamePattern.test(name)).sort()
+}
+
+/** Finds an object that somebody created in this site, as opposed to what a server or command stores by itself. */
+export async function findUserData(
+  riak: RiakReader,
+  bucket: string,
+  clock: Clock,
+  quorums?: GetOptions,
+): Promise<Location | undefined> {
+  for (const { type } of bucketTypes) {
+    for await (const key of listKeys(riak, { type, bucket }, clock)) {
+      const at = { type, bucket, key }
+      if (isUserData(at) && (await readObject(riak, at, quorums)).siblings.length > 0) return at
+    }
+  }
+  // A server stores empty settings when it first starts.
+  const at = { type: sites.type, bucket, key: 'settings' }
+  const { value } = resolveSiblings(sites, (await readObject(riak, at, quorums)).siblings)
+  return storedSettings.some((name) => value?.[name] !== undefined) ? at : undefined
 }
