@@ -40,26 +40,30 @@ interface ClassifiedPage extends Required<Pick<Outbox, 'creations' | 'seen'>> {
   readonly changes: readonly ClassifiedChange[]
 }
 
-const checksum = (text: string): string => shortHash(text).slice(0, checksumChars)
+export const checksum = (text: string): string => shortHash(text).slice(0, checksumChars)
+export const toKey = (id: string): string => shortHash(id).slice(0, keyChars)
+
+/** A stored cursor may have advanced without `seen`, whose entries then miss deletions and may be wrong. */
+export function readSeen({ seen, cursor }: Outbox): Outbox['seen'] {
+  return seen?.cursorChecksum === checksum(cursor) ? seen : undefined
+}
 
 /** @param outbox - with the cursor that the page follows. */
 export function classifyChanges(outbox: Outbox, page: ChangePage, nowMs: number): ClassifiedPage {
-  // A stored cursor may have advanced without `seen`, whose entries then miss deletions and may be wrong.
-  const isCurrent = outbox.seen?.cursorChecksum === checksum(outbox.cursor)
-  const before = isCurrent ? outbox.seen : { entries: '', faultMs: 0 }
+  const before = readSeen(outbox) ?? { entries: '', faultMs: 0 }
   const cursorChecksum = checksum(page.next)
   let { creations } = outbox
   let { faultMs } = before
   const isFaultOver = (): boolean =>
     faultMs > 0 && page.isSettled && !page.hasMore && Math.abs(nowMs - faultMs) > faultRetentionMs
   if (page.changes.length === 0 && !isFaultOver())
-    return { changes: [], creations, seen: { ...before, cursorChecksum } }
+    return { changes: [], creations, seen: { cursorChecksum, faultMs, entries: before.entries } }
 
   const entries = parseEntries(before.entries)
   let faultEntries = [...entries.values()].filter(({ event }) => event !== '').length
   const changes = page.changes.map((change): ClassifiedChange => {
     const { id, eventId, nextRepeatMs = 0 } = change
-    const key = shortHash(id).slice(0, keyChars)
+    const key = toKey(id)
     const previous = entries.get(key) ?? { isCreated: false, event: '' }
     const wasCreated = previous.isCreated || creations.includes(id)
     const action = change.action === 'created' && wasCreated ? 'updated' : change.action

@@ -248,7 +248,7 @@ function withVisibleClock(record: FeedRecord): FeedRecord {
 function buildRecord(feed: string, update: Update, sequence: number): FeedRecord {
   const { source, observed, isAnnounced, affectsComments } = update
   const { state: previous, sequence: previousSequence = 0 } = update.before?.value ?? {}
-  const { version, sourceClock, dueMs } = observed
+  const { version, sourceClock, dueMs, becameDueMs = -Infinity } = observed
   const isRepeat = previous?.version === version
   const isCreation = isRepeat
     ? previous.createdSequence === previousSequence
@@ -264,7 +264,8 @@ function buildRecord(feed: string, update: Update, sequence: number): FeedRecord
       version,
       dueMs,
       eventId: isRepeat ? previous.eventId : hashId([source, version, previous?.eventId ?? '']),
-      changedMs: isRepeat ? previous.changedMs : observed.changedMs,
+      // A post that becomes due changes then, although its version does not.
+      changedMs: isRepeat ? Math.max(previous.changedMs, becameDueMs) : observed.changedMs,
       createdSequence: isAnnounced && isCreation ? sequence : (previous?.createdSequence ?? 0),
       affectsComments,
       isConfirmed: false,

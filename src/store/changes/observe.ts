@@ -41,6 +41,8 @@ export interface Observation extends Pick<
 > {
   /** The post was unpublished and published again since the last observation. */
   readonly wasHidden?: boolean
+  /** The date of a scheduled post, once it has passed. */
+  readonly becameDueMs?: number
 }
 
 /** @returns undefined if the object is not found or its state cannot be determined yet. */
@@ -77,8 +79,9 @@ async function observePost(
   const version = hashId([post.revision, post.isPending, post.formerSlugs ?? []])
   const dateMs = findScheduledDate(post)
   const dueMs = scheduleDelaysMs.map((ms) => dateMs + ms).find((ms) => ms > nowMs) ?? null
-  const changedMs = dateMs <= nowMs ? Math.max(sourceClock, dateMs) : sourceClock
-  const visible = { sourceClock, version, changedMs, dueMs }
+  const becameDueMs = dateMs <= nowMs ? dateMs : -Infinity
+  const changedMs = Math.max(sourceClock, becameDueMs)
+  const visible = { sourceClock, version, changedMs, dueMs, becameDueMs }
   if (audience === 'all') return visible
   const isUnchanged = version === record?.state.version
   // A server with a slow clock does not withdraw a scheduled post that another has announced.

@@ -168,6 +168,23 @@ test('a scheduled post is created once, and each repeat by the feed has a new id
   expect(new Set(received.map(({ data }) => data['eventId'])).size).toBe(1)
 })
 
+test.each([
+  [false, [[], ['post.created'], [], [], []]],
+  [true, [['post.created'], ['post.updated'], [], [], []]],
+])(
+  'without repeats, a scheduled post is sent once at its date (includePrivate: %s)',
+  async (includePrivate, expected) => {
+    await addWebhook({ repeats: false, includePrivate })
+    const publishedAt = new Date(group.clock.nowMs() + hourMs).toISOString()
+    const input = { title: 'Later', status: 'published', publishedAt } as const
+    await group.run(blog.posts.create(input, { by: 'ann' }))
+    const types: unknown[] = []
+    for (const minutes of [0, 60, 3, 15, 60])
+      types.push((await deliver(minutes * 60_000)).map((each) => each.split(' ')[0]))
+    expect(types).toEqual(expected)
+  },
+)
+
 test.each(['a restore', 'a data centre failover'])(
   '%s causes one resync instead of a replay',
   async (cause) => {

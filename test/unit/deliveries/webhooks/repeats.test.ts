@@ -39,6 +39,11 @@ function change(action: ChangeEntry['action'], id: string, version = 1): ChangeE
   return { type: 'post', id, postId: id, action, eventId: `${id}/${version}`, changedMs: 1 }
 }
 
+const scheduled = (entry: ChangeEntry): ChangeEntry => ({
+  ...entry,
+  nextRepeatMs: nowMs + minuteMs,
+})
+
 const createMany = (length: number) => Array.from({ length }, (_, n) => change('created', `p${n}`))
 
 function readPage(phase: 'fault' | 'settled', changes: readonly ChangeEntry[], hasMore = false) {
@@ -99,14 +104,14 @@ describe.each([true, false])('with repeats: %s', (repeats) => {
     outbox = { ...outbox, cursor: 'advanced by 0.3.0', creations: [] }
     expect(deliver('fault', change('created', 'a', 3))).toEqual(['post.created a/3'])
   })
-
-  test('the planned repeat of a scheduled post is sent during a fault', () => {
-    deliver('fault', { ...change('created', 'a'), nextRepeatMs: 5 })
-    expect(deliver('fault', change('created', 'a'))).toEqual(['post.updated a/1'])
-  })
 })
 
 describe('by default', () => {
+  test('the planned repeat of a scheduled post is sent during a fault', () => {
+    deliver('fault', scheduled(change('created', 'a')))
+    expect(deliver('fault', change('created', 'a'))).toEqual(['post.updated a/1'])
+  })
+
   test('a new event overtakes more repeats than the queue normally holds', () => {
     deliver('fault', ...createMany(700))
     readPage('settled', createMany(700), true)
@@ -133,6 +138,38 @@ describe('by default', () => {
 describe('without repeats', () => {
   beforeEach(() => {
     webhook = { ...webhook, repeats: false }
+  })
+
+  test('the repeats of a scheduled post are skipped, but not an edit between them', () => {
+    const [created, edited] = [change('created', 'a'), change('updated', 'a', 2)]
+    const announced = [...[created, created, edited, edited].map(scheduled), edited]
+    expect(announced.map((each) => deliver('settled', each))).toEqual([
+      ['post.created a/1'],
+      [],
+      ['post.updated a/2'],
+      [],
+      [],
+    ])
+    nowMs += 4 * 60 * minuteMs
+    deliver('settled')
+    expect(outbox.seen).not.toHaveProperty('scheduled')
+  })
+
+  test('a resync replaces the repeat of a scheduled post that was seen during a fault', () => {
+    webhook = { ...webhook, events: ['site.changed'] }
+    deliver('fault', scheduled(change('created', 'a')))
+    nowMs += minuteMs
+    expect(send()).toEqual(['site.changed'])
+    expect(deliver('settled', scheduled(change('created', 'a')))).toEqual(['site.resync'])
+    expect(deliver('settled', change('created', 'a'))).toEqual([])
+  })
+
+  test('comments are skipped with the repeat of their post, but not after it was hidden', () => {
+    webhook = { ...webhook, events: ['comment.created', 'comment.updated'] }
+    const comment = { ...change('created', 'c'), type: 'comment', postId: 'a' } as const
+    const announce = (version: number) =>
+      deliver('settled', scheduled(change('updated', 'a', version)), comment)
+    expect([1, 1, 2].map(announce)).toEqual([['comment.created c/1'], [], ['comment.updated c/1']])
   })
 
   test('a resync replaces each round of repeats, and unseen changes are still sent', () => {
