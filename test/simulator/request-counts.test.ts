@@ -87,7 +87,7 @@ const kinds: Readonly<Record<string, RequestKind>> = {
         { ...bearer(token), 'idempotency-key': `key-${n}` },
       ),
     ],
-    max: { gets: 3, puts: 2, bytes: 2_000, preflists: 1 },
+    max: { gets: 4, puts: 2, bytes: 2_000, preflists: 1 },
   },
   'a save': {
     status: 200,

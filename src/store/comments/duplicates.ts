@@ -1,5 +1,5 @@
 /**
- * Recognises retries of a comment that has no idempotency key, by its sender, parent, body and time.
+ * Recognises retries of a comment by its sender, parent and body, and by its idempotency key or else its time.
  *
  * A stored comment may have a legacy id, derived from the name and body alone. A retry is also looked up under that id,
  * and one stored there is deleted by the next sweep.
@@ -37,18 +37,52 @@ function legacyId({ site }: Options, { postId, text, createdAtMs }: Submission):
   return derivedId(site, 'comment', postId, text.author, text.body, String(window))
 }
 
-/**
- * The id shared by equal submissions within one fixed window of `sameCommentMs`. Ids are public, so the sender's details
- * are included only as an HMAC, and omitted if there is no secret.
- */
-export function contentId(options: Options, submission: Submission): string {
-  const { idSecret } = options.source
+/** Ids are public, so the sender's details are included only as an HMAC, and omitted if there is no secret. */
+function listIdParts({ source: { idSecret } }: Options, submission: Submission): readonly string[] {
   const details = listSenderDetails(submission)
   const parts = submission.parent === null ? [] : [submission.parent]
   if (idSecret !== undefined && details.some((detail) => detail !== ''))
     parts.push(hmacSha256(idSecret, JSON.stringify(['commenter', ...details])))
+  return parts
+}
+
+/** The id shared by equal submissions within one fixed window of `sameCommentMs`. */
+export function contentId(options: Options, submission: Submission): string {
   const id = legacyId(options, submission)
+  const parts = listIdParts(options, submission)
   return parts.length === 0 ? id : derivedId(id, ...parts)
+}
+
+export function keyedId({ site }: Options, postId: string, key: string): string {
+  return derivedId(site, 'comment', postId, key)
+}
+
+/** The id shared by equal submissions with one key. Clients choose their keys, so two readers may send the same one. */
+export function requestId(options: Options, submission: Submission, key: string): string {
+  const { postId, text } = submission
+  const parts = listIdParts(options, submission)
+  return derivedId(keyedId(options, postId, key), text.author, text.body, ...parts)
+}
+
+/** Finds an earlier attempt under its legacy id, which derives from the key alone. */
+export async function findByKeyAlone(
+  options: Options,
+  submission: Submission,
+  key: string,
+): Promise<CommentValue | undefined> {
+  const { postId } = submission
+  const id = keyedId(options, postId, key)
+  const stored = await options.source.read(`${postId}/${id}`, 'expectAbsent')
+  if (stored === undefined || stored.erased !== undefined) return stored
+  return isSameSubmission(stored, submission) && mayBeSameText(stored, submission)
+    ? stored
+    : undefined
+}
+
+/** An edit replaces the submitted body, but the author is immutable. */
+export function mayBeSameText(stored: CommentValue, { text }: Submission): boolean {
+  const mayBeSameBody = stored.text.body === text.body || !isAsSubmitted(stored, 'text')
+  return mayBeSameBody && stored.text.author === text.author
 }
 
 /** Compares what an id may omit. An erased comment matches, so that a retry cannot restore it. */

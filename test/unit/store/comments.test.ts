@@ -40,24 +40,23 @@ describe('adding comments', () => {
     expect(other?.changed).toBe(true)
   })
 
-  test('deduplicates by Idempotency-Key indefinitely and rejects its reuse by another author', async () => {
+  test('deduplicates by Idempotency-Key indefinitely, and stores its reuse by another author', async () => {
     const { clock, blog, post } = await setUp()
     const keyed = { ...approved, idempotencyKey: 'k' }
     const first = await blog.comments.add(post.id, guestComment('hello'), keyed)
     clock.advance(86_400_000)
     const retry = await blog.comments.add(post.id, guestComment('hello'), keyed)
     expect(retry).toEqual({ comment: first!.comment, changed: false })
-    await expect(
-      blog.comments.add(post.id, { author: 'other', body: 'x' }, keyed),
-    ).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
+    const other = await blog.comments.add(post.id, { author: 'other', body: 'hello' }, keyed)
+    expect(other).toMatchObject({ comment: { author: 'other' }, changed: true })
   })
 
-  test('rejects the reuse of an Idempotency-Key for another body, but not a retry after an edit', async () => {
+  test('stores the reuse of an Idempotency-Key for another body, but not a retry after an edit', async () => {
     const { clock, blog, post } = await setUp()
     const add = (body: string) =>
       blog.comments.add(post.id, guestComment(body), { ...approved, idempotencyKey: 'k' })
     const first = await add('hello')
-    await expect(add('goodbye')).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
+    expect(await add('goodbye')).toMatchObject({ comment: { body: 'goodbye' }, changed: true })
     clock.advance(1000)
     await blog.comments.edit(first!.comment.id, { body: 'hello again' })
     expect(await add('hello')).toMatchObject({ comment: { body: 'hello again' }, changed: false })

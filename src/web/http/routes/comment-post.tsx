@@ -206,7 +206,7 @@ async function storeComment(
   const idempotencyKey = deriveIdempotencyKey(draft, web.config.secret)
   if (idempotencyKey !== undefined) {
     const { comment, changed } = requireFound(
-      await comments.add(postId, input, { ...options, idempotencyKey, isFormKey: true }),
+      await comments.add(postId, input, { ...options, idempotencyKey, keyKind: 'form' }),
     )
     // The key proves ownership only of the comment stored under it, not of one that matched by content.
     const own = changed

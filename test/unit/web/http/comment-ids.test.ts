@@ -110,3 +110,30 @@ test('without a secret, the id of a comment does not depend on its email address
   const { a, b } = await setUp([])
   expect(await add(a, { email: 'anna@one.example' })).toBe(await add(b, {}))
 })
+
+describe.each([
+  ...variants,
+  ['name', [{ author: 'Cleo' }, { author: 'Dan' }]],
+  ['text', [{ body: 'Is there a bar?' }, { body: 'Are dogs allowed?' }]],
+] as const)('comments with one idempotency key that differ in their %s', (_name, [one, other]) => {
+  const keyed = { verdict: 'approved', idempotencyKey: 'comment-1' } as const
+  const send = async (blog: Blog, input: Partial<CommentInput>, options = {}): Promise<string> =>
+    (await blog.comments.add(postId, { ...plain, ...input }, { ...keyed, ...options }))!.comment.id
+
+  test('are both kept across a partition, and their retries are not', async () => {
+    const { a, b, heal } = await setUp()
+    const ids = [await send(a, one), await send(b, other), await send(b, one)]
+    await heal()
+    expect([await send(a, one), await send(a, other), ids[0]]).toEqual(ids)
+    expect(await count(a)).toBe(2)
+  })
+
+  test('are told apart if the first is stored under an id from the key alone', async () => {
+    const { a } = await setUp()
+    const id = await send(a, one, { keyKind: 'webmention' })
+    expect(id).toBe(derivedId('blog', 'comment', postId, keyed.idempotencyKey))
+    expect(await send(a, one)).toBe(id)
+    expect(await send(a, other)).not.toBe(id)
+    expect(await count(a)).toBe(2)
+  })
+})
