@@ -71,7 +71,6 @@ export const newPosts = defineSubject({
           properties: { name: [title], content: ['micropub'] },
         }),
       effect: { micropub: 1 },
-      notIdempotent: 'the protocol has no idempotency key',
     },
   ],
 })
