@@ -110,6 +110,18 @@ const regressions = {
     find: '[text.email.toLowerCase(), text.url, account,]',
     replace: '[]',
   },
+  'comment-id-from-key-alone': {
+    workloads: ['comments'],
+    file: 'src/store/comments/duplicates.ts',
+    find: 'derivedId(keyedId(options, postId, key), text.author, text.body, ...parts)',
+    replace: 'keyedId(options, postId, key)',
+  },
+  'app-retry-creates-post': {
+    workloads: ['apps'],
+    file: 'src/web/http/apps/common/app-posts.ts',
+    find: 'hashId([holder.id, requested])',
+    replace: 'web.blog.posts.freshId()',
+  },
   'relation-lost': {
     workloads: ['posts'],
     file: 'buckets/posts/merge-fields.ts',

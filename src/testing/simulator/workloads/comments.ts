@@ -85,9 +85,12 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
           (history.mayBeRetracted('comment is public') || history.mayBeRetracted('comment exists')),
   })
 
-  /** Without a key, a retry is recognised by its time. After skipped time, the servers may disagree on that. */
-  const keyHeader = ({ word }: Actor, isWanted = false): HeaderMap =>
-    isWanted || world.hasSkippedTime ? { 'idempotency-key': word } : {}
+  /**
+   * All readers send the same key. Without one, a retry is recognised by its time. After skipped time, the servers may
+   * disagree on that.
+   */
+  const keyHeader = (isWanted = false): HeaderMap =>
+    isWanted || world.hasSkippedTime ? { 'idempotency-key': 'shared' } : {}
 
   const onComment =
     (operate: (actor: Actor, comment: KnownComment) => Promise<unknown>) =>
@@ -131,7 +134,7 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
         const model = begin(actor)
         const headers = {
           ...(actor.choose.oneIn(2) && token),
-          ...keyHeader(actor, actor.choose.oneIn(2)),
+          ...keyHeader(actor.choose.oneIn(2)),
         }
         const json = { author: model.name, body: model.name }
         const response = await actor.send(
@@ -194,7 +197,7 @@ export const comments: Workload = defineWorkload(weights, async (context) => {
         const json = { author: 'Anna', body: 'Thank you!', [field]: value }
         await actor.send(
           actor.track(repeated, value),
-          { to: `POST ${apiPath}`, headers: { ...token, ...keyHeader(actor) }, json },
+          { to: `POST ${apiPath}`, headers: { ...token, ...keyHeader() }, json },
           { what: 'a comment' },
         )
       },
