@@ -40,6 +40,7 @@ import type { FieldValues } from '../../common/collaboration/protocol.ts'
 import { InvalidInputError } from '../../common/errors.ts'
 import { sha256 } from '../../common/encoding/ids.ts'
 import type { FormDocument, SubmittedForm } from '../blog/blog.ts'
+import { isQualifier } from '../blog/input/form-values.ts'
 import { formatBase, readBase } from './base.ts'
 import type { CopyDocument } from './copy-document.ts'
 import type { CopyState } from './copy-state.ts'
@@ -109,7 +110,7 @@ function readValues(
 /** The fields that differ, except where a form has only omitted an empty custom field or an added field, or normalised line breaks. */
 function findChanges(before: FieldValues, after: FieldValues): FieldValues {
   const names = Object.keys({ ...before, ...after }).filter(
-    (name) => name !== 'zone' && name !== 'exact' && (name in after || !isAddedField(name)),
+    (name) => !isQualifier(name) && (name in after || !isAddedField(name)),
   )
   const changed = names.filter((name) => normaliseText(before[name] ?? '') !== (after[name] ?? ''))
   return Object.fromEntries(changed.sort().map((name) => [name, after[name] ?? '']))

@@ -1,11 +1,12 @@
 /** Converts the editor's form to the fields of a save. */
 
+import { isSameJson } from '../../../../../buckets/canonical-json.ts'
 import { hasRole } from '../../../../common/blog/roles.ts'
 import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { chooseSlug } from '../../../../store/blog/input/draft-slug.ts'
 import { validateCustomFields } from '../../../../store/blog/input/post-data.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { toPostInput, type PostFormValues } from './post-form.ts'
+import { readExactData, toPostInput, type PostFormValues } from './post-form.ts'
 import { followScheduledTitle } from './scheduled-slug.ts'
 
 /**
@@ -25,7 +26,13 @@ export async function buildInput(
   const saved = post === 'new' ? undefined : post
   const { author, kind = 'post', ...input } = toPostInput(values, kinds, saved)
   const { type = '', data: submitted } = input
-  const data = submitted && { data: validateCustomFields(kinds, type, submitted, `data.${type}`) }
+  // An untouched value stays as it is, even if its field has changed and would no longer accept it.
+  const exact = readExactData(values, saved)
+  const edited = Object.entries(submitted ?? {}).filter(
+    ([field, value]) => !Object.hasOwn(exact, field) || !isSameJson(value, exact[field]),
+  )
+  const checked = validateCustomFields(kinds, type, Object.fromEntries(edited), `data.${type}`)
+  const data = submitted && { data: { ...submitted, ...checked } }
   const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
   // If the saved kind is unknown, leave it unchanged. Only an undated draft may still become a page.
   const isUnknown = type !== '' && post !== 'new' && post?.isPending !== false

@@ -13,14 +13,15 @@ import { getHeads, isSameHeads } from '../../../../common/blog/heads.ts'
 import type { PostView, WorkingCopyView } from '../../../../store/blog/blog.ts'
 import {
   collectFieldNames,
+  isQualifier,
   toFormValues,
   type PostFormValues,
 } from '../../../../store/blog/input/form-values.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 const textNames = ['title', 'body'] as const
-/** `exact` and `zone` qualify the date, and the default of `math` follows the body. */
-const unhashedNames = new Set<string>([...textNames, 'exact', 'zone', 'math'])
+/** The default of `math` follows the body. */
+const unhashedNames = new Set<string>([...textNames, 'math'])
 
 interface Comparison {
   /** The parts of the form's text that only the form has. */
@@ -54,7 +55,7 @@ export interface LaterEdits {
 const hashField = (value = ''): string => shortHash(normaliseText(value)).slice(0, 11)
 
 const listHashedNames = (...forms: readonly PostFormValues[]) =>
-  collectFieldNames(...forms).filter((name) => !unhashedNames.has(name))
+  collectFieldNames(...forms).filter((name) => !unhashedNames.has(name) && !isQualifier(name))
 
 function compare(form: PostFormValues, stored: PostFormValues): Comparison {
   const findOwn = (name: keyof Comparison['own']): readonly Range[] =>
