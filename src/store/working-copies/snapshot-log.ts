@@ -19,7 +19,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
 import type { Content } from './content.ts'
 import type { CopyDocument } from './copy-document.ts'
-import { expandOverlaps } from './overlaps/open-overlaps.ts'
+import { expandOverlaps } from './overlaps/snapshot-overlaps.ts'
 import { parseVersion } from './versions.ts'
 import { firstRecordClient } from './yjs-items.ts'
 
@@ -78,8 +78,14 @@ export class SnapshotLog {
   ): void {
     if (!isChanged) return
     const writers = sortedUnique([...content.writers, ...content.footnoteWriters])
-    const changes = { ...joined, ...expandOverlaps(joined, overlaps) }
-    const value = { schema: 1, changes, basedOn: base.heads, writers } as const
+    const expanded = expandOverlaps(joined, overlaps)
+    const value: SnapshotValue = {
+      schema: 1,
+      changes: { ...joined, ...expanded.texts },
+      basedOn: base.heads,
+      writers,
+      ...(overlaps.length > 0 && { overlaps: expanded.overlaps }),
+    }
     // Servers that take the same snapshot choose the same id.
     const id = hashId([reason, value, details.offeredTo ?? [], details.ends ?? '']).slice(0, 24)
     // Stay ahead of skewed clocks, or the new snapshot could be the first to be evicted.

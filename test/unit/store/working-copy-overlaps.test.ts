@@ -351,6 +351,29 @@ describe('an open overlap', () => {
   })
 
   test.each([
+    ['merged twice', '', '', 2],
+    ['merged with later typing', 'News.\n\n', '\n\nBye.', 1],
+    ['reverted to', '', '', 2],
+  ])('is open again when its snapshot is %s', async (how, before, after, times) => {
+    const ann = await editApart('offline', [100, 150, 200].map(price).map(wrap))
+    const { workingCopies } = servers.blog()
+    await workingCopies.discard(postId, ann.capture().copy)
+    const id = (await readCopy()).snapshots[0]!.id
+    const snapshot = (await workingCopies.readSnapshot(postId, id))!
+    await type(await servers.openTab('ben'), before + wrap(price(100)) + after)
+    for (let count = 0; count < times; count++) {
+      if (how === 'reverted to')
+        await workingCopies.restore(postId, 'ann', snapshot.changes, snapshot.overlaps)
+      else await workingCopies.merge(postId, 'ann', snapshot)
+    }
+    const overlap = await readOverlap()
+    expect(overlap.versions.map(({ writers }) => writers).sort()).toEqual([['ann'], ['ben']])
+    await choose(overlap, overlap.versions.find(({ text }) => text.includes('150'))!.text)
+    const body = before + wrap(price(150)) + after
+    expect(await readCopy()).toMatchObject({ values: { body }, overlaps: [] })
+  })
+
+  test.each([
     ['number', overlapsMax + 5, ''],
     ['size', 1, ` ${'x'.repeat(overlapBytesMax / 3)}`],
   ])('beyond the limit on their %s has its versions in snapshots', async (_, length, padding) => {
