@@ -32,6 +32,9 @@ interface FieldBase {
 
 const replacedHashesMax = 64
 
+/** A program may read such a field and save it after an author has reverted it. Its entry therefore stays, with `seen`. */
+export const isContentField = (name: string): boolean => /^(?:summary$|data\.)/.test(name)
+
 /**
  * A `FieldEntry` for each other form field that differs from the saved post. Concurrent changes to a field leave several
  * entries, which a server resolves.
@@ -120,8 +123,9 @@ export function writeFieldEntries(
   const { kind = '', zone = 'UTC' } = saved
   const previous = new Map(readFieldEntries(doc).map((entry) => [entry[0], entry]))
   const entries = Object.entries(values).flatMap(([name, value]): FieldEntry[] => {
-    if (value === (saved[name] ?? '')) return []
     const replaced = previous.get(name)
+    const isReverted = isContentField(name) && replaced && readFieldBase(replaced)?.value === value
+    if (value === (saved[name] ?? '') && isReverted !== true) return []
     const replacedHashes = [
       ...((replaced && readFieldBase(replaced)?.seen) ?? []),
       ...(replaced && !isUnsent ? [hashFieldValue(name, replaced[1])] : []),
@@ -139,7 +143,7 @@ export function writeFieldEntries(
 }
 
 /** The unsaved value of each field that has one. */
-export function readChangedFields(doc: Y.Doc): FieldValues {
+function readChangedFields(doc: Y.Doc): FieldValues {
   const entries = readFieldEntries(doc).filter(([name]) => !isTextName(name))
   return Object.fromEntries(entries.map(([name, value]) => [name, value]))
 }

@@ -12,6 +12,7 @@ import { trimmedParts } from '../../common/encoding/text.ts'
 import { zoneName } from '../../common/time/time-zone.ts'
 import {
   hashFieldValue,
+  isContentField,
   readFieldBase,
   type FieldEntry,
 } from '../../common/collaboration/document.ts'
@@ -63,8 +64,10 @@ export function mergeEntries(entries: readonly FieldEntry[], from: Base, to: Bas
     const [current, saved] = formatBases(base?.zone ?? dateZone)
     const known = current[name] ?? ''
     const theirs = saved[name] ?? ''
-    const old =
-      base === undefined || base.seen.includes(hashFieldValue(name, known)) ? known : base.value
+    const wasTyped = (value: string) => base?.seen.includes(hashFieldValue(name, value)) === true
+    const seen = base === undefined || wasTyped(known) ? known : base.value
+    // An outside edit can take text from the working copy. A checkbox is too likely to be equal by chance.
+    const old = isContentField(name) && theirs !== 'yes' && wasTyped(theirs) ? theirs : seen
     const oldKind = base?.kind ?? current['kind']
     // A change of type drops custom fields, so it overlaps the other side's changes to them.
     const isTypeContested =
