@@ -14,7 +14,7 @@ import type { ContentType, ContentTypeField } from '../../../../buckets/sites/co
 import { reason, type Reason } from '../../../common/validation/faults.ts'
 import { isLocalTime, parseTime, type Issues } from '../../../common/validation/input-issues.ts'
 import { toWellFormedJson } from '../../../common/encoding/json.ts'
-import { normaliseWebUrl, trimmedParts } from '../../../common/encoding/text.ts'
+import { normaliseWebUrl, parseUrl, trimmedParts } from '../../../common/encoding/text.ts'
 import { localTimeToUtc, wallMs } from '../../../common/time/time-zone.ts'
 
 /** Limits on the JSON size of a post's custom fields and on the length of a list. */
@@ -51,7 +51,7 @@ export function fitsField(field: ContentTypeField, value: DataValue): boolean {
   if (typeof value !== 'string') return false
   if (inputType === 'date') return isDate(value)
   if (inputType === 'time') return parseTime(value) !== undefined && !isLocalTime(value)
-  return inputType !== 'address' || (/^https?:\/\//i.test(value) && URL.canParse(value))
+  return inputType !== 'address' || (/^https?:\/\//i.test(value) && parseUrl(value) !== undefined)
 }
 
 /** For templates and structured data, whose readers interpret a value by its field's type. */

@@ -18,7 +18,6 @@ import type { RenderedPost } from '../rendering/rendered-posts.ts'
 import type { PartName } from '../themes/templates.ts'
 import { postPath } from '../urls/links.ts'
 import { findCoverUrl } from './covers.ts'
-import { findContentType } from './custom-fields.tsx'
 
 /** Sanitised HTML has no comments, so a post cannot forge the markers. */
 export function Part(props: { web: AppContext; name: PartName; children: Child }): Child {
@@ -42,7 +41,10 @@ function toTemplatePost(web: AppContext, layout: LayoutData, { post, rendered }:
   const { title, slug, summary, author, publishedAt, kind, tags, type = '' } = post
   // defence: template-undeclared-fields
   const publicData = pickPublicData(post, web.blog.declaredFields())
-  const data = omitUnfitting(publicData, findContentType({ post, kinds: layout.settings.kinds }))
+  const data = omitUnfitting(
+    publicData,
+    layout.settings.kinds.find(({ name }) => name === type),
+  )
   const url = web.links.absolute(postPath(post))
   // Punctuation is converted only inside an article.
   const start = `<article class="post" lang="${getPostLanguage(post) ?? layout.settings.language}">`

@@ -92,7 +92,7 @@ test('an upload applies ?name=, and rejects other fields', async () => {
   const body = new FormData()
   body.set('file', new File(['%PDF-1.4\n'], 'a.pdf'))
   const headers = { authorization: 'Bearer W' }
-  const upload = async () => {
+  const upload = async (): Promise<unknown> => {
     const url = 'https://blog.example/api/media?name=b.pdf'
     return (await app.fetch(new Request(url, { method: 'POST', headers, body }))).json()
   }

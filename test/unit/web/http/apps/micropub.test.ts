@@ -376,7 +376,9 @@ test('a draft that an app publishes takes the slug of a deleted post, and keeps 
 
 test('a Micropub date without a time starts in the time zone of the site', async () => {
   await blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
-  onTestFinished(async () => void (await blog.changeSettings({ timeZone: 'UTC' }, 'ann')))
+  onTestFinished(async () => {
+    await blog.changeSettings({ timeZone: 'UTC' }, 'ann')
+  })
   await page('/')
   const url = await app.create('h=entry&content=Dawn&published=2020-05-08')
   expect((await stored(url)).publishedAt).toBe('2020-05-07T15:00:00.000Z')
