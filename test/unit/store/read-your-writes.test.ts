@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 
 import type { Fetched } from '../../../src/riak/riak-kv.ts'
-import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
+import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 interface StaleFixture {
@@ -59,4 +60,46 @@ test('a read ignores unknown revisions in the `seen` option', async () => {
   const seen = { seen: ['f'.repeat(64), 'nonsense'] }
   expect(await writer.posts.read(post.id, seen)).toEqual(post)
   expect(await writer.posts.read('01HZZZZZZZ0000000000000009', seen)).toBeUndefined()
+})
+
+const save = async ({ posts }: Blog, base: PostView, input: PostInput) =>
+  (await posts.save(base.id, input, { ifMatch: [base.revision], mode: 'change', by: 'ana' }))!
+
+test.each([1, 3])(
+  'an unchanged save returns its base from a replica that lacks the last %i saves',
+  async (count) => {
+    const { writer, reader, miss } = await setUp()
+    let { post } = await writer.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
+    await miss(post)
+    for (let n = 0; n < count; n++) post = (await save(writer, post, { body: `new ${n}` })).post
+    const { body, revision } = post
+    expect(await save(reader, post, { body })).toMatchObject({
+      post: { body, revision },
+      concurrentSaves: [],
+    })
+  },
+)
+
+test('an unchanged save stores a base that the post has lost, and keeps a concurrent edit', async () => {
+  const riak = memoryRiak()
+  const blog = await blogOn(riak)
+  const { post } = await blog.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
+  const location = { type: 'posts', bucket: 'blog', key: post.id }
+  const [old] = (await riak.get(location))!.siblings
+  const lost = (await save(blog, post, { body: 'new' })).post
+  await riak.put(location, old!, { context: (await riak.get(location))!.context })
+  expect((await save(blog, post, { title: 'Two' })).post.body).toBe('old')
+
+  await save(blog, lost, { body: 'new' })
+  expect(await blog.posts.read(post.id)).toMatchObject({ title: 'Two', body: 'new' })
+  expect((await save(blog, lost, { body: 'new' })).changed).toBe(false)
+})
+
+test('an unchanged save writes nothing if its base is older than the stored ancestors', async () => {
+  overrideLimits({ postAncestorsMax: 2, mergeBaseReadsMax: 4 })
+  const blog = await blogOn(memoryRiak())
+  const { post: first } = await blog.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
+  let post = first
+  for (let n = 0; n < 20; n++) post = (await save(blog, post, { body: `new ${n}` })).post
+  expect(await save(blog, first, { body: 'old' })).toMatchObject({ changed: false, post })
 })
