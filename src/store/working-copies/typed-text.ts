@@ -13,7 +13,8 @@
 
 import * as Y from 'yjs'
 
-import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
+import { splitWords, stepsMax } from '../../../buckets/text/hunks.ts'
+import { refinePatch, type Patch } from '../../../buckets/text/patches.ts'
 import { findWords } from '../../../buckets/text/tokens.ts'
 import { getSteps, type TextName } from '../../common/collaboration/document.ts'
 import { readBase } from './base.ts'
@@ -22,7 +23,7 @@ import { listRemovals } from './removals.ts'
 import { parseVersion } from './versions.ts'
 import { patchText } from './yjs-items.ts'
 
-/** Each earlier state costs a diff, so only the newest ones are compared in a long text. */
+/** Each earlier state costs two diffs, so only the newest ones are compared in a long text. */
 const comparedCharsMax = 5_000_000
 
 /** The text as it was before each deletion of characters that were typed since the last save, newest first. */
@@ -59,40 +60,91 @@ function* listEarlierStates(doc: Y.Doc, name: TextName): Generator<string> {
 }
 
 /** Each part keeps the whitespace before it. */
-const splitSentences = (text: string): string[] => text.split(/(?<=[.!?。])(?=\s)|(?<=\S)(?= *\n)/)
+const splitSentences = (text: string): string[] =>
+  text.split(/(?<=[.!?])(?=\s)|(?<=。)|(?<=\S)(?= *\n)/)
 
-/** Whether no word of `text` lies between the patches. */
-const areAdjacent = (text: string, a: Patch, b: Patch): boolean => {
-  const gap = text.slice(Math.min(a[1], b[1]), Math.max(a[0], b[0]))
-  return !/[\p{L}\p{N}]/u.test(gap)
+/** Matches whole sentences first. A diff of lines and words can pair the full stops or blank lines of different ones. */
+function diffSentences(before: string, after: string): readonly Patch[] {
+  const split = (text: string): string[] =>
+    splitSentences(text).flatMap((each) => each.split(/^(\s+)/).filter((part) => part !== ''))
+  const budget = { steps: stepsMax }
+  const sentences = refinePatch(split, before, [0, before.length, after], { steps: stepsMax })
+  return sentences.flatMap((patch) => refinePatch(splitWords, before, patch, budget))
 }
 
-/** @returns `from`, with the changes of `to` that an earlier state had in the same place. */
+/** Pairs each patch with the position of its text in the result. */
+function locate(patches: readonly Patch[]): readonly (readonly [Patch, number])[] {
+  let growth = 0
+  return patches.map((patch) => {
+    const at = patch[0] + growth
+    growth += patch[2].length - (patch[1] - patch[0])
+    return [patch, at]
+  })
+}
+
+/** The outside edit's text. `added` is 1 for each character that the saved post lacked. */
+interface Edit {
+  readonly text: string
+  readonly added: Uint8Array
+}
+
+/** @returns a function that gives as much of a sentence of `state` as the edit has added in its place. */
+function compareWithEdit(state: string, { text, added }: Edit) {
+  const shifts = new Int32Array(state.length)
+  const patches = locate(diffSentences(state, text))
+  for (const [index, [[, end, inserted], at]] of patches.entries())
+    shifts.fill(at + inserted.length - end, end, patches[index + 1]?.[0][1])
+
+  return (sentence: string, offset: number): string => {
+    const indent = sentence.length - sentence.trimStart().length
+    const words = sentence.trim().replace(/(?<=[\p{L}\p{N}])[.!?。]$/u, '')
+    const start = offset + indent
+    const at = start + (shifts[start] ?? 0)
+    const flags = added.subarray(at, at + words.length)
+    if (!flags.includes(1)) return ''
+    if (text.startsWith(words, at)) {
+      // Two sentences often start with the same word.
+      const next = text.slice(at + words.length, at + words.length + 2)
+      const isContinued = /^ ?[\p{L}\p{N}]/u.test(next) && added[at + words.length + 1] === 1
+      return isContinued && findWords(words).length === 1 ? '' : sentence
+    }
+    // The author may have gone on typing after the program had read the text.
+    const run = text.slice(at, at + (flags.includes(0) ? flags.indexOf(0) : words.length))
+    const part = run.split('\n', 1).join('').trimEnd()
+    return part !== '' && words.startsWith(part) ? sentence.slice(0, indent + part.length) : ''
+  }
+}
+
+/** The changes from `from` to `state` that the edit has too. */
+function listSharedPatches(from: string, state: string, edit: Edit): readonly Patch[] {
+  const findShared = compareWithEdit(state, edit)
+  return locate(diffSentences(from, state)).flatMap(([[start, end, typed], at]): Patch[] => {
+    let offset = at
+    const kept = splitSentences(typed).map((each) => {
+      offset += each.length
+      return each.trim() === '' ? each : findShared(each, offset - each.length)
+    })
+    const text = kept.join('')
+    return text.trim() !== '' && (start === end || kept[0] !== '') ? [[start, end, text]] : []
+  })
+}
+
+/** @returns `from`, with the changes of `to` that an earlier state had in the same place. The state with the most counts. */
 function addToText(doc: Y.Doc, name: TextName, from: string, to: string): string {
-  const changes = wordPatches(from, to)
-    .filter(([, , inserted]) => inserted.trim() !== '')
-    .map((patch) => ({ patch, sentences: splitSentences(patch[2]), typed: new Set<string>() }))
-  if (changes.length === 0) return from
+  if (from === to) return from
+  const added = new Uint8Array(to.length)
+  for (const [[, , text], at] of locate(diffSentences(from, to)))
+    added.fill(1, at, at + text.length)
+  const count = (patches: readonly Patch[]): number =>
+    patches.reduce((sum, [, , text]) => sum + text.length, 0)
+  let best: readonly Patch[] = []
   let chars = 0
   for (const state of listEarlierStates(doc, name)) {
     if ((chars += state.length) > comparedCharsMax) break
-    const patches = wordPatches(from, state)
-    for (const { patch, sentences, typed } of changes) {
-      for (const [, , text] of patches.filter((each) => areAdjacent(from, patch, each))) {
-        // The author may have gone on typing, and the program may have added sentences of its own.
-        const isStart = text.trimStart().startsWith(patch[2].trim())
-        const known = new Set(splitSentences(text).map((each) => each.trim()))
-        for (const each of sentences) if (isStart || known.has(each.trim())) typed.add(each)
-      }
-    }
+    const shared = listSharedPatches(from, state, { text: to, added })
+    if (count(shared) > count(best)) best = shared
   }
-  const shared = changes.flatMap(({ patch, sentences, typed }): Patch[] => {
-    const [start, end] = patch
-    const kept = sentences.filter((each) => typed.has(each) || each.trim() === '')
-    if (kept.length === sentences.length) return [patch]
-    return start === end && findWords(kept.join('')).length > 0 ? [[start, end, kept.join('')]] : []
-  })
-  return patchText(from, shared)
+  return patchText(from, best)
 }
 
 /** The base for merging the outside edit that leads from `from` to `to`. */

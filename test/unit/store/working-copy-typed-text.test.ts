@@ -82,6 +82,73 @@ test('deleted text right beside an edit of the program is a conflict', async () 
   expect([values.body, overlaps.length]).toEqual([wrap(' Free!'), 1])
 })
 
+const secret = ' Secret plan here.'
+const filler = Array.from({ length: 200 }, (_, at) => `Stall ${at} is here.`).join('\n\n')
+
+describe.each([
+  ['a short body', 'body', 'First part stays.|', secret],
+  ['two paragraphs', 'body', 'First part stays.|\n\nLast part.', secret],
+  ['the middle of a line', 'body', 'First part stays.| Last part.', secret],
+  ['a long body', 'body', `${filler}\n\nFirst part stays.|\n\n${filler}`, secret],
+  ['a new paragraph', 'body', 'First part stays.|', '\n\nSecret plan here.'],
+  ['the first paragraph', 'body', '|First part stays.', 'Secret plan here.\n\n'],
+  ['a sentence', 'body', 'First part stays|.', ' with Secret plans'],
+  ['a title', 'title', 'First part stays|', ' with Secret plans'],
+  ['a title with sentences', 'title', 'First part stays.|', secret],
+] as const)('text deleted from %s', (_, name, template, typed) => {
+  const gap = name === 'title' ? ' ' : '\n\n'
+  test.each<[string, (text: string) => string]>([
+    ['adds a paragraph before', (text) => `Note from program.${gap}${text}`],
+    ['adds a paragraph after', (text) => `${text}${gap}Note from program.`],
+    ['adds both', (text) => `First Note.${gap}${text}${gap}Note is here.`],
+    ['adds words before', (text) => `Note: ${text}`],
+    ['adds words after', (text) => `${text} Note it`],
+    ['adds words on both sides', (text) => text.replace(typed, ` Note one.${typed} Note two.`)],
+    ['changes the first word', (text) => text.replace('First', 'Note')],
+    ['changes the nearest word', (text) => text.replace('stays', 'Note')],
+    ['rewrites the sentence', (text) => text.replace('First part stays', 'Note')],
+  ])('stays deleted or is a conflict if the program %s', async (_, edit) => {
+    const [left, read] = [template.replace('|', ''), template.replace('|', typed)]
+    const post = await servers.start(1, { title: 'Fair', [name]: left, status: 'published' })
+    const tab = await servers.openTab('ann')
+    await type(tab, name, read, left)
+    await servers.editByApi(post, { [name]: edit(read) })
+    const asks = await isAsked(tab)
+    const { values, overlaps } = await readCopy()
+    if (overlaps.length > 0) expect(overlaps[0]?.combined).toContain('Note')
+    else expect([values[name], asks]).toEqual([edit(read).replace(typed, ''), true])
+  })
+})
+
+test('a note before the body merges with the deletion', async () => {
+  const body = 'First part stays.'
+  const post = await servers.start(1, { title: 'Fair', body, status: 'published' })
+  await type(await servers.openTab('ann'), 'body', body + secret, body)
+  await servers.editByApi(post, { body: `Note.\n\n${body}${secret}` })
+  expect(await readCopy()).toMatchObject({ values: { body: `Note.\n\n${body}` }, overlaps: [] })
+})
+
+test('a typed copy of a saved sentence survives an outside edit', async () => {
+  const post = await start()
+  const copy = ' Come at noon.'
+  await type(await servers.openTab('ann'), 'body', wrap(`${copy} Oops`), wrap(copy))
+  await servers.editByApi(post, { body: `Note.\n\n${wrap('')}` })
+  expect((await readCopy()).values.body).toBe(`Note.\n\n${wrap(copy)}`)
+})
+
+test.each([
+  [' It is', ' It is free.'],
+  [' of the', ' Most of the stalls are free.'],
+  [' free', ' It is free. Really.'],
+  [' free', ' It is free'],
+])('deleting "%s" never silently shortens "%s"', async (typed, added) => {
+  const post = await start()
+  await type(await servers.openTab('ann'), 'body', wrap(typed), wrap(''))
+  await servers.editByApi(post, { body: wrap(added) })
+  const { values, overlaps } = await readCopy()
+  expect(overlaps[0]?.combined ?? values.body).toContain(added)
+})
+
 test('text that was corrected, continued and then deleted in steps does not return', async () => {
   const post = await start()
   const tab = await servers.openTab('ann')
