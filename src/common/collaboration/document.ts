@@ -45,7 +45,7 @@ const getTicks = (doc: Y.Doc): Y.Map<true> => doc.getMap('ticks')
 
 // Only servers write the rest.
 
-/** Yjs client with unsaved changes, or `seed N` for those that an epoch starts with → account. */
+/** Yjs client with unsaved changes, `seed N` for those that an epoch starts with, or `restored NAME` → account. */
 export const getWriters = (doc: Y.Doc): Y.Map<string> => doc.getMap('writers')
 /** Step → the previous step (`base.ts`). A losing step leaves a tombstone. */
 export const getSteps = (doc: Y.Doc): Y.Map<string> => doc.getMap('steps')

@@ -262,8 +262,8 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       ),
     setTags: (postId, account, tags) =>
       update(postId, (state) => state.setTags(account, tags), isUnseeded),
-    restore: (postId, account, changes, overlaps) =>
-      update(postId, (state) => state.restore(account, { changes, overlaps }), isUnseeded),
+    restore: (postId, account, changes, snapshot) =>
+      update(postId, (state) => state.restore(account, { ...snapshot, changes }), isUnseeded),
     archive: (postId, account, edit) => update(postId, (state) => state.archive(account, edit)),
     discard: (postId, version) => update(postId, (state) => state.discard(version)),
     prepareSave: (postId, account, version, unsynced) =>

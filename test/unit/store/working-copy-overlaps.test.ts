@@ -363,7 +363,7 @@ describe('an open overlap', () => {
     await type(await servers.openTab('ben'), before + wrap(price(100)) + after)
     for (let count = 0; count < times; count++) {
       if (how === 'reverted to')
-        await workingCopies.restore(postId, 'ann', snapshot.changes, snapshot.overlaps)
+        await workingCopies.restore(postId, 'ann', snapshot.changes, snapshot)
       else await workingCopies.merge(postId, 'ann', snapshot)
     }
     const overlap = await readOverlap()
