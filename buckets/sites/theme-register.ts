@@ -6,68 +6,69 @@
 
 import { z } from 'zod'
 
-import { clockSchema, registerSchema } from '../bucket.ts'
-import { later, sortedUnique, type Register } from '../lattice.ts'
+import { registerSchema } from '../bucket.ts'
+import { later, type Register } from '../lattice.ts'
 import type { Merge } from '../merge-rules.ts'
 import { themeSettingsSchema, type ThemeSettings } from './theme.ts'
 
-interface KeyClocks {
-  /** The clock of the last write of the whole theme, or 0. */
-  readonly whole: number
-  /** The clock of each key that was set or removed since. */
-  readonly keys: Readonly<Record<string, number>>
+type ThemeWrite = Register<ThemeSettings>
+
+interface Parts {
+  /** The last write of the whole theme. */
+  readonly whole?: ThemeWrite
+  /** The last write of each key since then. Its value has only that key, or is empty for a removal. */
+  readonly keys: Readonly<Record<string, ThemeWrite>>
 }
 
-export interface ThemeRegister extends Register<ThemeSettings> {
-  readonly clocks?: KeyClocks
+export interface ThemeRegister extends ThemeWrite {
+  /** The writes of which `value` is the result. Absent if the last one replaced the whole theme. */
+  readonly parts?: Parts
 }
 
-const clocksSchema = z.object({ whole: clockSchema, keys: z.record(z.string(), clockSchema) })
+const writeSchema = registerSchema(themeSettingsSchema)
+const partsSchema = z.object({
+  whole: writeSchema.exactOptional(),
+  keys: z.record(z.string(), writeSchema),
+})
 
-export const themeRegisterSchema: z.ZodType<ThemeRegister> = registerSchema(
-  themeSettingsSchema,
-).and(z.looseObject({ clocks: clocksSchema.exactOptional() }))
+export const themeRegisterSchema: z.ZodType<ThemeRegister> = writeSchema.and(
+  z.looseObject({ parts: partsSchema.exactOptional() }),
+)
+
+const pickKeys = (
+  { value }: ThemeWrite,
+  isPicked: (name: string) => boolean,
+): [string, unknown][] => Object.entries(value).filter(([name]) => isPicked(name))
 
 /** Makes a write apply to only these keys. There must be at least one. */
-export function limitToKeys<T>(
-  write: Register<T>,
-  names: readonly string[],
-): Register<T> & Pick<ThemeRegister, 'clocks'> {
-  const keys = Object.fromEntries(names.map((name) => [name, write.clock]))
-  return { ...write, clocks: { whole: 0, keys } }
+export function limitToKeys(write: ThemeWrite, names: readonly string[]): ThemeRegister {
+  const keys = names.map((name) => {
+    const value = Object.fromEntries(pickKeys(write, (each) => each === name))
+    return [name, { ...write, value }] as const
+  })
+  return { ...write, parts: { keys: Object.fromEntries(keys) } }
 }
 
-function splitRegister({ value, clocks, ...write }: ThemeRegister) {
+function split({ parts, ...write }: ThemeRegister): Parts {
   // A repeated import advances only `clock` (`rebaseImportedWrite`), and then replaces the whole theme.
-  const isLimited = clocks !== undefined && Object.values(clocks.keys).includes(write.clock)
-  const { whole, keys } = isLimited ? clocks : { whole: write.clock, keys: {} }
-  const values = new Map<string, unknown>(Object.entries(value))
-  const keyClocks = new Map(Object.entries<number>(keys))
-  return {
-    write,
-    whole,
-    names: [...values.keys(), ...keyClocks.keys()],
-    read: (name: string) => ({
-      clock: keyClocks.get(name) ?? whole,
-      ...(values.has(name) && { value: values.get(name) }),
-    }),
-  }
+  const isLimited = Object.values(parts?.keys ?? {}).some(({ clock }) => clock === write.clock)
+  return parts && isLimited ? parts : { whole: write, keys: {} }
 }
 
 export const mergeThemes: Merge<ThemeRegister> = (one, other) => {
-  const [a, b] = [splitRegister(one), splitRegister(other)]
-  const whole = Math.max(a.whole, b.whole)
-  const latest = sortedUnique([...a.names, ...b.names]).map((name) => ({
-    name,
-    ...later(a.read(name), b.read(name)),
-  }))
-  const values = latest.filter((key) => 'value' in key).map(({ name, value }) => [name, value])
-  const keys = latest.filter(({ clock }) => clock > whole).map(({ name, clock }) => [name, clock])
-  return {
-    ...later(a.write, b.write),
-    value: Object.fromEntries(values) as ThemeSettings,
-    ...(keys.length > 0 && {
-      clocks: { whole, keys: Object.fromEntries(keys) as KeyClocks['keys'] },
-    }),
+  const [a, b] = [split(one), split(other)]
+  const whole = a.whole && b.whole ? later(a.whole, b.whole) : (a.whole ?? b.whole)
+  const keys = new Map<string, ThemeWrite>()
+  for (const [name, write] of [a, b].flatMap((parts) => Object.entries(parts.keys))) {
+    if (write.clock > (whole?.clock ?? -1)) keys.set(name, later(keys.get(name) ?? write, write))
   }
+  if (whole && keys.size === 0) return whole
+  const writes = [...keys.values()]
+  const { clock, by } = writes.reduce((x, y) => later(x, y))
+  const kept = whole ? pickKeys(whole, (name) => !keys.has(name)) : []
+  const value = Object.fromEntries([
+    ...kept,
+    ...writes.flatMap((each) => Object.entries(each.value)),
+  ])
+  return { value, clock, by, parts: { ...(whole && { whole }), keys: Object.fromEntries(keys) } }
 }

@@ -423,8 +423,10 @@ function buildDelta(
   const registers = names.flatMap((name): [StoredSetting, Setting][] => {
     const clock = nextClock(write.nowMs, [value[name]?.clock ?? 0])
     const register = { value: wanted[name], clock, by: write.by }
-    if (name === 'look' && lookKeys)
-      return lookKeys.length === 0 ? [] : [[name, limitToKeys(register, lookKeys)]]
+    if (name === 'look' && lookKeys) {
+      const value = wanted.look ?? {}
+      return lookKeys.length === 0 ? [] : [[name, limitToKeys({ ...register, value }, lookKeys)]]
+    }
     return [[name, supersede(name, value[name], register, write.nonce)]]
   })
   return {
