@@ -6,7 +6,7 @@ import type { PostInput, PostView } from '../../../../store/blog/blog.ts'
 import { chooseSlug } from '../../../../store/blog/input/draft-slug.ts'
 import { validateCustomFields } from '../../../../store/blog/input/post-data.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { readExactData, toPostInput, type PostFormValues } from './post-form.ts'
+import { listFormDataKeys, readExactData, toPostInput, type PostFormValues } from './post-form.ts'
 import { followScheduledTitle } from './scheduled-slug.ts'
 
 /**
@@ -32,7 +32,10 @@ export async function buildInput(
     ([field, value]) => !Object.hasOwn(exact, field) || !isSameJson(value, exact[field]),
   )
   const checked = validateCustomFields(kinds, type, Object.fromEntries(edited), `data.${type}`)
-  const data = submitted && { data: { ...submitted, ...checked } }
+  // Any other value is from the post, which may be newer than the form's base.
+  const keys = new Set(listFormDataKeys(values, kinds))
+  const own = Object.entries({ ...submitted, ...checked }).filter(([field]) => keys.has(field))
+  const data = submitted && { data: Object.fromEntries(own) }
   const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
   // If the saved kind is unknown, leave it unchanged. Only an undated draft may still become a page.
   const isUnknown = type !== '' && post !== 'new' && post?.isPending !== false
