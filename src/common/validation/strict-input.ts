@@ -16,7 +16,7 @@ type Input = Readonly<Record<string, unknown>>
 
 interface ReadOnlyFields {
   readonly names: readonly string[]
-  readonly isRead: (sent: Input) => boolean
+  readonly isRead: (sent: Input, name: string) => boolean
 }
 
 const readOnlyFields = new WeakMap<z.core.$ZodType, ReadOnlyFields>()
@@ -25,7 +25,7 @@ export const hasIdOrRevision = (sent: Input): boolean => 'id' in sent || 'revisi
 
 /**
  * Lets a client send a resource back as it read it.
- * @param names - further fields, which the schema accepts and removes if `isRead` is true.
+ * @param names - fields that are accepted only if `isRead` is true. Parsing removes those that the schema lacks.
  */
 export function withReadOnly<Schema extends z.ZodObject>(
   schema: Schema,
@@ -40,13 +40,20 @@ export const shortenName = (name: string): string =>
   name.slice(0, nameCharsMax).toWellFormed() || '""'
 
 /** Ignores case and separators, so that `published_at` is `publishedAt`. */
-const simplify = (name: string): string => name.toLowerCase().replaceAll(/[_ -]/g, '')
+const simplify = (name: string): string => name.toLowerCase().replaceAll(/[\W_]/g, '')
+
+/** What WordPress, Ghost and other platforms call the body. */
+const bodyNames =
+  /^(?:(?:post_)?content|(?:body_)?(?:html|markdown)|lexical|mobiledoc|(?:plain)?text)$/
+
+const meansBody = (name: string, known: readonly string[]): boolean =>
+  known.includes('body') && bodyNames.test(name)
 
 /** Names the nearest valid name, or all of them if none is near. */
 export function describeUnknownName(name: string, known: readonly string[]): string {
   if (known.length === 0) return 'is unknown; omit it'
-  const sent = simplify(shortenName(name))
-  const max = Math.min(editsMax, Math.ceil(sent.length / 3))
+  const sent = meansBody(name, known) ? 'body' : simplify(shortenName(name))
+  const max = Math.min(editsMax, Math.floor(sent.length / 3))
   const distances = known.map((each) => distanceWithin(max, sent, simplify(each)))
   const least = Math.min(...distances)
   return least <= max
@@ -79,15 +86,16 @@ export function* findUnknownFields(
     for (const [name, value] of Object.entries(sent)) {
       const field = Object.hasOwn(shape, name) ? shape[name] : undefined
       const at = [...path, name]
-      if (field !== undefined) yield* findUnknownFields(field, value, at)
-      else if (readOnly?.names.includes(name) !== true)
-        yield { path: at, value, message: describeUnknownName(name, Object.keys(shape)) }
-      else if (!readOnly.isRead(sent))
-        yield {
-          path: at,
-          value,
-          message: `is read-only; set only ${Object.keys(shape).join(', ')}`,
-        }
+      if (readOnly?.names.includes(name) === true) {
+        const advice = meansBody(name, Object.keys(shape))
+          ? 'send Markdown or HTML in body'
+          : 'omit it'
+        if (!readOnly.isRead(sent, name))
+          yield { path: at, value, message: `is read-only; ${advice}` }
+      } else if (field === undefined) {
+        const known = Object.keys(shape).filter((each) => readOnly?.names.includes(each) !== true)
+        yield { path: at, value, message: describeUnknownName(name, known) }
+      } else yield* findUnknownFields(field, value, at)
     }
   }
 }
@@ -109,7 +117,8 @@ export function rejectUnknownFields(fields: Iterable<Omit<UnknownField, 'value'>
 export function parseStrictly<T>(name: string, schema: z.ZodType<T>, sent: unknown): T {
   rejectUnknownFields(findUnknownFields(schema, sent))
   const parsed = schema.safeParse(sent, {
-    error: ({ input }) => (input === undefined ? 'is missing' : undefined),
+    error: ({ input }) =>
+      input === undefined ? 'is missing' : input === null ? 'must not be null' : undefined,
   })
   if (parsed.success) return parsed.data
   throw new InvalidInputError(

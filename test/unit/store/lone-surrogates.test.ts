@@ -60,5 +60,6 @@ test('a choice with a lone surrogate matches the same choice in its content type
   const kinds = [{ name: 'recipe', schema: { type: 'object', title: 'Recipe', properties } }]
   const settings = await app.send('PATCH', '/api/settings', { about: half, kinds }, { token: 'A' })
   expect(await settings.json()).toMatchObject({ about: replaced })
-  expect(await (await app.send('POST', '/api/posts', input)).json()).toMatchObject(stored)
+  const created = await app.send('POST', '/api/posts', { ...input, data: { note: half } })
+  expect(await created.json()).toMatchObject({ data: { note: replaced } })
 })

@@ -52,7 +52,7 @@ test.each(['PUT', 'PATCH', 'DELETE'])(
           'if-match': '*',
           'idempotency-key': 'one',
         },
-        body: JSON.stringify({ title: 'Post', body: longer }),
+        body: method === 'DELETE' ? null : JSON.stringify({ title: 'Post', body: longer }),
       })
     expect((await send()).status).toBe(200)
     const { revision } = await savePost(a, await read(a), { body, status: 'published' })

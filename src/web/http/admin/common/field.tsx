@@ -294,6 +294,11 @@ export function toFieldErrors(error: unknown, locale: Locale): ReadonlyMap<strin
  */
 export function formatValidationError(error: unknown, locale: Locale): string {
   if (!(error instanceof InvalidInputError)) throw error
-  const reasons = error.issues.map((issue) => localiseReason(locale, issue).replace(/[.。।]$/, ''))
+  const reasons = error.issues.map((issue) => {
+    // A key of a theme file has no input beside which it could be shown.
+    const key = /^look\.(.*)/s.exec(issue.field)?.[1]
+    const text = localiseReason(locale, issue).replace(/[.?。।]$/, '')
+    return key === undefined ? text : `${key}: ${text}`
+  })
   return fill(locale.admin.fields.notSaved, { why: reasons.join('; ') })
 }

@@ -158,6 +158,7 @@ describe('a theme file', () => {
     ['{"preset": ', 'the file is not a valid theme: Unexpected end of JSON input'],
     ['{"title": "My blog"}', 'the file is not a Ringpost theme'],
     ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
+    ['\uFEFF{"ringpost": "theme", "acent": "#112233"}', 'acent: is unknown; did you mean accent.'],
     ['{"ringpost": "theme", "preset": "loud"}', 'preset: must be one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
   ])('is rejected with an explanation when invalid: %s', async (content, message) => {

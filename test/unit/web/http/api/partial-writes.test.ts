@@ -118,6 +118,16 @@ describe('custom fields that the type does not accept', () => {
     expect(await restored.json()).toMatchObject({ data })
   })
 
+  test.each(['PUT', 'PATCH'])('a %s of a revision removes newer ones', async (method) => {
+    const { site, post, path, save } = await openEvent()
+    const { revision } = await save('PATCH', { data: { tips: null } })
+    await send(site, 'PATCH', path, { data: { tips: post.data['tips'] } }, revision)
+    await redeclare(site, { place: properties.place, seats: properties.seats })
+    const old = await site.request(`${path}/revisions/${revision}`, { headers: site.auth })
+    const restored = await send(site, method, path, (await old.json()) as object, '*')
+    expect(((await restored.json()) as PostJson).data).toEqual({ place: 'Park', seats: 20 })
+  })
+
   test('a field that another server has just declared is accepted', async () => {
     const { site, save } = await openEvent()
     await redeclare(await openQueryBlog(site), { ...properties, fee: { type: 'number' } })

@@ -26,12 +26,12 @@ test.each([
   [{ published_at: '2090-01-01T00:00:00Z' }, 'published_at', 'did you mean publishedAt?'],
   [{ titel: 'x' }, 'titel', 'did you mean title?'],
   [{ tag: 'x' }, 'tag', 'did you mean tags?'],
-  [{ content: 'x' }, 'content', 'body'],
-  [{ html: 'x' }, 'html', 'body'],
-  [{ aliases: ['old'] }, 'aliases', ''],
+  [{ content: 'x' }, 'content', 'did you mean body?'],
+  [{ html: 'x' }, 'html', 'send Markdown or HTML in body'],
+  [{ aliases: ['old'] }, 'aliases', 'is read-only'],
   [{ constructor: 1 }, 'constructor', 'is unknown'],
   [{ relations: [{ type: 'cites', to: 'tag:x', too: 'x' }] }, 'relations.0.too', 'mean to?'],
-  [{ author: null }, 'author', ''],
+  [{ author: null }, 'author', 'must not be null'],
   [{ language: 'British English' }, 'language', ''],
   [{ math: 'katex' }, 'math', ''],
   [{ webOnly: null }, 'webOnly', ''],
@@ -51,13 +51,14 @@ test('read-only fields need an id or revision, and html alone is no edit', async
   const fields = { title: 'New', html: 'x' }
   expect(await send('PATCH', path, fields)).toMatchObject(rejection('html', 'read-only'))
   expect(await send('PATCH', path, { id, ...fields })).toMatchObject({ status: 200, title: 'New' })
-  expect((await send('PATCH', path, { id, html: 'x' })).status).toBe(422)
+  expect(await send('PATCH', path, { id, html: 'x' })).toMatchObject(rejection('html'))
+  expect(await send('PUT', path, { id, ...fields })).toMatchObject(rejection('html'))
   expect(await send('PATCH', path, { id, titel: 'x' })).toMatchObject(rejection('titel'))
 })
 
 test.each([
   ['tags=sea', 'tags is unknown; did you mean tag?'],
-  ['per_page=5', 'per_page is unknown; use one of slug, tag'],
+  ['page=2', 'page is unknown; use one of slug, tag'],
   ['tag[]=sea', 'tag[] is unknown; did you mean tag?'],
   ['tag=a&tag=b', 'tag is repeated'],
   ['type=a&data.b=1&data[b]=2', 'data[b] is repeated'],
@@ -67,7 +68,7 @@ test.each([
   expect((await app.get('/api/posts?_=1&_=2')).status).toBe(200)
   const response = await app.get(`/api/posts?${query}`, { prefer: 'handling=lenient' })
   expect([response.status, await response.text()]).toEqual([400, expect.stringContaining(detail)])
-  expect((await app.get(`/?${query.replaceAll('tag=', 'utm=')}`)).status).toBe(200)
+  expect((await app.get('/?utm_source=a&utm_source=b')).status).toBe(200)
 })
 
 test('an error about many long names is short', async () => {

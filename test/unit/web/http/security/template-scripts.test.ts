@@ -107,7 +107,7 @@ describe('template scripts do not run', () => {
     app.clock.advance(120_000)
     const blocked = vi.fn<() => Promise<void>>(() => new Promise(() => undefined))
     app.blog.delay = blocked
-    for (let n = 0; n < mainLimits.slots; n++) void app.get(`/api/posts/${post.id}?r=1&n=${n}`)
+    for (let n = 0; n < mainLimits.slots; n++) void app.get(`/api/posts/${post.id}?r=1&_=${n}`)
     await vi.waitFor(() =>
       expect(blocked.mock.calls.length).toBeGreaterThanOrEqual(mainLimits.slots),
     )
