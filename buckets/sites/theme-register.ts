@@ -6,6 +6,7 @@
 
 import { z } from 'zod'
 
+import { compareText } from '../../src/common/encoding/text.ts'
 import { registerSchema } from '../bucket.ts'
 import { later, type Register } from '../lattice.ts'
 import type { Merge } from '../merge-rules.ts'
@@ -66,9 +67,10 @@ export const mergeThemes: Merge<ThemeRegister> = (one, other) => {
   const writes = [...keys.values()]
   const { clock, by } = writes.reduce((x, y) => later(x, y))
   const kept = whole ? pickKeys(whole, (name) => !keys.has(name)) : []
-  const value = Object.fromEntries([
-    ...kept,
-    ...writes.flatMap((each) => Object.entries(each.value)),
-  ])
+  const entries = [...kept, ...writes.flatMap((each) => Object.entries(each.value))]
+  // Parsing orders the keys as a read does, so that every server sends the same bytes.
+  const value = themeSettingsSchema.parse(
+    Object.fromEntries(entries.sort(([x], [y]) => compareText(x, y))),
+  )
   return { value, clock, by, parts: { ...(whole && { whole }), keys: Object.fromEntries(keys) } }
 }
