@@ -67,6 +67,20 @@ test('saving an unreachable public post twice with the default button does not u
   expect(page).toContain('Status unavailable')
 })
 
+test('a second Update of an unreachable post stops for a possible overlap, as the first would', async () => {
+  const { path, form, ana } = await setUp('editor')
+  const page = await (await ana.get((await ana.post(path, form)).headers.get('location')!)).text()
+  const second = sentForm(page, 'id="writing"')
+  const unsynced = {
+    do: 'keep',
+    copy: '0-0-1-0000000000000000.AA==',
+    synced: 'yes',
+    unchecked: 'yes',
+  }
+  for (const [name, value] of Object.entries(unsynced)) second.set(name, value)
+  expect((await ana.post(path, second)).headers.get('location')).toContain('blocked')
+})
+
 test.each([
   { kind: 'page', type: 'recipe' },
   { kind: 'page', type: 'event' },
