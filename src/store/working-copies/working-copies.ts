@@ -114,6 +114,17 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     })
   }
 
+  /** For a change to an existing post. If an outage hides the post, its working copy would otherwise start empty. */
+  const updateExisting = (postId: string, change: (state: CopyState) => void): Promise<void> =>
+    update(
+      postId,
+      (state) => {
+        if (isUnseeded(state) && !options.cluster.isSettled()) throw unconfirmed('the post')
+        change(state)
+      },
+      isUnseeded,
+    )
+
   const read: WorkingCopies['read'] = async (postId, zone) => {
     const [lookup, replica] = await Promise.all([lookUp(readPost(postId)), getReplica(postId)])
     const found = foundObject(lookup)
@@ -261,9 +272,9 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         () => true,
       ),
     setTags: (postId, account, tags) =>
-      update(postId, (state) => state.setTags(account, tags), isUnseeded),
+      updateExisting(postId, (state) => state.setTags(account, tags)),
     restore: (postId, account, changes, snapshot) =>
-      update(postId, (state) => state.restore(account, { ...snapshot, changes }), isUnseeded),
+      updateExisting(postId, (state) => state.restore(account, { ...snapshot, changes })),
     archive: (postId, account, edit) => update(postId, (state) => state.archive(account, edit)),
     discard: (postId, version) => update(postId, (state) => state.discard(version)),
     prepareSave: (postId, account, version, unsynced) =>

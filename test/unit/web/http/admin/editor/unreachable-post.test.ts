@@ -27,6 +27,7 @@ async function setUp(role: 'author' | 'editor', fields: PostInput = {}) {
   form.set('body', 'Typed in a partition')
   return {
     sides,
+    b,
     id: post.id,
     path,
     form,
@@ -119,6 +120,14 @@ test('discarding the changes to an unreachable post fails instead of emptying it
   form.set('discard', 'yes')
   form.set('was', '')
   expect((await ana.post(path, form)).status).toBe(503)
+})
+
+test('retagging or restoring an unreachable post starts no empty working copy', async () => {
+  const { b, id } = await setUp('editor')
+  const unsettled = { code: 'BLOG_UNSETTLED' }
+  await expect(b.workingCopies.setTags(id, 'ana', () => 'sea')).rejects.toMatchObject(unsettled)
+  await expect(b.workingCopies.restore(id, 'ana', { tags: 'sea' })).rejects.toMatchObject(unsettled)
+  expect(await b.workingCopies.read(id, 'UTC')).toBeUndefined()
 })
 
 test('bulk Publish skips a draft whose working copy may be unreachable', async () => {
