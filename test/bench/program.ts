@@ -10,6 +10,10 @@ import { programVariable } from './against.ts'
 export const root: string = fileURLToPath(new URL('../../', import.meta.url))
 /** The CLI of this checkout, or of the revision being compared. */
 const program = join(process.env[programVariable] ?? root, 'bin/ringpost.js')
+/** The benchmarks connect without the node's secret. A compared release without this flag needs none. */
+const openFlags = readFileSync(join(program, '../../docs/commands.md')).includes('--riak-open')
+  ? ['--riak-open']
+  : []
 const startMsMax = 30_000
 const stopMsMax = 15_000
 
@@ -142,7 +146,7 @@ export async function startNode(
   options: { readonly profileFolder?: string | undefined } = {},
 ): Promise<Node> {
   const started = startProgram({
-    args: ['riak', 'start', '--riak-open', '--storage-sync', 'off'],
+    args: ['riak', 'start', ...openFlags, '--storage-sync', 'off'],
     env: { RINGPOST_DATA: dataFolder, RINGPOST_PB_PORT: '0', RINGPOST_RIAK_HTTP_PORT: '0' },
     ...options,
   })
@@ -166,7 +170,7 @@ export async function startServe(
   } = {},
 ): Promise<RunningServer> {
   const started = startProgram({
-    args: ['serve', '--riak-open', '--storage-sync', options.sync === true ? 'on' : 'off'],
+    args: ['serve', ...openFlags, '--storage-sync', options.sync === true ? 'on' : 'off'],
     env: {
       RINGPOST_DATA: dataFolder,
       PORT: '0',
