@@ -150,18 +150,27 @@ export class IdentityCache<T> {
   /**
    * @param read - loads the identity. If the store is unavailable, an identity that was valid within `outageGraceMs` is
    *   returned instead of the error, unless it has been revoked since.
+   * @param maxAgeMs - how long a result is reused without a read.
    */
-  async get(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
-    const identity = await this.#load(id, read)
+  async get(
+    id: string,
+    read: () => Promise<T | undefined>,
+    maxAgeMs: number = tokenCacheMs,
+  ): Promise<T | undefined> {
+    const identity = await this.#load(id, read, maxAgeMs)
     return identity === undefined || this.#isRevoked(id, identity) ? undefined : identity
   }
 
-  async #load(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
+  async #load(
+    id: string,
+    read: () => Promise<T | undefined>,
+    maxAgeMs: number,
+  ): Promise<T | undefined> {
     const cache = this.#cache
     const before = cache.get(id)
     const startedMs = this.#clock.monotonicMs()
     const ageMs = before === undefined ? Infinity : startedMs - before.readAtMs
-    if (ageMs < tokenCacheMs) return before?.identity
+    if (ageMs < maxAgeMs) return before?.identity
     try {
       const identity = await read()
       // After a concurrent `invalidate` this result may be stale. It then goes into the discarded cache.

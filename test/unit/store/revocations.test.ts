@@ -100,7 +100,11 @@ describe.each([
 })
 
 test('valid credentials work in an outage after others were revoked and the profile changed', async () => {
-  const valid = [await issue['an API token'](), await issue['a session']()]
+  const valid = [
+    await issue['an API token'](),
+    await issue['a session'](),
+    await issue['an app token'](),
+  ]
   for (const { check } of valid) await check()
   await revoke.revocation((await issue['an API token']()).id)
   await revoke['signing out']((await issue['a session']()).id)
@@ -108,6 +112,17 @@ test('valid credentials work in an outage after others were revoked and the prof
   await poll(second)
   failReads()
   for (const { check } of valid) expect(await check()).toBeDefined()
+})
+
+test('an app can use a token that the API has verified in an outage, until it expires', async () => {
+  const expiresAt = new Date(clock.nowMs() + 60_000).toISOString()
+  const { token } = await first.tokens.create({ name: 'ana', scope: 'write', expiresAt })
+  await second.tokens.authenticate(token)
+  failReads()
+  expect(await second.apps.holder(token)).toMatchObject({ name: 'ana', mayMissAccesses: true })
+  clock.advance(60_000)
+  expect(await second.apps.holder(token)).toBeUndefined()
+  expect(await second.tokens.authenticate(token)).toBeUndefined()
 })
 
 test('a revocation that could not be added to the shared list is added by the next poll', async () => {
