@@ -22,15 +22,15 @@ export interface Register<T> {
   readonly clock: number
   /** Who wrote it. */
   readonly by: string
-  /** Set when this write undoes an import: the clock of the write before the import, or 0 if there was none. */
+  /** Set when this write reinstates an older one, as undoing an import does: that write's clock, or 0 for the default. */
   readonly returnsTo?: number
 }
 
 type Write = Omit<Register<unknown>, 'value'>
 
-/** The write's clock or, if it undoes an import, the clock of the write it restores. */
+/** The write's clock or, if it reinstates an older write, the clock of that write. */
 export function effectiveClock({ clock, by, returnsTo = clock }: Write): number {
-  return by === systemActors.importer ? returnsTo : clock
+  return by === systemActors.importer || by === systemActors.setUp ? returnsTo : clock
 }
 
 /** Gives an imported write a new clock if it would otherwise lose only to the undo of an earlier import. */

@@ -67,6 +67,7 @@ export async function runTestRestore(
   blog: Blog,
   path: string,
   clock: Clock = realClock(),
+  isDryRun = false,
 ): Promise<RestoreResult> {
   const archive = await openExportArchive(path)
   expect(archive, `${path} is an export`).toBeDefined()
@@ -75,6 +76,7 @@ export async function runTestRestore(
     const report = await restoreExport(archive!, {
       blog,
       clock,
+      isDryRun,
       listener: {
         found: () => undefined,
         done: () => undefined,

@@ -77,6 +77,11 @@ export function localTimeToMs(zone: string, localTime: string): number {
   return Date.parse(localTimeToUtc(zone, localTime) ?? `${localTime}Z`)
 }
 
+/** The inverse of `localTimeToUtc`. */
+export function toLocalTime(zone: string, iso: string): string {
+  return new Date(wallMs(Date.parse(iso), zone)).toISOString().slice(0, -1)
+}
+
 /** The English abbreviation shown after a time: `UTC`, `GMT+9`, `EST`. */
 export function zoneAbbreviation(zone: string, ms: number): string {
   if (zone === 'UTC' || !isZone(zone) || Number.isNaN(ms)) return 'UTC'

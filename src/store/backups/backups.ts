@@ -76,10 +76,10 @@ import {
   diffComment,
   diffFile,
   diffPost,
-  diffSettings,
   diffSubscriber,
   diffWorkingCopy,
 } from './find-differences.ts'
+import { canAdoptTimeZone, hasNoPublishedPost, planSettings } from './imported-settings.ts'
 import { undoImportSteps } from './undo-steps.ts'
 
 export interface BackupOptions extends StoreCore {
@@ -126,6 +126,12 @@ export function openBackups(options: BackupOptions): Backups {
     diffRecord: async (record) => (await selectRestorer(record)).diff?.(options, record) ?? [],
 
     diffFile: (hash) => diffFile(options, undefined, hash),
+
+    hasNoPublishedPost: () => hasNoPublishedPost(options),
+
+    canAdoptTimeZone: () => canAdoptTimeZone(options),
+
+    planSettings: async (record) => planSettings(options, parse(siteBucket, record)),
 
     undoRestore: (steps, isDryRun) => undoImportSteps(options, steps, isDryRun),
 
@@ -201,7 +207,6 @@ const restorers: Readonly<Record<CustomExportName, Restorer>> = {
   autosave: { restore: restoreDraft, compare: compareByMerge(draftBucket) },
   settings: {
     restore: restoreSettings,
-    diff: diffParsed(siteBucket, diffSettings),
     compare: compareByMerge(siteBucket, mergeSettings),
   },
   'working-copy': {

@@ -9,7 +9,6 @@ import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { isDeletedFile, media, type MediaValue } from '../../../buckets/media/bucket.ts'
 import { posts } from '../../../buckets/posts/bucket.ts'
 import { isReference, type PostValue } from '../../../buckets/posts/schema.ts'
-import { sites, type SiteValue } from '../../../buckets/sites/bucket.ts'
 import {
   isErasedSubscriber,
   subscribers,
@@ -21,7 +20,6 @@ import { withImported } from '../comments/import-comments.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { headsBeforeUndone, type PostWriter } from '../posts/post-writer.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { listChangedSettings, mergeSettings } from '../site/sites.ts'
 import { isByErasedPerson, mergeImportedSubscriber } from './erased-people.ts'
 
 type Differences = Promise<readonly Difference[]>
@@ -62,16 +60,6 @@ export async function diffFile(
   if (stored === undefined || isDeletedFile(value)) return []
   const isDeleted = isDeletedFile(media.merge(stored, value ?? stored))
   return isDeleted ? [{ kind: 'deleted file', name: stored.names[0] ?? hash }] : []
-}
-
-export async function diffSettings(core: StoreCore, value: SiteValue, key: string): Differences {
-  const stored = (await core.objects.read(sites, key, 'edit'))?.value
-  if (stored === undefined) return []
-  const merged = mergeSettings(stored, value, core.clock.nowMs())
-  return listChangedSettings(core.site, value, merged).map((name) => ({
-    kind: 'changed setting',
-    name,
-  }))
 }
 
 export async function diffSubscriber(

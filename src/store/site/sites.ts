@@ -46,6 +46,7 @@ import type {
   WriteTuning,
 } from '../blog/blog.ts'
 import { planOriginWrites } from './comment-origins.ts'
+import { isProvisional, isUnset } from './provisional-settings.ts'
 import { assertRetractionsSeen, toSettingsVersion } from './settings-version.ts'
 import { checkSettings, rejectNewThemeKeys } from './site-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
@@ -58,7 +59,7 @@ import { findFeedRedirect, isFeedKey } from '../../../buckets/sites/feed-redirec
 export const settingsKey = 'settings'
 
 /** A named site uses its name as the default title. */
-const defaultSettings = (site: string): SiteSettings => ({
+export const defaultSettings = (site: string): SiteSettings => ({
   ...emptySettings,
   ...(site === defaultSiteName
     ? { title: defaultSiteTitle, tagline: defaultTagline }
@@ -189,7 +190,7 @@ export function openSite(
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
-    const wanted = isGuess ? onlyUnset(requested, last) : requested
+    const wanted = isGuess ? onlyReplaceable(requested, last, by) : requested
     const replacedKeys = Object.entries(before.look).filter(
       ([key]) => lookKeys?.includes(key) ?? true,
     )
@@ -203,7 +204,8 @@ export function openSite(
       !cluster.isSettled() ||
       canonicalJson(wanted[name]) !== canonicalJson(replaced[name])
     // An inferred value must lose to any stored value that is currently unreachable.
-    const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
+    const mustYield = isGuess && !(isKnown() && cluster.isSettled())
+    const write = { nowMs: mustYield ? 0 : clock.nowMs(), by, nonce: nonce() }
     const { commentOrigins } = wanted
     // Without the current list, the origins to remove are unknown.
     if (commentOrigins && !seenOrigins && !isKnown()) throw unsettled('the settings object')
@@ -279,7 +281,7 @@ export function openSite(
     async undo({ before, after }, isDryRun) {
       mergeIntoCache((await objects.readSource(sites, settingsKey, 'edit'))?.value)
       const untouched = mapRegisters(after, last, (written, known) =>
-        known && effectiveClock(known) === written.clock ? known : undefined,
+        known && effectiveClock(known) === effectiveClock(written) ? known : undefined,
       )
       const reverted = mapRegisters(untouched, before, (written, earlier, name) =>
         supersede(
@@ -288,7 +290,8 @@ export function openSite(
           {
             value: earlier === undefined ? name && defaults[name] : earlier.value,
             clock: nextClock(clock.nowMs(), [written.clock]),
-            by: systemActors.importer,
+            // Setup's values remain provisional.
+            by: earlier?.by === systemActors.setUp ? earlier.by : systemActors.importer,
             returnsTo: earlier === undefined ? 0 : effectiveClock(earlier),
           },
           nonce(),
@@ -391,10 +394,10 @@ function toSettings(value: SiteValue): Partial<SiteSettings> {
   }
 }
 
-/** Filters a change to unset fields. Values guessed during setup count as unset. */
-function onlyUnset(wanted: SettingsChange, value: SiteValue): SettingsChange {
-  const names = namesIn(wanted).filter(
-    (name) => value[name] === undefined || value[name].by === systemActors.setUp,
+/** Setup's guesses fill only unset fields. An import's also replace provisional values. */
+function onlyReplaceable(wanted: SettingsChange, value: SiteValue, by: string): SettingsChange {
+  const names = namesIn(wanted).filter((name) =>
+    by === systemActors.setUp ? isUnset(value[name]) : isProvisional(name, value[name]),
   )
   return Object.fromEntries(names.map((name) => [name, wanted[name]]))
 }

@@ -50,7 +50,7 @@ function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<Ol
   yield { kind: 'site', link: `http://${preference('siteurl')}` }
   const permalinkMode = preference('permlink_mode')
   const zoneName = preference('timezone_key')
-  const zone = isZone(zoneName) ? zoneName : 'UTC'
+  const zone = isZone(zoneName) ? zoneName : undefined
   const authors = tables.indexBy('txp_users', 'name')
   const images = tables.indexBy('txp_image', 'id')
   const categories = tables.indexBy('txp_category', 'name', (row) => row.type === 'article')
@@ -118,7 +118,7 @@ const commentStatuses: Readonly<Record<string, OldComment['status']>> = {
   '-1': 'spam',
 }
 
-const toOldComment = (row: Row<typeof schema.txp_discuss>, zone: string): OldComment => ({
+const toOldComment = (row: Row<typeof schema.txp_discuss>, zone?: string): OldComment => ({
   id: row.discussid,
   author: row.name,
   email: row.email,

@@ -48,6 +48,7 @@ export interface PostDate {
   readonly dateSource: DateSource
   /** The local time in ISO 8601 without a zone. Absent if only the file's time is known. */
   readonly localTime?: string
+  readonly hasNoZone?: boolean
 }
 
 type DateField = Readonly<Record<'name' | 'text', string>>
@@ -110,7 +111,8 @@ export function resolvePostDate(
     dateFromLocation(metadata, path) ?? dateFromUrlFields(metadata, ['aliases', 'redirect_from'])
   if (pathDate !== undefined) {
     const localTime = pathDate.slice(0, 19)
-    return { publishedAt: toUtc(localTime, file.zone) ?? pathDate, dateSource: 'path', localTime }
+    const publishedAt = toUtc(localTime, file.zone) ?? pathDate
+    return { publishedAt, dateSource: 'path', localTime, hasNoZone: true }
   }
   for (const changed of listDateFields(metadata, modifiedDateKeys)) {
     const date = parseDateField(changed, file, notes)
@@ -159,8 +161,9 @@ function parseDateField(
     const message = `the ${name} "${oneLine(text)}" was read as ${date.readAs}: ${date.localTime.slice(0, 10)}`
     notes.push({ kind: `dates read as ${date.readAs}`, text: message })
   }
-  const zoned = date.isLocal ? toUtc(date.localTime, conventions.zone) : undefined
-  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', localTime: date.localTime }
+  const { localTime, isLocal: hasNoZone } = date
+  const zoned = hasNoZone ? toUtc(localTime, conventions.zone) : undefined
+  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', localTime, hasNoZone }
 }
 
 function toUtc(localTime: string, zone: string | undefined): string | undefined {

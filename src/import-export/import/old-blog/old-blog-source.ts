@@ -4,6 +4,7 @@
  */
 
 import {
+  chooseZone,
   SourceError,
   type SourceItem,
   type ImportSource,
@@ -64,7 +65,11 @@ export async function openOldBlog(
       const plan = new PostPlan()
       plan.addSite(options.oldSite ?? '')
       const found = await firstPass(path, read(blog, listener), plan, listener, blog)
-      return { ...found, posts: () => readPosts(read(blog), plan, options, uploads, listener) }
+      const zone = chooseZone(blog, found.timeZone)
+      return {
+        ...found,
+        posts: () => readPosts(read(blog), plan, { ...options, zone }, uploads, listener),
+      }
     },
   }
 }
@@ -87,6 +92,7 @@ async function firstPass(
   let number = 0
   let broken = 0
   let language: string | undefined
+  let timeZone: string | undefined
 
   const planPost = async (post: OldPost): Promise<void> => {
     const reason = getSkipReason(post)
@@ -113,6 +119,7 @@ async function firstPass(
     else if (part.kind === 'site') {
       plan.addSite(part.link, part.isExact)
       language ??= part.language
+      timeZone ??= part.timeZone
     } else if (part.kind === 'file') {
       plan.addFile(part.file)
       const text = `comments: ${part.file.commentsCount}`
@@ -132,7 +139,7 @@ async function firstPass(
   if (isEmpty) {
     throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
-  const timeZone = inferTimeZone([...offsets.values()])
+  timeZone ??= inferTimeZone([...offsets.values()])
   return { total: number + broken, timeZone, language, tagAddresses: tags.bySlug }
 }
 
@@ -153,7 +160,7 @@ function isUpload(target: string, { hosts, site }: PostPlan): boolean {
 async function* readPosts(
   records: AsyncIterable<XmlPart<OldRecord>>,
   plan: PostPlan,
-  options: FormatOptions,
+  options: FormatOptions & { readonly zone: string },
   uploads: Uploads | undefined,
   listener: SourceListener,
 ): AsyncGenerator<SourceItem, void, undefined> {
@@ -169,7 +176,7 @@ async function* readPosts(
     const names = plan.renamed.get(number++) ?? deriveIdAndSlug(part.post)
     const inline = new InlineFiles()
     const text = inline.extract(part.post.text)
-    const post = readPost({ ...part.post, text }, names, plan, options.html)
+    const post = readPost({ ...part.post, text }, names, plan, options)
     const { comments = [], skippedComments = 0, customFields = [], isMarkdown = false } = part.post
     if (skippedComments > 0) {
       const mib = limits.wxrCommentsCharsMax / 1_048_576
@@ -187,7 +194,9 @@ async function* readPosts(
       resolveFiles: (storedBody) =>
         resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline),
       comments: (id) =>
-        readComments(comments, { ...post, id }, (note) => listener.noted(post.origin, note)),
+        readComments(comments, { ...post, id }, options.zone, (note) =>
+          listener.noted(post.origin, note),
+        ),
     }
   }
 }

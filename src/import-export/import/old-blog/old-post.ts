@@ -30,6 +30,8 @@ export interface OldDate {
   readonly zoned?: string
   /** The author's local time, without a zone. */
   readonly local?: string
+  /** The format has only `local`, so it is also the date of a draft. */
+  readonly isLocalOnly?: true
 }
 
 /** A category or a tag. */
@@ -137,6 +139,7 @@ export type OldRecord =
       readonly link: string
       readonly isExact?: boolean
       readonly language?: string
+      readonly timeZone?: string
     }
 
 /**
@@ -161,13 +164,16 @@ export const asWordPressHtml = (html: string): string => escapeBrackets(withWord
 
 const toSqlDate = (iso: string): string => iso.slice(0, 19).replace('T', ' ')
 
-/** @param localTime - such as `2013-03-11 16:00:00`, in `zone`. */
-export function fromLocalTime(localTime: string | undefined, zone: string): OldDate {
+/**
+ * @param localTime - such as `2013-03-11 16:00:00`.
+ * @param zone - its time zone, if the source names one.
+ */
+export function fromLocalTime(localTime: string | undefined, zone?: string): OldDate {
   const iso = localTime?.replace(' ', 'T')
-  const moment = iso === undefined ? undefined : localTimeToUtc(zone, iso)
-  return iso === undefined || moment === undefined
-    ? {}
-    : { local: toSqlDate(iso), utc: toSqlDate(moment) }
+  const moment = iso === undefined ? undefined : localTimeToUtc(zone ?? 'UTC', iso)
+  if (iso === undefined || moment === undefined) return {}
+  const local = toSqlDate(iso)
+  return zone === undefined ? { local, isLocalOnly: true } : { local, utc: toSqlDate(moment) }
 }
 
 /**

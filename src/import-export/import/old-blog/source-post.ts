@@ -2,6 +2,7 @@
 
 import { pickLanguage } from '../text/translations.ts'
 import type { Tagged } from '../../../../buckets/names.ts'
+import { localTimeToUtc } from '../../../common/time/time-zone.ts'
 import { limits } from '../../../common/limits.ts'
 import { oneLine, unique } from '../../../common/encoding/text.ts'
 import { feedIdentity, type SourcePost, type SourceComment } from '../source/import-source.ts'
@@ -56,12 +57,15 @@ export function describePost(post: Pick<OldPost, 'title' | 'number' | 'link'>): 
 /** A URI is globally unique, unless it comes from a development machine. */
 const globalKey = /^[a-z][a-z\d+.-]*:(?!\/\/(?:localhost|127\.))/i
 
-/** @param html - `keep` leaves the body as HTML. */
+/**
+ * @param options.html - `keep` leaves the body as HTML.
+ * @param options.zone - for dates without one.
+ */
 export function readPost(
   post: OldPost,
   { id, slug }: IdAndSlug,
   plan: PostPlan,
-  html: 'keep' | 'markdown',
+  { html, zone }: { readonly html: 'keep' | 'markdown'; readonly zone: string },
 ): SourcePost {
   const notes: Note[] = []
   const { number: postNumber = '', text, author = '', isMarkdown = false } = post
@@ -112,8 +116,8 @@ export function readPost(
     ...plan.translations.getFields(slug),
     pinned: post.isSticky === true,
     commentsClosed: post.areCommentsClosed === true,
-    ...resolveDate(post, status, notes),
-    ...feedIdentity(buildFeedId(post, id, plan.site), toUtcOrLocal(post.changed)),
+    ...resolveDate(post, status, zone, notes),
+    ...feedIdentity(buildFeedId(post, id, plan.site), toUtcOrLocal(post.changed, zone)),
     aliases,
     notes,
   }
@@ -200,33 +204,44 @@ function parseToIso(text: string | undefined, zone: '' | 'Z'): string | undefine
 }
 
 /** Returns the time in UTC, or undefined if only the local time is known. */
-export const toUtc = (date: OldDate | undefined): string | undefined =>
+const toUtc = (date: OldDate | undefined): string | undefined =>
   parseToIso(date?.utc, 'Z') ?? parseToIso(date?.zoned, '')
 
-/** Like `toUtc`, but falls back to reading the local time as UTC. */
-const toUtcOrLocal = (date: OldDate | undefined): string | undefined =>
-  toUtc(date) ?? parseToIso(date?.local, '')
+const parseLocalTime = (date: OldDate | undefined): string | undefined =>
+  parseToIso(date?.local, '')?.slice(0, -1)
+
+/** Like `toUtc`, but falls back to reading the local time in `zone`. */
+export const toUtcOrLocal = (date: OldDate | undefined, zone: string): string | undefined =>
+  toUtc(date) ?? localTimeToUtc(zone, parseLocalTime(date) ?? '')
 
 function resolveDate(
   { published }: OldPost,
   status: 'draft' | 'published',
+  zone: string,
   notes: Note[],
-): Pick<SourcePost, 'publishedAt' | 'dateSource'> {
-  const utc = toUtc(published)
-  if (utc !== undefined) return { publishedAt: utc, dateSource: 'stated' }
-  if (status === 'draft') return { publishedAt: null, dateSource: 'none' }
-  const local = toUtcOrLocal(published)
-  const kind = local === undefined ? 'posts without a date' : 'dates without a time zone'
-  const text =
-    local === undefined ? 'the date was set to 1 January 1970' : `${local} was read as UTC`
-  notes.push({ kind, text })
-  return { publishedAt: local ?? noDate, dateSource: 'stated' }
+): Pick<SourcePost, 'publishedAt' | 'dateSource' | 'localTime' | 'hasNoZone'> {
+  const hasNoZone = toUtc(published) === undefined
+  const isIncomplete = hasNoZone && published?.isLocalOnly !== true
+  if (isIncomplete && status === 'draft') return { publishedAt: null, dateSource: 'none' }
+  const publishedAt = toUtcOrLocal(published, zone)
+  if (publishedAt === undefined) {
+    if (status === 'draft') return { publishedAt: null, dateSource: 'none' }
+    notes.push({ kind: 'posts without a date', text: 'the date was set to 1 January 1970' })
+    return { publishedAt: noDate, dateSource: 'stated' }
+  }
+  if (isIncomplete)
+    notes.push({
+      kind: 'dates without a time zone',
+      text: `${published?.local} was read in ${zone}`,
+    })
+  return { publishedAt, dateSource: 'stated', localTime: parseLocalTime(published), hasNoZone }
 }
 
 /** @param note - receives what was skipped or changed. */
 export function* readComments(
   comments: readonly OldComment[],
   post: Pick<SourcePost, 'id' | 'publishedAt'>,
+  zone: string,
   note: (note: Note) => void,
 ): Generator<SourceComment, void, undefined> {
   const accepted = comments.filter((comment) => {
@@ -257,7 +272,7 @@ export function* readComments(
       ...commentAuthor(author.trim(), email.trim(), website.trim()),
       body,
       status: isPrivate ? 'pending' : comment.status,
-      createdAt: toUtcOrLocal(date) ?? post.publishedAt ?? noDate,
+      createdAt: toUtcOrLocal(date, zone) ?? post.publishedAt ?? noDate,
     }
   }
 }

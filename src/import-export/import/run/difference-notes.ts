@@ -53,7 +53,12 @@ export const visibilityKinds = {
 
 export const conflictKind = 'edit conflicts to review'
 
-export const differenceKinds: readonly string[] = Object.values(notes).map(([kind]) => kind)
+export const shiftedDayKind = 'posts whose day differs from the source’s'
+
+export const differenceKinds: readonly string[] = [
+  ...Object.values(notes).map(([kind]) => kind),
+  shiftedDayKind,
+]
 
 export function describeDifference(origin: string, difference: Difference): Note {
   const [kind, advice] = notes[difference.kind]

@@ -8,7 +8,7 @@ import { extractPdfFragment, findDestinations, replaceDestinations } from '../te
 
 /**
  * Prefers the stored values for anything the import can only guess: a date from the file's modification time (which
- * copying changes), the site-wide default author, a slug's numeric suffix, a doubtful status, and links to files that were stored earlier
+ * copying changes), the zone of a date without one, the site-wide default author, a slug's numeric suffix, a doubtful status, and links to files that were stored earlier
  * but are missing now.
  */
 export function keepGuesses(
@@ -18,11 +18,15 @@ export function keepGuesses(
 ): PostFields {
   const base = (slug: string): string => slug.replace(/-\d+$/, '')
   const keepsSlug = !post.isSlugExplicit && base(wanted.slug) === base(existing.slug)
+  // A post whose import was undone starts anew.
+  const { earlierReadings = [] } = existing.status === 'deleted' ? {} : post
+  const keepsDate =
+    post.dateSource === 'mtime' || earlierReadings.includes(existing.publishedAt ?? '')
   return {
     ...wanted,
     body: reuseStoredMedia(existing.body, wanted.body),
     ...(post.isDefaultAuthor === true && existing.author === '' ? { author: '' } : {}),
-    ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
+    ...(keepsDate ? { publishedAt: existing.publishedAt } : {}),
     ...(findDoubt(post) && existing.status === 'published'
       ? { status: 'published', isDoubtful: false }
       : {}),

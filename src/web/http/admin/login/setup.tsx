@@ -62,6 +62,7 @@ interface SetupValues extends AccountNames {
   readonly token: string
   readonly email: string
   readonly title: string
+  /** Empty if the blog already has a language, in which case the form omits the field. */
   readonly language: string
   /** The time zone of the browser; empty without scripts. */
   readonly zone: string
@@ -106,9 +107,18 @@ export async function showSetup(context: GuestContext): Promise<Response> {
     account: '',
     email: '',
     title: title === defaultSiteTitle ? '' : title,
-    language: preferredLanguage(c),
+    language: (await hasLanguage(web)) ? '' : preferredLanguage(c),
     zone: '',
   })
+}
+
+/** A restored blog is complete: even the settings that its export left at their defaults stay. */
+async function isRestored({ blog }: AppContext): Promise<boolean> {
+  return (await blog.postScan.restoredAtMs()) > 0 && (await blog.importLog.list()).length > 0
+}
+
+async function hasLanguage(web: AppContext): Promise<boolean> {
+  return (await web.blog.settings()).language !== emptySettings.language || isRestored(web)
 }
 
 /** Picks the browser's most preferred common language: `ar-EG,ar;q=0.9` → `ar`. */
@@ -146,12 +156,14 @@ function setupPage(
           hint={messages.siteTitleHint}
           isRequired
         />
-        <Select
-          name="language"
-          label={messages.language}
-          of={commonLanguages()}
-          chosen={values.language}
-        />
+        {values.language === '' ? null : (
+          <Select
+            name="language"
+            label={messages.language}
+            of={commonLanguages()}
+            chosen={values.language}
+          />
+        )}
         <Field
           {...fieldProps('name')}
           label={messages.name}
@@ -224,27 +236,35 @@ async function createFirstAccount(
   values: SetupValues,
   password: string,
 ): Promise<AuthorView> {
-  const { title, language } = values
+  const { blog } = web
+  await blog.changeSettings({ title: values.title }, systemActors.setUp)
+  if (!(await isRestored(web))) await saveDefaults(web, values)
+  return blog.authors.add(
+    { ...newAccount(values), email: values.email, password, role: 'admin' },
+    systemActors.setUp,
+  )
+}
+
+async function saveDefaults(web: AppContext, { language, zone }: SetupValues): Promise<void> {
+  const { blog } = web
   // Clear the default tagline, which does not describe the user's blog.
-  const hasDefaultTagline = (await web.blog.settings()).tagline === defaultTagline
-  await web.blog.changeSettings(
+  const hasDefaultTagline = (await blog.settings()).tagline === defaultTagline
+  await blog.changeSettings(
     {
-      title,
-      ...(language === '' ? {} : { language }),
+      ...(language === '' || (await hasLanguage(web)) ? {} : { language }),
       ...(hasDefaultTagline ? { tagline: '' } : {}),
     },
     systemActors.setUp,
   )
-  const timeZone = zoneName(values.zone)
+  // Another zone would move imported posts to other days.
+  const keepsZone =
+    (await blog.importLog.list()).length > 0 && !(await blog.backups.hasNoPublishedPost())
+  const timeZone = keepsZone ? undefined : zoneName(zone)
   // These defaults lose to any stored value, even one that is unreachable now.
-  await web.blog.changeSettings(
+  await blog.changeSettings(
     { look: { home: 'front' }, ...(timeZone === undefined ? {} : { timeZone }) },
     systemActors.setUp,
     { isGuess: true },
-  )
-  return web.blog.authors.add(
-    { ...newAccount(values), email: values.email, password, role: 'admin' },
-    systemActors.setUp,
   )
 }
 

@@ -47,6 +47,21 @@ describe('the setup link', () => {
     expect((await app.blog.settings()).timeZone).toBe('Asia/Tokyo')
   })
 
+  test('keeps the time zone of imported posts', async () => {
+    await app.blog.posts.create({ title: 'Tea', status: 'published' }, { by: 'import' })
+    await app.blog.importLog.begin('site', 1)
+    await send({ zone: 'America/Chicago' })
+    expect((await app.blog.settings()).timeZone).toBe('UTC')
+  })
+
+  test('keeps the language of a blog that already has one, and does not ask for it', async () => {
+    expect(await (await show()).text()).toContain('name="language"')
+    await app.blog.changeSettings({ language: 'en-GB' }, 'operator')
+    expect(await (await show()).text()).not.toContain('name="language"')
+    await send({ language: 'fr' })
+    expect((await app.blog.settings()).language).toBe('en-GB')
+  })
+
   test('selects the front page layout', async () => {
     await send()
     expect((await app.blog.settings()).look).toEqual({ home: 'front' })
