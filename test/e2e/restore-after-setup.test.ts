@@ -15,7 +15,10 @@ async function readPages(url: string): Promise<readonly string[]> {
     const text = await (
       await fetch(url + page, { headers: { 'cache-control': 'no-cache' } })
     ).text()
-    return text.replaceAll(url, '').replace(/name="stamp" value="[^"]*"/g, '')
+    return text
+      .replaceAll(url, '')
+      .replaceAll(encodeURIComponent(url), '')
+      .replace(/name="stamp" value="[^"]*"/g, '')
   }
   return Promise.all(['/', '/posts/tee', '/archive', '/feed.atom'].map(read))
 }
