@@ -8,6 +8,8 @@ import { newBlog, runTestExport } from '../support/round-trip.ts'
 
 const { path, remember } = stage('restore')
 const password = 'a few good words'
+/** The comment form depends on it. */
+const SESSION_SECRET = 'a secret that both servers share in this test'
 const setup = { title: 'Hafen', language: 'fr', zone: 'America/Chicago', name: 'Ada', password }
 
 async function readPages(url: string): Promise<readonly string[]> {
@@ -49,7 +51,7 @@ test.each([
     await runTestExport(blog, file)
 
     const start = async (name: string) => {
-      const server = remember(await serve({ RINGPOST_DATA: join(path(), name) }))
+      const server = remember(await serve({ RINGPOST_DATA: join(path(), name), SESSION_SECRET }))
       const ada = new FormBrowser(server.url)
       const [, token = ''] = /\/admin\/setup\?token=(\S+)/.exec(server.stdout()) ?? []
       const setUp = async (): Promise<void> => {
