@@ -83,6 +83,7 @@ async function firstPass(
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
   const tags = new TagRedirects()
+  const siteUrls = new Set([plan.site])
   let isEmpty = true
   let number = 0
   let broken = 0
@@ -112,6 +113,7 @@ async function firstPass(
     else if (part.kind === 'author') plan.addAuthor(part)
     else if (part.kind === 'site') {
       plan.addSite(part.link, part.isExact)
+      siteUrls.add(plan.site)
       language ??= part.language
     } else if (part.kind === 'file') {
       plan.addFile(part.file)
@@ -133,7 +135,13 @@ async function firstPass(
     throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
   const timeZone = inferTimeZone([...offsets.values()])
-  return { total: number + broken, timeZone, language, tagAddresses: tags.bySlug }
+  return {
+    total: number + broken,
+    timeZone,
+    language,
+    tagAddresses: tags.bySlug,
+    siteUrls: [...siteUrls],
+  }
 }
 
 /** The media hosts of WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal. */

@@ -97,6 +97,7 @@ export interface OldPost {
   /** Whether a person edited it. Plugins also store form submissions and orders as posts. */
   readonly isEdited?: boolean
   readonly formerSlugs?: readonly string[]
+  readonly canonicalUrl?: string
   /** The attachment id of the featured image. */
   readonly featuredImageId?: string
   /** The block editor's footnotes, as JSON. */

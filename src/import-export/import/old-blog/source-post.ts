@@ -110,6 +110,7 @@ export function readPost(
     author: formatByline(byline),
     ...pickLanguage(post.language),
     ...plan.translations.getFields(slug),
+    canonicalUrl: post.canonicalUrl ?? '',
     pinned: post.isSticky === true,
     commentsClosed: post.areCommentsClosed === true,
     ...resolveDate(post, status, notes),

@@ -44,9 +44,13 @@ const accessMeta = [
 ]
 const unrestricted = /^(?:|0|none|all|everybody|a:0:\{\})$/i
 
+/** Rank Math's comes first: it copies Yoast's value when it replaces that plugin, and leaves the old one. */
+const canonicalMeta = ['rank_math_canonical_url', '_yoast_wpseo_canonical']
+
 /** Meta keys that the importer interprets. */
 const knownMeta: ReadonlySet<string> = new Set([
   ...accessMeta,
+  ...canonicalMeta,
   'cap-display_name',
   '_edit_last',
   '_thumbnail_id',
@@ -145,6 +149,7 @@ function toOldPost(post: WordPressPost): OldPost {
     isEdited:
       authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
     formerSlugs: getMeta(post, '_wp_old_slug'),
+    canonicalUrl: canonicalMeta.flatMap((key) => getMeta(post, key)).find(Boolean) ?? '',
     featuredImageId: getMeta(post, '_thumbnail_id')[0] ?? '',
     customFields: post.meta.filter(([key]) => isCustomField(key)),
     footnotes: getMeta(post, 'footnotes')[0] ?? '',
