@@ -88,6 +88,40 @@ describe.each(['post', 'page'] as const)('the sitemap', (kind) => {
   })
 })
 
+describe.each(['', '/blog'])('under the path "%s", after changes of slug', (base) => {
+  const url = `https://blog.example${base}`
+
+  test.each([
+    [`${url}/posts/working-title`, true],
+    [`${url}/posts/tea`, true],
+    [`${url}/pages/tea/`, true],
+    [`http://www.blog.example${base}/posts/Tea?utm_source=a`, true],
+    [`${url}/2019/th%C3%A9/`, true],
+    [`${url}/2019/thé/index.html`, true],
+    [`${url}/?p=7`, true],
+    [`${url}/posts/boats`, false],
+    [`${url}/shop/tea`, false],
+    [`${url}/`, false],
+    ['https://blog.example/blogroll/posts/tea', false],
+    [`https://other.example${base}/2019/th%C3%A9/`, false],
+  ])('%s is the post’s own: %s', async (canonicalUrl, isOwn) => {
+    server = createBlogServer(blog, url)
+    const aliases = [`${base}/2019/thé`.slice(1), '?p=7']
+    const draft = { slug: 'working-title', status: 'draft', canonicalUrl, aliases } as const
+    const { id } = await createPost(blog, { ...draft, publishedAt: '2020-05-05T00:00:00.000Z' })
+    const options = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+    for (const slug of ['tea', 'black-tea', 'white-tea', 'green-tea'])
+      await blog.posts.save(id, { slug, status: 'published' }, options)
+    const own = `${url}/posts/green-tea`
+    const declared = isOwn ? own : canonicalUrl
+    const html = await get(`${base}/posts/green-tea`)
+    expect(html).toContain(`<link rel="canonical" href="${declared}">`)
+    expect(html).toContain(`"mainEntityOfPage":"${declared}"`)
+    expect((await get(`${base}/sitemap-2020.xml`)).includes(`<loc>${own}<`)).toBe(isOwn)
+    expect((await get(`${base}/sitemap.xml`)).includes('sitemap-2020')).toBe(isOwn)
+  })
+})
+
 test('the API keeps a canonical URL that a PUT omits or gets wrong, and clears an empty one', async () => {
   const app = openTestApp()
   onTestFinished(() => app.close())

@@ -19,7 +19,47 @@ async function readAllUrls(app: TestApp): Promise<readonly (readonly string[])[]
   return Promise.all(files.map((file) => readUrls(app, file)))
 }
 
+test.each(['', '/blog'])('robots.txt under "%s" blocks no imported URL', async (base) => {
+  const text = await (
+    await openTestApp({ publicUrl: origin + base }).get(`${base}/robots.txt`)
+  ).text()
+  const rules = [...text.matchAll(/^Disallow: (.+)/gm)].map(
+    ([, rule = '']) => new RegExp(`^${rule.replaceAll('?', '\\?').replaceAll('*', '.*')}`),
+  )
+  const isBlocked = (path: string): boolean => rules.some((rule) => rule.test(base + path))
+  const ours = ['/admin', '/admin?a', '/admin/posts', '/api/posts', '/search', '/search?q=a']
+  expect([...ours, '/posts/a?reply=1'].filter((path) => !isBlocked(path))).toEqual([])
+  const old = ['/searching/', '/search/label/tea', '/admin-tips', '/apis/', '/a/?replytocom=1']
+  expect(old.filter(isBlocked)).toEqual([])
+})
+
 describe('the sitemap', () => {
+  test('has no empty file', async () => {
+    const app = openTestApp()
+    expect(await readAllUrls(app)).toEqual([['/', '/about']])
+    const write = (publishedAt: string, more: object) =>
+      app.blog.posts.create(
+        { title: 'Tea', status: 'published', publishedAt, ...more },
+        { by: 'ann' },
+      )
+    const foreign = { canonicalUrl: 'https://other.example/a' }
+    await write('2011-05-05T00:00:00Z', { status: 'draft' })
+    await write('2012-05-05T00:00:00Z', { unlisted: true })
+    await write('2999-05-05T00:00:00Z', {})
+    const { post } = await write('2013-05-05T00:00:00Z', foreign)
+    await write('2014-05-05T00:00:00Z', foreign)
+    await write('2014-01-05T00:00:00Z', {})
+    const files = ['/sitemap-site.xml', '/sitemap-2014.xml']
+    expect(await readUrls(app, '/sitemap.xml')).toEqual(files)
+    await app.blog.posts.save(
+      post.id,
+      { canonicalUrl: '' },
+      { ifMatch: '*', mode: 'change', by: 'ann' },
+    )
+    expect(await readUrls(app, '/sitemap.xml')).toEqual([...files, '/sitemap-2013.xml'])
+    expect(await readUrls(app, '/sitemap-2013.xml')).toHaveLength(1)
+  })
+
   test('lists every static page and listing page, without dead links', async () => {
     const app = openTestApp()
     const write = (title: string, more: object): Promise<unknown> =>
