@@ -30,6 +30,13 @@ const asPath = new RegExp(
   `^/media/(?:(${hash})/[^/\\s"'<>]+|${stemPattern}(${shortHash})${extensionPattern})$`,
 )
 
+/** A relative path's segments before `/media/`. It has no scheme, host or query. */
+const prefixInText = new RegExp(
+  `(?<=^|[(<"'\\s])[\\w.~%-]*(?:/[\\w.~%-]+)*?(?<=[\\w.~%-])` +
+    `(?=/media/(?:(${hash})/|(?:\\d{3,4}/)?${stemPattern}(${shortHash})${extensionPattern}(?![\\w/-])))`,
+  'g',
+)
+
 const mediaIdPattern = new RegExp(`^(?:${hash}|${shortHash})$`)
 
 /**
@@ -88,6 +95,17 @@ export function isMediaId(text: string): boolean {
 export function parseMediaId(path: string): string | undefined {
   const match = asPath.exec(path)
   return match?.[1] ?? match?.[2]
+}
+
+/** Replaces what precedes `/media/` in each relative path that ends like a media URL, such as `/blog`. */
+export function replaceMediaPrefixes(
+  text: string,
+  replace: (prefix: string, mediaId: string) => string,
+): string {
+  if (!text.includes('/media/')) return text
+  return text.replace(prefixInText, (prefix, full: string | undefined, short: string) =>
+    replace(prefix, full ?? short),
+  )
 }
 
 export function findMediaUrls(

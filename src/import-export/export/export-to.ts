@@ -32,6 +32,7 @@ import type {
   PostView,
 } from '../../store/blog/blog.ts'
 import { withWorkingCopy } from '../../store/blog/actions/current-draft.ts'
+import { withoutMediaPrefixes } from '../../store/blog/actions/media-prefixes.ts'
 import { createZipWriter, createFolderWriter, type ArchiveWriter } from './archive-writer.ts'
 import {
   exportFormat,
@@ -210,7 +211,8 @@ class ExportRun {
 
   async addPostFile(folder: string, post: ExportedPost): Promise<void> {
     this.#link(joinPostText(post))
-    await this.add(`${folder}/index.md`, encodeLines([formatPostFile(post)]))
+    const text = await withoutMediaPrefixes(this.#request.blog.media, { body: post.body })
+    await this.add(`${folder}/index.md`, encodeLines([formatPostFile({ ...post, ...text })]))
   }
 
   /** Returns a draft with the content of its working copy, and any other post as it was saved. */

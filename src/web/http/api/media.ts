@@ -6,6 +6,8 @@ import { InvalidInputError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import { rejectUnknownFields } from '../../../common/validation/strict-input.ts'
 import { isMediaId, mediaPath, parseMediaId } from '../../../../buckets/media/urls.ts'
+import type { MediaFile } from '../../../store/blog/blog.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { toMediaJson, storeUpload } from '../files/uploads.ts'
 import { readFileUsage } from '../queries/file-usage.ts'
 import { requireFound } from '../request/problem.ts'
@@ -15,7 +17,9 @@ import { flagIncomplete, incompleteSchema } from './incomplete.ts'
 
 const fileSchema = defineResponse('File', 'An uploaded file. Its content is immutable.', {
   hash: z.string().describe('SHA-256 of its bytes.'),
-  url: z.string().describe('The file’s path on this site.'),
+  url: z
+    .string()
+    .describe('The file’s path, including the blog’s base path. It also works in a post.'),
   name: z.string(),
   contentType: z.string().describe('Detected from the content, regardless of the file name.'),
   byteLength: z.int().min(0),
@@ -55,6 +59,11 @@ function parseFileName(name: string): string {
   )
 }
 
+const toFileJson = ({ links }: AppContext, file: MediaFile) => ({
+  ...toMediaJson(file),
+  url: links.basePath + mediaPath(file),
+})
+
 export const mediaEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listFiles',
@@ -69,7 +78,14 @@ export const mediaEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'A page of files.' },
     async run({ web, query }) {
       const { files, next, unread } = await web.blog.media.page(query)
-      return { value: { media: files.map(toMediaJson), next, unread, ...flagIncomplete(web) } }
+      return {
+        value: {
+          media: files.map((file) => toFileJson(web, file)),
+          next,
+          unread,
+          ...flagIncomplete(web),
+        },
+      }
     },
   }),
   endpoint({
@@ -102,7 +118,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
           isByToken: true,
         })
         const headers = { location: web.links.absolute(mediaPath(file)) }
-        return { value: toMediaJson(file), status: isNew ? 201 : 200, headers }
+        return { value: toFileJson(web, file), status: isNew ? 201 : 200, headers }
       }),
   }),
   endpoint({

@@ -136,7 +136,7 @@ export async function storeUpload(
   })
 }
 
-/** A file as JSON, for the API and our own scripts. */
+/** A file as JSON. Its `url` has no base path, so the editor can insert it. */
 export function toMediaJson(file: MediaFile): MediaFile & { readonly url: string } {
   const { hash, name, contentType, byteLength, width, height, addedAt, by } = file
   const size = width === undefined || height === undefined ? {} : { width, height }

@@ -3,6 +3,7 @@
 import { unquoteByline } from '../../../../buckets/names.ts'
 import { sha256 } from '../../../common/encoding/ids.ts'
 import type { SubscriberTemplates } from '../../../deliveries/mail/email-message.ts'
+import { withoutMediaPrefixes } from '../../../store/blog/actions/media-prefixes.ts'
 import type { Blog, PostView } from '../../../store/blog/blog.ts'
 import { subscriptionLink } from '../comments/mail-link.ts'
 import { postPath } from '../urls/links.ts'
@@ -90,7 +91,7 @@ function renderExcerpts(context: EmailContext, articles: readonly Article[]): Co
 }
 
 export function createSubscriberEmails(options: {
-  readonly blog: Pick<Blog, 'settings'>
+  readonly blog: Pick<Blog, 'settings' | 'media'>
   readonly rendered: RenderedPosts
   /** The blog's public URL. */
   readonly url: string
@@ -100,7 +101,8 @@ export function createSubscriberEmails(options: {
   const { blog, url, secret } = options
 
   const loadContext = async (): Promise<EmailContext> => {
-    const settings = await blog.settings()
+    const stored = await blog.settings()
+    const settings = { ...stored, look: await withoutMediaPrefixes(blog.media, stored.look) }
     const locale = await loadLocale(settings.language, settings.timeZone)
     const styles = buildEmailStyles(settings.look, locale.isRightToLeft)
     return { url, settings: localiseDefaults(settings, locale), locale, styles }

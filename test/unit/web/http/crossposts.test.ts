@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
+import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { overrideLimits } from '../../../support/limits.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
 import type { PostView } from '../../../../src/store/blog/blog.ts'
@@ -49,6 +50,18 @@ describe('a crosspost', () => {
     expect(page.text).toContain('<link rel="canonical" href="https://first.example/roses">')
   })
 
+  test('follows its original’s former URL, and its upload under a former path', async () => {
+    const upload = { bytes: Buffer.from('x'), name: 'a.pdf', contentType: 'application/pdf' }
+    const file = mediaPath((await home.blog.media.put({ ...upload, by: 'ada' })).file)
+    const post = await publish('Roses', `[Plan](/old${file})`)
+    await crosspost('garden', post)
+    await save(home, post, { canonicalUrl: 'https://blog.example/posts/roses', slug: 'red' })
+    await home.blog.settle()
+    const { text } = await garden.read('/posts/roses')
+    expect(text).toContain('<link rel="canonical" href="https://blog.example/posts/red">')
+    expect(text).toContain(`href="https://blog.example${file}"`)
+  })
+
   test('omits the custom fields that the original’s site does not declare', async () => {
     const post = await publish('Roses')
     await save(home, post, { type: 'plant', data: { colour: 'red', phone: '555-0142' } })
@@ -89,6 +102,7 @@ describe('a crosspost', () => {
     const year = new Date().getUTCFullYear()
     expect((await home.read(`/sitemap-${year}.xml`)).text).toContain('/posts/roses')
     expect((await garden.read(`/sitemap-${year}.xml`)).text).not.toContain('/posts/roses')
+    expect((await garden.read('/sitemap.xml')).text).not.toContain(`sitemap-${year}`)
     const after = await garden.read('/admin/library', { cookie })
     expect(after.text).toContain('Edit cross-post')
     expect(await garden.blog.jobs.verify()).toEqual([])

@@ -25,7 +25,10 @@ export function renderEmails(
   emailed: readonly Consequences[],
 ): Promise<readonly EmailMessage[]> {
   const templates = createSubscriberEmails({
-    blog: { settings: () => Promise.resolve(web.layoutCache.cached().settings) },
+    blog: {
+      media: web.blog.media,
+      settings: () => Promise.resolve(web.layoutCache.cached().settings),
+    },
     // Unsaved text must stay out of the render cache.
     rendered: { ...web.rendered, render: (post) => web.rendered.preview(post) },
     url: web.config.publicUrl,

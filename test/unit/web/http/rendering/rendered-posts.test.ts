@@ -5,12 +5,14 @@ import { expect, test } from 'vitest'
 import { createRenderedPosts } from '../../../../../src/web/http/rendering/rendered-posts.ts'
 import { fakeClock } from '../../../../support/fake-clock.ts'
 
+const findNothing = () => Promise.resolve(undefined)
+
 test('concurrent posts are rendered one per event loop turn', async () => {
   const turns: (() => void)[] = []
   const posts = createRenderedPosts({
     clock: { ...fakeClock(), afterTurn: (task) => void turns.push(task) },
     log: { write: () => undefined },
-    blog: { media: { beginning: () => Promise.resolve(undefined) } },
+    blog: { media: { beginning: findNothing, open: findNothing } },
   })
   const pending = ['one', 'two', 'three'].map((id) => ({
     id,
@@ -28,7 +30,7 @@ test('a merge that changes without a new revision or length is rendered again', 
   const posts = createRenderedPosts({
     clock: { ...fakeClock(), afterTurn: queueMicrotask },
     log: { write: () => undefined },
-    blog: { media: { beginning: () => Promise.resolve(undefined) } },
+    blog: { media: { beginning: findNothing, open: findNothing } },
   })
   for (const [body, summary] of [
     ['6', 'Rye'],
