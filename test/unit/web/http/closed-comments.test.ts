@@ -56,6 +56,11 @@ describe.each<[string, () => Promise<unknown>]>([
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
+  test('marks the API’s list of comments as closed', async () => {
+    const listed = await (await app.get(`/api/posts/${id}/comments`)).json()
+    expect(listed).toMatchObject({ comments: [{ author: 'Ola' }], isClosed: true })
+  })
+
   test('rejects a submission with 403 and returns its text', async () => {
     for (const fields of [{ ticket, ...typed }, typed]) {
       const response = await app.form(`${path}/comments`, fields)
@@ -81,6 +86,7 @@ test('a post accepts comments until the last day has passed', async () => {
   await app.blog.changeSettings({ commentDays: 30 }, 'ed')
   await change('PATCH', { publishedAt: new Date(app.clock.nowMs() - 29.9 * dayMs).toISOString() })
   expect(await show()).toContain('name="ticket"')
+  expect(await (await app.get(`/api/posts/${id}/comments`)).json()).not.toHaveProperty('isClosed')
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(303)
 })
 
