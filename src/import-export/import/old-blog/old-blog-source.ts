@@ -38,6 +38,7 @@ import {
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
+import { isZipName, openFolder } from '../source/zip-folder.ts'
 import { TagRedirects } from '../text/plain-text.ts'
 import { inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
@@ -59,7 +60,7 @@ export async function openOldBlog(
   return {
     progressUnit: 'bytes',
     isFetching: options.fetched !== undefined,
-    close: async () => bundledUploads?.close?.(),
+    close: async () => (bundledUploads ?? uploads)?.close?.(),
     plan: async (listener, blog) => {
       const plan = new PostPlan()
       plan.addSite(options.oldSite ?? '')
@@ -197,17 +198,31 @@ export type Uploads = Pick<SourceFolder, 'find' | 'close'>
 
 const defaultFolders = ['wp-content/uploads', 'uploads']
 
-/** @param mediaFolder - the value of `--media`. By default the usual folders next to the export are tried. */
-export async function openUploads(
-  file: string,
+/** @param mediaFolder - the value of `--media`. By default the usual folders next to the export are tried, or in it if it is a folder or zip. */
+async function openUploads(
+  path: string,
   mediaFolder: string | undefined,
 ): Promise<Uploads | undefined> {
   if (mediaFolder !== undefined) return openSourceFolder(mediaFolder)
-  for (const name of defaultFolders) {
-    const folder = join(dirname(file), name)
+  const isFolder = (await stat(path)).isDirectory()
+  const zipped = !isFolder && isZipName(path) ? await openZippedUploads(path) : undefined
+  if (zipped !== undefined) return zipped
+  const roots = isFolder ? [path, dirname(path)] : [dirname(path)]
+  for (const folder of roots.flatMap((root) => defaultFolders.map((name) => join(root, name)))) {
     const stats = await stat(folder).catch(() => undefined)
     if (stats?.isDirectory() === true) return openSourceFolder(folder)
   }
+  return undefined
+}
+
+async function openZippedUploads(path: string): Promise<Uploads | undefined> {
+  const zip = await openFolder(path)
+  for (const folder of defaultFolders) {
+    const file = zip.paths.find((name) => `/${name}`.includes(`/${folder}/`))
+    const root = file?.slice(0, `/${file}`.indexOf(`/${folder}/`) + folder.length + 1)
+    if (root !== undefined) return { ...zip, find: (name) => zip.find(root + name) }
+  }
+  await zip.close?.()
   return undefined
 }
 

@@ -99,6 +99,16 @@ export interface FolderListing {
   readonly images: ReadonlyMap<string, string>
 }
 
+/** Whether the file is among the uploads, plugins or themes that accompany a CMS's export. */
+export const isInCmsFolder = (path: string): boolean =>
+  /(?:^|\/)(?:wp-(?:content|includes|admin)|uploads|content\/(?:images|media|files|themes))\//.test(
+    path,
+  )
+
+/** Whether the file may be a post of its own, if an export is beside it. */
+export const mayBePost = (path: string): boolean =>
+  isTextName(path) && !isInCmsFolder(path) && !/^(?:readme|licen[cs]e)\.\w+$/i.test(path)
+
 /** @param name - a file's or folder's name, without its path. */
 export function isIgnoredName(name: string): boolean {
   // `_site` is the build output of Jekyll, Eleventy and Quarto.
