@@ -81,6 +81,8 @@ export const importSteps: Bucket<ImportLogValue> = {
 export const importStepsPrefix = 'imports'
 /** The key of the catalog that lists the imports. */
 export const importLogKey = 'import/log'
+/** The key of the catalog that records moved files, and facts that their posts do not store. */
+export const importFilesKey = 'import/files'
 
 /** Whether the step creates an object, and so depends on a "not found" read. */
 export function isCreation(step: ImportStep): boolean {

@@ -10,6 +10,7 @@ import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listings/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listings/listing.ts'
 import {
+  importFilesKey,
   importLogKey,
   importSteps,
   importStepsPrefix,
@@ -18,6 +19,7 @@ import {
 import { toBatches, mapConcurrent } from '../../common/concurrency/async.ts'
 import { limits } from '../../common/limits.ts'
 import { freshId } from '../../common/encoding/ids.ts'
+import { compareText } from '../../common/encoding/text.ts'
 import { packageVersion } from '../../common/package-version.ts'
 import type {
   ImportLog,
@@ -36,6 +38,7 @@ type LogEntry = Entry<CatalogRow>
 const listedImportsMax = 20
 /** About 100 kB. */
 const stepsPerObject = 1_000
+const recordsPerWrite = 500
 /** The version of an entry whose import runs, or was interrupted. */
 const open = 'open'
 
@@ -92,9 +95,26 @@ export function openImportLog(
     list: async () => mergeOverlapping(await newest(), clock.nowMs()),
 
     history: async () =>
-      (await reader.all(importLogKey, 'expectAbsent')).map((entry) =>
-        toLoggedImport(entry, clock.nowMs()),
-      ),
+      (await reader.all(importLogKey, 'edit')).map((entry) => toLoggedImport(entry, clock.nowMs())),
+
+    fileRecords: async () =>
+      (await reader.all(importFilesKey, 'edit')).map(({ id, data, version, clock: atMs }) => ({
+        id,
+        postId: data?.name ?? '',
+        source: version,
+        atMs,
+      })),
+
+    async addFileRecords(records) {
+      const atMs = clock.nowMs()
+      // In key order, each batch changes few segments.
+      const sorted = records.toSorted((a, b) => compareText(a.id, b.id))
+      await mapConcurrent(sorted, recordsPerWrite, ({ id, postId, source: version }) => {
+        const data = { count: 0, name: postId }
+        const entry = { id, sort: sortKey(atMs, id), clock: atMs, version, present: true, data }
+        return writer.put(importFilesKey, entry, 'fresh')
+      })
+    },
 
     close: async () => endOpen(await newest(), clock.nowMs()),
 

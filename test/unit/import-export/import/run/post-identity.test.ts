@@ -30,6 +30,7 @@ const skipped = 'created 0, updated 0, unchanged 0, failed 1'
 const post = (title: string, date: string, body: string): string =>
   `---\ntitle: ${title}\n${date && `date: ${date}\n`}---\n${body}\n`
 const rye = post('Baking rye', '2020-02-03', 'Sour dough needs a warm night.')
+const undatedRye = rye.replace(/date.*\n/, '')
 const kites = post('Flying kites', '2021-07-08', 'Wind from the west is best.')
 
 async function importFile(
@@ -108,7 +109,7 @@ test('two feeds that both number their entries from 1 do not overwrite each othe
 })
 
 test('the same folder updates a completely rewritten post after 25 other imports', async () => {
-  await importFile('one', 'now.md', rye)
+  await importFile('one', 'now.md', undatedRye)
   for (let run = 0; run < 25; run++) {
     const entry = createLogEntry(blog, realClock(), 'other')
     await entry.begin()
@@ -118,8 +119,8 @@ test('the same folder updates a completely rewritten post after 25 other imports
 })
 
 test('the same folder is recognised after its last import was undone', async () => {
-  await importFile('one', 'now.md', rye)
-  await importFile('one', 'now.md', `${rye}More.`)
+  await importFile('one', 'now.md', undatedRye)
+  await importFile('one', 'now.md', `${undatedRye}More.`)
   await undoImport((await blog.importLog.list())[0]!, {
     blog,
     clock: realClock(),
@@ -130,8 +131,12 @@ test('the same folder is recognised after its last import was undone', async () 
 })
 
 test.each([
-  ['now.md', rye, kites],
-  ['posts.csv', 'id,title,body\n1,Rye,Bake it.', 'id,title,body\n1,Kites,Fly them.'],
+  ['now.md', undatedRye, kites],
+  [
+    'posts.csv',
+    'id,title,date,body\n1,Rye,2020-01-01,Bake it.',
+    'id,title,date,body\n1,Kites,2021-01-01,Fly them.',
+  ],
 ])('importing the single file %s again updates a rewritten post', async (name, first, second) => {
   writeInto(root, { [name]: first })
   await importInto(blog, join(root, name))
@@ -141,7 +146,7 @@ test.each([
 
 test('a folder updates its own post, although that of another folder is more similar', async () => {
   await importFile('one', 'now.md', rye)
-  await importFile('two', 'now.md', kites)
+  await importFile('two', 'now.md', kites.replace(/date.*\n/, ''))
   expect(await importFile('two', 'now.md', `${rye}More.`)).toBe(updated)
   expect(await importFile('one', 'now.md', rye)).toBe(unchanged)
 })
@@ -160,7 +165,9 @@ test.each([
     expect(await importFile('two/posts', 'now.md', kites, { onCollision })).toBe(result)
     expect(await importFile('two/posts', 'now.md', kites, { onCollision })).toBe(unchanged)
     expect((await blog.posts.read(idFromPath('now.md')))?.title).toBe(title)
-    expect(await importFile('two/posts', 'now.md', post('Beans', '', 'Sow them.'))).toBe(updated)
+    expect(await importFile('two/posts', 'now.md', post('Beans', '2021-07-08', 'Sow them.'))).toBe(
+      updated,
+    )
   },
 )
 

@@ -1,0 +1,220 @@
+/** A renamed or moved file stays the same post, and an unrelated file does not take a post over. */
+
+import { cpSync, renameSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+
+import { OperationError } from '../../../../../src/common/errors.ts'
+import { openImport } from '../../../../../src/import-export/import/open-import.ts'
+import type { ImportOptions } from '../../../../../src/import-export/import/run/import-run.ts'
+import type { Blog } from '../../../../../src/store/blog/blog.ts'
+import {
+  anyPostAt,
+  emptyForEach,
+  postAt,
+  recordingListener,
+  writeInto,
+} from '../../../../support/import-into.ts'
+import { realClock } from '../../../../support/real-clock.ts'
+
+let root: string
+let blog: Blog
+emptyForEach((...empty) => ([root, blog] = empty))
+
+const post = (title: string, date: string, body: string, more = ''): string =>
+  `---\ntitle: ${title}\n${date && `date: ${date}\n`}${more}---\n${body}\n`
+const ferry = post('Ferry', '2020-02-03', 'It leaves at noon, and returns before dark.')
+const soup = post('Soup', '2023-07-01', 'Fry three leeks in butter.')
+const change = { ifMatch: '*', mode: 'change', by: 'ed' } as const
+
+const write = (files: Record<string, string>, folder = 'site/posts'): void =>
+  writeInto(join(root, folder), files)
+const rename = (from: string, to: string): void =>
+  renameSync(join(root, 'site/posts', from), join(root, 'site/posts', to))
+
+/** @returns the counts that are not zero. */
+async function run(folder = 'site/posts', more: Partial<ImportOptions> = {}): Promise<object> {
+  const options = { format: undefined, html: 'markdown', media: undefined } as const
+  const opened = await openImport(join(root, folder), options)
+  const listener = recordingListener()
+  const report = await opened.run({ blog, clock: realClock(), listener, name: folder, ...more })
+  await blog.settle()
+  const names = ['created', 'updated', 'unchanged', 'failed', 'conflicts'] as const
+  return Object.fromEntries(names.flatMap((name) => (report[name] ? [[name, report[name]]] : [])))
+}
+
+test.each([
+  ['dated', ferry],
+  ['undated', post('Ferry', '', 'It leaves at noon.')],
+])('a renamed %s file keeps its post and URL, also after it is edited', async (_kind, text) => {
+  write({ 'hello.md': text, 'links.md': post('Links', '2021-01-01', '[Boat](hello.md)') })
+  await run()
+  rename('hello.md', 'ferry.md')
+  write({ 'links.md': post('Links', '2021-01-01', '[Boat](ferry.md)') })
+  expect(await run(undefined, { isDryRun: true })).toEqual({ unchanged: 2 })
+  expect(await blog.importLog.fileRecords()).toHaveLength(text === ferry ? 0 : 1)
+  expect(await run()).toEqual({ unchanged: 2 })
+  write({ 'ferry.md': `${text}\nBring a coat.` })
+  expect(await run()).toEqual({ updated: 1, unchanged: 1 })
+  expect((await postAt(blog, 'hello')).body).toContain('coat')
+  rename('ferry.md', 'boat.md')
+  write({ 'links.md': post('Links', '2021-01-01', '[Boat](boat.md)') })
+  expect(await run()).toEqual({ unchanged: 2 })
+  expect(await blog.jobs.verify()).toEqual([])
+})
+
+test.each([false, true])(
+  'a folder and its parent have the same posts (upload: %s)',
+  async (isUpload) => {
+    const cover = 'image: https://old.test/a.png\n'
+    write({ 'a.md': ferry, 'b.md': ferry, 'c.md': post('C', '', '[[a]] [b](b.md)', cover) })
+    await run(undefined, { isUpload })
+    expect(await run('site', { isUpload })).toEqual({ unchanged: 3 })
+    expect(await run(undefined, { isUpload })).toEqual({ unchanged: 3 })
+  },
+)
+
+test('a subfolder finds its posts although they were edited, or the parent has the same name', async () => {
+  write({ 'posts/hello.md': ferry, 'hello.md': soup }, 'site')
+  await run('site')
+  write({ 'hello.md': `${ferry}More.` })
+  expect(await run()).toEqual({ updated: 1 })
+  expect(await run('site')).toEqual({ unchanged: 2 })
+  expect((await postAt(blog, 'hello')).title).toBe('Soup')
+})
+
+test.each([
+  ['edited', { body: 'Mine.', title: 'Boat' }],
+  ['deleted', { status: 'deleted' }],
+] as const)('a post that an author %s stays so when its file is renamed', async (_how, input) => {
+  write({ 'hello.md': ferry })
+  await run()
+  const { id } = await postAt(blog, 'hello')
+  await blog.posts.save(id, input, change)
+  rename('hello.md', 'ferry.md')
+  expect(await run()).toEqual({ unchanged: 1 })
+  expect(await blog.posts.read(id)).toMatchObject(input)
+})
+
+test('an erased post is not imported again from the parent folder', async () => {
+  write({ 'hello.md': ferry })
+  await run()
+  await blog.erasures.erase({ kind: 'post', id: (await postAt(blog, 'hello')).id }, 'ed')
+  expect(await run('site')).toEqual(await run())
+  expect((await blog.posts.bySlug('hello')).kind).not.toBe('post')
+})
+
+test('a copy is another post, as is a new file at the former path of a renamed one', async () => {
+  write({ 'hello.md': ferry })
+  await run()
+  rename('hello.md', 'ferry.md')
+  cpSync(join(root, 'site/posts/ferry.md'), join(root, 'site/posts/twin.md'))
+  expect(await run()).toEqual({ created: 1, unchanged: 1 })
+  write({ 'hello.md': soup })
+  expect(await run()).toEqual({ created: 1, unchanged: 2 })
+  write({ 'hello.md': `${soup}Salt.`, 'ferry.md': `${ferry}Coat.` })
+  expect(await run()).toEqual({ updated: 2, unchanged: 1 })
+  expect((await postAt(blog, 'hello')).body).toContain('Coat')
+  expect((await postAt(blog, 'hello-2')).body).toContain('Salt')
+})
+
+test.each([
+  ['language', ferry.replace('date', 'lang: de\ndate'), ferry],
+  ['date', ferry.replace('02-03', '02-04'), ferry],
+  ['image', `${ferry}![](a.png)`, `${ferry}![](b.png)`],
+  ['link', `${ferry}[a](https://a.test)`, `${ferry}[a](https://b.test)`],
+])('a new path with another %s is a new post', async (_field, first, second) => {
+  write({ 'hello.md': first })
+  await run()
+  rmSync(join(root, 'site/posts/hello.md'))
+  write({ 'ferry.md': second })
+  expect(await run()).toEqual({ created: 1 })
+})
+
+test.each([true, false])(
+  'another blog has its own post at the new path (first: %s)',
+  async (isFirst) => {
+    write({ 'hello.md': ferry })
+    write({ 'ferry.md': soup }, 'other')
+    await run()
+    rename('hello.md', 'ferry.md')
+    if (isFirst) expect(await run('other')).toEqual({ created: 1 })
+    expect(await run()).toEqual({ unchanged: 1 })
+    expect(await run('other')).toEqual(isFirst ? { unchanged: 1 } : { created: 1 })
+    expect(await run()).toEqual({ unchanged: 1 })
+    expect((await postAt(blog, 'ferry')).title).toBe('Soup')
+    expect((await postAt(blog, 'hello')).title).toBe('Ferry')
+  },
+)
+
+test('files that swap their names overwrite nothing', async () => {
+  write({ 'a.md': ferry, 'b.md': soup })
+  await run()
+  write({ 'a.md': soup, 'b.md': ferry })
+  expect(await run()).toEqual({ failed: 2 })
+})
+
+test.each([
+  ['is skipped', ferry, soup, { failed: 1 }],
+  ['is skipped without a date', ferry, soup.replace(/date.*\n/, ''), { failed: 1 }],
+  ['updates an undated post', ferry.replace(/date.*\n/, ''), soup, { updated: 1 }],
+  ['updates a draft', ferry.replace('date', 'draft: true\ndate'), soup, { updated: 1 }],
+  ...['slug: x', 'id: 7', 'guid: tag:x'].map((line) => {
+    const [first = '', second = ''] = [ferry, soup].map((text) =>
+      text.replace('date', `${line}\ndate`),
+    )
+    return [`updates a post with the same ${line}`, first, second, { updated: 1 }] as const
+  }),
+] as const)(
+  'a file with another title, date and text %s',
+  async (_result, first, second, result) => {
+    write({ 'hello.md': first })
+    await run()
+    write({ 'hello.md': second })
+    expect(await run(undefined, { isDryRun: true })).toEqual(result)
+    expect(await run()).toEqual(result)
+  },
+)
+
+test.each([
+  ['create', { created: 1 }, 'Ferry'],
+  ['update', { updated: 1 }, 'Soup'],
+] as const)(
+  '--on-collision %s decides about a replaced file',
+  async (onCollision, result, title) => {
+    write({ 'hello.md': ferry })
+    await run()
+    write({ 'hello.md': soup })
+    expect(await run(undefined, { onCollision })).toEqual(result)
+    write({ 'hello.md': `${soup}Salt.` })
+    expect(await run()).toEqual({ updated: 1 })
+    expect((await anyPostAt(blog, 'hello')).title).toBe(title)
+  },
+)
+
+test.each(['index', 'post'])(
+  'while an outage hides the %s, no new path becomes a post',
+  async (what) => {
+    write({ 'hello.md': ferry, 'soup.md': soup })
+    await run()
+    const { id } = await postAt(blog, 'hello')
+    rename('hello.md', 'ferry.md')
+    write({ 'soup.md': `${soup}Salt.` })
+    if (what === 'index') {
+      vi.spyOn(blog.ring, 'isSteady').mockReturnValue(false)
+      vi.spyOn(blog.backups, 'verifySteady').mockResolvedValue(false)
+    } else {
+      const { revisions } = blog.posts
+      vi.spyOn(blog.posts, 'revisions').mockImplementation((postId, page) =>
+        postId === id
+          ? Promise.reject(new OperationError('BLOG_UNSETTLED', 'down'))
+          : revisions(postId, page),
+      )
+    }
+    const clock = realClock()
+    const hasty = { ...clock, after: (_ms: number, action: () => void) => clock.after(0, action) }
+    expect(await run(undefined, { clock: hasty })).toEqual({ updated: 1, failed: 1 })
+    vi.restoreAllMocks()
+    expect(await run()).toEqual({ unchanged: 2 })
+  },
+)
