@@ -3,12 +3,19 @@
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 
+import { pickEditableFields } from '../../../../../buckets/posts/fields/post-fields.ts'
 import { undoImport } from '../../../../../src/import-export/import/run/undo-import.ts'
 import { restoreExport } from '../../../../../src/import-export/import/restore/restore-run.ts'
 import { openExportArchive } from '../../../../../src/import-export/import/restore/export-archive.ts'
 import { OperationError } from '../../../../../src/common/errors.ts'
 import type { Blog, ImportUndoCounts } from '../../../../../src/store/blog/blog.ts'
-import { emptyForEach, importInto, postAt, writeInto } from '../../../../support/import-into.ts'
+import {
+  anyPostAt,
+  emptyForEach,
+  importInto,
+  postAt,
+  writeInto,
+} from '../../../../support/import-into.ts'
 import { realClock } from '../../../../support/real-clock.ts'
 import { runTestRestore, runTestExport, newBlog } from '../../../../support/round-trip.ts'
 
@@ -113,6 +120,55 @@ test('an interrupted import can be undone, and a failed undo can be retried', as
 })
 
 const change = { ifMatch: '*', mode: 'change', by: 'ed' } as const
+
+test.each([
+  ['published the draft', 'draft: true', '', { status: 'published' }],
+  ['published the undated draft', 'draft: true\ndate:', '', { status: 'published' }],
+  ['unpublished it', '', '', { status: 'draft' }],
+  ['unpublished it, as the import does', '', 'draft: true', { status: 'draft' }],
+  ['unlisted it, as the import does', '', 'unlisted: true', { unlisted: true }],
+  ['edited other fields', '', 'tags: [a]\nsummary: New', { title: 'Boat', pinned: true }],
+  ['edited another paragraph', '', '', { body: 'At noon.\n\nMiddle.\n\nMy end.' }],
+  ['edited the same paragraph', '', '', { body: 'At two.\n\nMiddle.\n\nEnd.' }],
+] as const)(
+  'undo returns to the post as it was after an author %s',
+  async (_what, first, second, edit) => {
+    const importText = (head: string, time: string): Promise<string> => {
+      const date = head.includes('date:') ? '' : 'date: 2020-01-01\n'
+      const text = `---\ntitle: Ferry\n${date}${head}\n---\nAt ${time}.\n\nMiddle.\n\nEnd.`
+      writeInto(root, { 'ferry.md': text })
+      return importInto(blog, root)
+    }
+    await importText(first, 'noon')
+    const { id } = await anyPostAt(blog, 'ferry')
+    const read = async (): Promise<{ conflicts: number }> => {
+      const post = (await blog.posts.read(id))!
+      return { ...pickEditableFields(post), conflicts: post.conflicts.length }
+    }
+    await blog.posts.save(id, edit, change)
+    const before = await read()
+    await importText(second, 'one')
+    const after = await read()
+    expect(after).not.toEqual(before)
+    expect(Object.values(await undo(true))).toEqual(['restored'])
+    await undo()
+    expect(await read()).toEqual(before)
+    await importText(second, 'one')
+    expect(await read(), 'the next import keeps the edit too').toMatchObject(
+      after.conflicts > 0 ? edit : after,
+    )
+  },
+)
+
+test('undo leaves a post public that an author unpublished before the import and published after it', async () => {
+  await runImport({ one: 'Before.' })
+  const { id } = await postAt(blog, 'one')
+  await blog.posts.save(id, { status: 'draft' }, change)
+  await runImport({ one: 'After.' })
+  await blog.posts.save(id, { status: 'published' }, change)
+  expect(await undo()).toEqual({ one: 'changed' })
+  expect(await listed()).toEqual(['one'])
+})
 
 async function write(into: Blog, title: string): Promise<string> {
   const input = { title, body: `${title}.`, status: 'published' } as const
