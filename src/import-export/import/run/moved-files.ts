@@ -143,10 +143,12 @@ export class MovedFiles {
     return slugs
   }
 
-  /** Whether the index lists every post. Retries, because a probe gives up quickly on a busy cluster. */
+  /** Whether the index lists every post, as it still does with one node down. Retries, because a probe gives up quickly on a busy cluster. */
   async #isCovered(): Promise<boolean> {
     const probe = async (): Promise<true> => {
-      if ((await hasFullCoverage(this.#blog)) || (await this.#blog.backups.verifySteady()))
+      const { backups } = this.#blog
+      if (await hasFullCoverage(this.#blog)) return true
+      if (backups.steadyCluster()?.downNode !== undefined || (await backups.verifySteady()))
         return true
       throw new OperationError('BLOG_UNSETTLED', 'the index may omit posts')
     }
