@@ -30,12 +30,15 @@ export async function* pageChanges(
   target: BucketLocation,
   sinceMs: number,
 ): AsyncGenerator<readonly { readonly key: string; readonly changedMs: number }[]> {
-  // No upper bound, so that writes from a fast clock are included.
-  const range = { from: String(Math.max(0, sinceMs)), to: String(Number.MAX_SAFE_INTEGER) }
-  const query = { ...target, field: 'changed_int', ...range, returnTerms: true }
-  for await (const entries of pageEntries(riak, query)) {
+  for await (const entries of pageEntries(riak, toChangesQuery(target, sinceMs))) {
     yield entries.map(({ key, term }) => ({ key, changedMs: Number(term) }))
   }
+}
+
+export function toChangesQuery(target: BucketLocation, sinceMs: number): IndexQuery {
+  // No upper bound, so that writes from a fast clock are included.
+  const range = { from: String(Math.max(0, sinceMs)), to: String(Number.MAX_SAFE_INTEGER) }
+  return { ...target, field: 'changed_int', ...range, returnTerms: true }
 }
 
 export async function* pageEntries(

@@ -7,7 +7,7 @@
 
 export const recentObjects = 100
 /** For writes that were in flight during the previous scan. */
-const overlapMs = 10_000
+export const overlapMs = 10_000
 
 export class RecentRange {
   readonly #objects: number
