@@ -117,7 +117,7 @@ export const items: Workload<World> = defineWorkload(weights, async ({ client, t
       if (post.id !== id || !write.isAcknowledged) continue
       const hidden = conflicts.filter(({ part }) => part === `data.${name}`)
       observer.report.require(
-        [data[name], ...hidden.map((each) => each.hidden.text)].includes(value ?? undefined),
+        [data[name] ?? '', ...hidden.map((each) => each.hidden.text)].includes(value ?? ''),
         'durability',
         'a change of a custom field is in the post or a conflict',
         `${title} lacks the change of ${name} by ${write.label}.`,
