@@ -27,6 +27,7 @@ const publicPaths = [
   ...['/feed.atom', '/feed.rss', '/feed.json', '/sitemap.xml', '/sitemap-site.xml'],
   ...['/sitemap-2026.xml', '/pages/colophon', '/subscribe', '/search?q=nothing'],
   ...['/api/posts?limit=100', '/api/posts?kind=page', '/api/tags'],
+  ...['/api/posts?page=2&limit=1', '/api/authors'],
 ]
 const adminPaths = [
   ...['/admin', '/admin/posts', '/admin/posts?shelf=draft', '/admin/posts?shelf=deleted'],

@@ -409,3 +409,51 @@ describe('contentTypes', () => {
     expect(await store.contentTypes.list()).toEqual({ contentTypes: [event] })
   })
 })
+
+test('lists numbered pages, links and authors of public posts', async () => {
+  const add = (title: string, day: number, fields: PostChange = {}) =>
+    publish({ title, tags: ['sea'], author: 'Ann', publishedAt: `2020-01-0${day}`, ...fields })
+  const first = await add('First', 1)
+  await add('Unlisted', 2, { unlisted: true, author: 'Secret' })
+  const middle = await add('Middle', 3, { author: 'Ann and Bo' })
+  await add('Draft', 4, { status: 'draft', author: 'Secret' })
+  const last = await add('Last', 5)
+  await blog.settle()
+
+  const page = { posts: [first], next: null, total: 3, incomplete: false }
+  expect(await store.posts.list({ page: 2, limit: 2 })).toEqual(page)
+  expect(await store.posts.list({ page: 3, limit: 2 })).toEqual({ ...page, posts: [] })
+  const { next: cursor } = await store.posts.list({ limit: 1 })
+  for (const query of [{ page: 0 }, { page: 1, cursor }, { page: 1, status: 'draft' } as const])
+    await expect(store.posts.list(query)).rejects.toMatchObject({ issues: [{ field: 'page' }] })
+
+  const links = await store.posts.links(middle.id)
+  expect(links).toMatchObject({ previous: first, next: last })
+  expect(links?.related.map(({ title }) => title).sort()).toEqual(['First', 'Last'])
+  expect(await store.posts.links(first.id)).toMatchObject({ previous: null, next: middle })
+  expect(await store.posts.links('01HZZZZZZZ0000000000000001')).toBeUndefined()
+
+  const [ann, bo] = [
+    { name: 'Ann', slug: 'ann' },
+    { name: 'Bo', slug: 'bo' },
+  ]
+  expect(middle.authors).toEqual([ann, bo])
+  expect(await store.authors.list()).toEqual({
+    authors: [
+      { ...ann, count: 3 },
+      { ...bo, count: 1 },
+    ],
+    incomplete: false,
+  })
+  expect((await store.posts.update(middle, middle)).revision).toBe(middle.revision)
+  await expect(store.posts.update(middle, { authors: [] } as never)).rejects.toThrow('read-only')
+})
+
+test('renders the leading image as the featured one', async () => {
+  expect(
+    await store.posts.render({ body: '![A boat](/boat.png "At sea")\n\nText.' }),
+  ).toMatchObject({
+    featuredImage: { url: '/boat.png', alt: 'A boat', caption: 'At sea' },
+    remainingHtml: '<p>Text.</p>\n',
+  })
+})

@@ -10,14 +10,9 @@ import {
 } from '../../../../buckets/posts/fields/post-fields.ts'
 import { limits } from '../../../common/limits.ts'
 import { requireFound } from '../request/problem.ts'
+import { conflictPart, conflictSchema } from './conflict-schema.ts'
 import { endpoint, paging, readQuorumParams, readTuning, type Endpoint } from './endpoint.ts'
-import {
-  conflictPart,
-  conflictSchema,
-  postSchema,
-  savedFields,
-  serializePost,
-} from './post-schemas.ts'
+import { postSchema, savedFields, serializePost } from './post-schemas.ts'
 import { defineResponse, idSchema, nextSchema, timeSchema } from './schema-names.ts'
 
 const by = z

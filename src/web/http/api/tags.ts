@@ -49,8 +49,9 @@ export const tagEndpoints: readonly Endpoint[] = [
     isCached: isCachedList,
     async run({ web, c, caller, query, param }) {
       const tag = parseTagSegment(param('tag'))
+      const hasTotal = query.total ?? query.page !== undefined
       if (tag === undefined)
-        return { value: { tag: null, posts: [], next: null, ...(query.total && { total: 0 }) } }
+        return { value: { tag: null, posts: [], next: null, ...(hasTotal && { total: 0 }) } }
       const { value, validity } = await listPosts(web, { ...query, tag }, c.req.raw.headers, caller)
       return { value: { tag, ...value }, validity }
     },

@@ -66,6 +66,27 @@ test('writes nothing while the original is unchanged', async () => {
   expect((await stored()).revision).toBe(revision)
 })
 
+test('links and the author list omit a crosspost as soon as its original is hidden', async () => {
+  const own = { title: 'Own', author: 'Cy', tags: ['Fruit'], status: 'published' } as const
+  const { post } = await garden.blog.posts.create(
+    { ...own, publishedAt: '2020-01-01T00:00:00Z' },
+    { by: 'ada' },
+  )
+  await garden.blog.settle()
+  const read = async (path: string): Promise<unknown> => JSON.parse((await garden.read(path)).text)
+  const linked = `/api/posts/${post.id}?include=next,related`
+  expect(await read(linked)).toMatchObject({ next: { id }, related: [{ id }] })
+  expect(await read('/api/authors')).toMatchObject({
+    authors: [{ name: 'Ada Lind', count: 1 }, { name: 'Cy' }],
+  })
+  await save(home, original, { status: 'draft' })
+  await home.blog.settle()
+  expect(await read(linked)).toMatchObject({ next: null, related: [] })
+  expect(await read('/api/authors')).toMatchObject({ authors: [{ name: 'Cy' }] })
+  for (const page of [1, 2])
+    expect(await read(`/api/posts?limit=1&page=${page}`)).not.toHaveProperty('total', 2)
+})
+
 test('a correction reaches search, author pages and tags, and grants no access', async () => {
   await changeOriginal(corrected)
   const statuses = []

@@ -152,6 +152,8 @@ describe('successful responses match the OpenAPI document', () => {
       expect(page.posts).toHaveLength(query.includes('draft') ? 0 : 1)
     }
     await call('listTags', { token: 'none' })
+    await call('listAuthors', { token: 'none' })
+    await call('readPost', { params, query: '?include=previous,next,related', token: 'none' })
     await call('listPostsOfTag', { params: { tag: 'A' }, token: 'none' })
     await until('the search has read the post', 20_000, () => search.state().isComplete)
     await call('search', { query: '?q=hello', token: 'none' })

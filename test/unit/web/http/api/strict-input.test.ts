@@ -58,7 +58,7 @@ test('read-only fields need an id or revision, and html alone is no edit', async
 
 test.each([
   ['tags=sea', 'tags is unknown; did you mean tag?'],
-  ['page=2', 'page is unknown; use one of slug, tag'],
+  ['offset=2', 'offset is unknown; use one of slug, tag'],
   ['tag[]=sea', 'tag[] is unknown; did you mean tag?'],
   ['tag=a&tag=b', 'tag is repeated'],
   ['type=a&data.b=1&data[b]=2', 'data[b] is repeated'],

@@ -1,0 +1,31 @@
+/** The editor and the importers put a featured image at the start of the body. An image further down belongs to the text. */
+
+import { unescapeHtml } from '../../../common/encoding/text.ts'
+import { withPortableImages } from './image-srcset.ts'
+
+/** `caption` is sanitised HTML, and `alt` is plain text. */
+export type FeaturedImage = Readonly<Record<'url' | 'alt' | 'caption', string>>
+
+/** A block with only one image, which may be a link, and its caption. */
+const leadingImage = new RegExp(
+  [
+    String.raw`^\s*<(p|figure)(?: [^>]*)?>\s*(?:<(?:a|picture|source)(?: [^>]*)?>\s*)*`,
+    String.raw`<img [^>]*>\s*(?:</(?:a|picture)>\s*)*`,
+    String.raw`(?:<figcaption[^>]*>((?:(?!</?fig).)*?)</figcaption>\s*)?</\1>\s*`,
+  ].join(''),
+  's',
+)
+
+/** @param html - a rendered body. Its URLs are not resolved. */
+export function splitFeaturedImage(html: string): {
+  readonly image: FeaturedImage | null
+  readonly remainingHtml: string
+} {
+  const [block = '', , caption = ''] = leadingImage.exec(html) ?? []
+  const [tag = ''] = /<img [^>]*>/.exec(withPortableImages(block)) ?? []
+  const [url = '', alt = ''] = [/ src="([^"]*)"/, / alt="([^"]*)"/].map((attribute) =>
+    unescapeHtml(attribute.exec(tag)?.[1] ?? ''),
+  )
+  if (url === '' || url.startsWith('data:')) return { image: null, remainingHtml: html }
+  return { image: { url, alt, caption: caption.trim() }, remainingHtml: html.slice(block.length) }
+}

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+
+import { openQueryBlog } from '../../../../support/query-blog.ts'
+
+async function readBothWays(body: string) {
+  const { publish, list } = await openQueryBlog()
+  await publish('a', { body })
+  const read = async (query: string) => (await list(`slug=a${query}`)).posts[0]!
+  return { inline: await read(''), separate: await read('&featuredImage=separate') }
+}
+
+const url = 'https://blog.example/a.png'
+
+test.each([
+  ['![A "red" > boat](/a.png)', { alt: 'A "red" > boat', caption: '' }],
+  ['![](/a.png "Tom & Jerry")', { alt: '', caption: 'Tom &amp; Jerry' }],
+  ['<!-- Secret -->\n\n[![A](/a.png)](/big.png)', { alt: 'A', caption: '' }],
+  [
+    '<figure>\n<a href="/b">\n<img alt="A" src="/a.png">\n</a>\n<figcaption>By <a href="/bo">Bo</a><!-- Secret --><span hidden>Secret</span></figcaption>\n</figure>',
+    { alt: 'A', caption: 'By <a href="https://blog.example/bo">Bo</a>' },
+  ],
+  ['<div hidden><img src="/secret.png" alt="Secret"></div>\n\n![A](/a.png)', { alt: 'A' }],
+])('%j is the featured image, which `separate` omits from html', async (start, image) => {
+  const body = `${start}\n\nText.\n\n![B](/b.png "Second")`
+  const { inline, separate } = await readBothWays(body)
+  expect(inline.featuredImage).toMatchObject({ url, ...image })
+  expect(inline.html).toContain('/a.png')
+  expect(JSON.stringify(inline)).not.toMatch(/secret/i)
+  expect(separate).toEqual({ ...inline, html: inline.html!.slice(inline.html!.indexOf('<p>Text')) })
+})
+
+test.each([
+  'Text.\n\n![A](/a.png)',
+  '![A](/a.png) Text.',
+  '![A](/a.png) ![B](/b.png)',
+  '`![A](/a.png)`',
+  '<figure><img src="/a.png"><figcaption>A</figcaption><p>More</p></figure>\n\nText.\n\n![B](/b.png "B")',
+])('%j has no featured image, and keeps its html', async (body) => {
+  const { inline, separate } = await readBothWays(body)
+  expect(inline.featuredImage).toBeNull()
+  expect(separate).toEqual(inline)
+})
