@@ -10,6 +10,7 @@ import { inspect, parseArgs } from 'node:util'
 import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './against.ts'
 import { apiSuite } from './api-suite.ts'
 import { fieldSuite } from './field-suite.ts'
+import { frontEndSuite } from './front-end-suite.ts'
 import { changesSuite } from './changes-suite.ts'
 import { clusterSuite } from './cluster-suite.ts'
 import { editorSuite } from './editor-suite.ts'
@@ -52,6 +53,7 @@ const suites: readonly Suite[] = [
   realMergeSuite,
   pagesSuite,
   apiSuite,
+  frontEndSuite,
   fieldSuite,
   librarySuite,
   wordpressSuite,
