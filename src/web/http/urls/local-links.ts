@@ -5,8 +5,9 @@
 
 import { contentTypeFromName } from '../../../../buckets/media/file-types.ts'
 import { parseMediaId } from '../../../../buckets/media/urls.ts'
+import { resolveLegacyPath } from '../../../../buckets/sites/listing-paths.ts'
 import type { Blog, PostLocator } from '../../../store/blog/blog.ts'
-import { getParentPath, guessSlug, listEquivalentPaths, resolveLegacyPath } from './legacy-urls.ts'
+import { getParentPath, guessSlug, listEquivalentPaths } from './legacy-urls.ts'
 
 const builtInPath =
   /^(?:|index\.php|about|search|subscribe|robots\.txt|sitemap\.xml|feed\.(?:atom|rss|json)|(?:tags|archive|admin|api)(?:\/.*)?|(?:authors|preview)\/.+)$/i
