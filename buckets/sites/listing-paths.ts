@@ -9,6 +9,7 @@
 import { isBlank } from '../../src/common/encoding/text.ts'
 import { limits } from '../../src/common/limits.ts'
 import { tagKey } from '../names.ts'
+import type { FeedRedirect } from './feed-redirects.ts'
 
 export function tagPath(tag: string): string {
   // defence: tag-url-encoding
@@ -23,6 +24,9 @@ export function parseTagSegment(text: string): string | undefined {
 }
 
 export const authorPath = (key: string): string => `/authors/${encodeURIComponent(key)}`
+
+export const feedPath = ({ tag, format }: FeedRedirect): string =>
+  `${tag === undefined ? '' : tagPath(tag)}/feed.${format}`
 
 const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
   // WordPress, Jekyll, Blogger, Movable Type.

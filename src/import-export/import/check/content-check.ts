@@ -66,7 +66,7 @@ export async function checkContent(
   const metadata = [post.title, post.summary, post.author, ...post.tags].join('\n')
   // Formulas are compared by their TeX source.
   const withTex = html.replace(/<math .*?<annotation [^>]*>([^<]*).*?<\/math>/gs, '<code>$1</code>')
-  const rendered = new RenderedPost(withTex, metadata, original.hosts, plain)
+  const rendered = new RenderedPost(withTex, metadata, original.site?.hosts, plain)
   const source = readSource(withoutLines(original, new Set(plain)))
   const rejected = (kind: RenderWarning['kind']): readonly string[] =>
     warnings

@@ -1,13 +1,18 @@
 /** Collects the local links of imported posts, and resolves them once all posts are known. */
 
+import { authorKeys } from '../../../../buckets/names.ts'
+import { resolveLegacyPath } from '../../../../buckets/sites/listing-paths.ts'
+import { isBlogPath } from '../../../common/blog/base-path.ts'
+import { findLinkTargets } from '../text/links.ts'
+import { parseOldSiteUrl, stripOrigin, withoutBasePath, type OldSiteUrl } from '../text/old-site.ts'
 import { parseMediaId } from '../../../../buckets/media/urls.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import { toLocalPath } from '../../../content/syntax/render-result.ts'
 import { decodeUri, unique } from '../../../common/encoding/text.ts'
-import type { PostLocator } from '../../../store/blog/blog.ts'
+import type { Blog, PostLocator } from '../../../store/blog/blog.ts'
 import { missingFiles, type SourcePost } from '../source/import-source.ts'
 import { findings, type Note } from '../text/notes.ts'
-import { postPath } from '../text/slugs.ts'
+import { extractPath, postPath } from '../text/slugs.ts'
 import type { CheckedPost } from './content-check.ts'
 
 /**
@@ -23,11 +28,50 @@ export type IsServed = (
 const toKey = (locator: PostLocator): string =>
   'slug' in locator ? locator.slug : `/${locator.alias}`
 
+/** Stands for any path that was the old blog's, but that the proxy does not send to this one. */
+const unreachable = ''
+
+/**
+ * @param blog - where this blog is served.
+ * @returns the decoded path, or undefined if another site answers the link as it did before.
+ */
+function toCheckedPath(
+  href: string,
+  page: string,
+  blog: OldSiteUrl | undefined,
+  oldSite: OldSiteUrl,
+): string | undefined {
+  const local = (blog && stripOrigin(href, blog)) ?? href
+  const path = toLocalPath(local, page)
+  if (path === undefined || blog === undefined || isBlogPath(path)) return path
+  const isInside = ({ basePath }: OldSiteUrl): boolean =>
+    withoutBasePath(extractPath(local), basePath) !== undefined
+  if (isInside(blog)) return path
+  const isSameHost =
+    oldSite.hosts.size === 0 || [...blog.hosts].some((host) => oldSite.hosts.has(host))
+  return isSameHost && !isInside(oldSite) ? undefined : unreachable
+}
+
 export class LinkCheck {
   readonly #imported = new Set<string>()
   readonly #drafts = new Set<string>()
   /** What to report if a path is not served. */
   readonly #pending = new Map<string, [origin: string, note: Note][]>()
+
+  /** The tags and authors that have a page: `tags/tea`. */
+  readonly #listings = new Set<string>()
+  /** Where this blog is served, unless that is not configured yet. */
+  readonly #blog: OldSiteUrl | undefined
+
+  constructor(publicUrl = 'http://localhost') {
+    const isLocal = /^http:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?\/?$/.test(publicUrl)
+    this.#blog = isLocal ? undefined : parseOldSiteUrl([publicUrl])
+  }
+
+  /** @param tags - of published posts. */
+  #addTags(tags: readonly string[]): void {
+    for (const tag of tags) this.#listings.add(structuredClone(`tags/${tag}`))
+  }
 
   /** @param alias - the path of an old feed that redirects. */
   addFeed(alias: string): void {
@@ -35,8 +79,17 @@ export class LinkCheck {
   }
 
   /** @param post - includes the notes from its conversion, which may have reported a link already. */
-  add(post: SourcePost, { links, media }: CheckedPost['content']): void {
-    const { origin, slug, aliases, notes } = post
+  add(
+    post: SourcePost,
+    { links, media }: CheckedPost['content'],
+    oldSite: OldSiteUrl = parseOldSiteUrl([]),
+  ): void {
+    const { origin, slug, aliases, notes, body } = post
+    if (post.status === 'published') {
+      this.#addTags(post.tags)
+      for (const key of authorKeys(post.author))
+        this.#listings.add(structuredClone(`authors/${key}`))
+    }
     // `structuredClone` copies a substring, which would otherwise keep its whole post in memory.
     const keys = post.status === 'published' ? this.#imported : this.#drafts
     for (const key of [toKey({ slug }), ...aliases.map((alias) => toKey({ alias }))])
@@ -45,8 +98,14 @@ export class LinkCheck {
       notes.map(({ text }) => decodeUri(text.replace(/ (?:is|matches) .*|: .*/, ''))),
     )
     const files = new Set(media)
-    for (const href of unique([...media, ...links])) {
-      const path = toLocalPath(href, postPath(post.kind, slug))
+    // By default, a blog that was under a path is assumed to stay there.
+    const blog = this.#blog ?? (oldSite.basePath === '' ? undefined : oldSite)
+    // The content check does not render lines that have only full URLs.
+    const fullUrls = [...(blog?.hosts ?? [])].some((host) => body.includes(host))
+      ? [...findLinkTargets(body)].filter((url) => /^https?:/.test(url))
+      : []
+    for (const href of unique([...media, ...links, ...fullUrls])) {
+      const path = toCheckedPath(href, postPath(post.kind, slug), blog, oldSite)
       if (path === undefined || parseMediaId(path) !== undefined) continue
       const url = decodeUri(href)
       if (reported.has(url)) continue
@@ -60,12 +119,31 @@ export class LinkCheck {
   }
 
   /** Reports the broken links. One that cannot be resolved because the store fails is not reported. */
-  async resolve(isServed: IsServed, report: (origin: string, note: Note) => void): Promise<void> {
+  async resolve(
+    { listings }: Blog,
+    isServed: IsServed,
+    report: (origin: string, note: Note) => void,
+  ): Promise<void> {
     const isImported = (locator: PostLocator): boolean => this.#imported.has(toKey(locator))
     const isDraft = (locator: PostLocator): boolean => this.#drafts.has(toKey(locator))
+    const tags = await listings.tags().catch(ignoreStoreError)
+    this.#addTags(tags?.map(({ tag }) => tag) ?? [])
+    const explain = async (path: string): Promise<string | undefined> => {
+      if (path === unreachable) return " is outside this blog's path"
+      const inner =
+        (this.#blog && withoutBasePath(path.slice(1), this.#blog.basePath)) ?? path.slice(1)
+      const [, listing] =
+        /^\/((?:tags|authors)\/[^/?]+)/.exec(resolveLegacyPath(inner.replace(/\/$/, '')) ?? '') ??
+        []
+      if (listing !== undefined)
+        return this.#listings.has(decodeUri(listing)) ? undefined : ' lists no posts'
+      for (const each of unique([path, `/${inner}`]))
+        if ((await isServed(each, isImported).catch(ignoreStoreError)) !== false) return undefined
+      return (await isServed(path, isDraft).catch(ignoreStoreError)) ? ' is a draft' : ''
+    }
     for (const [path, uses] of this.#pending) {
-      if ((await isServed(path, isImported).catch(ignoreStoreError)) !== false) continue
-      const cause = (await isServed(path, isDraft).catch(ignoreStoreError)) ? ' is a draft' : ''
+      const cause = await explain(path)
+      if (cause === undefined) continue
       for (const [origin, note] of uses) report(origin, { ...note, text: note.text + cause })
     }
   }

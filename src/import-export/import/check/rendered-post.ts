@@ -2,6 +2,7 @@
 
 import { parseMediaId, fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import { contentTypeFromName, stripThumbnailSuffix } from '../../../../buckets/media/file-types.ts'
+import { isBlogPath } from '../../../common/blog/base-path.ts'
 import { decodeUri, parseUrl, unescapeHtml } from '../../../common/encoding/text.ts'
 import { extractPath, normalizeHost } from '../text/slugs.ts'
 import { splitWords, wordPairs } from '../text/words.ts'
@@ -96,7 +97,7 @@ export class RenderedPost {
         .map(fileName),
     )
     this.#rewrittenLinks = links.filter(
-      (url) => /^\/(?:posts|pages)\//.test(url) || contentTypeFromName(url) !== undefined,
+      (url) => isBlogPath(url) || contentTypeFromName(url) !== undefined,
     ).length
     this.#oldHosts = oldHosts
   }

@@ -11,6 +11,7 @@ import { escapeLabel } from '../../../content/syntax/escape-markdown.ts'
 import { decodeUri, parseUrl } from '../../../common/encoding/text.ts'
 import type { Note } from '../text/notes.ts'
 import { replaceDestinations, playerTag, findLinkTargets, isImagePath } from '../text/links.ts'
+import { stripLinkPrefix } from '../text/old-site.ts'
 import { resolveInFolder } from './images.ts'
 import { isMarkdownName, mentionsMarkdown, stripExtension } from '../source/file-names.ts'
 import { replaceMatches } from '../../../content/syntax/fences.ts'
@@ -25,6 +26,8 @@ export interface PostUrlIndex {
   readonly byOldUrl: ReadonlyMap<string, string>
   /** Titles by new URL, for links without a label. */
   readonly titles: ReadonlyMap<string, string>
+  /** A template may have put the old site's path before a file's. */
+  readonly basePath: string
 }
 
 const contentFolders = [
@@ -40,6 +43,7 @@ const contentFolders = [
 /** @param urls - each post's file path and new URL. */
 export function indexPostUrls(
   urls: Iterable<readonly [path: string, url: string, title?: string, oldUrl?: string | undefined]>,
+  basePath = '',
 ): PostUrlIndex {
   const byPath = new Map<string, string>()
   const byName = new Map<string, string | null>()
@@ -56,7 +60,7 @@ export function indexPostUrls(
     const slug = decodeUri(url.replace(/^.*\//, ''))
     if (!byName.has(slug)) byName.set(slug, url)
   }
-  return { byPath, byName, byOldUrl, titles }
+  return { byPath, byName, byOldUrl, titles, basePath }
 }
 
 const toPageKey = (path: string): string =>
@@ -136,11 +140,14 @@ export function rewriteFileLinks(
 function resolveTarget(
   target: string,
   path: string,
-  { byPath, byName }: PostUrlIndex,
+  { byPath, byName, basePath }: PostUrlIndex,
 ): string | undefined {
   const relative = target.startsWith('@/') ? undefined : resolveInFolder(path, target)
   const rooted = resolveInFolder('', `/${target.replace(/^@?\/+/, '')}`)
-  const paths = contentFolders.map((folder) => folder + (rooted ?? ''))
+  const inner = resolveInFolder('', stripLinkPrefix(`/${rooted ?? ''}`, basePath))
+  const paths = [rooted, inner].flatMap((file = '') =>
+    contentFolders.map((folder) => folder + file),
+  )
   for (const candidate of relative === undefined ? paths : [relative, ...paths]) {
     const url = byPath.get(candidate.normalize('NFC'))
     if (url !== undefined) return url

@@ -13,9 +13,16 @@ import { textBytesMax, type SourceFolder } from '../source/source-folder.ts'
 import { isImagePath, markdownLink } from '../text/links.ts'
 import { rewriteProse } from '../text/literals.ts'
 import type { Note } from '../text/notes.ts'
+import {
+  stripOrigin,
+  stripLinkPrefix,
+  toAlias,
+  toLinkPrefix,
+  withScheme,
+  type OldSiteUrl,
+} from '../text/old-site.ts'
 import { extractPath } from '../text/slugs.ts'
 import { findImage, locateFile, resolveInFolder } from './images.ts'
-import { stripOrigin, toAlias, withScheme, type OldSiteUrl } from './old-urls.ts'
 
 export interface LinkContext {
   readonly files: SourceFolder
@@ -80,10 +87,8 @@ export async function findLinkedFile(
     problem?.kind !== missingFiles.largeImages &&
     parseMediaId(local) === undefined
   ) {
-    const url = parseUrl(
-      local === target ? oldPath : withScheme(target),
-      parseUrl(oldSite.origin ?? ''),
-    )
+    const isUrl = local !== target || (local.startsWith('/') && site?.addsBasePath !== true)
+    const url = parseUrl(isUrl ? withScheme(target) : oldPath, parseUrl(oldSite.origin ?? ''))
     if (url !== undefined) {
       const file = await fetched.fetch(url.href, notes)
       return file && { ...file, oldPaths: [extractPath(oldPath)] }
@@ -104,11 +109,16 @@ function resolveOldPath(
   { oldSite: { basePath }, oldUrl }: LinkContext,
   local: string,
 ): string | undefined {
-  const base = basePath === '' ? '' : `/${basePath}`
+  const base = toLinkPrefix(basePath)
   if (local.startsWith('/')) return local.startsWith(`${base}/`) ? local : base + local
+  const page = toPageUrl(oldUrl, basePath)
+  return page && parseUrl(local, `http://localhost${page}`)?.pathname
+}
+
+/** The path that a post's relative links start from. */
+export function toPageUrl(oldUrl: string | undefined, basePath: string): string | undefined {
   if (!oldUrl) return undefined
-  const page = `${base}/${toAlias(oldUrl)}`.replace(/(?<!\.html?|\/)$/, '/')
-  return parseUrl(local, `http://localhost${page}`)?.pathname
+  return `${toLinkPrefix(basePath)}/${toAlias(oldUrl)}`.replace(/(?<!\.html?|\/)$/, '/')
 }
 
 /** The link as written, without the site's base path, in each static folder, and beside the post or its translations. */
@@ -119,7 +129,7 @@ function listCandidates(
   const translations = site?.listTranslationPaths?.(file) ?? []
   if (!local.startsWith('/'))
     return [local, ...translations.map((other) => `/${posix.dirname(other)}/${local}`)]
-  const path = relativeTo(oldSite.basePath, local.slice(1)) ?? local.slice(1)
+  const path = stripLinkPrefix(local, oldSite.basePath).slice(1)
   const bundles = oldUrl
     ? [file, ...translations].map(
         (page) => [page.replace(/(?:\/_?index(?:\.[\w-]+)?)?\.\w+$/, ''), toAlias(oldUrl)] as const,

@@ -21,6 +21,8 @@ import { limits } from '../../../common/limits.ts'
 import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
 import { isInside } from '../../../content/syntax/markdown-code.ts'
 import { codeKinds, literalRanges, mathKinds } from '../text/literals.ts'
+import { toLinkPrefix } from '../text/old-site.ts'
+import { getString } from '../front-matter/accessors.ts'
 import { quoteFloats, useRubyArithmetic, YamlKeyword } from './ruby-liquid.ts'
 
 export interface LiquidValues {
@@ -30,6 +32,8 @@ export interface LiquidValues {
   readonly globals?: MetadataTable | undefined
   /** See `Site.isRubyLiquid`. */
   readonly isRuby?: boolean | undefined
+  /** See `OldSiteUrl`. */
+  readonly basePath?: string | undefined
 }
 
 const tagCharsMax = 2_000
@@ -120,6 +124,11 @@ interface Fragment {
   readonly source: string
 }
 
+/** Whether a link ends with the site's URL, which is empty for a site at the root. */
+const isHomeLink = (fragments: readonly Fragment[], at: number): boolean =>
+  /^\{\{\s*site\.(?:base)?url\s*\}\}$/.test(fragments[at]?.source ?? '') &&
+  /^[)"']/.test(fragments[at + 1]?.source ?? '')
+
 /** The Liquid state of one post. */
 export class LiquidScope {
   readonly #engine = new Liquid({
@@ -135,7 +144,10 @@ export class LiquidScope {
   #steps = 0
 
   constructor(
-    { page, site, globals, isRuby = false }: LiquidValues = { page: new Map(), site: new Map() },
+    { page, site, globals, isRuby = false, basePath }: LiquidValues = {
+      page: new Map(),
+      site: new Map(),
+    },
   ) {
     const engine = this.#engine
     this.#isRuby = isRuby
@@ -143,8 +155,14 @@ export class LiquidScope {
     const collections = site.get('collections') ?? []
     const isCollection = (name: string): boolean =>
       isTable(collections) ? collections.has(name) : collections.includes(name)
+    const prefix = toLinkPrefix(basePath)
     for (const name of ['relative_url', 'absolute_url'])
-      engine.registerFilter(name, (url: unknown) => stringify(url).replace(/^(?![a-z]+:|\/)/i, '/'))
+      engine.registerFilter(name, (url: unknown) =>
+        stringify(url).replace(/^(?![a-z]+:|\/\/)\/?/i, () => `${prefix}/`),
+      )
+    engine.registerFilter('url', (url: unknown) =>
+      stringify(url).replace(/^\/(?!\/)/, () => `${prefix}/`),
+    )
     // The Markdown renderer escapes ampersands.
     engine.registerFilter('escape', (text: unknown) =>
       stringify(text).replace(/["<>]/g, (char) => `&#${char.charCodeAt(0)};`),
@@ -158,9 +176,8 @@ export class LiquidScope {
       // Readers saw the production build.
       jekyll: { environment: 'production' },
       eleventy: { env: { runMode: 'build' } },
-      // The site moves to the root of this blog.
       site: new Fields(
-        new Map([...site, ['url', ''], ['baseurl', '']]),
+        new Map([...site, ...splitSiteUrl(site, prefix)]),
         isRuby,
         (name) => computed.test(name) || isCollection(name),
       ),
@@ -188,7 +205,7 @@ export class LiquidScope {
     const fragments = splitFragments(text)
     const step = (number: number): string => {
       if (++this.#steps > stepsMax) throw new RangeError('too many Liquid steps')
-      const expanded = this.#expand(fragments[number])
+      const expanded = this.#expand(fragments[number]) || (isHomeLink(fragments, number) ? '/' : '')
       this.#context.memoryLimit.use(expanded.length)
       return expanded
     }
@@ -239,6 +256,22 @@ export class LiquidScope {
       },
     )
   }
+}
+
+/**
+ * The values of `site.url` and `site.baseurl`, without the origin.
+ * @param prefix - the base path, which `baseurl` has unless the configuration puts it in `url`.
+ */
+function splitSiteUrl(site: MetadataTable, prefix: string): readonly [string, string][] {
+  const [url = '', baseurl = ''] = ['url', 'baseurl'].map((name) =>
+    getString(site, name)?.replace(/^(?:https?:)?\/\/[^/]*/i, ''),
+  )
+  const isInUrl = prefix !== '' && /^\/./.test(url)
+  const slash = prefix !== '' && baseurl.endsWith('/') ? '/' : ''
+  return [
+    ['url', isInUrl ? url : ''],
+    ['baseurl', isInUrl ? baseurl : prefix + slash],
+  ]
 }
 
 /** LiquidJS throws for invalid syntax, unknown variables and exceeded limits; the caller then keeps the source. */

@@ -1,12 +1,18 @@
 /** Decides where each feed of the old site redirects, and reports what its subscribers will notice. */
 
 import { tagKey } from '../../../../buckets/names.ts'
-import type { FeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
+import {
+  encodeFeedRedirect,
+  findFeedRedirect,
+  type FeedRedirect,
+} from '../../../../buckets/sites/feed-redirects.ts'
+import { feedPath } from '../../../../buckets/sites/listing-paths.ts'
 import { limits } from '../../../common/limits.ts'
 import { pluralise } from '../../../common/encoding/text.ts'
 import type { Site } from '../sites/site.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
-import { toAlias, type OldSiteUrl, type PostWithUrls } from './old-urls.ts'
+import { toAlias, type OldSiteUrl } from '../text/old-site.ts'
+import type { PostWithUrls } from './old-urls.ts'
 
 export interface FeedEntry extends Pick<SourcePost, 'tags'>, PostWithUrls {
   readonly hasFeedId: boolean
@@ -37,6 +43,15 @@ export function planFeedRedirects(
       redirects.set(path, { path, format, tag: tags.has(tag) ? tag : undefined })
   }
   return entries.length === 0 ? [] : [...redirects.values()]
+}
+
+/** @returns a function that gives the new path of an old feed. */
+export function indexFeeds(feeds: readonly FeedRedirect[]): (alias: string) => string | undefined {
+  const stored = feeds.map(encodeFeedRedirect).map(([at, tag]) => ({ at, tag }))
+  return (alias) => {
+    const feed = findFeedRedirect(stored, alias)
+    return feed && feedPath(feed)
+  }
 }
 
 function reportFeedIds(site: Site, entries: readonly FeedEntry[], listener: SourceListener): void {

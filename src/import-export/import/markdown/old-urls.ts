@@ -6,53 +6,18 @@
  */
 
 import { limits } from '../../../common/limits.ts'
-import { decodeUri, parseUrl, unique } from '../../../common/encoding/text.ts'
+import { decodeUri, unique } from '../../../common/encoding/text.ts'
 import type { RedirectRule } from '../sites/redirect-rules.ts'
-import { relativeTo } from '../sites/site.ts'
 import { lostUrls, type SourceListener, type SourcePost } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
-import { extractIdQuery, extractPath, normalizeHost, postPath } from '../text/slugs.ts'
-
-/** Where the old site was served. */
-export interface OldSiteUrl {
-  /** Undefined if it is unknown or a placeholder. */
-  readonly origin: string | undefined
-  /** Without `www.`. */
-  readonly hosts: ReadonlySet<string>
-  /** The path of a site in a subdirectory, without a slash at either end. */
-  readonly basePath: string
-}
-
-/** @param urls - most likely first. One may be only a path. */
-export function parseOldSiteUrl(urls: readonly string[]): OldSiteUrl {
-  const full = urls.map(withScheme)
-  const parsed = full.flatMap((url) => (/^https?:/i.test(url) && parseUrl(url)) || [])
-  const paths = full.filter((url) => /^(?:https?:)?\//i.test(url)).map(extractPath)
-  return {
-    origin: parsed.find(({ hostname }) => !/^(?:www\.)?example\.\w+$|^localhost$/.test(hostname))
-      ?.origin,
-    hosts: new Set(parsed.map(({ host }) => normalizeHost(host))),
-    basePath: paths.find((path) => path !== '') ?? '',
-  }
-}
-
-export const withScheme = (url: string): string => url.replace(/^\/\//, 'https://')
-
-/**
- * Removes the old site's origin from a URL.
- * @returns undefined for the URL of another site.
- */
-export function stripOrigin(target: string, { hosts, basePath }: OldSiteUrl): string | undefined {
-  const url = parseUrl(withScheme(target))
-  if (url === undefined) return target
-  const isOwn =
-    hosts.has(normalizeHost(url.host)) &&
-    relativeTo(basePath, `${extractPath(url.href)}/`) !== undefined
-  return isOwn ? url.pathname + url.search + url.hash : undefined
-}
-
-export const toAlias = (url: string): string =>
-  extractIdQuery(url) ?? extractPath(url).replace(/(?:^|\/)index\.html$/, '')
+import {
+  stripOrigin,
+  toAlias,
+  withBasePath,
+  withoutBasePath,
+  type OldSiteUrl,
+} from '../text/old-site.ts'
+import { postPath } from '../text/slugs.ts'
 
 export interface PostWithUrls extends Pick<SourcePost, 'kind' | 'slug' | 'status' | 'aliases'> {
   readonly path: string
@@ -70,9 +35,6 @@ interface Claim {
   /** Whether to report it if the path leads elsewhere. */
   readonly isReported: boolean
 }
-
-const withBasePath = (alias: string, basePath: string): string =>
-  basePath === '' || alias.startsWith('?') ? alias : `${basePath}/${alias}`.replace(/\/$/, '')
 
 /** The blog serves these paths without looking for a redirect. */
 const builtInPath =
@@ -103,7 +65,8 @@ export class OldUrls {
     this.#addRules(rules)
     this.#reportAmbiguous()
     if (site.basePath !== '') {
-      const text = 'redirect the home page and listings under this base path in your reverse proxy'
+      const text =
+        'if this blog has another path, redirect the old home page and listings in your reverse proxy'
       listener.noted(`/${site.basePath}/`, { kind: lostUrls.unknown, text })
     }
     this.#addPosts(posts.filter(({ status }) => status !== 'published'))
@@ -114,14 +77,12 @@ export class OldUrls {
     return (this.#aliases.get(path) ?? []).toSorted()
   }
 
-  /** @returns the new URL for a link that includes the old site's host, or undefined for any other link. */
-  rewriteLink(target: string): string | undefined {
-    const local = stripOrigin(target, this.#site)
-    const post =
-      local === undefined || local === target ? undefined : this.#findOwner(toAlias(local))
-    return post?.status === 'published'
-      ? postPath(post.kind, post.slug) + (/#.*/.exec(target)?.[0] ?? '')
-      : undefined
+  /** @returns the new path of the published post that had this path, which includes the base path. */
+  findPath(alias: string): string | undefined {
+    const inner = alias.startsWith('?') ? alias : withoutBasePath(alias, this.#site.basePath)
+    // Aliases are also stored without the base path, but such a URL was not the post's.
+    const post = inner === undefined ? undefined : this.#findOwner(alias)
+    return post?.status === 'published' ? postPath(post.kind, post.slug) : undefined
   }
 
   #findOwner(alias: string): PostWithUrls | undefined {
@@ -164,7 +125,7 @@ export class OldUrls {
     for (const { post, alias, isReported } of claims) {
       if (this.#ambiguous.has(alias)) continue
       const problem = this.#claim(withBasePath(alias, basePath), post)
-      // Links in posts often leave the base path to a template.
+      // For a blog that moves to another path.
       this.#claim(alias, post)
       if (problem !== undefined && isReported) this.#report(post, problem)
     }

@@ -24,6 +24,7 @@ import { codeKinds, literalRanges, mathKinds, rewriteProse } from '../text/liter
 import { codeBlock } from '../../../content/syntax/escape-markdown.ts'
 import { blockNames } from '../html/html-tree.ts'
 import { findDestinations } from '../text/links.ts'
+import { toLinkPrefix } from '../text/old-site.ts'
 import { LiquidScope, type LiquidValues } from './liquid.ts'
 import {
   parseArguments,
@@ -251,16 +252,20 @@ function findHtmlBlocks(text: string): readonly Range[] {
 /** Expressions that are recognisable as Liquid even without the site's configuration. */
 const urlExpression = /\bsite\.(?:base)?url\b|\|\s*(?:relative_url|absolute_url|url)\b/
 
+const startsUrl = (text: string, at: number): boolean =>
+  /(?:\]\(|\]: |\b(?:src|href)=["'])$/.test(text.slice(Math.max(0, at - 7), at))
+
 function evaluateOutput(
-  { rest }: Tag,
-  { isLiquid, liquid, notes }: Conversion,
+  { rest, start, end }: Tag,
+  { text, isLiquid, liquid, notes, values }: Conversion,
 ): string | undefined {
   if (isLiquid !== true) return urlExpression.test(rest) ? liquid.evaluate(rest) : undefined
   const value = liquid.evaluate(rest)
   const [variable] = /^[a-z_][\w.-]*(?=\s*(?:\||$))/i.exec(rest) ?? []
   if (value !== undefined || variable === undefined) return value
   notes.push({ kind: templateNotes.unknownValues, text: variable.slice(0, 60) })
-  return ''
+  // Themes define their own name for the site's root, as in `{{ BASE_PATH }}/about`.
+  return startsUrl(text, start) && text[end] === '/' ? toLinkPrefix(values?.basePath) : ''
 }
 
 /** Returns the replacement for a tag, or undefined to leave it unchanged. */
@@ -278,8 +283,7 @@ function convertTag(tag: Tag, conversion: Conversion): string | undefined {
   const box = hasCallouts ? convertCalloutTag(tag, conversion) : undefined
   if (box !== undefined) return box
   const replacement = knownTagText(name, tag.rest, tag.canBeBlock && closed.has(name))
-  const isInUrl = /(?:\]\(|\b(?:src|href)=["'])$/.test(text.slice(Math.max(0, start - 7), start))
-  if (isInUrl && replacement !== undefined)
+  if (startsUrl(text, start) && replacement !== undefined)
     return findDestinations(replacement)[0]?.target ?? replacement.replace(/^<|>$/g, '')
   // The tag encloses the image's caption.
   if (replacement?.startsWith('![') === true && closed.has(name)) return `${replacement}\n\n`

@@ -38,7 +38,6 @@ import {
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
-import { TagRedirects } from '../text/plain-text.ts'
 import { inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** Reads all records, from the first one on. Only the first pass has a listener. */
@@ -82,7 +81,6 @@ async function firstPass(
    */
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
-  const tags = new TagRedirects()
   let isEmpty = true
   let number = 0
   let broken = 0
@@ -98,7 +96,7 @@ async function firstPass(
     }
     await plan.addPost(number++, post, blog.importedSlug)
     for (const { slug = '', name } of post.terms?.filter(isTag) ?? []) {
-      tags.add(slug, htmlToLine(name))
+      plan.tagRedirects.add(slug, htmlToLine(name))
     }
     const time = getUtcOffset(post)
     if (time === undefined) return
@@ -133,15 +131,15 @@ async function firstPass(
     throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
   const timeZone = inferTimeZone([...offsets.values()])
-  return { total: number + broken, timeZone, language, tagAddresses: tags.bySlug }
+  return { total: number + broken, timeZone, language, tagAddresses: plan.tags }
 }
 
 /** The media hosts of WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal. */
 const fileHosts =
   /(?:^|\.)(?:files\.wordpress|blogger\.googleusercontent|bp\.blogspot|images\.squarespace-cdn|static1\.squarespace|static\.wixstatic|media\.tumblr|pics\.livejournal)\.com$/
 
-function isUpload(target: string, { hosts, site }: PostPlan): boolean {
-  const host = parseUrl(target, parseUrl(site))?.host ?? ''
+function isUpload(target: string, { site: { hosts }, link }: PostPlan): boolean {
+  const host = parseUrl(target, parseUrl(link))?.host ?? ''
   const isFile = contentTypeFromName(extractPath(target)) !== undefined
   return (
     /\/(?:uploads|files)\//.test(target) ||
@@ -161,7 +159,7 @@ async function* readPosts(
     isUpload: (target) => isUpload(target, plan),
     find: async (target) => (uploads === undefined ? undefined : await findUpload(uploads, target)),
     fetched: options.fetched,
-    link: plan.site,
+    link: plan.link,
   }
   let number = 0
   for await (const part of records) {
@@ -182,10 +180,10 @@ async function* readPosts(
         text,
         syntax: isMarkdown ? 'markdown' : 'html',
         fields: customFields,
-        hosts: plan.hosts,
+        site: plan.site,
       },
       resolveFiles: (storedBody) =>
-        resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline),
+        resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline, plan),
       comments: (id) =>
         readComments(comments, { ...post, id }, (note) => listener.noted(post.origin, note)),
     }

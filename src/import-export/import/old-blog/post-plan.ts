@@ -4,15 +4,16 @@ import { limits } from '../../../common/limits.ts'
 import { parseUrl } from '../../../common/encoding/text.ts'
 import { derivedId } from '../../../common/encoding/ids.ts'
 import { pickLanguage, Translations } from '../text/translations.ts'
-import { truncate } from '../text/plain-text.ts'
+import { TagRedirects, truncate } from '../text/plain-text.ts'
+import { extractIdQuery, extractPath, slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
+import type { MovedUrls } from '../text/moved-links.ts'
 import {
-  normalizeHost,
-  extractIdQuery,
-  extractPath,
-  slugFromTitle,
-  uniqueSlugs,
-  postPath,
-} from '../text/slugs.ts'
+  parseOldSiteUrl,
+  toAlias,
+  toLinkPrefix,
+  withoutBasePath,
+  type OldSiteUrl,
+} from '../text/old-site.ts'
 import { slugify } from '../../../../buckets/names.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import type { OldImage, OldFile, OldPost, OldRecord } from './old-post.ts'
@@ -24,15 +25,17 @@ import { slugFromPath } from '../source/file-names.ts'
 const captionCharsMax = 400
 
 /** Receives records in the order of the file, so that every run gives the same ids and slugs. */
-export class PostPlan {
+export class PostPlan implements MovedUrls {
   /** The old site's URL; empty if the export names none. */
-  site = ''
-  /** Hosts of the old site, without `www.`. */
-  readonly hosts: Set<string> = new Set()
+  link = ''
+  site: OldSiteUrl = parseOldSiteUrl([])
+  readonly tagRedirects: TagRedirects = new TagRedirects()
+  readonly tags: ReadonlyMap<string, string> = this.tagRedirects.bySlug
   /** Old URLs of posts → new paths. */
-  readonly paths: Map<string, string> = new Map()
+  readonly #paths = new Map<string, string>()
   /** Attachment pages → their file. */
-  readonly files: Map<string, string> = new Map()
+  readonly #files = new Map<string, string>()
+  readonly #links = new Set<string>()
   /** Display names, keyed by login. */
   readonly authors: Map<string, string> = new Map()
   /** Display names of authors without an account, keyed by term slug. */
@@ -51,11 +54,22 @@ export class PostPlan {
   #sharedChars = 0
   readonly #usedTables = new Set<string>()
 
+  readonly find = (alias: string): string | undefined =>
+    this.#paths.get(alias) ?? this.#files.get(alias)
+
   addSite(link: string, isExact = false): void {
-    const url = parseUrl(link)
-    if (url === undefined || !/^https?:/i.test(link)) return
-    this.hosts.add(normalizeHost(url.host))
-    if (this.site === '' || isExact) this.site = link
+    if (parseUrl(link) === undefined || !/^https?:/i.test(link)) return
+    if (this.link === '' || isExact) this.link = link
+    this.#links.add(link)
+    this.site = parseOldSiteUrl([this.link, ...this.#links])
+  }
+
+  /** A database gives its posts' URLs from the root of the site, which may be under a path. */
+  toOldUrl(link: string): string {
+    const { basePath } = this.site
+    const isComplete =
+      !/^\/(?!\/)/.test(link) || withoutBasePath(extractPath(link), basePath) !== undefined
+    return isComplete ? link : toLinkPrefix(basePath) + link
   }
 
   addAuthor({ login, name, isGuest }: Extract<OldRecord, { readonly kind: 'author' }>): void {
@@ -72,8 +86,7 @@ export class PostPlan {
     const siblings = this.imagesByPost.get(post)
     if (siblings === undefined) this.imagesByPost.set(post, [number])
     else siblings.push(number)
-    const path = extractIdQuery(link) ?? extractPath(link)
-    if (path !== '') this.files.set(path, url)
+    if (toAlias(link) !== '') this.#files.set(toAlias(link), url)
   }
 
   /** Registers a reusable block or a table. */
@@ -114,8 +127,9 @@ export class PostPlan {
     if (post.translationKey !== undefined && post.status === 'published')
       this.translations.add({ slug, ...pickLanguage(post.language) }, [post.translationKey])
     const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
-    for (const alias of listAliases(post)) {
-      if (!this.paths.has(alias)) this.paths.set(alias, path)
+    for (const alias of listAliases({ ...post, link: this.toOldUrl(post.link ?? '') })) {
+      const key = alias.replace(/\/index\.html$/, '')
+      if (!this.#paths.has(key)) this.#paths.set(key, path)
     }
   }
 }

@@ -9,7 +9,8 @@ import { noteDraft, type Note } from '../text/notes.ts'
 import { readDate, type OffsetTime } from '../text/dates.ts'
 import { stripInlineHtml, htmlToLine } from '../html/html-tree.ts'
 import { formatByline, truncate, sanitizeText, postTitle, importTags } from '../text/plain-text.ts'
-import { rewritePostLinks, extractPath } from '../text/slugs.ts'
+import { rewriteLinks } from '../text/moved-links.ts'
+import { extractPath, postPath } from '../text/slugs.ts'
 import type { OldDate, OldPost, OldStatus, OldTerm, OldComment } from './old-post.ts'
 import { listAliases, deriveIdAndSlug, type IdAndSlug, type PostPlan } from './post-plan.ts'
 import { derivedId } from '../../../common/encoding/ids.ts'
@@ -82,18 +83,16 @@ export function readPost(
     notes,
   )
   const status = resolveStatus(post, notes)
-  const aliases = listAliases(post)
   const excerpt = htmlToLine(sanitizeText(post.excerpt ?? '', []))
   const byline =
     joinCoAuthors(post.authors ?? [], plan) ||
     sanitizeText(stripInlineHtml(plan.authors.get(author) ?? author), [])
   const { customFields = [], enclosure = findEnclosure(customFields) } = post
-  const linked = rewritePostLinks(
-    withExternalLink(body, customFields),
-    plan,
-    notes,
-    plan.paths.get(aliases[0] ?? ''),
-  )
+  const kind = post.type === 'page' ? 'page' : 'post'
+  const linked = rewriteLinks(withExternalLink(body, customFields), plan, notes, {
+    oldUrl: plan.toOldUrl(post.link ?? ''),
+    path: postPath(kind, slug),
+  })
   const key = post.guid || post.link || ''
   return {
     id,
@@ -106,15 +105,15 @@ export function readPost(
     slug,
     isSlugExplicit: (post.slug ?? '') !== '',
     status,
-    kind: post.type === 'page' ? 'page' : 'post',
+    kind,
     author: formatByline(byline),
     ...pickLanguage(post.language),
     ...plan.translations.getFields(slug),
     pinned: post.isSticky === true,
     commentsClosed: post.areCommentsClosed === true,
     ...resolveDate(post, status, notes),
-    ...feedIdentity(buildFeedId(post, id, plan.site), toUtcOrLocal(post.changed)),
-    aliases,
+    ...feedIdentity(buildFeedId(post, id, plan.link), toUtcOrLocal(post.changed)),
+    aliases: listAliases(post),
     notes,
   }
 }

@@ -5,6 +5,7 @@
  * hexo.io/docs/permalinks.
  */
 
+import { extractPath } from '../text/slugs.ts'
 import { posix } from 'node:path'
 import {
   isRepeatedKey,
@@ -124,11 +125,18 @@ export async function openJekyll(
       hasBalancedHtmlBlocks: isKramdown,
       isKramdown,
     },
-    url: (getString(config, 'url') ?? '') + (isHexo ? '' : (getString(config, 'baseurl') ?? '')),
+    url: joinSiteUrl(getString(config, 'url'), isHexo ? '' : getString(config, 'baseurl')),
     templateFolders: templateFolders.map((name) => posix.join(inSource, name)),
     ...(isHexo ? readHexoFeeds(config) : await readJekyllFeeds(folder, config, inSource, isPage)),
     classify: (text) => classifyFile(jekyll, text),
   }
+}
+
+/** Many sites repeat `baseurl` at the end of `url`. */
+function joinSiteUrl(url = '', baseurl = ''): string {
+  const path = extractPath(baseurl)
+  if (url === '' && /^(?:https?:)?\/\//.test(baseurl)) return baseurl
+  return path === '' || extractPath(url) === path ? url : `${url.replace(/\/$/, '')}/${path}`
 }
 
 /** Sites keep a few short lists there. */

@@ -53,6 +53,8 @@ export async function readSiteLanguage(
 /** The setting of Astro, MkDocs, Gatsby and Quarto, or a top-level `url`. Nested ones belong to authors and menus. */
 const urlSetting =
   /(?:\bsite(?:[-_]?url)?|^(?: {0,2}|\t)["']?url)["']?[ \t]*[:=][ \t]*["'`]?(https?:\/\/[^\s"'`]+)/im
+/** The base path in Docusaurus, VitePress, VuePress, Gatsby and Bridgetown. */
+const pathSetting = /^(?: {0,2}|\t)(?:baseUrl|base|pathPrefix|base_path):[ \t]*["'`]?(\/[\w./~-]+)/m
 const urlFiles = ['_data/', 'src/_data/'].flatMap((data) =>
   ['metadata.json', 'metadata.js', 'site.json', 'site.js'].map((name) => data + name),
 )
@@ -66,8 +68,10 @@ export async function readSiteUrls(
   if (site !== undefined && !('url' in site))
     for (const path of [site.detection.origin, ...urlFiles].filter((name) =>
       /\.(?:[cm]?[jt]s|ya?ml)$|_data\//.test(name),
-    ))
-      urls.push(urlSetting.exec((await folder.readData(path)) ?? '')?.[1])
+    )) {
+      const text = (await folder.readData(path)) ?? ''
+      urls.push(urlSetting.exec(text)?.[1], pathSetting.exec(text)?.[1])
+    }
   const domain = await readFirstFile(
     folder,
     ['', 'static/', 'public/', 'source/', 'docs/'].map((root) => `${root}CNAME`),

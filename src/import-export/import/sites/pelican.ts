@@ -11,6 +11,7 @@ import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import { findDateField } from '../front-matter/post-date.ts'
 import { stripExtension } from '../source/file-names.ts'
+import { toLinkPrefix } from '../text/old-site.ts'
 import { replaceDestinations } from '../text/links.ts'
 import {
   describeUnknown,
@@ -55,9 +56,9 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
     zone: readSetting(config, 'TIMEZONE'),
     author: readSetting(config, 'AUTHOR'),
     dialect: { hasBalancedHtmlBlocks: true },
-    readMetadata: (text) => {
+    readMetadata: (text, _path, basePath) => {
       const read = readFrontMatter(text)
-      return { ...read, body: resolveInternalLinks(read.body) }
+      return { ...read, body: resolveInternalLinks(read.body, basePath) }
     },
     classify: (text) => classifyFile(config, root ?? '', text, classifyPath),
   }
@@ -103,13 +104,14 @@ function listPelicanFeeds(config: string): readonly OldFeed[] {
  * Resolves internal links. In Pelican, `{static}/a.png` and `|filename|b.md` are files, and `{tag}oven`, `{category}`,
  * `{author}` and `{index}` are listings. Nikola uses `link://filename/b.md`, `link://slug/b` and `link://tag/oven`.
  */
-function resolveInternalLinks(body: string): string {
+function resolveInternalLinks(body: string, basePath: string | undefined): string {
+  const home = `${toLinkPrefix(basePath)}/`
   return replaceDestinations(body, (target) => {
     const [, scheme = '', rest = ''] = /^(?:[{|]|link:\/\/)(\w+)[}|/]?(.*)$/.exec(target) ?? []
     if (scheme === 'slug') return `${rest}.md`
     if (/^(?:static|filename|attach)$/.test(scheme)) return rest
-    if (/^(?:tag|category)$/.test(scheme)) return `/tags/${rest}`
-    return /^(?:author|index|archive|rss|root)$/.test(scheme) ? '/' : undefined
+    if (/^(?:tag|category)$/.test(scheme)) return `${home}tags/${rest}`
+    return /^(?:author|index|archive|rss|root)$/.test(scheme) ? home : undefined
   })
 }
 
@@ -227,9 +229,9 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
     buildFeedId: urlAsFeedId,
     zone: readSetting(config, 'TIMEZONE'),
     dialect: { hasBalancedHtmlBlocks: true },
-    readMetadata: (text, path) => {
+    readMetadata: (text, path, basePath) => {
       const parsed = readFrontMatter(text)
-      const body = resolveInternalLinks(parsed.body)
+      const body = resolveInternalLinks(parsed.body, basePath)
       const isBare = parsed.kind === 'none' && metaFiles.has(path)
       return isBare ? { kind: 'metadata', metadata: new Map(), body } : { ...parsed, body }
     },

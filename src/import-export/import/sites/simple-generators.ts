@@ -69,7 +69,7 @@ import {
   type ReadFeeds,
 } from './plugin-feeds.ts'
 
-interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect'> {
+interface SiteGenerator extends Pick<Site, 'isVault' | 'isPandoc' | 'dialect' | 'addsBasePath'> {
   readonly name: string
   readonly configs: readonly string[]
   /** The default content folder. */
@@ -99,18 +99,21 @@ const generators: readonly SiteGenerator[] = [
   },
   {
     name: 'VitePress',
+    addsBasePath: true,
     readExclusions: readVitePressExclusions,
     configs: ['.vitepress/config', '.vitepress/config/index'].flatMap(scriptNames),
     readFeeds: readVueFeeds,
   },
   {
     name: 'VuePress',
+    addsBasePath: true,
     readExclusions: readVuePressExclusions,
     configs: scriptNames('.vuepress/config'),
     readFeeds: readVueFeeds,
   },
   {
     name: 'Quarto',
+    addsBasePath: true,
     readExclusions: readQuartoExclusions,
     configs: ['_quarto.yml', '_quarto.yaml'],
     isPandoc: true,
@@ -118,6 +121,7 @@ const generators: readonly SiteGenerator[] = [
   },
   {
     name: 'Quartz',
+    addsBasePath: true,
     readExclusions: readQuartzExclusions,
     configs: ['quartz.config.ts', 'quartz.config.yaml'],
     folder: 'content',
@@ -127,6 +131,7 @@ const generators: readonly SiteGenerator[] = [
   },
   {
     name: 'Gatsby',
+    addsBasePath: true,
     readExclusions: readGatsbyExclusions,
     configs: scriptNames('gatsby-config'),
     readFeeds: readGatsbyFeeds,
@@ -315,6 +320,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   const translations = locales.filter((code) => code !== defaultLocale)
   return {
     detection: { origin: found.path, text: 'detected a Docusaurus site' },
+    addsBasePath: true,
     feeds: ['', ...translations].flatMap((code) =>
       feedNames.map((name) => feedAt(`${code}/${route}/${name}`, code)),
     ),

@@ -94,7 +94,7 @@ export interface Site {
    * Parses a custom front matter format.
    * @returns undefined to use the standard parser.
    */
-  readonly readMetadata?: (text: string, path: string) => FrontMatter | undefined
+  readonly readMetadata?: (text: string, path: string, basePath?: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined
   /** The default language of posts. */
@@ -103,6 +103,8 @@ export interface Site {
   readonly author?: string | undefined
   /** The old site's URL, which may have a path. */
   readonly url?: string | undefined
+  /** Whether the generator put the base path before links that start with a slash. */
+  readonly addsBasePath?: boolean
   /** Whether `buildUrl` interprets front matter itself. Otherwise `permalink`, `url` or `path` replaces its result. */
   readonly readsPermalinks?: boolean
   /** Configured folders whose files were published unchanged, each with the path at which it was served. */

@@ -1,13 +1,8 @@
-/** Assigns slugs to imported posts, and rewrites links between them to their new URLs. */
+/** Assigns slugs to imported posts, and extracts the parts of their old URLs. */
 
-import { protectBrackets } from '../../../content/syntax/escape-markdown.ts'
 import { decodeUri } from '../../../common/encoding/text.ts'
 import { slugify, slugFromImportedName } from '../../../../buckets/names.ts'
 import { limits } from '../../../common/limits.ts'
-import type { Note } from './notes.ts'
-import { replaceOutside } from '../../../content/syntax/fences.ts'
-import { literalRanges } from './literals.ts'
-import { replaceDestinations } from './links.ts'
 import type { PostKind } from '../../../../buckets/posts/fields/post-fields.ts'
 
 /**
@@ -73,63 +68,6 @@ export function extractPath(url: string): string {
 export function extractIdQuery(url: string): string | undefined {
   const query = /[?&](p|page_id|attachment_id)=(\d{1,12})(?:&|#|$)/.exec(url)
   return query === null ? undefined : `?${query[1] ?? 'p'}=${query[2] ?? ''}`
-}
-
-/** The old and new URLs of an export's posts. */
-export interface MovedUrls {
-  /** Hosts of the old site, without `www.`. */
-  readonly hosts: ReadonlySet<string>
-  /** Old URLs → paths of this site. */
-  readonly paths: ReadonlyMap<string, string>
-  /** Old URLs of pages that show only a file → the file's old URL. */
-  readonly files?: ReadonlyMap<string, string>
-}
-
-/** An autolink: `<https://a.example/b>`, or a URL alone on its line, as for an embedded post. */
-const autolink = /<(https?:\/\/[^\s<>]+)>|^(https?:\/\/[^\s<>]+)$/gm
-
-/**
- * @param notes - receives each rewritten link.
- * @param selfPath - the post's own new path. An autolink to it is kept, because it leads to the full text of a
- *   truncated post.
- */
-export function rewritePostLinks(
-  body: string,
-  urls: MovedUrls,
-  notes: Note[],
-  selfPath?: string,
-): string {
-  const rewrite = (target: string): string | undefined => {
-    const path = newPath(target, urls)
-    if (path === undefined || /^https?:/.test(path)) return path
-    notes.push({
-      kind: 'links between posts rewritten to their new URLs',
-      text: `${target.slice(0, 200)} is now ${path}`,
-    })
-    return path
-  }
-  const text = replaceDestinations(body, rewrite)
-  if (urls.hosts.size === 0 || !text.includes('://')) return text
-  return replaceOutside(text, literalRanges(text), autolink, ([, marked, alone]) => {
-    const target = marked ?? alone ?? ''
-    const path = newPath(target, urls) === selfPath ? undefined : rewrite(target)
-    return path === undefined
-      ? undefined
-      : `[${protectBrackets(target.replace(/[\\`*_~[\]]/g, '\\$&'))}](${path})`
-  })
-}
-
-function newPath(target: string, { hosts, paths, files }: MovedUrls): string | undefined {
-  const [, host, rest = ''] = /^(?:https?:)?\/\/([^/?#]+)(.*)$/is.exec(target) ?? []
-  const isInternal = host === undefined ? /^\/(?!\/)/.test(target) : hosts.has(normalizeHost(host))
-  if (!isInternal) return undefined
-  const local = host === undefined ? target : rest
-  const key = extractIdQuery(local) ?? extractPath(local)
-  const path = paths.get(key)
-  if (path === undefined) return files?.get(key)
-  const fragment = /#[^#]*$/.exec(target)?.[0] ?? ''
-  // WordPress's "more" anchors do not exist here.
-  return /^#more-\d+$/.test(fragment) ? path : path + fragment
 }
 
 /** @param host - with its port, if it has one. */

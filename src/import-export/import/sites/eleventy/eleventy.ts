@@ -112,6 +112,7 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
     readMetadata: readScriptFrontMatter,
     templateFolders,
     staticFolders,
+    addsBasePath: script.text.includes('HtmlBasePlugin'),
     url: findSiteUrl(
       [
         ...plugins.map((options) => getSource(script, options)),
