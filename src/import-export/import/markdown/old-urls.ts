@@ -125,9 +125,10 @@ export class OldUrls {
     for (const { post, alias, isReported } of claims) {
       if (this.#ambiguous.has(alias)) continue
       const problem = this.#claim(withBasePath(alias, basePath), post)
-      // For a blog that moves to another path.
-      this.#claim(alias, post)
-      if (problem !== undefined && isReported) this.#report(post, problem)
+      // This is what the blog's routes see under the old path, and the old URL under any other.
+      const inner = this.#claim(alias, post)
+      const note = problem ?? (inner?.kind === lostUrls.taken ? inner : undefined)
+      if (note !== undefined && isReported) this.#report(post, note)
     }
   }
 

@@ -2,7 +2,7 @@
 
 import type { FeedRedirect } from '../../../../buckets/sites/feed-redirects.ts'
 import { isMarkdownName } from '../source/file-names.ts'
-import { linkNotes, rewriteLinks, type MovedUrls } from '../text/moved-links.ts'
+import { movedLinks, rewriteLinks, type MovedUrls } from '../source/moved-links.ts'
 import type { Note } from '../text/notes.ts'
 import { postPath } from '../text/slugs.ts'
 import {
@@ -54,7 +54,7 @@ export class PostLinks {
     const found: Note[] = []
     const oldUrl = toPageUrl(oldPath, site.basePath)
     const text = rewriteLinks(expandFileAutolinks(body, site), this.moved, found, { oldUrl })
-    for (const note of found) if (note.kind !== linkNotes.moved) notes.push(note)
+    for (const note of found) if (note.kind !== movedLinks) notes.push(note)
     return rewriteFileLinks(rewritePageLinks(text, oldPath, this.#files), path, this.#files, notes)
   }
 }

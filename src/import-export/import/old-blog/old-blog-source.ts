@@ -60,8 +60,7 @@ export async function openOldBlog(
     isFetching: options.fetched !== undefined,
     close: async () => bundledUploads?.close?.(),
     plan: async (listener, blog) => {
-      const plan = new PostPlan()
-      plan.addSite(options.oldSite ?? '')
+      const plan = new PostPlan(options.oldSite)
       const found = await firstPass(path, read(blog, listener), plan, listener, blog)
       return { ...found, posts: () => readPosts(read(blog), plan, options, uploads, listener) }
     },

@@ -5,8 +5,15 @@ import { parseUrl } from '../../../common/encoding/text.ts'
 import { derivedId } from '../../../common/encoding/ids.ts'
 import { pickLanguage, Translations } from '../text/translations.ts'
 import { TagRedirects, truncate } from '../text/plain-text.ts'
-import { extractIdQuery, extractPath, slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
-import type { MovedUrls } from '../text/moved-links.ts'
+import {
+  normalizeHost,
+  extractIdQuery,
+  extractPath,
+  slugFromTitle,
+  uniqueSlugs,
+  postPath,
+} from '../text/slugs.ts'
+import type { MovedUrls } from '../source/moved-links.ts'
 import {
   parseOldSiteUrl,
   toAlias,
@@ -35,7 +42,10 @@ export class PostPlan implements MovedUrls {
   readonly #paths = new Map<string, string>()
   /** Attachment pages → their file. */
   readonly #files = new Map<string, string>()
-  readonly #links = new Set<string>()
+  readonly #hosts = new Set<string>()
+  readonly #givenLink: string
+  /** The first site URL in the export. Later ones may be those of feeds, so their paths do not count. */
+  #exportedLink = ''
   /** Display names, keyed by login. */
   readonly authors: Map<string, string> = new Map()
   /** Display names of authors without an account, keyed by term slug. */
@@ -54,14 +64,24 @@ export class PostPlan implements MovedUrls {
   #sharedChars = 0
   readonly #usedTables = new Set<string>()
 
+  /** @param givenLink - the value of `--old-site`. */
+  constructor(givenLink = '') {
+    this.#givenLink = givenLink
+    this.addSite(givenLink)
+    this.#exportedLink = ''
+  }
+
   readonly find = (alias: string): string | undefined =>
     this.#paths.get(alias) ?? this.#files.get(alias)
 
   addSite(link: string, isExact = false): void {
-    if (parseUrl(link) === undefined || !/^https?:/i.test(link)) return
+    const url = parseUrl(link)
+    if (url === undefined || !/^https?:/i.test(link)) return
+    this.#hosts.add(normalizeHost(url.host))
     if (this.link === '' || isExact) this.link = link
-    this.#links.add(link)
-    this.site = parseOldSiteUrl([this.link, ...this.#links])
+    this.#exportedLink ||= link
+    const urls = [this.link, this.#givenLink, this.#exportedLink]
+    this.site = { ...parseOldSiteUrl(urls), hosts: this.#hosts }
   }
 
   /** A database gives its posts' URLs from the root of the site, which may be under a path. */

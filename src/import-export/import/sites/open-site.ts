@@ -53,8 +53,8 @@ export async function readSiteLanguage(
 /** The setting of Astro, MkDocs, Gatsby and Quarto, or a top-level `url`. Nested ones belong to authors and menus. */
 const urlSetting =
   /(?:\bsite(?:[-_]?url)?|^(?: {0,2}|\t)["']?url)["']?[ \t]*[:=][ \t]*["'`]?(https?:\/\/[^\s"'`]+)/im
-/** The base path in Docusaurus, VitePress, VuePress, Gatsby and Bridgetown. */
-const pathSetting = /^(?: {0,2}|\t)(?:baseUrl|base|pathPrefix|base_path):[ \t]*["'`]?(\/[\w./~-]+)/m
+/** The base path in Docusaurus, VitePress, VuePress and Bridgetown. */
+const pathSetting = /^(?: {0,2}|\t)(?:baseUrl|base|base_path):[ \t]*["'`]?(\/[\w./~-]+)/m
 const urlFiles = ['_data/', 'src/_data/'].flatMap((data) =>
   ['metadata.json', 'metadata.js', 'site.json', 'site.js'].map((name) => data + name),
 )

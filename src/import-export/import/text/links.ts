@@ -18,7 +18,9 @@ export interface Destination {
 
 const inlineLink =
   /\]\([ \t]*(?:<([^<>\n]+)>|((?:[^\s()<>\\]|\\.)+(?:\([^\s()]*\)[^\s()<>]*)*))(?=[\s)])/g
-const definition = /^ {0,3}\[[^\]\n]{1,200}\]:[ \t]*(?:<([^<>\n]+)>|([^\s<>]+))/gm
+/** Not a footnote, and followed by at most a title or attributes. */
+const definition =
+  /^ {0,3}\[(?!\^)[^\]\n]{1,200}\]:[ \t]*(?:\n[ \t]*)?(?:<([^<>\n]+)>|([^\s<>]+))(?=[ \t]*$|[ \t]+["'({])/gm
 const htmlTag = /<(?:img|source|video|audio|a|embed|iframe)\b[^<>]{0,4000}?\b(?:src|href)\s*=\s*/gi
 const videoPoster = /<video\b[^<>]{0,4000}?\sposter\s*=\s*/gi
 

@@ -169,6 +169,28 @@ test.each<[Files, string, string]>([
   expect(targets).toEqual([url])
 })
 
+test('a definition may continue on the next line, and a footnote is not one', async () => {
+  const text = '[^1]: 2020\n\n[Note]: 2020 was wet.'
+  await move(jekyll(`url: ${host}\npermalink: /:title.html`, `[a]:\n${host}/news.html\n\n${text}`))
+  expect((await postAt(blog, 'tea')).body).toContain(`[a]:\n/posts/news\n\n${text}`)
+})
+
+test('an old URL that is a route under the same path is reported', async () => {
+  const files = { ...jekyll('baseurl: /blog', 'Tea'), 'a.md': post('A', 'permalink: /search/\n') }
+  expect((await move(files)).notes.join()).toContain('/search is a built-in page')
+})
+
+test('a feed’s site is its first link, and its entries may be outside that path', async () => {
+  const links: Links = [
+    ['/2020/tea/', '/posts/tea'],
+    ['/blog/', '/'],
+    ['/', `${host}/`],
+  ]
+  const text = `<rss xmlns:content="c"><channel><link>${host}/blog/index.html</link><link>https://feeds.test/a</link>
+    <item><title>A</title><link>${host}/2020/tea/</link><content:encoded><![CDATA[${html(links)}]]></content:encoded></item></channel></rss>`
+  expect((await move({ 'a.xml': text })).targets).toEqual(moved(links))
+})
+
 test('without a host, a link that would lead to this blog is reported', async () => {
   const files = jekyll('baseurl: /blog', '[a](/about/) [b](/pricing/)')
   const { targets, notes } = await move(files)

@@ -17,9 +17,9 @@ import { isBlogPath } from '../../../common/blog/base-path.ts'
 import { parseUrl } from '../../../common/encoding/text.ts'
 import { protectBrackets } from '../../../content/syntax/escape-markdown.ts'
 import { replaceOutside } from '../../../content/syntax/fences.ts'
-import { replaceDestinations } from './links.ts'
-import { literalRanges } from './literals.ts'
-import type { Note } from './notes.ts'
+import { replaceDestinations } from '../text/links.ts'
+import { literalRanges } from '../text/literals.ts'
+import type { Note } from '../text/notes.ts'
 import {
   toAlias,
   toLinkPrefix,
@@ -27,14 +27,11 @@ import {
   withoutBasePath,
   withScheme,
   type OldSiteUrl,
-} from './old-site.ts'
-import { extractIdQuery, extractPath, normalizeHost } from './slugs.ts'
+} from '../text/old-site.ts'
+import { extractIdQuery, extractPath, normalizeHost } from '../text/slugs.ts'
+import { lostUrls } from './import-source.ts'
 
-export const linkNotes = {
-  moved: 'links between posts rewritten to their new URLs',
-  completed: "links outside the old blog's path, now with a full URL",
-  captured: "links outside the old blog's path that now lead to this blog",
-} as const
+export const movedLinks = 'links between posts rewritten to their new URLs'
 
 /** The old and new URLs of an import. */
 export interface MovedUrls {
@@ -60,7 +57,8 @@ interface LinkingPost {
 }
 
 /** An autolink: `<https://a.example/b>`, or a URL alone on its line, as for an embedded post. */
-const autolink = /(?<!\][(:]\s{0,9})<(https?:\/\/[^\s<>]+)>|^(https?:\/\/[^\s<>]+)$/gm
+const autolink =
+  /(?<!\][(:]\s{0,9})<(https?:\/\/[^\s<>]+)>|^(?<!(?:\]:|[([>])[ \t]{0,9}\n)(https?:\/\/[^\s<>]+)$/gm
 
 /** Leaves links to images and other media to `keepFileTarget`, because the import may have the file. */
 export function rewriteLinks(
@@ -101,7 +99,7 @@ function moveLink(
   const found = id !== undefined && !isOwnId ? undefined : urls.find(toAlias(local))
   if (found !== undefined) {
     if (isFullUrl(found)) return found
-    notes.push({ kind: linkNotes.moved, text: `${target.slice(0, 200)} is now ${found}` })
+    notes.push({ kind: movedLinks, text: `${target.slice(0, 200)} is now ${found}` })
     // WordPress's "more" anchors do not exist here.
     return /^#more-\d+$/.test(fragment) ? found : found + fragment
   }
@@ -161,10 +159,13 @@ function keepTarget(local: string, urls: MovedUrls, notes: Note[]): string | und
   const text = local.slice(0, 200)
   if (origin === undefined) {
     const advice = `${text}: the old site's host is unknown, so import again with --old-site`
-    notes.push({ kind: linkNotes.captured, text: advice })
+    notes.push({ kind: lostUrls.captured, text: advice })
     return undefined
   }
-  notes.push({ kind: linkNotes.completed, text: `${text} is now ${origin}${text}` })
+  notes.push({
+    kind: "links outside the old blog's path, now with a full URL",
+    text: `${text} is now ${origin}${text}`,
+  })
   return origin + local
 }
 
