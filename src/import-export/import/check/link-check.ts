@@ -28,7 +28,7 @@ export type IsServed = (
 const toKey = (locator: PostLocator): string =>
   'slug' in locator ? locator.slug : `/${locator.alias}`
 
-/** Stands for any path that was the old blog's, but that the proxy does not send to this one. */
+/** Stands for any path that no longer leads where it did, and that the proxy does not send to this blog. */
 const unreachable = ''
 
 /**
@@ -41,15 +41,18 @@ function toCheckedPath(
   blog: OldSiteUrl | undefined,
   oldSite: OldSiteUrl,
 ): string | undefined {
-  const local = (blog && stripOrigin(href, blog)) ?? href
+  const local = (blog && stripOrigin(href, { ...blog, basePath: '' })) ?? href
+  const isFullUrl = local !== href
   const path = toLocalPath(local, page)
-  if (path === undefined || blog === undefined || isBlogPath(path)) return path
+  if (path === undefined || blog === undefined || (!isFullUrl && isBlogPath(path))) return path
   const isInside = ({ basePath }: OldSiteUrl): boolean =>
     withoutBasePath(extractPath(local), basePath) !== undefined
   if (isInside(blog)) return path
-  const isSameHost =
-    oldSite.hosts.size === 0 || [...blog.hosts].some((host) => oldSite.hosts.has(host))
-  return isSameHost && !isInside(oldSite) ? undefined : unreachable
+  const isSameHost = [...blog.hosts].some((host) => oldSite.hosts.has(host))
+  const hasMoved = isFullUrl
+    ? isSameHost && isInside(oldSite)
+    : isInside(oldSite) || (!isSameHost && oldSite.hosts.size > 0)
+  return hasMoved ? unreachable : undefined
 }
 
 export class LinkCheck {
@@ -57,7 +60,6 @@ export class LinkCheck {
   readonly #drafts = new Set<string>()
   /** What to report if a path is not served. */
   readonly #pending = new Map<string, [origin: string, note: Note][]>()
-
   /** The tags and authors that have a page: `tags/tea`. */
   readonly #listings = new Set<string>()
   /** Where this blog is served, unless that is not configured yet. */
@@ -136,7 +138,9 @@ export class LinkCheck {
         /^\/((?:tags|authors)\/[^/?]+)/.exec(resolveLegacyPath(inner.replace(/\/$/, '')) ?? '') ??
         []
       if (listing !== undefined)
-        return this.#listings.has(decodeUri(listing)) ? undefined : ' lists no posts'
+        return tags === undefined || this.#listings.has(decodeUri(listing))
+          ? undefined
+          : ' lists no posts'
       for (const each of unique([path, `/${inner}`]))
         if ((await isServed(each, isImported).catch(ignoreStoreError)) !== false) return undefined
       return (await isServed(path, isDraft).catch(ignoreStoreError)) ? ' is a draft' : ''

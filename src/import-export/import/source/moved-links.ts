@@ -97,6 +97,8 @@ function moveLink(
   // Outside the path, an id is that of another WordPress site, unless the host is a former one of this site.
   const isOwnId = inner !== undefined || isOnFormerHost(target, urls.site)
   const found = id !== undefined && !isOwnId ? undefined : urls.find(toAlias(local))
+  // That is already a route of this page.
+  if (found === '/pages/about' && target === '/about') return undefined
   if (found !== undefined) {
     if (isFullUrl(found)) return found
     notes.push({ kind: movedLinks, text: `${target.slice(0, 200)} is now ${found}` })

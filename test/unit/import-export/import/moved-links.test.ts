@@ -213,6 +213,8 @@ test('at the root, only links to listings, feeds and imported items change', asy
   const files = jekyll(`url: ${host}`, markdown(links))
   expect(await move(files, { publicUrl: `${host}/blog/` })).toMatchObject({
     targets: moved(links),
-    broken: ["broken links: /2019/tea/ is outside this blog's path"],
+    broken: [`${host}/about/`, '/2019/tea/'].map(
+      (url) => `broken links: ${url} is outside this blog's path`,
+    ),
   })
 })

@@ -776,7 +776,7 @@ describe('linked files', () => {
 
   test('imports files linked by the full URL, and gives the cause of each broken link', async () => {
     const body = `![](http://www.hive.example/bees/img/comb.png) [a](https://hive.example/bees/posts/log/#top)
-[b](/bees/yield.ods) [c](/demo/) [d](/posts/plan/) [e](/nowhere/) ![](https://hive.example/bees/gone.png)
+[b](/bees/yield.ods) [c](/demo/) [d](/bees/posts/plan/) [e](/bees/nowhere/) ![](https://hive.example/bees/gone.png)
 ![](https://former.example/logo.png) ![](queen.png)`
     const report = await importSite({
       ...hugo,
@@ -799,8 +799,8 @@ describe('linked files', () => {
       '/demo/',
     ])
     expect(report.match(/(?<=broken links: \S+ ).*/g)).toEqual([
-      '/posts/plan/ is a draft',
-      '/nowhere/',
+      '/bees/posts/plan/ is a draft',
+      '/bees/nowhere/',
     ])
     expect(report).toContain('gone.png is not in the folder')
     expect(report).toContain('--old-site former.example')
