@@ -109,6 +109,8 @@ export class LinkCheck {
     for (const href of unique([...media, ...links, ...fullUrls])) {
       const path = toCheckedPath(href, postPath(post.kind, slug), blog, oldSite)
       if (path === undefined || parseMediaId(path) !== undefined) continue
+      // Without a site, the files may be only some of the blog's, so a listing may get its posts later.
+      if (oldSite.hosts.size === 0 && /^\/(?:tags|authors)\//.test(path)) continue
       const url = decodeUri(href)
       if (reported.has(url)) continue
       const note = files.has(href)

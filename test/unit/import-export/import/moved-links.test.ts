@@ -138,7 +138,7 @@ describe.each([{}, { publicUrl: `${host}/blog/` }])('under /blog/, with %o', (ur
   })
 
   test('broken links within the path are reported', async () => {
-    const body = `[a]({{ site.baseurl }}/gone/)\n\n[b](${host}/blog/lost/)\n\n[c](/blog/tags/none/)`
+    const body = `[a]({{ site.baseurl }}/gone/)\n\n[b](${host}/blog/lost/)\n\n[c](/blog/category/none/)`
     expect((await move(jekyll(`url: ${host}\nbaseurl: /blog`, body), urls)).broken).toEqual([
       'broken links: /blog/gone/',
       'broken links: /tags/none lists no posts',
@@ -213,7 +213,7 @@ test('at the root, only links to listings, feeds and imported items change', asy
   const files = jekyll(`url: ${host}`, markdown(links))
   expect(await move(files, { publicUrl: `${host}/blog/` })).toMatchObject({
     targets: moved(links),
-    broken: [`${host}/about/`, '/2019/tea/'].map(
+    broken: ['/2019/tea/', `${host}/about/`].map(
       (url) => `broken links: ${url} is outside this blog's path`,
     ),
   })
