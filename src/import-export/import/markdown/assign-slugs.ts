@@ -1,10 +1,11 @@
 /** Gives each file of a folder a unique slug, and keeps those that an earlier import gave. */
 
 import type { TargetBlog } from '../source/import-source.ts'
+import { toAlias } from '../text/old-site.ts'
 import { slugFromTitle, uniqueSlugs } from '../text/slugs.ts'
 import type { FeedEntry } from './old-feeds.ts'
 import { idFromPath } from './markdown-post.ts'
-import { findRoutedSlug, toAlias } from './old-urls.ts'
+import { findRoutedSlug } from './old-urls.ts'
 
 export interface SlugRequest extends Omit<FeedEntry, 'rank'> {
   readonly title: string

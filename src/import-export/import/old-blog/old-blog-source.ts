@@ -40,7 +40,6 @@ import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
 import { isZipName, openFolder } from '../source/zip-folder.ts'
-import { TagRedirects } from '../text/plain-text.ts'
 import { inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** Reads all records, from the first one on. Only the first pass has a listener. */
@@ -63,8 +62,7 @@ export async function openOldBlog(
     isFetching: options.fetched !== undefined,
     close: async () => (bundledUploads ?? uploads)?.close?.(),
     plan: async (listener, blog) => {
-      const plan = new PostPlan()
-      plan.addSite(options.oldSite ?? '')
+      const plan = new PostPlan(options.oldSite)
       const found = await firstPass(path, read(blog, listener), plan, listener, blog)
       const zone = chooseZone(blog, found.timeZone)
       return {
@@ -88,8 +86,7 @@ async function firstPass(
    */
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
-  const tags = new TagRedirects()
-  const siteUrls = new Set([plan.site])
+  const siteUrls = new Set([plan.link])
   let isEmpty = true
   let number = 0
   let broken = 0
@@ -106,7 +103,7 @@ async function firstPass(
     }
     await plan.addPost(number++, post, blog.importedSlug)
     for (const { slug = '', name } of post.terms?.filter(isTag) ?? []) {
-      tags.add(slug, htmlToLine(name))
+      plan.tagRedirects.add(slug, htmlToLine(name))
     }
     const time = getUtcOffset(post)
     if (time === undefined) return
@@ -120,7 +117,7 @@ async function firstPass(
     else if (part.kind === 'author') plan.addAuthor(part)
     else if (part.kind === 'site') {
       plan.addSite(part.link, part.isExact)
-      siteUrls.add(plan.site)
+      siteUrls.add(plan.link)
       language ??= part.language
       timeZone ??= part.timeZone
     } else if (part.kind === 'file') {
@@ -147,7 +144,7 @@ async function firstPass(
     total: number + broken,
     timeZone,
     language,
-    tagAddresses: tags.bySlug,
+    tagAddresses: plan.tags,
     siteUrls: [...siteUrls],
   }
 }
@@ -156,8 +153,8 @@ async function firstPass(
 const fileHosts =
   /(?:^|\.)(?:files\.wordpress|blogger\.googleusercontent|bp\.blogspot|images\.squarespace-cdn|static1\.squarespace|static\.wixstatic|media\.tumblr|pics\.livejournal)\.com$/
 
-function isUpload(target: string, { hosts, site }: PostPlan): boolean {
-  const host = parseUrl(target, parseUrl(site))?.host ?? ''
+function isUpload(target: string, { site: { hosts }, link }: PostPlan): boolean {
+  const host = parseUrl(target, parseUrl(link))?.host ?? ''
   const isFile = contentTypeFromName(extractPath(target)) !== undefined
   return (
     /\/(?:uploads|files)\//.test(target) ||
@@ -177,7 +174,7 @@ async function* readPosts(
     isUpload: (target) => isUpload(target, plan),
     find: async (target) => (uploads === undefined ? undefined : await findUpload(uploads, target)),
     fetched: options.fetched,
-    link: plan.site,
+    link: plan.link,
   }
   let number = 0
   for await (const part of records) {
@@ -198,10 +195,10 @@ async function* readPosts(
         text,
         syntax: isMarkdown ? 'markdown' : 'html',
         fields: customFields,
-        hosts: plan.hosts,
+        site: plan.site,
       },
       resolveFiles: (storedBody) =>
-        resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline),
+        resolveFiles(post.body, createUploadFinder(oldSite, post.body, storedBody), inline, plan),
       comments: (id) =>
         readComments(comments, { ...post, id }, options.zone, (note) =>
           listener.noted(post.origin, note),

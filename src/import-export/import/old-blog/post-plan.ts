@@ -4,7 +4,7 @@ import { limits } from '../../../common/limits.ts'
 import { parseUrl } from '../../../common/encoding/text.ts'
 import { derivedId } from '../../../common/encoding/ids.ts'
 import { pickLanguage, Translations } from '../text/translations.ts'
-import { truncate } from '../text/plain-text.ts'
+import { TagRedirects, truncate } from '../text/plain-text.ts'
 import {
   normalizeHost,
   extractIdQuery,
@@ -13,6 +13,14 @@ import {
   uniqueSlugs,
   postPath,
 } from '../text/slugs.ts'
+import type { MovedUrls } from '../source/moved-links.ts'
+import {
+  parseOldSiteUrl,
+  toAlias,
+  toLinkPrefix,
+  withoutBasePath,
+  type OldSiteUrl,
+} from '../text/old-site.ts'
 import { slugify } from '../../../../buckets/names.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import type { OldImage, OldFile, OldPost, OldRecord } from './old-post.ts'
@@ -24,15 +32,20 @@ import { slugFromPath } from '../source/file-names.ts'
 const captionCharsMax = 400
 
 /** Receives records in the order of the file, so that every run gives the same ids and slugs. */
-export class PostPlan {
+export class PostPlan implements MovedUrls {
   /** The old site's URL; empty if the export names none. */
-  site = ''
-  /** Hosts of the old site, without `www.`. */
-  readonly hosts: Set<string> = new Set()
+  link = ''
+  site: OldSiteUrl = parseOldSiteUrl([])
+  readonly tagRedirects: TagRedirects = new TagRedirects()
+  readonly tags: ReadonlyMap<string, string> = this.tagRedirects.bySlug
   /** Old URLs of posts → new paths. */
-  readonly paths: Map<string, string> = new Map()
+  readonly #paths = new Map<string, string>()
   /** Attachment pages → their file. */
-  readonly files: Map<string, string> = new Map()
+  readonly #files = new Map<string, string>()
+  readonly #hosts = new Set<string>()
+  readonly #givenLink: string
+  /** The first site URL in the export. Later ones may be those of feeds, so their paths do not count. */
+  #exportedLink = ''
   /** Display names, keyed by login. */
   readonly authors: Map<string, string> = new Map()
   /** Display names of authors without an account, keyed by term slug. */
@@ -51,11 +64,32 @@ export class PostPlan {
   #sharedChars = 0
   readonly #usedTables = new Set<string>()
 
+  /** @param givenLink - the value of `--old-site`. */
+  constructor(givenLink = '') {
+    this.#givenLink = givenLink
+    this.addSite(givenLink)
+    this.#exportedLink = ''
+  }
+
+  readonly find = (alias: string): string | undefined =>
+    this.#paths.get(alias) ?? this.#files.get(alias)
+
   addSite(link: string, isExact = false): void {
     const url = parseUrl(link)
     if (url === undefined || !/^https?:/i.test(link)) return
-    this.hosts.add(normalizeHost(url.host))
-    if (this.site === '' || isExact) this.site = link
+    this.#hosts.add(normalizeHost(url.host))
+    if (this.link === '' || isExact) this.link = link
+    this.#exportedLink ||= link
+    const urls = [this.link, this.#givenLink, this.#exportedLink]
+    this.site = { ...parseOldSiteUrl(urls), hosts: this.#hosts }
+  }
+
+  /** A database gives its posts' URLs from the root of the site, which may be under a path. */
+  toOldUrl(link: string): string {
+    const { basePath } = this.site
+    const isComplete =
+      !/^\/(?!\/)/.test(link) || withoutBasePath(extractPath(link), basePath) !== undefined
+    return isComplete ? link : toLinkPrefix(basePath) + link
   }
 
   addAuthor({ login, name, isGuest }: Extract<OldRecord, { readonly kind: 'author' }>): void {
@@ -72,8 +106,7 @@ export class PostPlan {
     const siblings = this.imagesByPost.get(post)
     if (siblings === undefined) this.imagesByPost.set(post, [number])
     else siblings.push(number)
-    const path = extractIdQuery(link) ?? extractPath(link)
-    if (path !== '') this.files.set(path, url)
+    if (toAlias(link) !== '') this.#files.set(toAlias(link), url)
   }
 
   /** Registers a reusable block or a table. */
@@ -114,8 +147,9 @@ export class PostPlan {
     if (post.translationKey !== undefined && post.status === 'published')
       this.translations.add({ slug, ...pickLanguage(post.language) }, [post.translationKey])
     const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
-    for (const alias of listAliases(post)) {
-      if (!this.paths.has(alias)) this.paths.set(alias, path)
+    for (const alias of listAliases({ ...post, link: this.toOldUrl(post.link ?? '') })) {
+      const key = alias.replace(/\/index\.html$/, '')
+      if (!this.#paths.has(key)) this.#paths.set(key, path)
     }
   }
 }
