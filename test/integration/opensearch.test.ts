@@ -6,12 +6,14 @@ import { checkSearch } from '../../src/cli/commands/checks/search.ts'
 import { readEnvironment } from '../../src/assembly/startup/environment.ts'
 import { jobTable } from '../../src/common/jobs/job-table.ts'
 import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
+import { indexDefinition } from '../../src/search/opensearch/documents.ts'
 import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
 import { aliasOf, lagMsMax, SiteIndexes } from '../../src/search/opensearch/site-indexes.ts'
 import { SearchOutageError } from '../../src/search/search-thread.ts'
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
+import { describeFilterContract } from '../contract/search-filters.contract.ts'
 import {
   describeSearchContract,
   edit,
@@ -98,6 +100,7 @@ describe.skipIf(!hasOpenSearch)(
     }
 
     describeSearchContract((blog) => startServer(blog).search)
+    describeFilterContract((blog) => startServer(blog).search)
 
     test('receives no text of drafts, unlisted or scheduled posts', async () => {
       const { blog, proxy, search } = await startBehindProxy([])
@@ -228,6 +231,31 @@ describe.skipIf(!hasOpenSearch)(
       proxy.intercept = () => undefined
       await waitUntilLive(generation)
       await waitForHits(search, 'otter', ['B'])
+    })
+
+    test('rejects filters until an index of 0.6.0, which has no facets, is replaced', async () => {
+      const { blog, proxy, url, prefix, indexes, index, stop } = await startBehindProxy(['A'])
+      await stop()
+      const name = `${indexes.alias}.1.format2`
+      const { mappings, settings } = indexDefinition as {
+        mappings: { properties: object }
+        settings: object
+      }
+      await node.request('PUT', `/${name}`, {
+        settings,
+        mappings: { ...mappings, properties: { ...mappings.properties, facets: undefined } },
+        aliases: { [`${name}.write`]: {} },
+      })
+      await indexes.activate({ ...index, name }, [index])
+      proxy.intercept = ({ path }) =>
+        path.includes('_bulk') && !path.includes(name) ? 'down' : undefined
+      const { search, waitUntilLive } = startServer(blog, { url, prefix })
+      await waitForHits(search, 'otter', ['A'])
+      const filtered = { ...firstPage, filter: [['kind:post']] }
+      await expect(search.find('otter', filtered)).rejects.toThrow('Filters are unavailable')
+      proxy.intercept = () => undefined
+      await waitUntilLive(2)
+      expect(titlesOf(await search.find('otter', filtered))).toEqual(['A'])
     })
 
     test('builds a new index after its deletion, a cache reset or a language change', async () => {

@@ -114,7 +114,7 @@ test('a post from a partition is searchable on its side, and reaches a watcher o
   const pages = b.changes.watch({ since: (await b.changes.list()).next })
   await cluster.partition([cluster.servers[1]], [cluster.servers[0], 'n0'], ['n1', 'n2'])
   const post = await a.posts.create({ title: 'Otters', status: 'published' })
-  expect(await a.search({ q: 'otter' })).toMatchObject({
+  expect(await a.search({ q: 'otter', kind: 'post' })).toMatchObject({
     posts: [{ id: post.id }],
     incomplete: true,
   })

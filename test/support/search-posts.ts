@@ -21,6 +21,7 @@ export function searchable(id: string, post: Partial<SearchPost> = {}): SearchPo
     title: id,
     tags: [],
     author: '',
+    facets: [],
     language: '',
     text: '',
   }

@@ -1,6 +1,7 @@
 /** The conditions of `../index/indexed-fields.ts` as queries. A field is indexed as `TYPE.NAME`. */
 
 import type { DeclaredFields } from '../../../buckets/posts/fields/declared-fields.ts'
+import { toTypeFacet } from '../index/facets.ts'
 
 export const qualifyFields = (type: string, names: readonly string[]): readonly string[] =>
   names.map((name) => `${type}.${name}`)
@@ -18,7 +19,9 @@ export function matchHiddenFields(declared: DeclaredFields | undefined): object 
       "for (def name : doc['includedFields']) if (!params.declared.containsKey(name)) return true; return false;",
     params: { declared: Object.fromEntries(listQualified(declared).map((name) => [name, true])) },
   }
-  return { bool: { filter: [{ terms: { type: types } }, { script: { script } }] } }
+  return {
+    bool: { filter: [{ terms: { facets: types.map(toTypeFacet) } }, { script: { script } }] },
+  }
 }
 
 export function matchOutdatedFields(declared: DeclaredFields | undefined): readonly object[] {

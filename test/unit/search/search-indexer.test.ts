@@ -1,12 +1,8 @@
-import { deserialize, serialize } from 'node:v8'
-import { crc32 } from 'node:zlib'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import type { DeclaredFields } from '../../../buckets/posts/fields/declared-fields.ts'
 import type { ContentTypeSchema } from '../../../buckets/sites/content-types.ts'
 import { OperationError } from '../../../src/common/errors.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
-import { outdatedVersion } from '../../../src/search/index/search-index.ts'
-import { snapshotHeaderBytes } from '../../../src/search/index/snapshot.ts'
 import { toSearchPost } from '../../../src/search/search-post.ts'
 import { createTestEngine, searchable } from '../../support/search-posts.ts'
 import type { Search } from '../../../src/search/search.ts'
@@ -434,25 +430,24 @@ test('the search indexer rescans after a burst of writes overflows its queue', a
   await until('all are found', 15_000, () => running.search.state().posts === count)
 })
 
-test('loads a snapshot of 0.3.0, and indexes its posts again once to drop hidden text', async () => {
+test('replaces a snapshot of 0.6.0, which has hidden text and no facets', async () => {
   const riak = memoryRiak()
   const blog = await blogOn(riak)
   const id = await write(blog, 'Birds', 'A heron\n\n[^a]: An otter')
   const post = toSearchPost((await blog.postScan.readMany([id])).get(id)!, {})
   await blog.stop()
   const facts = { markMs: post.changedMs + 86_400_000, isWhole: true }
-  const saved = createTestEngine({ ...post, text: 'A heron An otter' }).ask('save', facts)
-  const content = { ...deserialize(saved.subarray(snapshotHeaderBytes)), textVersion: undefined }
-  const bytes = Buffer.concat([saved.subarray(0, snapshotHeaderBytes), serialize(content)])
-  bytes.writeUInt32LE(6, 8)
-  bytes.writeUInt32LE(crc32(bytes.subarray(16)), 12)
-  expect(createTestEngine().ask('load', { bytes }).state.posts).toBe(1)
+  const old = { ...post, text: 'A heron An otter', facets: [] }
+  const bytes = createTestEngine(old).ask('save', facts)
+  new DataView(bytes.buffer).setUint32(8, 6, true)
 
   const file = { ...memoryFile(), bytes }
   const running = await startServer(riak, { file })
   await waitForResults(running, 'heron', ['Birds'])
   await waitForResults(running, 'otter', [])
-  expect((await running.search.find('ottre', { offset: 0, limit: 1 })).meant).toBeUndefined()
+  const at = { offset: 0, limit: 1, filter: [['kind:post']] }
+  expect((await running.search.find('heron', at)).total).toBe(1)
+  expect((await running.search.find('ottre', at)).meant).toBeUndefined()
   await running.stop()
   const restarted = createTestEngine()
   expect(restarted.ask('load', { bytes: file.bytes }).state.posts).toBe(1)
@@ -490,12 +485,9 @@ describe('a removed custom field', () => {
 
   test('is not matched by a document that waits to be indexed again', () => {
     const fields = { type: 'event', included: ['phone'], omitted: [] }
-    const { ask } = createTestEngine(
-      searchable('current', { text: 'otter', fields }),
-      searchable('of 0.6.0', { text: 'otter', version: outdatedVersion }),
-    )
+    const { ask } = createTestEngine(searchable('current', { text: 'otter', fields }))
     const count = (declared: DeclaredFields | undefined): number =>
       ask('find', { query: 'otter', nowMs: 2_000, declared, offset: 0, limit: 9 }).total
-    expect([{}, { event: ['phone'] }, { event: [] }, undefined].map(count)).toEqual([2, 1, 0, 0])
+    expect([{}, { event: ['phone'] }, { event: [] }, undefined].map(count)).toEqual([1, 1, 0, 0])
   })
 })

@@ -301,6 +301,22 @@ test('search immediately reflects each write, and finds only listed posts', asyn
   expect(await store.search({ q })).toMatchObject({ posts: [{ id: second.id }], total: 1 })
 })
 
+test('search takes filters and a page number, and rejects unusable ones', async () => {
+  const { id } = await publish({ tags: ['Sea'], author: 'Ana Lund' })
+  await publish({ kind: 'page', type: 'boat' })
+  const q = 'boats'
+  const found = await store.search({ q, tag: 'Sea', author: 'ana-lund', type: undefined })
+  expect(found).toMatchObject({ posts: [{ id }], total: 1 })
+  expect((await store.search({ q, kind: 'page', type: 'boat' })).total).toBe(1)
+  const { next: cursor } = await store.search({ q, limit: 1 })
+  const second = await store.search({ q, limit: 1, page: 2 })
+  expect(second).toEqual(await store.search({ q, limit: 1, cursor }))
+  for (const query of [{ tag: '' }, { page: 0 }, { page: 2, cursor }, { status: 'draft' }])
+    await expect(store.search({ q, ...query })).rejects.toMatchObject({
+      code: 'BLOG_INVALID_INPUT',
+    })
+})
+
 test('search finds a new post whose slug could not be claimed', async () => {
   await store.search({ q: 'boats' })
   failingType = 'slugs'

@@ -63,6 +63,8 @@ async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void>
   for (const tag of tags) {
     const tagged = listed.filter((post) => post.tags.includes(tag))
     await compare('a tag listing matches the posts', `/api/tags/${tag}?view=summary`, tagged)
+    const found = tagged.filter((post) => searchable.includes(post))
+    await compare('search results match the posts', `/api/search?q=Paragraph&tag=${tag}`, found)
     const count = counts.find((each) => each.tag === tag)?.count ?? 0
     observer.requireEqual(
       'a tag count matches the posts',

@@ -306,6 +306,32 @@ describe('/api/search', () => {
     const second = await fixture.api('?q=otter&limit=3&cursor=found-3')
     expect(second.json['posts']).toHaveLength(2)
     expect(second.json['next']).toBeNull()
+    expect((await fixture.api('?q=otter&limit=3&page=2')).json).toEqual(second.json)
+    const past = await fixture.api('?q=otter&limit=3&page=9999999')
+    expect(past.json).toMatchObject({ posts: [], total: 5, next: null })
+  })
+
+  test('filters by a former tag name, and returns only the public form of the selected fields', async () => {
+    const fixture = setUp()
+    const body = '[Otter](/a) <!-- secret -->'
+    await fixture.publish('A', body, { tags: ['sea'], type: 'event', data: { phone: 'secret' } })
+    await fixture.publish('B', body)
+    const schema = {
+      type: 'object',
+      title: 'E',
+      properties: { place: { type: 'string' } },
+    } as const
+    await fixture.blog.changeSettings({ kinds: [{ name: 'event', schema }] }, 'ann')
+    await fixture.blog.addTagRedirects(new Map([['ocean', 'sea']]), { replace: true })
+    await startSearch(fixture)
+    const { json } = await fixture.api('?q=otter&tag=ocean&fields=body,html,data&urls=absolute')
+    const [post, ...others] = json['posts'] as Record<string, unknown>[]
+    expect([Object.keys(post!).sort(), others]).toEqual([
+      ['body', 'data', 'html', 'id', 'snippet'],
+      [],
+    ])
+    expect(post!['html']).toContain('href="https://blog.example/a"')
+    expect(JSON.stringify(json)).not.toContain('secret')
   })
 
   test.each([
@@ -315,6 +341,13 @@ describe('/api/search', () => {
     '?q=x&cursor=nonsense',
     '?q=x&cursor=found-9999',
     '?q=x&limit=0',
+    '?q=x&page=0',
+    '?q=x&page=2&cursor=found-1',
+    '?q=x&tag=',
+    '?q=x&kind=event',
+    '?q=x&fields=nothing',
+    '?q=x&fields=previous',
+    '?q=x&status=draft',
   ])('responds with 400 to invalid parameters (%s)', async (query) => {
     const { status, json } = await (await startSearch(setUp())).api(query)
     expect([status, json['code']]).toEqual([400, 'BLOG_BAD_PARAMETER'])
