@@ -8,6 +8,9 @@ let cluster: TestCluster<2>
 let headers: { cookie: string }
 let drafts: { id: string; link: string }[]
 
+const toApiPath = (link: string): string =>
+  link.replace(/^\/preview\/(\w+)/, '/api/posts/$1/preview')
+
 async function get(path: string): Promise<{ status: number; html: string }> {
   const response = await cluster.servers[1].fetch(path, { headers })
   return { status: response.status, html: await response.text() }
@@ -42,6 +45,7 @@ test('in a partition, an outdated draft has a notice and its preview link return
   for (const { id, link } of drafts) {
     const [preview, editor] = [await get(link), await get(`/admin/posts/${id}`)]
     expect(preview.html.includes('Removed')).toBe(false)
+    expect((await get(toApiPath(link))).status).toBe(preview.status)
     if (editor.status === 503 || editor.html.includes('Rewritten')) continue
     outdated++
     expect(preview.status).toBe(503)
@@ -58,7 +62,8 @@ test('a server that is cut off from a reset returns 503 for the old preview link
   for (const { id, link } of drafts) {
     await writer.blog.posts.resetPreviewLinks(id).catch(ignoreUnsettled)
     // Otherwise, the writer lacks a majority of the primaries.
-    if ((await writer.fetch(link)).status === 404) statuses.add((await get(link)).status)
+    if ((await writer.fetch(link)).status !== 404) continue
+    for (const path of [link, toApiPath(link)]) statuses.add((await get(path)).status)
   }
   expect([...statuses]).toEqual([503])
 })
@@ -66,7 +71,11 @@ test('a server that is cut off from a reset returns 503 for the old preview link
 test('with one node down, drafts have no notice and unknown credentials are rejected', async () => {
   await cluster.kill('n2')
   await cluster.advance(330_000)
-  for (const path of drafts.flatMap(({ id, link }) => [link, `/admin/posts/${id}`])) {
+  for (const path of drafts.flatMap(({ id, link }) => [
+    link,
+    toApiPath(link),
+    `/admin/posts/${id}`,
+  ])) {
     const { html } = await get(path)
     expect(html).toContain('Rewritten')
     expect(html).not.toContain(notice)
