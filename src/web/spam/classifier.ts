@@ -135,7 +135,7 @@ function toSubmission(input: CommentInput, sender: CommentSender, nowMs: number)
 
 /** Headers can be long, so they are shortened before they are stored. */
 function toVisitor({ address, userAgent, referrer }: CommentSender) {
-  const truncate = (text: string): string => text.slice(0, visitorCharsMax)
+  const truncate = (text: string): string => text.slice(0, visitorCharsMax).toWellFormed()
   return {
     address: truncate(address),
     userAgent: truncate(userAgent),

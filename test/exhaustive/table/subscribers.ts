@@ -112,6 +112,12 @@ const newEmailAddress = defineSubject({
       effect: { isConfirmationQueued: true },
     },
     {
+      name: 'sign up through a relay',
+      prepare: async (user) =>
+        user.api('POST', '/api/subscriptions', { email, visitor: { ip: '192.0.2.1' } }),
+      effect: { isConfirmationQueued: true },
+    },
+    {
       name: 'add as confirmed with the API',
       prepare: viaApi('POST', '', { email, confirmed: true }),
       effect: { emails: 'each' },

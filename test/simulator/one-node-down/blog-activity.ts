@@ -129,6 +129,10 @@ export class BlogActivity {
     return this.#cluster.servers[this.#round % this.#cluster.servers.length]!
   }
 
+  get #visitor() {
+    return { ip: `198.51.100.${this.#round}` }
+  }
+
   #name(prefix: string, round = this.#round): string {
     return `${prefix}-${round}`
   }
@@ -208,10 +212,14 @@ export class BlogActivity {
   }
 
   async #subscribe(): Promise<void> {
-    for (const topic of topics)
-      await this.#createUser('reader').request('/subscribe', {
-        form: { email: this.#email(topic) },
-      })
+    for (const [index, topic] of topics.entries()) {
+      const email = this.#email(topic)
+      if (index > 0) await this.#createUser('reader').request('/subscribe', { form: { email } })
+      else
+        await this.#createClient().request('/api/subscriptions', {
+          json: { email, visitor: this.#visitor },
+        })
+    }
   }
 
   async #followEmailLinks(newsletterChoice: string, replyChoice: string): Promise<void> {
@@ -246,6 +254,8 @@ export class BlogActivity {
       }
       const parent = comments.find(({ body }) => body.includes(this.#name(title)))?.id
       await client.request(path, { json: { author: 'Eve', body: this.#name('reply'), parent } })
+      const json = { author: 'Guest', body: this.#name('relayed'), visitor: this.#visitor }
+      await client.request(path, { json })
     }
   }
 
@@ -286,8 +296,8 @@ export class BlogActivity {
     for (const server of this.#cluster.servers) {
       const reader = new User('reader', server, this.transcript)
       for (const [path, status] of this.#statuses) await reader.request(path, { status })
-      for (const path of ['/search', '/api/search']) {
-        const results = await reader.request(`${path}?q=word${this.#round}x`)
+      for (const path of ['/search?', '/api/search?', '/api/search?author=ada&']) {
+        const results = await reader.request(`${path}q=word${this.#round}x`)
         if (!results.includes(this.#name('essay'))) this.transcript.fail(`${path} lacks the post`)
       }
     }

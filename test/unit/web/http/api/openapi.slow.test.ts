@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 
 import type { ApiDocument } from '../../../../../src/web/http/api/openapi.ts'
 import { createApp, type BlogApp } from '../../../../../src/web/http/app.tsx'
+import { previewLink } from '../../../../../src/web/http/pages/preview-link.ts'
 import type { Search } from '../../../../../src/search/search.ts'
 import type { Blog } from '../../../../../src/store/blog/blog.ts'
 import { createApiValidator, type ApiValidator } from '../../../../support/api-validator.ts'
@@ -13,6 +14,7 @@ import { searchOn } from '../../../../support/open-search.ts'
 import { until } from '../../../../support/program.ts'
 import { realClock } from '../../../../support/real-clock.ts'
 
+const secret = 'a secret of tests'
 let app: BlogApp
 let blog: Blog
 let search: Search
@@ -27,7 +29,7 @@ beforeAll(async () => {
   const [clock, log] = [realClock(), recordingLog()]
   search = searchOn(blog, { log })
   search.start()
-  const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
+  const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret, sendsMail: true }
   app = createApp({ blog, clock, log, config, search, webhookClient: createFakeReceiver() })
   for (const scope of ['read', 'write', 'admin'] as const) {
     tokens[scope] = (await blog.tokens.create({ name: `${scope} program`, scope })).token
@@ -155,10 +157,19 @@ describe('successful responses match the OpenAPI document', () => {
     await call('listPostsOfTag', { params: { tag: 'A' }, token: 'none' })
     await until('the search has read the post', 20_000, () => search.state().isComplete)
     await call('search', { query: '?q=hello', token: 'none' })
+    await call('search', { query: '?q=hello&tag=a&fields=html&page=1', token: 'none' })
     await call('walkGraph', { query: '?from=tag:a&follow=tagged', token: 'none' })
     const gone = await call('deletePost', { params, headers: { 'if-match': '*' } })
     expect(gone.json.status).toBe('deleted')
     expect((await call('readPost', { params, token: 'none' })).status).toBe(410)
+  })
+
+  test('previews', async () => {
+    const { post } = await blog.posts.create({ title: 'Soon' }, { by: 'ed' })
+    const issuer = await blog.authors.add({ name: 'ed', role: 'editor' }, 'owner')
+    const query = previewLink(post, issuer, Date.now(), secret).path.replace(/^[^?]*/, '')
+    const sent = { params: { id: post.id }, query, token: 'none' } as const
+    expect((await call('readPreview', sent)).json).toMatchObject({ isPublic: false })
   })
 
   test('autosaves', async () => {
@@ -223,6 +234,8 @@ describe('successful responses match the OpenAPI document', () => {
     for (const operation of ['listSubscribers', 'readSubscriber', 'readViews'])
       expect((await call(operation, { params })).status).toBe(200)
     expect((await call('unsubscribe', { params })).status).toBe(204)
+    await blog.newsletter.setEnabled(true, 'ed')
+    await callValid('signUp', { body: { email: 'new@example.org', visitor: { ip: '192.0.2.1' } } })
     await callValid('renameTag', { params: { tag: 'old' }, body: { name: 'New' } })
   })
 
@@ -355,7 +368,8 @@ describe('error responses of every operation match the OpenAPI document', () => 
       for (const unknown of ['nothing', '01HZ0000000000000000000000', '../x']) {
         const { method } = api.operations.get(id)!
         const body = ['GET', 'DELETE'].includes(method) ? {} : { body: '{"status":"spam"}' }
-        const { status } = await call(id, { params: { id: unknown }, headers, ...body })
+        const query = id === 'readPreview' ? '?key=a' : ''
+        const { status } = await call(id, { params: { id: unknown }, query, headers, ...body })
         // An autosave may belong to a post that does not exist yet.
         expect([404, 422, ...(id === 'settleDraft' ? [204] : [])], id).toContain(status)
       }
