@@ -1,4 +1,4 @@
-/** The origins whose pages may submit comments. Each merges separately, and a removal wins over concurrent writes. */
+/** The origins whose pages may submit comments and sign-ups. Each merges separately, and a removal wins over concurrent writes. */
 
 import { z } from 'zod'
 
