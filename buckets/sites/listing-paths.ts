@@ -66,6 +66,14 @@ const datePattern = /^(?:blog\/|archives?\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?
 /** `/page/2`, `/category/news/page/2`. */
 const paginationPattern = /^(?:(.+)\/)?page\/(\d{1,6})$/
 
+/** Normalises WordPress's `/?p=42` and `/?page_id=42` to the alias that an import stores. Undefined for other URLs. */
+export function parseLegacyIdQuery(target: string): string | undefined {
+  const query = /^\/\?([^#]*)/.exec(target)?.[1]
+  if (query === undefined) return undefined
+  const found = /(?:^|&)(p|page_id)=(\d{1,12})(?:&|$)/.exec(query)
+  return found === null ? undefined : `?${found[1] ?? 'p'}=${found[2] ?? ''}`
+}
+
 export const stripIndexFile = (path: string): string => path.replace(/\/index\.html?$/, '')
 
 export const toFeedFile = (name?: string): string =>

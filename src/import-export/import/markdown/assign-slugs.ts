@@ -4,7 +4,7 @@ import type { TargetBlog } from '../source/import-source.ts'
 import { toAlias } from '../text/old-site.ts'
 import { slugFromTitle, uniqueSlugs } from '../text/slugs.ts'
 import type { FeedEntry } from './old-feeds.ts'
-import { idFromPath } from './markdown-post.ts'
+import { idFromPath } from '../source/path-id.ts'
 import { findRoutedSlug } from './old-urls.ts'
 
 export interface SlugRequest extends Omit<FeedEntry, 'rank'> {

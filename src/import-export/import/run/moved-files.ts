@@ -20,7 +20,7 @@ import { ignoreStoreError, OperationError } from '../../../common/errors.ts'
 import { limits } from '../../../common/limits.ts'
 import { hasFullCoverage } from '../../../store/blog/actions/data-loss.ts'
 import type { Blog, FileRecord, LoggedImport } from '../../../store/blog/blog.ts'
-import { idFromPath } from '../markdown/markdown-post.ts'
+import { idFromPath } from '../source/path-id.ts'
 import type { PlannedFile, SourcePost } from '../source/import-source.ts'
 import { findRuns, lastImported, readHistory } from './imported-revisions.ts'
 import { isItemError } from './item-errors.ts'
@@ -194,7 +194,9 @@ export class MovedFiles {
           history === undefined
             ? moves.get(id)?.source === sourceId(folder)
             : isFromPath(runs ?? findRuns(history, this.#runs), folder)
-        if (isFromFolder) return this.#move(file, id)
+        if (!isFromFolder) continue
+        this.#move(file, id)
+        return
       }
     }
   }

@@ -224,7 +224,7 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   return {
     ...site,
     url: getString(getConfig(), 'baseurl'),
-    addsBasePath: ['canonifyurls', 'relativeurls'].some((name) => isTrue(getConfig()?.get(name))),
+    addsBasePath: ['canonifyurls', 'relativeurls'].some((name) => isTrue(getConfig().get(name))),
     templateFolders,
     feeds: [...known]
       .flatMap(listFeeds)

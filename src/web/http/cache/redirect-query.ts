@@ -1,6 +1,7 @@
 /** Redirects are cached by path, so the query of each request is added when the redirect is sent. */
 
-import { isLegacyQuery, parseLegacyIdQuery } from './page-key.ts'
+import { parseLegacyIdQuery } from '../../../../buckets/sites/listing-paths.ts'
+import { isLegacyQuery } from './page-key.ts'
 
 /** On other platforms these select the page, so the redirect's target replaces them. */
 const legacyParameters = [

@@ -1,11 +1,10 @@
 /** Recognises a canonical URL that is, or was, the post's own. */
 
-import { stripIndexFile } from '../../../../buckets/sites/listing-paths.ts'
+import { parseLegacyIdQuery, stripIndexFile } from '../../../../buckets/sites/listing-paths.ts'
 import { removeBasePath } from '../../../common/blog/base-path.ts'
 import { decodeUri, parseUrl } from '../../../common/encoding/text.ts'
 import { ignoreStoreError } from '../../../common/errors.ts'
 import type { PostLocator, Posts, PostView } from '../../../store/blog/blog.ts'
-import { parseLegacyIdQuery } from '../cache/page-key.ts'
 import { listEquivalentPaths } from '../urls/legacy-urls.ts'
 import { listFormerPaths, postPath, type Links } from '../urls/links.ts'
 

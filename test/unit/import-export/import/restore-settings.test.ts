@@ -18,7 +18,9 @@ import {
 } from '../../../support/round-trip.ts'
 
 const folder = exportsFolder()
-afterAll(() => folder.remove())
+afterAll(() => {
+  folder.remove()
+})
 
 const own = { tagline: 'Boote', language: 'de', timeZone: 'Asia/Tokyo', look: { preset: 'letter' } }
 const fromSetup = {

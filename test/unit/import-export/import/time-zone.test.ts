@@ -69,7 +69,9 @@ describe('dates without a zone', () => {
   }
 
   describe.each(Object.keys(sources))('in %s', (name) => {
-    beforeEach(() => writeInto(root, sources))
+    beforeEach(() => {
+      writeInto(root, sources)
+    })
 
     test('are read in the zone from setup, which stays', async () => {
       await setUp('America/Winnipeg')

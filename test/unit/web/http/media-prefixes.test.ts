@@ -6,7 +6,7 @@ import sharp from 'sharp'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 import { mediaPath } from '../../../../buckets/media/urls.ts'
-import { StoreError } from '../../../../src/common/errors.ts'
+import { OperationError } from '../../../../src/common/errors.ts'
 import { removeMediaPrefixes } from '../../../../src/store/blog/actions/media-prefixes.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { renderNewsletter } from '../../../support/newsletter-email.ts'
@@ -87,7 +87,7 @@ test('a post is shown, but not cached, while its file cannot be read', async () 
     return (await server.request(`/api/posts/${id}`, { headers })).text()
   }
   const open = vi.spyOn(blog.media, 'open')
-  open.mockRejectedValue(new StoreError('BLOG_UNSETTLED', 'a node is down'))
+  open.mockRejectedValue(new OperationError('BLOG_UNSETTLED', 'a node is down'))
   expect(await read()).toContain(`src=\\"/old${image}`)
   open.mockRestore()
   expect(await read()).toContain(`src=\\"${image}`)

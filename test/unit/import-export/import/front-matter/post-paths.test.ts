@@ -7,7 +7,7 @@ import {
 import { uniqueSlugs } from '../../../../../src/import-export/import/text/slugs.ts'
 import { slugFromImportedName } from '../../../../../buckets/names.ts'
 import type { MetadataValue } from '../../../../../src/import-export/import/front-matter/parse-metadata.ts'
-import { idFromPath } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
+import { idFromPath } from '../../../../../src/import-export/import/source/path-id.ts'
 import { checkSlug } from '../../../../../src/store/blog/input/post-input.ts'
 import { Issues } from '../../../../../src/common/validation/input-issues.ts'
 

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { listNotes } from '../../../../../src/import-export/import/import-report.ts'
-import { idFromPath } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
+import { idFromPath } from '../../../../../src/import-export/import/source/path-id.ts'
 import { openImport } from '../../../../../src/import-export/import/open-import.ts'
 import type { ImportOptions } from '../../../../../src/import-export/import/run/import-run.ts'
 import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'

@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
 
-import { idFromPath } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
+import { idFromPath } from '../../../../../src/import-export/import/source/path-id.ts'
 import { openImport } from '../../../../../src/import-export/import/open-import.ts'
 import {
   createLogEntry,

@@ -89,7 +89,13 @@ test('once the post is public, a preview has only what the link’s redirect rev
 test.each<[string, number, () => unknown]>([
   ['scheduling', 200, () => save({ status: 'published', publishedAt: '2999-01-01T00:00:00Z' })],
   ['a changed key', 404, () => (key = `1${key}`)],
-  ['expiry', 404, () => app.clock.advance((previewLinkDays + 1) * dayMs)],
+  [
+    'expiry',
+    404,
+    () => {
+      app.clock.advance((previewLinkDays + 1) * dayMs)
+    },
+  ],
   ['a reset', 404, () => app.blog.posts.resetPreviewLinks(id)],
   [
     'a reset of an unlisted post',

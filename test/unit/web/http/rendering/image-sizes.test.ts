@@ -85,6 +85,7 @@ describe('image dimensions', () => {
       log: { write: () => undefined },
       blog: {
         media: {
+          open: async () => undefined,
           beginning: async () => {
             if (bytes instanceof Error) throw bytes
             return bytes
