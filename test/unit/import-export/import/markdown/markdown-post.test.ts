@@ -34,6 +34,9 @@ I am pleased.
     expect(post).toEqual({
       id: post.id,
       origin: 'posts/file.md',
+      statedIds: [],
+      localTime: '2013-03-11T16:00:00.000',
+      hasNoZone: false,
       canonicalUrl: '',
       commentsClosed: false,
       pinned: false,

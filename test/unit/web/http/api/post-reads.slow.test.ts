@@ -32,9 +32,9 @@ test.each([
   ['type=rare', 1, 2],
   // A day needs the site's time zone.
   ['type=book&kind=post&before=2020-06-01', 20 + 1, 2],
-  // With a token, the rows are loaded only after a scan has left the page short.
-  ['type=book&kind=post&tag=none', 128, 3 + 2],
-  ['type=book&data.isbn=none&total=true', 1, 3],
+  // With a token, the rows are loaded only after a scan has left the page short. One read and one query take a snapshot.
+  ['type=book&kind=post&tag=none', 128 + 1, 3 + 2 + 1],
+  ['type=book&data.isbn=none&total=true', 1 + 1, 3 + 1],
   ['tag=t&fields=title&total=true', 4, 0],
   ['status=published', 20, 2],
   ['status=published&tag=none', 2_048, 12],
