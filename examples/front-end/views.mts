@@ -117,13 +117,7 @@ export function pager(
 }
 
 export function article(post: Post, timeZone: string) {
-  const image = post.featuredImage
-  const cover =
-    image &&
-    html`<figure>
-      <img src="${image.url}" alt="${image.alt}" />
-      ${image.caption && html`<figcaption>${raw(image.caption)}</figcaption>`}
-    </figure>`
+  const cover = raw(post.featuredImage?.html ?? '')
   const details = post.type === 'event' ? eventDetails(post, timeZone) : byline(post, timeZone)
   return html`${details} ${cover} ${raw(post.html ?? '')}`
 }

@@ -1,10 +1,9 @@
 /** The editor and the importers put a featured image at the start of the body. An image further down belongs to the text. */
 
 import { unescapeHtml } from '../../../common/encoding/text.ts'
-import { withPortableImages } from './image-srcset.ts'
 
-/** `caption` is sanitised HTML, and `alt` is plain text. */
-export type FeaturedImage = Readonly<Record<'url' | 'alt' | 'caption', string>>
+/** `html` is the whole block, with any link and sizes. It and `caption` are sanitised HTML, and `alt` is plain text. */
+export type FeaturedImage = Readonly<Record<'url' | 'alt' | 'caption' | 'html', string>>
 
 /** A block with only one image, which may be a link, and its caption. */
 const leadingImage = new RegExp(
@@ -22,10 +21,13 @@ export function splitFeaturedImage(html: string): {
   readonly remainingHtml: string
 } {
   const [block = '', , caption = ''] = leadingImage.exec(html) ?? []
-  const [tag = ''] = /<img [^>]*>/.exec(withPortableImages(block)) ?? []
+  const [tag = ''] = /<img [^>]*>/.exec(block) ?? []
   const [url = '', alt = ''] = [/ src="([^"]*)"/, / alt="([^"]*)"/].map((attribute) =>
     unescapeHtml(attribute.exec(tag)?.[1] ?? ''),
   )
   if (url === '' || url.startsWith('data:')) return { image: null, remainingHtml: html }
-  return { image: { url, alt, caption: caption.trim() }, remainingHtml: html.slice(block.length) }
+  return {
+    image: { url, alt, caption: caption.trim(), html: block.trim() },
+    remainingHtml: html.slice(block.length),
+  }
 }

@@ -25,6 +25,7 @@ test.each([
   const { inline, separate } = await readBothWays(body)
   expect(inline.featuredImage).toMatchObject({ url, ...image })
   expect(inline.html).toContain('/a.png')
+  expect(inline.html!.replace(inline.featuredImage!.html, '').trim()).toBe(separate.html!.trim())
   expect(JSON.stringify(inline)).not.toMatch(/secret/i)
   expect(separate).toEqual({ ...inline, html: inline.html!.slice(inline.html!.indexOf('<p>Text')) })
 })

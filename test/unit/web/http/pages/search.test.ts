@@ -324,7 +324,9 @@ describe('/api/search', () => {
     await fixture.blog.changeSettings({ kinds: [{ name: 'event', schema }] }, 'ann')
     await fixture.blog.addTagRedirects(new Map([['ocean', 'sea']]), { replace: true })
     await startSearch(fixture)
-    const { json } = await fixture.api('?q=otter&tag=ocean&fields=body,html,data&urls=absolute')
+    const { json } = await fixture.api(
+      '?q=otter&tag=ocean&fields=body,html,data,snippet&urls=absolute',
+    )
     const [post, ...others] = json['posts'] as Record<string, unknown>[]
     expect([Object.keys(post!).sort(), others]).toEqual([
       ['body', 'data', 'html', 'id', 'snippet'],
