@@ -24,7 +24,13 @@ import { idFromPath } from '../source/path-id.ts'
 import type { PlannedFile, SourcePost } from '../source/import-source.ts'
 import { findRuns, lastImported, readHistory } from './imported-revisions.ts'
 import { isItemError } from './item-errors.ts'
-import { isFromPath, matchScore, type Candidate, type SourceIdentity } from './post-identity.ts'
+import {
+  isFromPath,
+  isReplacement,
+  matchScore,
+  type Candidate,
+  type SourceIdentity,
+} from './post-identity.ts'
 import { describeContent, isSameContent, pairByContent, type Content } from './same-content.ts'
 
 interface FileState extends PlannedFile {
@@ -218,11 +224,11 @@ export class MovedFiles {
     })
   }
 
-  /** Pairs the files that are new or changed with the imported posts whose paths no file has. */
+  /** Pairs the files that are new or changed with the imported posts whose paths no file has, or only an unrelated one. */
   async #findByContent(files: readonly FileState[]): Promise<void> {
     const claimed = new Set(files.flatMap(({ posts }) => posts))
     const unclaimed = [...this.#stored].filter((id) => !claimed.has(id)).sort()
-    if (unclaimed.length === 0) return
+    if (unclaimed.length === 0 && files.every(({ posts }) => posts.length > 0)) return
     const contents = await mapConcurrent(files, limits.storeConcurrency, async (file) => {
       const post = await file.read()
       if (post === undefined) return []
@@ -236,8 +242,9 @@ export class MovedFiles {
     })
     const changed = new Map(contents.flat())
     if (changed.size === 0) return
+    const replaced = await this.#findReplaced([...changed.keys()])
     const earlier = new Map<string, Content>()
-    for (const batch of toBatches(unclaimed, scanBatchSize)) {
+    for (const batch of toBatches([...unclaimed, ...replaced.keys()], scanBatchSize)) {
       const found = await this.#blog.postScan.readMany(batch)
       const imported = await mapConcurrent(batch, limits.storeConcurrency, async (id) => {
         const { startedBy = systemActors.importer } = found.get(id)?.post ?? {}
@@ -246,7 +253,27 @@ export class MovedFiles {
       for (const [at, id] of batch.entries())
         if (imported[at]) earlier.set(id, describeContent(imported[at]))
     }
-    for (const [file, id] of pairByContent(changed, earlier)) this.#move(file, id)
+    for (const [file, id] of pairByContent(changed, earlier)) {
+      const former = replaced.get(id)
+      if (former) former.posts = former.posts.filter((other) => other !== id)
+      this.#move(file, id)
+    }
+  }
+
+  /** The files that would be skipped because they replace a post, by its id. That post's own file may have been renamed. */
+  async #findReplaced(files: readonly FileState[]): Promise<ReadonlyMap<string, FileState>> {
+    const replaced = new Map<string, FileState>()
+    if (this.#source.onCollision === 'update') return replaced
+    await forEach(files, async (file) => {
+      for (const [id, stored] of await this.#blog.postScan.readMany(file.posts)) {
+        const [post, fields] = [await file.read(), await this.#readImported(id)]
+        if (post === undefined || fields === undefined) continue
+        const isPublished = stored.post.status === 'published'
+        const facts = this.readFacts(id, post, fields.publishedAt)
+        if (isReplacement(post, { fields, isPublished, ...facts })) replaced.set(id, file)
+      }
+    })
+    return replaced
   }
 
   /**

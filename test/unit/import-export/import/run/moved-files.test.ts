@@ -147,6 +147,18 @@ test.each([true, false])(
   },
 )
 
+test('a renamed file keeps its post although an unrelated file takes its name', async () => {
+  write({ 'latest.md': ferry })
+  await run()
+  write({ 'ferry.md': ferry, 'latest.md': soup })
+  expect(await run()).toEqual({ created: 1, unchanged: 1 })
+  expect(await run()).toEqual({ unchanged: 2 })
+  write({ 'ferry.md': `${ferry}Coat.`, 'latest.md': `${soup}Salt.` })
+  expect(await run()).toEqual({ updated: 2 })
+  expect((await postAt(blog, 'latest')).body).toContain('Coat')
+  expect((await postAt(blog, 'latest-2')).body).toContain('Salt')
+})
+
 test('files that swap their names overwrite nothing', async () => {
   write({ 'a.md': ferry, 'b.md': soup })
   await run()
