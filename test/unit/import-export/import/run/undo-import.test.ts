@@ -160,6 +160,18 @@ test.each([
   },
 )
 
+test('undo resolves a conflict in which the import’s text is hidden', async () => {
+  await runImport({ one: 'At noon.' })
+  const { id } = await postAt(blog, 'one')
+  await blog.posts.save(id, { body: 'At two.' }, change)
+  const earlier = (await blog.importLog.history()).map((run) => ({ ...run, release: '0.5.0' }))
+  vi.spyOn(blog.importLog, 'history').mockResolvedValue(earlier)
+  await runImport({ one: 'At one.' })
+  expect(await blog.posts.read(id)).toMatchObject({ body: 'At two.', conflicts: [{}] })
+  expect(await undo()).toEqual({ one: 'restored' })
+  expect(await blog.posts.read(id)).toMatchObject({ body: 'At two.', conflicts: [] })
+})
+
 test('undo leaves a post public that an author unpublished before the import and published after it', async () => {
   await runImport({ one: 'Before.' })
   const { id } = await postAt(blog, 'one')
