@@ -86,7 +86,6 @@ async function firstPass(
    */
   const offsets = new Map<string, OffsetTime>()
   const faults = new Set<string>()
-  const siteUrls = new Set([plan.link])
   let isEmpty = true
   let number = 0
   let broken = 0
@@ -117,7 +116,6 @@ async function firstPass(
     else if (part.kind === 'author') plan.addAuthor(part)
     else if (part.kind === 'site') {
       plan.addSite(part.link, part.isExact)
-      siteUrls.add(plan.link)
       language ??= part.language
       timeZone ??= part.timeZone
     } else if (part.kind === 'file') {
@@ -145,7 +143,7 @@ async function firstPass(
     timeZone,
     language,
     tagAddresses: plan.tags,
-    siteUrls: [...siteUrls],
+    siteUrls: [...plan.site.hosts].map((host) => `https://${host}/${plan.site.basePath}`),
   }
 }
 
