@@ -34,7 +34,8 @@ test.each([
   ['type=book&kind=post&before=2020-06-01', 20 + 1, 2],
   // With a token, the rows are loaded only after a scan has left the page short. One read and one query take a snapshot.
   ['type=book&kind=post&tag=none', 128 + 1, 3 + 2 + 1],
-  ['type=book&data.isbn=none&total=true', 1 + 1, 3 + 1],
+  // The query after a load rereads the latest 100 posts, which its replica may have lacked.
+  ['type=book&data.isbn=none&total=true', 1 + 1 + 100, 3 + 1],
   ['tag=t&fields=title&total=true', 4, 0],
   ['status=published', 20, 2],
   ['status=published&tag=none', 2_048, 12],
