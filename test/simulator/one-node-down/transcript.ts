@@ -6,6 +6,7 @@ import type { TestServer } from '../../support/start-cluster.ts'
 const variableParts: readonly (readonly [RegExp, string])[] = [
   [/http:\/\/127\.0\.0\.1:\d+/g, ''],
   [/\b(key|done|cursor|token|ticket)=[^\s&"#]+/g, '$1=…'],
+  [/"next":"[^"]+"/g, '"next":"…"'],
   [/\b[0-7][0-9A-HJKMNP-TV-Z]{25}\b/g, 'ID'],
   [/urn:uuid:[\da-f-]+/g, 'ID'],
   [/\b[0-9a-z]{26,}\b/g, 'HASH'],
