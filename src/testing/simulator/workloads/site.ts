@@ -1,4 +1,4 @@
-/** Site-wide data: settings, the list of other sites, tag redirects, uploads and view counts. */
+/** Site-wide data: settings, the list of other sites, tag redirects, moved files of imports, uploads and view counts. */
 
 import { z } from 'zod'
 
@@ -17,6 +17,7 @@ const weights = {
   addSite: 2,
   removeSite: 1,
   redirectTag: 1,
+  recordMovedFile: 1,
   upload: 1,
   countView: 1,
   readSettings: 2,
@@ -48,6 +49,7 @@ export const site: Workload = defineWorkload(
     const taglines = new Map<string, Write>()
     const images = ['icon', 'card'].map((key) => ({ key, writes: new Map<string, Write>() }))
     const redirects = new Map<string, Write>()
+    const movedFiles = new Map<string, Write>()
     /** By URL. */
     const uploads = new Map<string, string>()
     /** The server that counted each view. */
@@ -110,6 +112,10 @@ export const site: Workload = defineWorkload(
         redirectTag: (actor) =>
           actor.execute(actor.track(redirects), (blog) =>
             blog.addTagRedirects(new Map([[actor.word, 't0']])),
+          ),
+        recordMovedFile: (actor) =>
+          actor.execute(actor.track(movedFiles), ({ importLog }) =>
+            importLog.addFileRecords([{ id: actor.word, postId: actor.word, source: '' }]),
           ),
         async upload(actor) {
           const content = `%PDF-1.4\n${actor.word}\n%%EOF\n`
@@ -178,6 +184,15 @@ export const site: Workload = defineWorkload(
             'durability',
             'a tag redirect is stored',
             `The tag redirect "${word}" is missing.`,
+          )
+        }
+        for (const word of acknowledged(movedFiles)) {
+          const records = await observer.store(({ importLog }) => importLog.fileRecords())
+          report.require(
+            records.some(({ postId }) => postId === word),
+            'durability',
+            'an import remembers a moved file',
+            `The record of the moved file "${word}" is missing.`,
           )
         }
         for (const [url, content] of uploads) {

@@ -199,6 +199,15 @@ test('without a host, a link that would lead to this blog is reported', async ()
   expect((await move(files, { oldSite: host })).targets).toEqual([`${host}/about/`, '/pricing/'])
 })
 
+test('a canonical URL outside the path is kept, also if --old-site names only the host', async () => {
+  const xml = `<rss xmlns:wp="http://wordpress.org/export/1.2/"><channel><link>${host}/blog</link>
+    <wp:wxr_version>1.2</wp:wxr_version><item><title>Tea</title><wp:post_id>1</wp:post_id><wp:post_name>tea</wp:post_name>
+    <wp:status>publish</wp:status><wp:post_type>post</wp:post_type><wp:postmeta><wp:meta_key>rank_math_canonical_url</wp:meta_key>
+    <wp:meta_value>${host}/shop/tea</wp:meta_value></wp:postmeta></item></channel></rss>`
+  await move({ 'a.xml': xml }, { oldSite: host })
+  expect((await postAt(blog, 'tea')).canonicalUrl).toBe(`${host}/shop/tea`)
+})
+
 test('at the root, only links to listings, feeds and imported items change', async () => {
   const links: Links = [
     ['/2020/01/03/news.html', '/posts/news'],

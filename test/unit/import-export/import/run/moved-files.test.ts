@@ -2,12 +2,13 @@
 
 import { cpSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../../src/common/errors.ts'
 import { openImport } from '../../../../../src/import-export/import/open-import.ts'
 import type { ImportOptions } from '../../../../../src/import-export/import/run/import-run.ts'
 import type { Blog } from '../../../../../src/store/blog/blog.ts'
+import { fakeRing, onRing } from '../../../../support/fake-ring.ts'
 import {
   anyPostAt,
   emptyForEach,
@@ -15,7 +16,10 @@ import {
   recordingListener,
   writeInto,
 } from '../../../../support/import-into.ts'
+import { blogOn } from '../../../../support/open-blog.ts'
+import { until } from '../../../../support/program.ts'
 import { realClock } from '../../../../support/real-clock.ts'
+import { newBlog } from '../../../../support/round-trip.ts'
 
 let root: string
 let blog: Blog
@@ -203,6 +207,21 @@ test.each([
     expect((await anyPostAt(blog, 'hello')).title).toBe(title)
   },
 )
+
+test('new and renamed files are imported while one node stays down', async () => {
+  const ring = fakeRing(8, ['n1', 'n2', 'n3', 'n4', 'n5'])
+  const server = await blogOn(onRing((await newBlog()).riak, ring), { isSingleNode: false })
+  onTestFinished(() => server.ring.stop())
+  blog = server
+  await server.ring.start()
+  await until('the cluster is settled', 10_000, () => server.backups.canAdoptTimeZone())
+  write({ 'hello.md': ferry })
+  await run()
+  ring.down.add('n1')
+  rename('hello.md', 'ferry.md')
+  write({ 'soup.md': soup })
+  expect(await run()).toEqual({ created: 1, unchanged: 1 })
+})
 
 test.each(['index', 'post'])(
   'while an outage hides the %s, no new path becomes a post',
