@@ -29,6 +29,8 @@ const post = (title: string, date: string, body: string, more = ''): string =>
   `---\ntitle: ${title}\n${date && `date: ${date}\n`}${more}---\n${body}\n`
 const ferry = post('Ferry', '2020-02-03', 'It leaves at noon, and returns before dark.')
 const soup = post('Soup', '2023-07-01', 'Fry three leeks in butter.')
+const corrected = post('Boat', '2020-03-04', 'It leaves at noon, and returns before dusk.')
+const signOff = 'Thanks for reading, and see you all again next week.'
 const change = { ifMatch: '*', mode: 'change', by: 'ed' } as const
 
 const write = (files: Record<string, string>, folder = 'site/posts'): void =>
@@ -173,6 +175,8 @@ test('files that swap their names overwrite nothing', async () => {
 test.each([
   ['is skipped', ferry, soup, { failed: 1 }],
   ['is skipped without a date', ferry, soup.replace(/date.*\n/, ''), { failed: 1 }],
+  ['is skipped if it shares only a sign-off', ferry + signOff, soup + signOff, { failed: 1 }],
+  ['updates a post whose text it corrects', ferry + signOff, corrected + signOff, { updated: 1 }],
   ['updates an undated post', ferry.replace(/date.*\n/, ''), soup, { updated: 1 }],
   ['updates a draft', ferry.replace('date', 'draft: true\ndate'), soup, { updated: 1 }],
   ...['slug: x', 'id: 7', 'guid: tag:x'].map((line) => {
