@@ -51,6 +51,8 @@ export function resolveCanonicalUrl(
     return { url: '', note: { kind: 'skipped: canonical URLs', text: advice } }
   }
   if (siteUrls.some((siteUrl) => isOnSite(url, siteUrl))) return dropLocalUrl(url, post)
-  const advice = `${url.slice(0, 200)}: if that is the old site, repeat the import with --old-site`
+  const advice = siteUrls.some((siteUrl) => isOnSite(url, parseUrl(siteUrl)?.origin ?? ''))
+    ? `${url.slice(0, 200)} is outside the blog's path`
+    : `${url.slice(0, 200)}: if that is the old site, repeat the import with --old-site`
   return { url, note: { kind: 'canonical URLs on other sites', text: advice } }
 }

@@ -204,7 +204,8 @@ test('a canonical URL outside the path is kept, also if --old-site names only th
     <wp:wxr_version>1.2</wp:wxr_version><item><title>Tea</title><wp:post_id>1</wp:post_id><wp:post_name>tea</wp:post_name>
     <wp:status>publish</wp:status><wp:post_type>post</wp:post_type><wp:postmeta><wp:meta_key>rank_math_canonical_url</wp:meta_key>
     <wp:meta_value>${host}/shop/tea</wp:meta_value></wp:postmeta></item></channel></rss>`
-  await move({ 'a.xml': xml }, { oldSite: host })
+  const { notes } = await move({ 'a.xml': xml }, { oldSite: host })
+  expect(notes.join()).toContain("/shop/tea is outside the blog's path")
   expect((await postAt(blog, 'tea')).canonicalUrl).toBe(`${host}/shop/tea`)
 })
 
