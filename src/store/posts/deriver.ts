@@ -18,6 +18,7 @@ import type { Entry } from '../../../buckets/listings/listing-schema.ts'
 import {
   addRevision,
   classifyRevision,
+  mergePosts,
   postClock,
   rejectSlug,
 } from '../../../buckets/posts/bucket.ts'
@@ -332,7 +333,10 @@ export class PostDeriver {
     const renewed = await this.#writer.update(merged.value.id, (current): SavePlan => {
       if (!current.isDerivable || current.view.fields.slug !== collision.key)
         return { kind: 'nothing' }
-      const next = this.#source.complete(current.with(rejectSlug(current.value, collision.key)))
+      // A stale replica may lack the period that is withdrawn.
+      const slugs = [{ slug: collision.key, sinceMs: collision.claim.sinceMs, untilMs: 0 }]
+      const ended = mergePosts(current.value, { ...current.value, slugs })
+      const next = this.#source.complete(current.with(rejectSlug(ended, collision.key)))
       return { kind: 'put', next, newRevisions: [], merge: 'none' }
     })
     if (renewed?.changed !== true || !renewed.merged.isDerivable) return { ...result, merged }

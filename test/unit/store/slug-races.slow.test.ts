@@ -90,3 +90,26 @@ test.each([1, 2, 3, 4])(
     )
   },
 )
+
+test('a post records a withdrawn claim although it is read from a stale replica', async () => {
+  const [riak, stale, newer] = [memoryRiak(), memoryRiak(), memoryRiak()]
+  const draft = await createPost(await blogOn(riak), { title: 'Ebb', status: 'draft' })
+  stale.copyFrom(riak)
+  await savePost(await blogOn(stale), draft, { slug: 'tide', summary: 'Earlier' })
+  const rival = memoryRiak()
+  await createPost(await blogOn(rival), { title: 'Tide' })
+  await rival.replicateTo(stale)
+  let hasFailedOver = false
+  const beforePut = async ({ key }: { readonly key: string }): Promise<void> => {
+    if (key !== 'tide' || hasFailedOver) return
+    hasFailedOver = true
+    await riak.replicateTo(newer)
+    riak.copyFrom(stale)
+  }
+  const blog = await blogOn(interceptRiak(riak, { beforePut }))
+  await savePost(blog, draft, { slug: 'tide' })
+  await newer.replicateTo(riak)
+  await blog.jobs.rebuild()
+  expect(await blog.jobs.verify()).toEqual([])
+  expect(await blog.posts.read(draft.id)).toMatchObject({ slug: 'tide-2', summary: 'Earlier' })
+})
