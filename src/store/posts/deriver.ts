@@ -333,7 +333,7 @@ export class PostDeriver {
     const renewed = await this.#writer.update(merged.value.id, (current): SavePlan => {
       if (!current.isDerivable || current.view.fields.slug !== collision.key)
         return { kind: 'nothing' }
-      // A stale replica may lack the period that is withdrawn.
+      // `current` may come from a stale replica that has no record of the colliding claim, so add that claim as ended.
       const slugs = [{ slug: collision.key, sinceMs: collision.claim.sinceMs, untilMs: 0 }]
       const ended = mergePosts(current.value, { ...current.value, slugs })
       const next = this.#source.complete(current.with(rejectSlug(ended, collision.key)))

@@ -91,7 +91,7 @@ test.each([1, 2, 3, 4])(
   },
 )
 
-test('a post records a withdrawn claim although it is read from a stale replica', async () => {
+test('index verify finds nothing after a slug collision in which the post is read from a stale replica', async () => {
   const [riak, stale, newer] = [memoryRiak(), memoryRiak(), memoryRiak()]
   const draft = await createPost(await blogOn(riak), { title: 'Ebb', status: 'draft' })
   stale.copyFrom(riak)

@@ -3,11 +3,9 @@
 import { ArchiveError } from '../../export/archive.ts'
 import { readRecord, recordsName } from '../../export/format.ts'
 import { decodeLines } from '../../export/lines.ts'
+import { isSettings } from '../../../store/blog/backup-operations.ts'
 import type { ExportRecord } from '../../../store/blog/blog.ts'
 import type { ExportArchive } from './export-archive.ts'
-
-export const isSettings = ({ type, key }: ExportRecord): boolean =>
-  type === 'sites' && key === 'settings'
 
 /** Stands for a blog that has never changed a setting. */
 export const noSettings: ExportRecord = { type: 'sites', key: 'settings', json: '{"schema":1}' }

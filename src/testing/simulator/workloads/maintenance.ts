@@ -3,8 +3,8 @@
 import { z } from 'zod'
 
 import { jobTypes } from '../../../../buckets/indexes/jobs.ts'
+import { isSettings } from '../../../store/blog/backup-operations.ts'
 import type { Blog, ExportRecord } from '../../../store/blog/blog.ts'
-import { settingsKey } from '../../../store/site/sites.ts'
 import { createPost, listingSchema, postSchema, type Post, type PostEntry } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
@@ -129,10 +129,10 @@ export const maintenance: Workload = defineWorkload(weights, async ({ client, to
         for (const server of actor.world.servers)
           server.causalClock = mergeClocks(server.causalClock, clock)
         return actor.execute(new Write(actor.label), async ({ backups }) => {
-          for (const copy of objects) {
-            const isSettings = copy.type === 'sites' && copy.key === settingsKey
-            await backups.restore(isSettings ? (await backups.planSettings(copy)).record : copy)
-          }
+          for (const copy of objects)
+            await backups.restore(
+              isSettings(copy) ? (await backups.planSettings(copy)).record : copy,
+            )
           await backups.noteRestored()
         })
       },

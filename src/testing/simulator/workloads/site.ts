@@ -1,4 +1,4 @@
-/** Site-wide data: settings, the list of other sites, tag redirects, moved files of imports, uploads and view counts. */
+/** Site-wide data: settings, the list of other sites, tag redirects, the import log, uploads and view counts. */
 
 import { z } from 'zod'
 
@@ -186,8 +186,10 @@ export const site: Workload = defineWorkload(
             `The tag redirect "${word}" is missing.`,
           )
         }
-        for (const word of acknowledged(movedFiles)) {
-          const records = await observer.store(({ importLog }) => importLog.fileRecords())
+        const moved = acknowledged(movedFiles)
+        const records =
+          moved.length === 0 ? [] : await observer.store(({ importLog }) => importLog.fileRecords())
+        for (const word of moved) {
           report.require(
             records.some(({ postId }) => postId === word),
             'durability',

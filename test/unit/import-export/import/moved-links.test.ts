@@ -199,7 +199,7 @@ test('without a host, a link that would lead to this blog is reported', async ()
   expect((await move(files, { oldSite: host })).targets).toEqual([`${host}/about/`, '/pricing/'])
 })
 
-test('a canonical URL outside the path is kept, also if --old-site names only the host', async () => {
+test('an import with a host-only --old-site keeps a canonical URL outside the old blog’s path', async () => {
   const xml = `<rss xmlns:wp="http://wordpress.org/export/1.2/"><channel><link>${host}/blog</link>
     <wp:wxr_version>1.2</wp:wxr_version><item><title>Tea</title><wp:post_id>1</wp:post_id><wp:post_name>tea</wp:post_name>
     <wp:status>publish</wp:status><wp:post_type>post</wp:post_type><wp:postmeta><wp:meta_key>rank_math_canonical_url</wp:meta_key>
