@@ -1,12 +1,11 @@
 /** Reports an unsupported Node.js version, which would otherwise fail with an obscure module error. */
-const minimum = [20, 19]
+const minimum = 26
 
 export function checkNodeVersion() {
   const { node } = process.versions
-  const [major, minor] = node.split('.').map(Number)
-  if (major > minimum[0] || (major === minimum[0] && minor >= minimum[1])) return
+  if (Number.parseInt(node, 10) >= minimum) return
   console.error(
-    `ringpost: Node.js ${minimum.join('.')} or later is required, but this is ${node}. Install 24 or 26 from https://nodejs.org`,
+    `ringpost: Node.js ${minimum} or later is required, but this is ${node}. Install it from https://nodejs.org`,
   )
   process.exit(2)
 }

@@ -6,7 +6,6 @@ import { checkNodeVersion } from './check-node-version.js'
 
 handleEarlySignals()
 checkNodeVersion()
-// Node.js 22 and later cache compiled code for the next start.
-module.enableCompileCache?.()
+module.enableCompileCache()
 buildIfMissing()
 await import('../dist/program/main.js')

@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { groupBy } from '../src/common/collections/group-by.ts'
 import { defences } from './security/defences.ts'
 import { findMarkedDefences } from './security/markers.ts'
 import { removeDefence } from './security/mutate.ts'
@@ -21,7 +20,7 @@ test('every simulator mutant matches one expression and uses only declared names
   const all = Object.entries(mutants).flatMap(([group, members]) =>
     Object.entries(members).map(([name, mutant]) => [`${group}/${name}`, mutant] as const),
   )
-  for (const [file, inFile] of groupBy(all, ([, mutant]) => mutant.file))
+  for (const [file, inFile] of Map.groupBy(all, ([, mutant]) => mutant.file))
     expect.soft(() => instrument(file, readFileSync(file, 'utf8'), new Map(inFile))).not.toThrow()
 })
 

@@ -10,13 +10,9 @@ jobs:
   test:
     runs-on: ubuntu-latest
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init # reaps the orphans of processes that the tests kill
     timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [24, 26, 22, 20]
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare-container
@@ -29,7 +25,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm run test:containers
         env:
@@ -43,5 +39,5 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: bash .ci/smoke-test compose

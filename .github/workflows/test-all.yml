@@ -9,7 +9,7 @@ jobs:
   test-all:
     runs-on: ubuntu-latest
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init # reaps the orphans of processes that the tests kill
     timeout-minutes: 300
     steps:

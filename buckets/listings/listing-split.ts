@@ -33,7 +33,6 @@ import {
   sortKey,
   findMisplacedEntries,
 } from './listing.ts'
-import { groupBy } from '../../src/common/collections/group-by.ts'
 
 export interface Relocation<D> {
   /** Step 1: to be merged into the segments with the same `from`. */
@@ -62,7 +61,7 @@ export function planRelocation<D>(
   const layout = planSplit(directory, part, bytesMax, firstPage)
   const moved = findMisplacedEntries(layout, part)
   if (moved.length === 0) return undefined
-  const bySegment = groupBy(moved, ({ sort }) => segmentFor(layout, sort)?.from ?? '')
+  const bySegment = Map.groupBy(moved, ({ sort }) => segmentFor(layout, sort)?.from ?? '')
   const moves = [...bySegment].map(([from, entries]) => ({ ...emptySegment<D>(from), entries }))
   return { moves, directory: layout, moved }
 }

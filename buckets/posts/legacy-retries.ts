@@ -3,7 +3,6 @@
  * parents, author and content as the other one. Pure.
  */
 
-import { groupBy } from '../../src/common/collections/group-by.ts'
 import type { Lineage } from '../lattice.ts'
 import { collectAncestors, type Graph } from './graph.ts'
 import { isEdited } from './retractions.ts'
@@ -18,7 +17,7 @@ export function createRequestInference(
 ): (save: Lineage) => string | undefined {
   const histories = heads.map((id) => collectAncestors(graph, [id]))
   const isUnmerged = ({ id }: Lineage): boolean => !histories.every((ids) => ids.has(id))
-  const identified = groupBy(
+  const identified = Map.groupBy(
     saves.filter((save) => save.request !== undefined && isUnmerged(save)),
     ({ parents }) => parents.join(),
   )

@@ -11,7 +11,6 @@
  * conflict (`overwritten-conflicts.ts`). Its other fields are merged as usual.
  */
 
-import { groupBy } from '../../src/common/collections/group-by.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { unionBy, type Lineage } from '../lattice.ts'
 import type { TextMerge } from '../text/merge-text.ts'
@@ -128,7 +127,7 @@ export function findOverwrittenFields(
     right: fromRight.get(field) ?? [],
   })
   const names = [...new Set([...fromLeft.keys(), ...fromRight.keys()])]
-  const groups = groupBy(names, (field) => JSON.stringify(pick(field)))
+  const groups = Map.groupBy(names, (field) => JSON.stringify(pick(field)))
   return [...groups.values()].map((fields) => ({ fields, ...pick(fields[0] ?? '') }))
 }
 

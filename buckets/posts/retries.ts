@@ -11,7 +11,6 @@
  * Invariant: a retraction that only some attempts have is not in V, so the merge keeps it.
  */
 
-import { groupBy } from '../../src/common/collections/group-by.ts'
 import { sha256 } from '../../src/common/encoding/ids.ts'
 import { isJsonObject } from '../../src/common/encoding/json.ts'
 import { compareText } from '../../src/common/encoding/text.ts'
@@ -52,7 +51,7 @@ export function groupAttempts(
     .filter(({ parents }) => parents.length > 0)
     .sort(byClock)
   const inferRequest = createRequestInference(graph, heads, saves, read)
-  const groups = groupBy(
+  const groups = Map.groupBy(
     saves,
     (save) => `request ${save.request ?? inferRequest(save) ?? save.id}`,
   )

@@ -4,7 +4,6 @@
  * decide both sentences, and drop an edit that does not collide.
  */
 
-import { groupBy } from '../../src/common/collections/group-by.ts'
 import { mapThree, versionNames, type Three } from './regions.ts'
 import {
   anySentenceEnd,
@@ -55,7 +54,7 @@ function createUnchangedTest(
   versions: readonly (readonly Part[])[],
   at: number,
 ): (part: Part | undefined) => boolean {
-  const groups = versions.map((parts) => groupBy(parts, ({ tokens }) => tokens.at(at)))
+  const groups = versions.map((parts) => Map.groupBy(parts, ({ tokens }) => tokens.at(at)))
   return (part) => new Set(groups.map((group) => group.get(part?.tokens.at(at))?.length)).size === 1
 }
 

@@ -15,7 +15,6 @@
  * Invariant: each part shows successive lines of one side, because a stored conflict names lines of revisions.
  */
 
-import { groupBy } from '../../src/common/collections/group-by.ts'
 import type { Alignment, Unit } from './alignment.ts'
 import { listIndexes, rangeSize, type Range } from './hunks.ts'
 import type { Outcome } from './merge-units.ts'
@@ -38,7 +37,7 @@ export function chooseShownSides(
   const hiddenLines = new Set(hidden.split('\n'))
   const conflicts = outcomes.filter((outcome) => 'shown' in outcome)
   const parts = new Map<Region, readonly Outcome[]>()
-  for (const [links, group] of groupBy(conflicts, (each) => each.links)) {
+  for (const [links, group] of Map.groupBy(conflicts, (each) => each.links)) {
     const regions = group.map(({ region }) => region)
     const reused = new Set(links.flatMap(({ removedWords = [] }) => removedWords))
     const { shown, removals } = chooseSide(alignment, regions, hiddenLines, reused)

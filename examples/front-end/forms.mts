@@ -6,8 +6,8 @@ import { bodyLimit } from 'hono/body-limit'
 import { csrf } from 'hono/csrf'
 import { html, raw } from 'hono/html'
 
-import { ApiError, toError, type Api, type Schemas } from './client.mjs'
-import { date, notice, postPath, render, renderError } from './views.mjs'
+import { ApiError, toError, type Api, type Schemas } from './client.mts'
+import { date, notice, postPath, render, renderError } from './views.mts'
 
 export interface Env {
   Bindings: { ip: string | undefined }

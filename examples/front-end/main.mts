@@ -2,8 +2,8 @@
 
 import { serve } from '@hono/node-server'
 
-import { createApi } from './client.mjs'
-import { createSite } from './site.mjs'
+import { createApi } from './client.mts'
+import { createSite } from './site.mts'
 
 const { BLOG_URL, BLOG_TOKEN, PORT = '4000', BEHIND_PROXY } = process.env
 if (!BLOG_URL || !BLOG_TOKEN)

@@ -5,9 +5,9 @@ import { Hono, type Context } from 'hono'
 import { html } from 'hono/html'
 import { HTTPException } from 'hono/http-exception'
 
-import { ApiError, notFound, unavailable, unwrap, type Api, type Schemas } from './client.mjs'
-import { commentSection, createForms, type Env } from './forms.mjs'
-import * as view from './views.mjs'
+import { ApiError, notFound, unavailable, unwrap, type Api, type Schemas } from './client.mts'
+import { commentSection, createForms, type Env } from './forms.mts'
+import * as view from './views.mts'
 
 const style = readFileSync(new URL('style.css', import.meta.url), 'utf8')
 

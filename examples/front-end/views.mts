@@ -3,7 +3,7 @@
 import type { Context } from 'hono'
 import { html, raw } from 'hono/html'
 
-import type { ApiError, Schemas } from './client.mjs'
+import type { ApiError, Schemas } from './client.mts'
 
 type Html = ReturnType<typeof html>
 type Post = Schemas['PostSelection']

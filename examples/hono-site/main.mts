@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { serve } from '@hono/node-server'
 import { openStore } from 'ringpost'
 
-import { seed } from './seed.mjs'
-import { createSite } from './site.mjs'
+import { seed } from './seed.mts'
+import { createSite } from './site.mts'
 
 const store = await openStore({ data: './data' })
 await seed(store)

@@ -2,8 +2,8 @@ import type { ContentStore } from 'ringpost'
 import { startCluster } from 'ringpost/testing'
 import { expect, onTestFinished, test } from 'vitest'
 
-import { seed } from './seed.mjs'
-import { createSite } from './site.mjs'
+import { seed } from './seed.mts'
+import { createSite } from './site.mts'
 
 function createClient(store: ContentStore) {
   const site = createSite(store, 'secret')

@@ -1,9 +1,9 @@
 // Keeps a static site in sync with a Ringpost blog. Each run fetches only what has changed.
 //
-//   npm install openapi-fetch openapi-typescript tsx
+//   npm install openapi-fetch openapi-typescript
 //   npx openapi-typescript http://127.0.0.1:3000/api/openapi.json -o api.d.ts
-//   npx tsx sync.mts http://127.0.0.1:3000 site
-//   npx tsx sync.mts http://127.0.0.1:3000 empty-folder --rebuild
+//   node sync.mts http://127.0.0.1:3000 site
+//   node sync.mts http://127.0.0.1:3000 empty-folder --rebuild
 
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import createClient from 'openapi-fetch'

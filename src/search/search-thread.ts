@@ -88,10 +88,7 @@ export function startSearchThread(
   let lastReplyMs = clock.monotonicMs()
   let lastBusyMs = -Infinity
   let hasExited = false
-  let resolveExit: (reason: string) => void = () => undefined
-  const over = new Promise<string>((resolve) => {
-    resolveExit = resolve
-  })
+  const { promise: over, resolve: resolveExit } = Promise.withResolvers<string>()
   const thread: Thread = deps.threads.start(deps.program, {
     stackMiB: searchThreadStackMiB,
     heapMiB: searchThreadHeapMiB,

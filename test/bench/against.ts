@@ -97,5 +97,5 @@ export async function takeTurn(): Promise<void> {
 
 /** Sends the results and closes the IPC channel, which would keep the process alive. */
 export function sendResults(measured: BuildResults): void {
-  process.send?.(measured satisfies ChildMessage, () => process.disconnect())
+  process.send?.(measured satisfies ChildMessage, () => process.disconnect?.())
 }

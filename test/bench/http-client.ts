@@ -85,7 +85,7 @@ export class HttpClient {
     this.#socket = socket
     this.#isLast = false
     socket.on('connect', () => this.#send(socket))
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       try {
         this.#onData(socket, chunk)
       } catch (error) {

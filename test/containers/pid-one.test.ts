@@ -43,9 +43,9 @@ test.skipIf(!mayUnshare)(
     }, 20)
     wrapper.once('exit', () => clearInterval(signalTimer))
     const [code] = (await closed) as [number | null]
-    // Newer Node.js versions can finish loading before they dispatch the signal, which then reaches the server's handler.
+    // Node.js can finish loading before it dispatches the signal, which then reaches the server's handler.
     const late = 'SIGTERM: stopping. Repeat to exit immediately.\n'
-    expect(output).toBeOneOf(process.version.startsWith('v20.') ? [''] : ['', late])
+    expect(output).toBeOneOf(['', late])
     expect(code).toBe(output === late ? 0 : 143)
   },
 )

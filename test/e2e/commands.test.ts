@@ -347,7 +347,7 @@ describe('ringpost', () => {
   })
 
   test('reports the required version on an older Node.js', async () => {
-    const older = 'Object.defineProperty(process,"versions",{value:{node:"18.19.0"}})'
+    const older = 'Object.defineProperty(process,"versions",{value:{node:"24.11.0"}})'
     const result = await runToEnd(['serve'], {
       ...env(),
       NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(older)}`,
@@ -358,7 +358,7 @@ describe('ringpost', () => {
     const needed = engines.node.replace('>=', '')
     expect([result.code, result.output]).toEqual([
       2,
-      expect.stringContaining(`Node.js ${needed} or later is required, but this is 18.19.0`),
+      expect.stringContaining(`Node.js ${needed} or later is required, but this is 24.11.0`),
     ])
   })
 

@@ -191,6 +191,8 @@ test('the Hono site passes a strict type check and its partition test', () => {
     '--noEmit',
     '--noUncheckedIndexedAccess',
     '--exactOptionalPropertyTypes',
+    '--allowImportingTsExtensions',
+    '--erasableSyntaxOnly',
     'site/main.mts',
     'site/site.test.mts',
   )

@@ -1,5 +1,5 @@
 /** Compiles the Erlang module and checks it against the golden table, calling it as Riak does. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ringpostModule, type MapName } from '../../mapreduce/ringpost-mapreduce.ts'
 import { compileErlang, whyNoErlang, type ErlangJobs } from '../support/erlang-jobs.ts'
@@ -45,10 +45,11 @@ describe.skipIf(whyNoErlang !== undefined)(
       expect(results).toEqual(reduceCases.map(({ rows }) => rows))
     })
 
-    test('matches the TypeScript implementation on generated and corrupt values without throwing', () => {
-      const calls = [...fc.sample(validObject, 100), ...fc.sample(damagedObject, 200)].flatMap(
-        (object) => mapNames.map((map) => ({ function: map, object })),
-      )
+    test('matches the TypeScript implementation on generated and corrupt values without throwing', async () => {
+      const calls = [
+        ...(await fc.sample(validObject, { numRuns: 100 })),
+        ...(await fc.sample(damagedObject, { numRuns: 200 })),
+      ].flatMap((object) => mapNames.map((map) => ({ function: map, object })))
       const results = erlang.ask(calls)
       for (const [index, { function: map, object }] of calls.entries()) {
         const result = results[index]!

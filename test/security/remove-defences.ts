@@ -41,7 +41,6 @@ interface MutationRunner {
 async function createRunner(): Promise<MutationRunner> {
   let removed: { readonly name: string; readonly file: string } | undefined
   const vitest = await createVitest(
-    'test',
     {
       config: false,
       cache: false,

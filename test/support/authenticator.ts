@@ -1,19 +1,13 @@
 /** A software passkey for https://blog.example. */
 
-import {
-  createHash,
-  generateKeyPairSync,
-  sign,
-  type KeyObject,
-  type KeyPairKeyObjectResult,
-} from 'node:crypto'
+import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto'
 
 import { isoCBOR } from '@simplewebauthn/server/helpers'
 
 const sha256 = (bytes: string | Buffer): Buffer => createHash('sha256').update(bytes).digest()
 export const encoded = (bytes: string | Uint8Array): string =>
   Buffer.from(bytes).toString('base64url')
-export const newKeys = (): KeyPairKeyObjectResult =>
+export const newKeys = (): { publicKey: KeyObject; privateKey: KeyObject } =>
   generateKeyPairSync('ec', { namedCurve: 'P-256' })
 
 // An authenticator with one key (W3C Web Authentication §6.1), which does not count its signatures.

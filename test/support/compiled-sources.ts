@@ -34,7 +34,7 @@ export function compileSources(paths: readonly string[]): CompiledSources {
     const { outputText } = ts.transpileModule(readFileSync(source, 'utf8'), {
       compilerOptions: {
         module: ts.ModuleKind.ESNext,
-        target: ts.ScriptTarget.ES2023,
+        target: ts.ScriptTarget.ES2025,
         rewriteRelativeImportExtensions: true,
       },
     })

@@ -93,7 +93,7 @@ function wrapSocket(socket: Socket, faults: FaultState): { connection: Connectio
     remote: `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`,
     onData: (handler) => {
       receive = handler
-      socket.on('data', (piece) => {
+      socket.on('data', (piece: Buffer) => {
         inward.push(piece)
       })
     },

@@ -2,7 +2,7 @@
  * Generates revision histories of one post on several servers: normal saves, stale saves and replication in any order.
  */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 import { nextClock } from '../../buckets/lattice.ts'
 import { addRevision, mergePosts, newPost } from '../../buckets/posts/bucket.ts'

@@ -2,7 +2,7 @@
  * Generates messy HTML like that of other CMSs: stray whitespace, nested elements and text that looks like Markdown.
  */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const whitespace = fc.constantFrom('', '', ' ', ' ', '  ', '\n', '&nbsp;', ' &nbsp;')
 const word = fc.constantFrom(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 /**
@@ -13,8 +13,8 @@ export function mergeLaws<T>(
 ): void {
   const canonical = values.map((value) => merge(value, value))
 
-  test('is idempotent: merge(a, a) = a', () => {
-    fc.assert(
+  test('is idempotent: merge(a, a) = a', async () => {
+    await fc.assert(
       fc.property(canonical, (a) => {
         expect(merge(a, a)).toEqual(a)
       }),
@@ -22,8 +22,8 @@ export function mergeLaws<T>(
     )
   })
 
-  test('is commutative: merge(a, b) = merge(b, a)', () => {
-    fc.assert(
+  test('is commutative: merge(a, b) = merge(b, a)', async () => {
+    await fc.assert(
       fc.property(values, values, (a, b) => {
         expect(merge(a, b)).toEqual(merge(b, a))
       }),
@@ -31,8 +31,8 @@ export function mergeLaws<T>(
     )
   })
 
-  test('is associative: merge(merge(a, b), c) = merge(a, merge(b, c))', () => {
-    fc.assert(
+  test('is associative: merge(merge(a, b), c) = merge(a, merge(b, c))', async () => {
+    await fc.assert(
       fc.property(values, values, values, (a, b, c) => {
         expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)))
       }),

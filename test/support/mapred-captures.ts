@@ -121,16 +121,14 @@ export const capturedModules: RegisteredModules = new Map([
 
 /** Masks values that vary between runs: vector clocks, vtags, dates, partitions and boundaries. */
 export function masked(text: string): string {
-  return (
-    text
-      // Vtags and dates are printed as lists of numbers over several lines.
-      .replace(/(X-Riak-VTag\\?">>),[0-9,\s]*\]/g, '$1,VTAG]')
-      .replace(/(<<\\?"X-Ri\w*(?:-V)?\\?"\.\.\.>>)(?:,\d+)+/g, '$1,VTAG')
-      .replace(/\{1795,\d+,\d+\}/g, 'DATE')
-      .replace(/<<\d+(?:,\d+)*(,\.\.\.)?>>,\s*\{(\d+),\d{11}\}/g, '<<ACTOR$1>>,{$2,TIME}')
-      // The number of slots printed before truncation depends on the length of the clocks.
-      .replace(/(?:\[\],)+\.\.\./g, '[],...')
-      .replace(/\d{40,}/g, 'PARTITION')
-      .replace(/boundary=\w+|^--\w{20,}/gm, 'BOUNDARY')
-  )
+  return text
+    // Vtags and dates are printed as lists of numbers over several lines.
+    .replace(/(X-Riak-VTag\\?">>),[0-9,\s]*\]/g, '$1,VTAG]')
+    .replace(/(<<\\?"X-Ri\w*(?:-V)?\\?"\.\.\.>>)(?:,\d+)+/g, '$1,VTAG')
+    .replace(/\{1795,\d+,\d+\}/g, 'DATE')
+    .replace(/<<\d+(?:,\d+)*(,\.\.\.)?>>,\s*\{(\d+),\d{11}\}/g, '<<ACTOR$1>>,{$2,TIME}')
+    // The number of slots printed before truncation depends on the length of the clocks.
+    .replace(/(?:\[\],)+\.\.\./g, '[],...')
+    .replace(/\d{40,}/g, 'PARTITION')
+    .replace(/boundary=\w+|^--\w{20,}/gm, 'BOUNDARY')
 }

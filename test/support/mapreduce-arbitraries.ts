@@ -1,6 +1,6 @@
 /** Generates valid and corrupt stored objects for MapReduce property tests. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   editText,
   moderate,

@@ -34,7 +34,7 @@ export function wrapPbSocket(socket: Socket): PbSocket {
   const frames: Frame[] = []
   let isClosed = false
   let wake = (): void => undefined
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     decoder.push(chunk)
     for (let event = decoder.next(); event.kind === 'frame'; event = decoder.next()) {
       frames.push({ code: event.code, body: Buffer.from(event.body) })

@@ -1,5 +1,5 @@
 /** Fixes the fast-check seed, except under `npm run test:all`. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 if (process.env['TEST_ALL'] === undefined) fc.configureGlobal({ seed: 1 })

@@ -195,7 +195,7 @@ function relayTo(port: number): Forward {
       answered: () => undefined,
     }
     socket.on('error', () => undefined)
-    socket.on('data', (bytes) => upstream.answered(bytes))
+    socket.on('data', (bytes: Buffer) => upstream.answered(bytes))
     client.on('close', () => socket.destroy())
     upstreams.set(client, upstream)
     return upstream

@@ -77,7 +77,7 @@ export async function openStubRiak(port = 0): Promise<StubRiak> {
     socket.on('error', () => undefined)
     onConnect?.(socket)
     const decoder = new FrameDecoder(frameBytesMax)
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       decoder.push(chunk)
       for (;;) {
         const event = decoder.next()

@@ -122,7 +122,7 @@ test('the runbook sets USE_NODETOOL before running riak admin cluster plan', () 
   expect(before).toMatch(/^ *export USE_NODETOOL=true$/m)
 })
 
-test('the first Node.js version in the README is 24 or later', () => {
+test('the README names the Node.js version that the package requires', () => {
   const [first] = findAll(read('README.md'), /\bNode(?:\.js)? (\d+)/g)
-  expect(Number(first)).toBeGreaterThanOrEqual(24)
+  expect(JSON.parse(read('package.json'))).toMatchObject({ engines: { node: `>=${first}` } })
 })

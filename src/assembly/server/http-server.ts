@@ -110,10 +110,7 @@ export async function startPageServer(
   bounds: PageServerBounds = defaultHttpLimits,
 ): Promise<PageServer> {
   let app: FetchHandler | undefined
-  let release: (app: FetchHandler) => void = () => undefined
-  const appReady = new Promise<FetchHandler>((resolve) => {
-    release = resolve
-  })
+  const { promise: appReady, resolve: release } = Promise.withResolvers<FetchHandler>()
   const attach = (handler: FetchHandler): void => release((app ??= handler))
   const scheduleUncached = createRequestScheduler(uncachedPerTurn)
   const uncachedTurn = (): Promise<void> => new Promise(scheduleUncached)

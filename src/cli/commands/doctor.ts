@@ -3,12 +3,7 @@
 import { pluralise } from '../../common/encoding/text.ts'
 import { errorMessage, StoreError } from '../../common/errors.ts'
 import type { KeyVerification } from '../../web/spam/spam-check.ts'
-import {
-  assessAkismetKey,
-  inspectDataFolder,
-  assessConfiguration,
-  assessRuntime,
-} from './checks/configuration.ts'
+import { assessAkismetKey, inspectDataFolder, assessConfiguration } from './checks/configuration.ts'
 import { checkSearch } from './checks/search.ts'
 import { quietLog } from './checks/probe-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
@@ -45,7 +40,7 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
     findings.push(finding)
     if (!options.json) terminal.print(formatFinding(finding))
   }
-  report({ check: 'runtime', ...assessRuntime(process.versions.node) })
+  report({ check: 'runtime', ...ok(`Node.js ${process.versions.node}`) })
   const folder = await inspectDataFolder(environment.dataFolder)
   const configuration = assessConfiguration(environment, folder, machine.clock.nowMs())
   withCheckName('configuration', configuration).forEach(report)

@@ -5,25 +5,10 @@ import { Worker } from 'node:worker_threads'
 import { errorMessage } from '../errors.ts'
 import type { Thread, Threads } from '../ports.ts'
 
-/**
- * TypeScript sources need a loader unless Node.js strips types. Workers do not inherit it, so each registers its own.
- */
+/** A worker inherits `--input-type`, with which Node.js rejects a file as the entry point. */
 function resolveEntryPoint(file: URL): URL {
-  const { typescript } = process.features as { typescript?: unknown }
-  const stripsTypes = typescript !== undefined && typescript !== false
-  if (!file.pathname.endsWith('.ts') || stripsTypes) {
-    // A worker inherits `--input-type`, with which Node.js rejects a file as the entry point.
-    const hasInputType = process.execArgv.some((flag) => flag.startsWith('--input-type'))
-    return hasInputType ? toDataUrl(`await import(${JSON.stringify(file.href)})`) : file
-  }
-  const loader = import.meta.resolve('tsx/esm/api')
-  const source = `import { register } from ${JSON.stringify(loader)}
-    register()
-    await import(${JSON.stringify(file.href)})`
-  return toDataUrl(source)
-}
-
-function toDataUrl(source: string): URL {
+  if (!process.execArgv.some((flag) => flag.startsWith('--input-type'))) return file
+  const source = `await import(${JSON.stringify(file.href)})`
   return new URL(`data:text/javascript,${encodeURIComponent(source)}`)
 }
 

@@ -63,10 +63,7 @@ export class KeyedQueue {
   /** Runs `task` after all earlier tasks of this key have ended, successfully or not. */
   async run<T>(key: string, task: () => Promise<T>): Promise<T> {
     const before = this.#tails.get(key)
-    let release = (): void => undefined
-    const tail = new Promise<void>((resolve) => {
-      release = resolve
-    })
+    const { promise: tail, resolve: release }: PromiseWithResolvers<void> = Promise.withResolvers()
     this.#tails.set(key, tail)
     if (before !== undefined) await before
     try {

@@ -86,7 +86,7 @@ export function decodeUri(text: string): string {
 }
 
 export function parseUrl(text: string, base?: string | URL): URL | undefined {
-  // Avoid `URL.canParse`: after a few thousand calls, Node.js 20 returns false for input with characters such as ü.
+  // Browsers run this too, and Safari has `URL.parse` only from version 18.
   try {
     return new URL(text, base)
   } catch {

@@ -32,10 +32,8 @@ export function listenForShutdown(
   { printStderr }: Pick<Terminal, 'printStderr'>,
   { canForce }: { readonly canForce: boolean } = { canForce: true },
 ): Shutdown {
-  let resolveRequested = (): void => undefined
-  const requested = new Promise<void>((resolve) => {
-    resolveRequested = resolve
-  })
+  const { promise: requested, resolve: resolveRequested }: PromiseWithResolvers<void> =
+    Promise.withResolvers()
   let isRequested = false
   let requestedAtMs = 0
   const onSignal = (signal: NodeJS.Signals): void => {

@@ -5,7 +5,6 @@
  * `footnotes.test.ts` compares the result with the renderer's.
  */
 
-import { groupBy } from '../../common/collections/group-by.ts'
 import { applyEdits } from './fences.ts'
 import { separator } from './hidden-html.ts'
 import { findNoteStarts, htmlTagSource, splitMarkdownBlocks } from './markdown-blocks.ts'
@@ -87,7 +86,7 @@ export function findFootnotes(text: string): readonly Footnote[] {
   const definitions = text.includes('[^') ? findDefinitions(text) : []
   if (definitions.length === 0) return []
   let next = 0
-  const references = groupBy([...findReferences(text)], ({ at }) => {
+  const references = Map.groupBy([...findReferences(text)], ({ at }) => {
     while ((definitions[next]?.end ?? Infinity) <= at) next++
     return (definitions[next]?.start ?? Infinity) <= at ? definitions[next] : undefined
   })

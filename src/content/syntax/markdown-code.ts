@@ -1,7 +1,6 @@
 /** Finds code in Markdown, in linear time: for formulas, search, backlinks, the editor and the importers. */
 
 import { firstNotBelow } from '../../common/collections/binary-search.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import {
   htmlTagSource,
   splitMarkdownBlocks,
@@ -71,8 +70,11 @@ const inlineToken = new RegExp(`\`+|\\\\.|${htmlTagSource}|<!--|<https?:[^\\s<>]
 
 /** A run of backticks opens a span, and the next run of the same length closes it. */
 function findCodeSpans(paragraph: string, offset: number): readonly Code[] {
-  /** The remaining runs of each length, in reverse order. */
-  const runs = groupBy([...paragraph.matchAll(/`+/g)].reverse(), ([run]) => run)
+  /** The remaining runs of each length, in reverse order. The editor also runs in browsers without `Map.groupBy`. */
+  const runs = new Map<string, RegExpExecArray[]>()
+  for (const run of [...paragraph.matchAll(/`+/g)].reverse()) {
+    if (runs.get(run[0])?.push(run) === undefined) runs.set(run[0], [run])
+  }
   const spans: Code[] = []
   const lastCommentEnd = paragraph.lastIndexOf('-->')
   for (let token = inlineToken.exec(paragraph); token; token = inlineToken.exec(paragraph)) {

@@ -4,7 +4,6 @@
  * Source: basho/riak_core src/riak_core_console.erl, basho/riak_kv src/riak_kv_console.erl.
  */
 
-import { groupBy } from '../../common/collections/group-by.ts'
 import { printAtom } from '../terms/print-term.ts'
 import type { ClaimantError, StagedChange } from '../ring/staged-changes.ts'
 import { ClaimantUnreachableError } from '../ring/membership.ts'
@@ -284,7 +283,7 @@ function getOwnerLocations(ring: RingState): readonly string[] {
 /** Counts moves per pair of nodes, sorted by receiver descending, which usually matches Riak's order. */
 function tally(title: string, verb: string, moves: readonly Move[]): readonly string[] {
   if (moves.length === 0) return []
-  const lines = [...groupBy(moves, (move) => move.join(' ')).values()]
+  const lines = [...Map.groupBy(moves, (move) => move.join(' ')).values()]
     .map((group) => ({ move: group[0] ?? ['', ''], count: group.length }))
     .toSorted(({ move: a }, { move: b }) => compareText(b[1], a[1]) || compareText(a[0], b[0]))
     .map(

@@ -19,7 +19,6 @@ import type { RingSurvey } from '../ring/membership.ts'
 import { failed, ok, type ConsoleResult } from './result.ts'
 import { byStatus, memberTable, rule, share, titled } from './table.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { sortedEntries } from '../../common/encoding/text.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
@@ -78,7 +77,7 @@ function unreachable(down: readonly string[]): readonly string[] {
 }
 
 function handoffLines(ring: RingState, down: readonly string[]): string[] {
-  const pairs = groupBy(ring.transfers, ({ from, to }) => JSON.stringify([from, to]))
+  const pairs = Map.groupBy(ring.transfers, ({ from, to }) => JSON.stringify([from, to]))
   const sorted = sortedEntries(pairs).map(([, pair]) => pair)
   return sorted.flatMap((transfers) => {
     const { from = '', to = '' } = transfers[0] ?? {}

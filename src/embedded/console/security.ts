@@ -21,7 +21,6 @@ import { securityCommands, getSecurityUsage } from './usage.ts'
 import { compareText, unique } from '../../common/encoding/text.ts'
 import { effectiveGrants, type Grant } from '../security/permissions.ts'
 import { table, wrapNames, type Column } from './table.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 
 type Options = Role['options']
 
@@ -263,7 +262,7 @@ function printSources(sources: readonly Source[]): readonly string[] {
     method,
     printOptions(options),
   ]
-  const rows = groupBy(sources, (source) =>
+  const rows = Map.groupBy(sources, (source) =>
     JSON.stringify([source.user === 'all', sourceCells(source)]),
   )
   const cells = [...rows.values()].map((group) => [
@@ -306,7 +305,7 @@ function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
 }
 
 function mergeGrants(grants: readonly Grant[]): readonly Grant[] {
-  const scopes = groupBy(grants, ({ on }) => JSON.stringify([on?.type, on?.bucket]))
+  const scopes = Map.groupBy(grants, ({ on }) => JSON.stringify([on?.type, on?.bucket]))
   return [...scopes.values()].map((group) => {
     return {
       role: '',

@@ -16,7 +16,6 @@
  */
 
 import { assert } from '../../common/errors.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { compareText } from '../../common/encoding/text.ts'
 
 const targetN = 4
@@ -119,7 +118,7 @@ function interleaveByLocation(
   members: readonly string[],
   places: MemberLocations = new Map(),
 ): string[] {
-  const groups = groupBy(members, (member) => places.get(member) ?? `of ${member}`)
+  const groups = Map.groupBy(members, (member) => places.get(member) ?? `of ${member}`)
   const largestFirst = [...groups.values()].toSorted((a, b) => b.length - a.length)
   return members.flatMap((_, turn) => largestFirst.flatMap((group) => group[turn] ?? []))
 }

@@ -9,7 +9,6 @@
  */
 
 import { z } from 'zod'
-import { groupBy } from '../../common/collections/group-by.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
 import { decodeObject, encodeObject } from '../objects/object-codec.ts'
 import { RiakError } from '../objects/requests.ts'
@@ -135,7 +134,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
 
   get<V extends VnodeRef>(to: readonly V[], at: Bkey, on: OnGetReply<V>): void {
     const { self } = this.#peers
-    const byNode = groupBy(to, ({ node }) => node)
+    const byNode = Map.groupBy(to, ({ node }) => node)
     // Send the remote requests first, so that they overlap with the local read.
     for (const [node, vnodes] of byNode) {
       if (node === self) continue
@@ -151,7 +150,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
 
   async getMany(reads: readonly VnodeRead[]): Promise<readonly GetReply[]> {
     const found = new Map<VnodeRead, GetReply | undefined>()
-    const requests = [...groupBy(reads, ({ vnode }) => vnode.node)].map(
+    const requests = [...Map.groupBy(reads, ({ vnode }) => vnode.node)].map(
       async ([node, nodeReads]) => {
         const replies = await this.#readAt(node, nodeReads)
         for (const [n, read] of nodeReads.entries()) found.set(read, replies[n])

@@ -90,7 +90,6 @@ export class MalformedMessageError extends Error {
   }
 }
 
-// Never `BigInt.asUintN`: V8 11 (Node.js 20) may end the process while it optimises a loop over its result.
 const span64 = 2n ** 64n
 
 /** Reads 64-bit integers as bigint, so that no counter is rounded. */
@@ -121,7 +120,7 @@ class BigintWriter extends protobuf.BufferWriter {
   /** Larger values are truncated to 64 bits, which is also all that a decoder keeps of Riak's big integers. */
   varint64(value: bigint): this {
     const bytes: number[] = []
-    let rest = ((value % span64) + span64) % span64
+    let rest = BigInt.asUintN(64, value)
     for (; rest > 0x7fn; rest /= 128n) bytes.push(Number(rest % 128n) | 0x80)
     this.raw(Uint8Array.of(...bytes, Number(rest)))
     return this

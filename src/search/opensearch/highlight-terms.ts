@@ -1,7 +1,7 @@
 /** Finds the words of a post that match a query. OpenSearch cannot say, because it stores no text. Pure. */
 
 import { fold } from '../../common/encoding/text.ts'
-import { escapeRegExp, type HighlightTerms } from '../query/passages.ts'
+import type { HighlightTerms } from '../query/passages.ts'
 import type { QueryTerm } from '../query/query-term.ts'
 import type { SpacingVariant } from '../query/spacing.ts'
 import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
@@ -21,7 +21,7 @@ function listPrefixes({ term, spelling = term, stems }: InexactTerm): readonly s
 /** The distinct words that begin with a prefix. A substring search finds them many times faster than tokenising. */
 function findCandidates(text: string, prefixes: readonly string[]): readonly Token[] {
   if (prefixes.length === 0) return []
-  const starts = [...new Set(prefixes)].map(escapeRegExp).join('|')
+  const starts = [...new Set(prefixes)].map((text) => RegExp.escape(text)).join('|')
   const found = text
     .toLowerCase()
     .match(new RegExp(`(?:${starts})(?:[\\p{L}\\p{M}\\p{N}]|(?<=\\d)\\.(?=\\d)){0,40}`, 'gu'))

@@ -11,7 +11,6 @@ import { limits } from '../../common/limits.ts'
 import { fold } from '../../common/encoding/text.ts'
 import { prepareMarkdown, removeFormatting, softBreaks } from '../text/readable-text.ts'
 import { isDense, toHiragana, tokens, type Token } from '../text/tokens.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 
 /** The query terms to find and highlight. */
 export interface HighlightTerms {
@@ -137,12 +136,17 @@ export class PreparedQuery {
     this.phrases = phrases
     this.#sequences = sequences
     const sources = new Map<number, string>()
-    for (const [queryWord, matches] of groupBy(words, ([, number]) => number)) {
+    for (const [queryWord, matches] of Map.groupBy(words, ([, number]) => number)) {
       const letters = matches.map(([word]) => removePunctuation(word))
-      sources.set(queryWord, minimalPrefixes(letters).map(escapeRegExp).join('|'))
+      sources.set(
+        queryWord,
+        minimalPrefixes(letters)
+          .map((text) => RegExp.escape(text))
+          .join('|'),
+      )
     }
     for (const [sequence, queryWord] of sequences) {
-      const source = sequence.map(escapeRegExp).join(betweenWords)
+      const source = sequence.map((text) => RegExp.escape(text)).join(betweenWords)
       sources.set(queryWord, [sources.get(queryWord) ?? [], source].flat().join('|'))
     }
     this.queryWords = sources.size
@@ -234,8 +238,4 @@ function minimalPrefixes(words: readonly string[]): readonly string[] {
     if (last === undefined || !word.startsWith(last)) prefixes.push(word)
   }
   return prefixes
-}
-
-export function escapeRegExp(word: string): string {
-  return word.replace(/[$()*+.?[\\\]^{|}/]/g, '\\$&')
 }

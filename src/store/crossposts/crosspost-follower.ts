@@ -15,7 +15,6 @@ import {
   parseCrosspostTerm,
   type IndexedCrosspost,
 } from '../../../buckets/posts/crossposts.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { ignoreUnsettled } from '../../common/errors.ts'
 import { unique } from '../../common/encoding/text.ts'
 import { mapPaced, pacedPages, unpaced, type Pace } from '../../common/jobs/background-pace.ts'
@@ -100,8 +99,8 @@ export function followOriginals(options: CrosspostFollowerOptions, sites: Origin
     await local.catchUp({ pace, recheck })
     const entries = await readIndex()
     entriesByPost = new Map([
-      ...groupBy(entries, ({ id }) => `${here}/${id}`),
-      ...groupBy(entries, ({ site, post }) => `${site}/${post}`),
+      ...Map.groupBy(entries, ({ id }) => `${here}/${id}`),
+      ...Map.groupBy(entries, ({ site, post }) => `${site}/${post}`),
     ])
     const listed = new Set(sites.sites().map(({ name }) => name))
     const isOutdated = ({ site, state }: Entry): boolean =>

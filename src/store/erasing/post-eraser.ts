@@ -32,7 +32,6 @@ import { aliasKey, heldThreadName, publicThreadName } from '../../../mapreduce/r
 import { toBatches, mapConcurrent, retryWhileBusy } from '../../common/concurrency/async.ts'
 import { unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { ignoreUnsettled } from '../../common/errors.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { limits } from '../../common/limits.ts'
 import { pageIndex, pageKeys } from '../../riak/index-pages.ts'
 import type { ErasureCounts } from '../blog/erasure-operations.ts'
@@ -221,7 +220,7 @@ async function removeFromThreads(
 ): Promise<number> {
   let written = 0
   core.threads.writer.clearCache()
-  for (const [postId, postKeys] of groupBy(keys, postOfKey)) {
+  for (const [postId, postKeys] of Map.groupBy(keys, postOfKey)) {
     const ids = new Set(postKeys.map(idOfKey))
     for (const name of [publicThreadName(postId), heldThreadName(postId)]) {
       const stripped = await retryWhileBusy(core.clock, () =>
@@ -304,7 +303,7 @@ export async function purgeErasedData(
   for (const keys of toBatches([...comments], limits.sweepPageKeys)) {
     written += await pace(() => tombstoneComments(options, keys))
   }
-  for (const [postId, keys] of groupBy([...comments], postOfKey)) {
+  for (const [postId, keys] of Map.groupBy([...comments], postOfKey)) {
     const stripped = await pace(() => removeFromThreads(options, keys))
     if (stripped > 0) options.events.emit({ kind: 'erased', postId })
     written += stripped

@@ -24,7 +24,6 @@ import {
   type Relation,
 } from '../../../buckets/posts/fields/relations.ts'
 import { deriveMemberships } from '../../../mapreduce/rows.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 
 /** Maximum number of parts listed on a series page. */
 const seriesPartsMax = 100
@@ -190,7 +189,7 @@ export function relationsByListing(
   const known = new Set(recorded.map(({ index }) => index))
   const isInternal = (host: string, slug: string): boolean =>
     host === ownHost || known.has(listingOfTarget(`post:${slug}`))
-  return groupBy(collectRelations(fields, isInternal), ({ to }) => listingOfTarget(to))
+  return Map.groupBy(collectRelations(fields, isInternal), ({ to }) => listingOfTarget(to))
 }
 
 /** Selects the listings that hold the post only if its body links to their target. */

@@ -14,7 +14,6 @@ import { monthCatalog, tagCatalog } from '../listings/listings.ts'
 import { claimOfRow, type Slugs } from '../posts/slugs.ts'
 import type { Expectations, ExpectedEntry, IndexRun, SourceReader } from './expectations.ts'
 import { slugJob } from './row-jobs.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
 import type { Lists } from '../listings/lists.ts'
@@ -161,7 +160,7 @@ export async function inspectClaims(
   let unread: readonly string[] = [...claims.keys()]
   if (mode === 'rows') {
     const result = await pace(() => rowJobs.page(slugJob, unread))
-    const byKey = groupBy(result.rows.map(claimOfRow), ({ key }) => key)
+    const byKey = Map.groupBy(result.rows.map(claimOfRow), ({ key }) => key)
     const isUnread = new Set(result.unread)
     for (const key of claims.keys()) {
       if (!isUnread.has(key)) compare(key, byKey.get(key)?.map(({ claim }) => claim) ?? [])

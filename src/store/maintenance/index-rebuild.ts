@@ -11,7 +11,6 @@ import { compareFreshness, entryKey, newestByKey } from '../../../buckets/listin
 import { toBatches, mapConcurrent } from '../../common/concurrency/async.ts'
 import { mapPaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { StoreError, ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { limits } from '../../common/limits.ts'
 import { compareText } from '../../common/encoding/text.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
@@ -147,7 +146,7 @@ async function raiseOutranked(
   const { kind, name } = inspection
   const { writer } = options[kind]
   const stored = await readSlice(options, inspection).catch(ignoreStoreError)
-  const byId = groupBy([...newestByKey(stored?.entries ?? []).values()], ({ id }) => id)
+  const byId = Map.groupBy([...newestByKey(stored?.entries ?? []).values()], ({ id }) => id)
   const outranked = [...byId.values()].flatMap((entries) => {
     const newest = entries.reduce((a, b) => (compareFreshness(a, b) < 0 ? b : a))
     return entries

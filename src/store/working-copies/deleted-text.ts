@@ -8,7 +8,6 @@ import { z } from 'zod'
 
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { getStepDeletions, getSteps } from '../../common/collaboration/document.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { listWinningSteps } from './base.ts'
 
 /** Successive characters, with the Yjs id of the first one and whether a step had inserted them. */
@@ -89,7 +88,7 @@ export function markReverted(doc: Y.Doc): void {
 function indexById(all: Runs): Map<number, Map<number, string>> {
   const toEntries = ([, clock, text]: Runs[number]) =>
     text.split('').map((char, at) => [clock + at, char] as const)
-  const groups = [...groupBy(all, ([client]) => client)]
+  const groups = [...Map.groupBy(all, ([client]) => client)]
   return new Map(groups.map(([client, runs]) => [client, new Map(runs.flatMap(toEntries))]))
 }
 
@@ -151,7 +150,7 @@ export function planRevert(
   const isRemoved = new Uint8Array(reverted.length)
   for (const [from, to] of wordPatches(reverted, saved)) isRemoved.fill(1, from, to)
   const kept = restored.filter(({ offset }) => offset === undefined || isRemoved[offset] === 0)
-  const patches = [...groupBy(kept, (each) => each.index)].map(([at, run]): Patch => [
+  const patches = [...Map.groupBy(kept, (each) => each.index)].map(([at, run]): Patch => [
     at,
     at,
     run.map(({ char }) => char).join(''),

@@ -7,7 +7,6 @@
 
 import { normaliseText } from '../../../buckets/posts/fields/post-fields.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { listNonBlankTokens } from './merge-base.ts'
 
 interface BodyChange {
@@ -17,7 +16,7 @@ interface BodyChange {
 
 /** The words that occur more often in `text` than in `other`. Unlike a diff, this ignores moves. */
 function findSurplus(text: string, other: string): ReadonlySet<string> {
-  const remaining = groupBy(listNonBlankTokens(other), (word) => word)
+  const remaining = Map.groupBy(listNonBlankTokens(other), (word) => word)
   return new Set(
     listNonBlankTokens(text).filter((word) => remaining.get(word)?.pop() === undefined),
   )

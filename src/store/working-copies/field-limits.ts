@@ -3,7 +3,6 @@
 import { optionalCharLimits } from '../../../buckets/posts/fields/optional-fields.ts'
 import { InvalidInputError } from '../../common/errors.ts'
 import { reason, type Reason } from '../../common/validation/faults.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { limits } from '../../common/limits.ts'
 import { parseTagList } from '../../common/blog/tag-list.ts'
 import { trimmedParts } from '../../common/encoding/text.ts'
@@ -59,7 +58,7 @@ function reject(field: string, message: string): never {
  * @throws InvalidInputError
  */
 export function requireFieldsFit(added: readonly FieldEntry[], current: readonly string[]): void {
-  const groups = groupBy(added, ([name]) => name)
+  const groups = Map.groupBy(added, ([name]) => name)
   if (new Set([...current, ...groups.keys()]).size > Math.max(fieldsMax, current.length))
     reject('fields', `more than ${fieldsMax} were changed, so nothing was autosaved; clear some`)
   for (const [name, entries] of groups) {

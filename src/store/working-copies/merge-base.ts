@@ -17,7 +17,6 @@ import { simpleDiffString } from 'lib0/diff'
 import { diffTokens, splitLines, splitWords, stepsMax } from '../../../buckets/text/hunks.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { isBlank } from '../../../buckets/text/tokens.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 
 export interface AttributedText {
   readonly text: string
@@ -50,7 +49,7 @@ function listChangedLines(from: string, to: string): readonly ChangedLines[] {
   const before = lines.map(([line]) => line)
   const after = to.match(/[^\n]+/g) ?? []
   return (diffTokens(before, after, { steps: stepsMax }) ?? []).map(({ base, side }) => {
-    const old = groupBy(before.slice(...base).flatMap(listNonBlankTokens), (word) => word)
+    const old = Map.groupBy(before.slice(...base).flatMap(listNonBlankTokens), (word) => word)
     const words = after.slice(...side).flatMap(listNonBlankTokens)
     return {
       start: (lines[base[0] - 2]?.index ?? 0) + (before[base[0] - 2]?.length ?? 0),
@@ -118,7 +117,7 @@ export function findMergeBase(
     shift += inserted.length - (end - start)
     for (const line of nearby.length === 0 ? [] : splitLines(inserted)) {
       const words = listSavedWords(line, offset, copy)
-      const runs = [...groupBy(words, ({ source }) => source).values()]
+      const runs = [...Map.groupBy(words, ({ source }) => source).values()]
       const returning = new Set(
         runs.flatMap((run) => nearby.flatMap((change) => findReturning(run, change))),
       )

@@ -7,7 +7,6 @@ import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { defaultFields, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergePostFields, type Side } from '../../../buckets/posts/merge-fields.ts'
 import { statedRetractions, tagRetractions } from '../../../buckets/posts/retractions.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { trimmedParts } from '../../common/encoding/text.ts'
 import { zoneName } from '../../common/time/time-zone.ts'
 import {
@@ -43,7 +42,7 @@ export interface FieldMerge {
  * @returns the fields that were changed concurrently.
  */
 export function mergeEntries(entries: readonly FieldEntry[], from: Base, to: Base): FieldMerge[] {
-  const groups = new Map(groupBy(entries, ([name]) => name))
+  const groups = Map.groupBy(entries, ([name]) => name)
   const dateZone = groups.get('zone')?.at(-1)?.[1] ?? 'UTC'
   groups.delete('zone')
   const forms = new Map<string, readonly [FieldValues, FieldValues]>()

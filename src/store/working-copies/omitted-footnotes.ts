@@ -2,7 +2,6 @@
 
 import { normaliseText, type PostFields } from '../../../buckets/posts/fields/post-fields.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { applyEdits } from '../../content/syntax/fences.ts'
 import {
   findFootnotes,
@@ -14,7 +13,7 @@ import { findMergeBase, type AttributedText } from './merge-base.ts'
 import { mergeTexts, type MergedTexts, type Source } from './overlaps/merge-texts.ts'
 
 function findUnsaved(footnotes: readonly Footnote[], saved: string): readonly Footnote[] {
-  const savedLabels = groupBy(findFootnotes(saved), ({ label }) => label)
+  const savedLabels = Map.groupBy(findFootnotes(saved), ({ label }) => label)
   return footnotes.filter(({ label }) => savedLabels.get(normaliseText(label))?.pop() === undefined)
 }
 

@@ -4,7 +4,6 @@ import type * as Y from 'yjs'
 
 import { removeFieldEntries, writeFieldEntries } from '../../common/collaboration/document.ts'
 import type { FieldValues } from '../../common/collaboration/protocol.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { formatBase, type Base } from './base.ts'
 import type { FieldMerge } from './merge-entries.ts'
 
@@ -17,7 +16,7 @@ export function writeMergedFields(doc: Y.Doc, base: Base, merges: readonly Field
       value !== (winners.get(name)?.value ?? value) && winners.get(name)?.needsEntry === false,
   )
   const missing = merges.filter(({ needsEntry }) => needsEntry)
-  for (const [zone, group] of groupBy(missing, (merge) => merge.zone))
+  for (const [zone, group] of Map.groupBy(missing, (merge) => merge.zone))
     writeFieldEntries(
       doc,
       formatBase(base, zone),

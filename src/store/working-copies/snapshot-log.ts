@@ -13,7 +13,6 @@ import {
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
-import { groupBy } from '../../common/collections/group-by.ts'
 import { findFootnotes } from '../../content/syntax/footnotes.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
@@ -148,7 +147,7 @@ export class SnapshotLog {
 
   /** Applies the limit and stores the new snapshots. Call before storing `entries`. */
   async prepare(): Promise<void> {
-    const excess = [...groupBy(this.newestFirst(), ({ reason }) => reason).values()].flatMap(
+    const excess = [...Map.groupBy(this.newestFirst(), ({ reason }) => reason).values()].flatMap(
       (all) => [
         ...all.filter(isOpenOffer).slice(openOffersPerReasonMax),
         ...all.filter((entry) => !isOpenOffer(entry)).slice(snapshotsPerReasonMax),

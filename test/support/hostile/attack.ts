@@ -1,7 +1,7 @@
 /** Fuzzing clients that send generated input over successive local connections. */
 
 import { connect } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** The bytes received, and whether the server closed the connection. */
 export interface SendResult {
@@ -38,7 +38,7 @@ export function sendTo(
       if (isAll) socket.end(bytes)
       else socket.write(bytes)
     })
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       if (length < responseBytesMax) chunks.push(chunk)
       length += chunk.length
       clearTimeout(timer)
@@ -74,7 +74,10 @@ export async function attack(
   let sent = 0
   const runClient = async (client: number): Promise<void> => {
     for (let round = 0; !isStopped(); round++) {
-      const samples = fc.sample(what, { seed: seed + client * 1_000_003 + round, numRuns: 20 })
+      const samples = await fc.sample(what, {
+        seed: seed + client * 1_000_003 + round,
+        numRuns: 20,
+      })
       for (const bytes of samples) {
         if (isStopped()) return
         // Only one connection in eight stays open, since the server may wait for the rest of an incomplete request.

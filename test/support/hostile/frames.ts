@@ -3,7 +3,7 @@
  * use the `fuzz` buckets.
  */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fieldTable, type FieldSpec } from '../../../src/riak/protocol/fields.ts'
 import { messageCodes, type MessageName, encodeFrame } from '../../../src/riak/protocol/messages.ts'
 import { anyJob } from './jobs.ts'

@@ -1,6 +1,6 @@
 /** Generates HTTP fuzz input: requests with extreme values, and mutated requests. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { anyJob } from './jobs.ts'
 import { mutated } from './frames.ts'
 

@@ -1,6 +1,6 @@
 /** Generates MapReduce fuzz input: jobs with extreme values, malformed jobs and invalid JSON. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const names = fc.constantFrom('fuzz', 'fuzz2', 'nosuch', '', 'ü', 'k1', 'k2', 'big')
 const scalar: fc.Arbitrary<unknown> = fc.oneof(

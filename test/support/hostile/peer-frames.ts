@@ -14,7 +14,7 @@ import { pbConnect } from '../pb-socket.ts'
 import type { SendResult } from './attack.ts'
 import { framed, mutated, noise, fixFrameLength } from './frames.ts'
 import { encodeObject } from '../../../src/embedded/objects/object-codec.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const codes = fc.constantFrom(...Object.values(linkCodes), 16, 32)
 

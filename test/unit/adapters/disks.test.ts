@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { OperationError } from '../../../src/common/errors.ts'
 import type { Disk, DiskChange, DiskRange } from '../../../src/common/ports.ts'
@@ -146,26 +146,21 @@ describe('memory disk', () => {
       value: fc.option(fc.string({ maxLength: 2 }), { nil: undefined }),
     })
     await fc.assert(
-      fc.asyncProperty(
-        fc.array(change, { maxLength: 60 }),
-        keys,
-        keys,
-        async (changes, from, to) => {
-          const disk = new MemoryDisk()
-          const model = new Map<string, string>()
-          for (const { key, value } of changes) {
-            await disk.write([value === undefined ? del(key) : put(key, value)])
-            if (value === undefined) model.delete(key)
-            else model.set(key, value)
-          }
-          const expected = [...model]
-            .filter(([key]) => key >= from && key < to)
-            .toSorted(([x], [y]) => (x < y ? -1 : 1))
-          expect(await all(disk, { gte: b(from), lt: b(to) })).toEqual(
-            expected.map(([key, value]) => `${key}=${show(b(value))}`),
-          )
-        },
-      ),
+      fc.property(fc.array(change, { maxLength: 60 }), keys, keys, async (changes, from, to) => {
+        const disk = new MemoryDisk()
+        const model = new Map<string, string>()
+        for (const { key, value } of changes) {
+          await disk.write([value === undefined ? del(key) : put(key, value)])
+          if (value === undefined) model.delete(key)
+          else model.set(key, value)
+        }
+        const expected = [...model]
+          .filter(([key]) => key >= from && key < to)
+          .toSorted(([x], [y]) => (x < y ? -1 : 1))
+        expect(await all(disk, { gte: b(from), lt: b(to) })).toEqual(
+          expected.map(([key, value]) => `${key}=${show(b(value))}`),
+        )
+      }),
     )
   })
 

@@ -35,11 +35,11 @@ describe('sharpImageScaler', () => {
 
   const defects: Record<string, (jpeg: Buffer) => Buffer> = {
     'invalid scan parameters': (jpeg) => {
-      const spectralEnd = jpeg.lastIndexOf('ffda', undefined, 'hex') + 12
+      const spectralEnd = jpeg.lastIndexOf('ffda', 'hex') + 12
       return jpeg.fill(0, spectralEnd, spectralEnd + 1)
     },
     'stray bytes between segments': (jpeg) => {
-      const frame = jpeg.lastIndexOf('ffc0', undefined, 'hex')
+      const frame = jpeg.lastIndexOf('ffc0', 'hex')
       return Buffer.concat([jpeg.subarray(0, frame), Buffer.from([1, 2, 3]), jpeg.subarray(frame)])
     },
     'a truncated end': (jpeg) => jpeg.subarray(0, -10),

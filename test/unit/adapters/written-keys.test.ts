@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { WrittenKeys } from '../../../src/common/adapters/level-disk.ts'
 
-test('WrittenKeys has no false negatives', () => {
-  fc.assert(
+test('WrittenKeys has no false negatives', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 80 })), (keys) => {
       const written = new WrittenKeys()
       for (const key of keys) written.add(key)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { median, percentile, summariseRound, summarise } from '../../bench/statistics.ts'
 
@@ -16,10 +16,10 @@ describe('benchmark statistics', () => {
     expect(() => median([])).toThrow(RangeError)
   })
 
-  test('percentile returns the smallest value that covers the given share of any input', () => {
+  test('percentile returns the smallest value that covers the given share of any input', async () => {
     const values = fc.array(fc.integer(), { minLength: 1, maxLength: 200 })
     const share = fc.double({ min: 0.01, max: 1, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(values, share, (all, of) => {
         const sorted = all.toSorted((a, b) => a - b)
         const found = percentile(sorted, of)

@@ -1,11 +1,11 @@
 import canonicalize from 'canonicalize'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { canonicalJson, storedBytes, storedBytesAtMost } from '../../../buckets/canonical-json.ts'
 
 describe('canonical JSON', () => {
-  test('equals what the canonicalize package writes (any JSON value)', () => {
-    fc.assert(
+  test('equals what the canonicalize package writes (any JSON value)', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         expect(canonicalJson(value)).toBe(canonicalize(value))
       }),
@@ -36,10 +36,10 @@ describe('canonical JSON', () => {
   )
 })
 
-test('storedBytesAtMost is never less than storedBytes', () => {
+test('storedBytesAtMost is never less than storedBytes', async () => {
   const characters = fc.constantFrom('\u0001', '"', '\u007f', 'ü', '\u2028', '漢', '😀')
   const texts = fc.string({ unit: characters })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.dictionary(texts, fc.array(texts))), (value) => {
       expect(storedBytesAtMost(value)).toBeGreaterThanOrEqual(storedBytes(value))
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 
@@ -61,8 +61,8 @@ function documentState(value: SharedDocumentValue): unknown {
 describe('shared document siblings', () => {
   const merge = mergeSharedDocuments
 
-  test('obey the merge laws and round-trip through the codec', () => {
-    fc.assert(
+  test('obey the merge laws and round-trip through the codec', async () => {
+    await fc.assert(
       fc.property(siblings, ([a, b, c]) => {
         const all = merge(merge(a, b), c)
         expect(merge(a, a)).toEqual(a)
@@ -111,11 +111,11 @@ describe('mergePresence', () => {
   mergeLaws(mergePresence, values)
 })
 
-test('wordPatches transforms one text into another without touching unchanged words', () => {
+test('wordPatches transforms one text into another without touching unchanged words', async () => {
   const texts = fc
     .array(fc.constantFrom('a', 'bc', ' ', '\n', '雪', '🙂', '🙃'))
     .map((all) => all.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (before, after) => {
       const patched = wordPatches(before, after).reduceRight(
         (text, [from, to, words]) => text.slice(0, from) + words + text.slice(to),

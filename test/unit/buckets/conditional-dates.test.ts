@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   sumDateCounts,
@@ -54,8 +54,8 @@ describe('conditionalDates', () => {
     expect(found.at(-1)?.[0]).toBe(all.at(-1)?.[0])
   })
 
-  test('is idempotent', () => {
-    fc.assert(
+  test('is idempotent', async () => {
+    await fc.assert(
       fc.property(fc.array(dateCounts, { maxLength: 300 }), contexts, (all, when) => {
         const once = conditionalDates(all, when)
         expect(conditionalDates(once, when)).toEqual(once)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { canonicalBytes } from '../../../buckets/canonical-json.ts'
@@ -33,12 +33,12 @@ describe('an erased post', () => {
   const erasures = fc.nat(9).map((clock) => erasedPost('p', 10_000 + clock))
   mergeLaws(mergePosts, fc.oneof(written, written, erasures))
 
-  test('wins over every value of its history, in any order of merging', () => {
+  test('wins over every value of its history, in any order of merging', async () => {
     const all = histories().chain(({ moments }) => {
       const values = [...moments, erasedPost('p', 77_000), erasedPost('p', 78_000)]
       return fc.shuffledSubarray(values, { minLength: values.length })
     })
-    fc.assert(
+    await fc.assert(
       fc.property(all, (values) => {
         const { id } = values.reduce(mergePosts)
         expect(values.reduce(mergePosts)).toEqual(erasedPost(id, 78_000))
@@ -100,8 +100,8 @@ describe('an erased comment', () => {
   const erasures = fc.nat(9).map((clock) => erasedComment(identity, clock))
   mergeLaws(mergeComments, fc.oneof(written, erasures))
 
-  test('wins over any edit and decision, whatever their clocks', () => {
-    fc.assert(
+  test('wins over any edit and decision, whatever their clocks', async () => {
+    await fc.assert(
       fc.property(written, erasures, (value, erasure) => {
         expect(mergeComments(value, erasure)).toEqual(erasure)
       }),

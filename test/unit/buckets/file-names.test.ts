@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -32,7 +32,7 @@ describe('sanitiseFileName', () => {
     expect(sanitiseFileName(input, 'image/png')).toBe(expected)
   })
 
-  test('is idempotent and returns a short, safe name for any input', () => {
+  test('is idempotent and returns a short, safe name for any input', async () => {
     const fragments = [
       '.',
       '/',
@@ -51,7 +51,7 @@ describe('sanitiseFileName', () => {
       "'",
     ]
     const names = fc.array(fc.constantFrom(...fragments), { maxLength: 400, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(names, (parts) => {
         const input = parts.join('')
         const name = sanitiseFileName(input, 'image/jpeg')
@@ -81,8 +81,8 @@ describe('short media URLs', () => {
     expect(parseMediaId(`/media/${expected}`)).toBe('vvvvvvvvvvvv')
   })
 
-  test('are found in text like long URLs, with the same short hash', () => {
-    fc.assert(
+  test('are found in text like long URLs, with the same short hash', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[0-9a-f]{64}$/), fc.string(), (hash, stem) => {
         const name = sanitiseFileName(stem, 'image/png')
         const paths = [

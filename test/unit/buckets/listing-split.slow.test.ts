@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { storedBytes } from '../../../buckets/canonical-json.ts'
@@ -136,8 +136,8 @@ describe('interleaved listing writes and splits', () => {
     return world
   }
 
-  test('lose no acknowledged entry at any moment', () => {
-    fc.assert(
+  test('lose no acknowledged entry at any moment', async () => {
+    await fc.assert(
       fc.property(runs, (run) => {
         let steps = 0
         play(run, (world) => {
@@ -155,8 +155,8 @@ describe('interleaved listing writes and splits', () => {
     )
   })
 
-  test('leave the newest version of every entry visible without a repair pass', () => {
-    fc.assert(
+  test('leave the newest version of every entry visible without a repair pass', async () => {
+    await fc.assert(
       fc.property(runs, (run) => {
         const world = play(run, () => undefined)
         const shown = new Map(walk(world).map((entry) => [entryKey(entry), entry]))
@@ -191,8 +191,8 @@ describe('interleaved listing writes and splits', () => {
     expect(world.segment(home).entries).toContainEqual(createEntry(5, 5))
   })
 
-  test('keep the directory and all segments within the size limit', () => {
-    fc.assert(
+  test('keep the directory and all segments within the size limit', async () => {
+    await fc.assert(
       fc.property(runs, (run) => {
         const world = play(run, () => undefined)
         interleave(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -159,14 +159,14 @@ function walk(split: SplitListing, request: PageRequest): (number | null)[] {
 describe('listing pagination', () => {
   const numbers = (count: number): number[] => Array.from({ length: count }, (_, n) => n)
 
-  test('returns each live entry once, in order, with at most three reads per page', () => {
+  test('returns each live entry once, in order, with at most three reads per page', async () => {
     const requests = fc.record({
       count: fc.integer({ min: 0, max: 120 }),
       limit: fc.integer({ min: 1, max: 40 }),
       gap: fc.integer({ min: 2, max: 9 }),
       order: fc.constantFrom('ascending' as const, 'descending' as const),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(requests, ({ count, limit, gap, order }) => {
         const isAbsent = (n: number): boolean => n % gap === 0
         const expected = numbers(count).filter((n) => !isAbsent(n))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
@@ -70,8 +70,8 @@ const samples = fc
   .map((value) => merge(value, value))
 
 describe('struct', () => {
-  test('is commutative, associative and idempotent with every combinator', () => {
-    fc.assert(
+  test('is commutative, associative and idempotent with every combinator', async () => {
+    await fc.assert(
       fc.property(samples, samples, samples, (a, b, c) => {
         expect(canonicalJson(merge(a, b))).toBe(canonicalJson(merge(b, a)))
         expect(canonicalJson(merge(merge(a, b), c))).toBe(canonicalJson(merge(a, merge(b, c))))

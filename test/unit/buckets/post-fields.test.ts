@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { defaultFields, normaliseFields } from '../../../buckets/posts/fields/post-fields.ts'
@@ -106,7 +106,7 @@ describe('normaliseFields', () => {
     expect(normaliseFields({ type: '' }, recipe)).toEqual(defaultFields)
   })
 
-  test('is idempotent for any input', () => {
+  test('is idempotent for any input', async () => {
     const typed = fc.string({ unit: 'binary' })
     const inputs = fc.record({
       title: typed,
@@ -117,7 +117,7 @@ describe('normaliseFields', () => {
       tags: fc.array(typed, { maxLength: 3 }),
       aliases: fc.array(typed, { maxLength: 3 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(inputs, (input) => {
         const once = normaliseFields(input)
         expect(normaliseFields(once)).toEqual(once)

@@ -1,6 +1,6 @@
 /** Merge laws and concurrent-write examples for the buckets built from registers and claims. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { mergeAuthors, type AuthorValue } from '../../../buckets/authors/bucket.ts'
@@ -207,8 +207,8 @@ describe('slugs', () => {
     expect(owner(mergeSlugs(old, again))).toEqual({ postId: 'a', sinceMs: 9 })
   })
 
-  test('the owner does not depend on the order of claims', () => {
-    fc.assert(
+  test('the owner does not depend on the order of claims', async () => {
+    await fc.assert(
       fc.property(fc.array(claims, { maxLength: 5 }), (list) => {
         expect(owner(fromClaims(list.toReversed()))).toEqual(owner(fromClaims(list)))
       }),
@@ -328,8 +328,8 @@ describe('authors', () => {
   )
   mergeLaws(mergeAuthors, values)
 
-  test('the older of two accounts with one name wins, and the other is recorded', () => {
-    const [base] = fc.sample(values, 1) as [AuthorValue]
+  test('the older of two accounts with one name wins, and the other is recorded', async () => {
+    const [base] = (await fc.sample(values, { numRuns: 1 })) as [AuthorValue]
     const alone = without(base, 'rivals')
     const at = <T>(value: T, at: number): Register<T> => ({ value, clock: at, by: 'root' })
     const first = {
@@ -352,16 +352,16 @@ describe('authors', () => {
     }
   })
 
-  test('a new session generation wins over an absent one', () => {
-    const [base] = fc.sample(values, 1) as [AuthorValue]
+  test('a new session generation wins over an absent one', async () => {
+    const [base] = (await fc.sample(values, { numRuns: 1 })) as [AuthorValue]
     const before = without({ ...base, id: 'A' }, 'sessions')
     const ended = { ...before, sessions: { value: 'g2', clock: 3, by: 'ana' } }
     expect(mergeAuthors(before, ended).sessions?.value).toBe('g2')
     expect(mergeAuthors(ended, before).sessions?.value).toBe('g2')
   })
 
-  test('concurrent role and password changes both apply, and the lesser role wins a tie', () => {
-    const [base] = fc.sample(values, 1) as [AuthorValue]
+  test('concurrent role and password changes both apply, and the lesser role wins a tie', async () => {
+    const [base] = (await fc.sample(values, { numRuns: 1 })) as [AuthorValue]
     const at = <T>(value: T): Register<T> => ({ value, clock: 9, by: 'root' })
     const merged = mergeAuthors(
       { ...base, role: at('editor') },
@@ -489,8 +489,8 @@ describe('media', () => {
   )
   mergeLaws(mergeMedia, values)
 
-  test('a deletion wins over a later upload that has not seen it', () => {
-    const file = fc.sample(values, { seed: 1, numRuns: 1 })[0]!
+  test('a deletion wins over a later upload that has not seen it', async () => {
+    const file = (await fc.sample(values, { seed: 1, numRuns: 1 }))[0]!
     const write = (seen: MediaValue | undefined, value: boolean, clock: number): MediaValue => ({
       ...file,
       deleted: writeRetractable(seen?.deleted, { value, clock, by: 'ann' }, 'nonce'),
@@ -623,8 +623,8 @@ describe('quarantine', () => {
   })
   mergeLaws(mergeQuarantine, values)
 
-  test('arbitrary bytes round-trip, including newlines', () => {
-    fc.assert(
+  test('arbitrary bytes round-trip, including newlines', async () => {
+    await fc.assert(
       fc.property(values, fc.uint8Array({ maxLength: 40 }), (value, damaged) => {
         const whole = { ...value, bytes: damaged }
         expect(quarantineCodec.parse(quarantineCodec.encode(whole))).toEqual({

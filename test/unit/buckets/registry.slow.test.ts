@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs'
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'

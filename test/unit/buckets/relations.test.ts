@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { defaultFields } from '../../../buckets/posts/fields/post-fields.ts'
@@ -56,8 +56,8 @@ const relation: fc.Arbitrary<Relation> = fc.record(
 const relations = fc.array(relation, { maxLength: 5 }).map(relationSet)
 
 describe('stored relations', () => {
-  test('round-trip through the text syntax', () => {
-    fc.assert(
+  test('round-trip through the text syntax', async () => {
+    await fc.assert(
       fc.property(relations, (stored) => {
         expect(relationSet(stored)).toEqual(stored)
         expect(relationSet(stored.map((each) => parseRelation(formatRelation(each))))).toEqual(
@@ -91,8 +91,8 @@ describe('merging relations', () => {
     expect(mergeRelations([a, b], [a, changed], [a])).toEqual([a, changed])
   })
 
-  test('keeps the same relations in either order', () => {
-    fc.assert(
+  test('keeps the same relations in either order', async () => {
+    await fc.assert(
       fc.property(relations, relations, relations, (base, one, other) => {
         const keys = (merged: readonly Relation[]): unknown =>
           merged.map(({ type, to }) => [type, to])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 
@@ -33,7 +33,7 @@ const steps = (...kinds: readonly string[]) =>
   )
 
 describe('a retractable register', () => {
-  it('shows the strictest write that no other write has seen', () => {
+  it('shows the strictest write that no other write has seen', async () => {
     const property = fc.property(steps('write', 'merge'), (history) => {
       const start = { register: initial, known: new Set<number>(), replaced: new Set<number>() }
       const replicas: [typeof start, typeof start, typeof start] = [start, start, start]
@@ -56,10 +56,10 @@ describe('a retractable register', () => {
         expect(register.value).toBe(Math.max(0, ...heads.map((head) => head.value)))
       }
     })
-    fc.assert(property, { seed: 1, numRuns: 300 })
+    await fc.assert(property, { seed: 1, numRuns: 300 })
   })
 
-  it('obeys the merge laws and its schema when older servers write too', () => {
+  it('obeys the merge laws and its schema when older servers write too', async () => {
     const schema = retractableSchema(registerSchema(z.number()))
     const property = fc.property(steps('write', 'merge', 'blind', 'legacy'), (history) => {
       const replicas: [Level, Level, Level] = [initial, initial, initial]
@@ -75,7 +75,7 @@ describe('a retractable register', () => {
       expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)))
       expect(schema.parse(merge(a, b))).toEqual(merge(a, b))
     })
-    fc.assert(property, { seed: 1, numRuns: 1000 })
+    await fc.assert(property, { seed: 1, numRuns: 1000 })
   })
 
   it('stays small and keeps a retraction through 1,000 concurrent writes', () => {

@@ -1,6 +1,6 @@
 /** The merge laws for comments and accounts with causal histories. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { authors, type AuthorValue } from '../../../buckets/authors/bucket.ts'
@@ -21,11 +21,11 @@ import { writeRetractable } from '../../../buckets/retractable.ts'
 type Write<T> = (value: T, nowMs: number, nonce: string) => T
 
 /** Applies random writes and merges to three replicas, then checks the laws on the results. */
-function checkLaws<T>(
+async function checkLaws<T>(
   bucket: Bucket<T>,
   initial: fc.Arbitrary<T>,
   writes: readonly Write<T>[],
-): void {
+): Promise<void> {
   const merge = (a: T, b: T): T => bucket.merge(a, b)
   const replica = fc.constantFrom(0, 1, 2)
   const steps = fc.array(
@@ -52,10 +52,10 @@ function checkLaws<T>(
       })
     },
   )
-  fc.assert(property, { seed: 1, numRuns: 400 })
+  await fc.assert(property, { seed: 1, numRuns: 400 })
 }
 
-test('comments obey the merge laws after retries, edits and decisions', () => {
+test('comments obey the merge laws after retries, edits and decisions', async () => {
   const statuses = ['approved', 'pending', 'spam', 'deleted'] as const
   const submitted = fc
     .tuple(fc.nat(5), fc.constantFrom(...statuses))
@@ -80,10 +80,10 @@ test('comments obey the merge laws after retries, edits and decisions', () => {
           nonce,
         ),
   )
-  checkLaws(comments, submitted, [edit('a'), edit('b'), ...decisions])
+  await checkLaws(comments, submitted, [edit('a'), edit('b'), ...decisions])
 })
 
-test('accounts obey the merge laws after changes of role and credentials', () => {
+test('accounts obey the merge laws after changes of role and credentials', async () => {
   const empty = { value: '', clock: 1, by: 'mo' }
   const account: AuthorValue = {
     schema: 1,
@@ -96,7 +96,7 @@ test('accounts obey the merge laws after changes of role and credentials', () =>
     url: empty,
   }
   const roles: AuthorValue['role']['value'][] = ['admin', 'none']
-  checkLaws(authors, fc.constant(account), [
+  await checkLaws(authors, fc.constant(account), [
     (value, clock, id) => withGeneration(value, { value: id, clock, by: 'ana' }),
     (value, clock, id) => withEmail(value, { value: id, clock, by: 'ana' }, id),
     (value, clock, id) => withPassword(value, { value: id, clock, by: 'ana' }, id),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe } from 'vitest'
 
 import { webhookRegistry, type WebhookRegistry } from '../../../buckets/webhooks/bucket.ts'

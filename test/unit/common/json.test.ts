@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isSameData } from '../../../src/common/encoding/json.ts'
 
-test('isSameData compares JSON values structurally', () => {
-  fc.assert(
+test('isSameData compares JSON values structurally', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
       expect(isSameData(a, structuredClone(a))).toBe(true)
       if (isSameData(a, b)) expect(a).toEqual(b)

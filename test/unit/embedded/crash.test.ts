@@ -1,6 +1,6 @@
 /** A node that loses power at any of its writes (scenario 54). */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { descends, encodeVclock, type Vclock } from '../../../src/embedded/objects/vclock.ts'
 import { KeyReader, partitionRange } from '../../../src/embedded/objects/disk-keys.ts'
@@ -81,7 +81,7 @@ describe('crash recovery', () => {
   test('acknowledged writes survive a crash, and indexes match the objects', async () => {
     const step = fc.record({ key: fc.nat(2), blind: fc.boolean() })
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { minLength: 1, maxLength: 10 }),
         fc.integer({ min: 1, max: 12 }),
         fc.constantFrom('before' as const, 'after' as const),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { comments } from '../../../buckets/comments/bucket.ts'
 import { latestSlugClaims, posts } from '../../../buckets/posts/bucket.ts'
@@ -70,8 +70,8 @@ function claimRow(
 }
 
 describe('map functions compared with the store', () => {
-  test('return the same rows for valid values', () => {
-    fc.assert(
+  test('return the same rows for valid values', async () => {
+    await fc.assert(
       fc.property(validObject, (object) => {
         const rows = runMap(object, mapByType[object.type]!)
         const stored = Buffer.from(object.values![0]!.value).toString('utf8')
@@ -83,8 +83,8 @@ describe('map functions compared with the store', () => {
     )
   })
 
-  test('return the same rows, or unresolved, for corrupt values', () => {
-    fc.assert(
+  test('return the same rows, or unresolved, for corrupt values', async () => {
+    await fc.assert(
       fc.property(damagedObject, (object) => {
         const rows = runMap(object, mapByType[object.type]!)
         const expected = storeRows(object)
@@ -109,8 +109,8 @@ describe('map functions compared with the store', () => {
     }
   })
 
-  test('map_tags and map_months return the matching subset of map_posts', () => {
-    fc.assert(
+  test('map_tags and map_months return the matching subset of map_posts', async () => {
+    await fc.assert(
       fc.property(validObject, (object) => {
         const all = runMap(object, 'map_posts')
         if (isUnresolved(all)) return
@@ -143,8 +143,8 @@ describe('JavaScript map functions match TypeScript', async () => {
   test.each([
     ['for valid values', validObject, 100],
     ['for corrupt values', damagedObject, 200],
-  ] as const)('%s', (_what, objects, numRuns) => {
-    fc.assert(
+  ] as const)('%s', async (_what, objects, numRuns) => {
+    await fc.assert(
       fc.property(objects, fc.constantFrom(...mapNames), (object, other) => {
         for (const map of [mapByType[object.type]!, other]) {
           expect(text(inJavascript(object, map))).toBe(text(runMap(object, map)))
@@ -158,8 +158,8 @@ describe('JavaScript map functions match TypeScript', async () => {
 describe('reduce_rows', () => {
   const reduce = ringpostModule.reduce.reduce_rows
 
-  test('is independent of batching and order when re-reducing', () => {
-    fc.assert(
+  test('is independent of batching and order when re-reducing', async () => {
+    await fc.assert(
       fc.property(
         fc.array(anyRow, { maxLength: 30 }),
         fc.integer({ min: 1, max: 7 }),
@@ -180,8 +180,8 @@ describe('reduce_rows', () => {
     )
   })
 
-  test('loses no row and adds none', () => {
-    fc.assert(
+  test('loses no row and adds none', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRow, { maxLength: 30 }), (rows) => {
         const names = (given: readonly JsonValue[]): ReadonlySet<string> =>
           new Set(given.map((row) => JSON.stringify(reduce([row])[0])))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { StoreError } from '../../../src/common/errors.ts'
 import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
@@ -29,7 +29,7 @@ describe('dispatcher', () => {
 
   test('settles each call once and on time, never repeats a plain put, and cleans up, for any event order', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 120 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 120 }), async (steps) => {
         const clock = fakeClock()
         const fake = fakeRiakClient()
         const dispatcher = new Dispatcher({

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { OperationError } from '../../../src/common/errors.ts'
 import { seededRandom } from '../../../src/testing/simulator/world/seeded-random.ts'
@@ -26,7 +26,7 @@ describe('MemoryRiakKv causality', () => {
   test('siblings are the writes that no later write had seen (any order of readers and writers)', async () => {
     const step = fc.record({ writer: fc.nat(2), isRead: fc.boolean() })
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
         const { kv } = open()
         const contexts = new Map<number, Fetched['context']>()
         const known = new Map<number, Set<string>>()

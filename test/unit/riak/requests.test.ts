@@ -1,6 +1,6 @@
 /** Compares encoded requests byte for byte with those of basho-riak-client. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { causalContext } from '../../../src/riak/client/requests.ts'
 import type { Command } from '../../../src/riak/client/connection.ts'
@@ -116,8 +116,8 @@ function toClientObject({
 }
 
 describe('request encoding', () => {
-  test('get matches basho-riak-client', () => {
-    fc.assert(
+  test('get matches basho-riak-client', async () => {
+    await fc.assert(
       fc.property(locations, gets, timeouts, (at, options, timeout) => {
         const { type: bucketType, bucket, key } = at
         expectSame(requests.get(at, options, timeout), client.KV['FetchValue'], {
@@ -137,8 +137,8 @@ describe('request encoding', () => {
     )
   })
 
-  test('put matches basho-riak-client', () => {
-    fc.assert(
+  test('put matches basho-riak-client', async () => {
+    await fc.assert(
       fc.property(locations, contents, puts, timeouts, (at, content, options, timeout) => {
         const { type: bucketType, bucket, key } = at
         expectSame(requests.put(at, content, options, timeout), client.KV['StoreValue'], {

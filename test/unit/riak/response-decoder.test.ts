@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ResponseDecoder } from '../../../src/riak/client/connection.ts'
 import { decodeMessage, encodeFrame } from '../../../src/riak/protocol/messages.ts'
@@ -11,8 +11,8 @@ function getResponse(value: Uint8Array): Buffer {
 describe('ResponseDecoder', () => {
   const values = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }), { maxLength: 8 })
 
-  test('decodes the same responses however the stream is chunked', () => {
-    fc.assert(
+  test('decodes the same responses however the stream is chunked', async () => {
+    await fc.assert(
       fc.property(values, fc.array(fc.nat(60), { maxLength: 60 }), (sent, sizes) => {
         const all = Buffer.concat(sent.map(getResponse))
         const decoder = new ResponseDecoder()

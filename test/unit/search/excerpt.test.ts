@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/common/limits.ts'
@@ -97,9 +97,9 @@ test.each([
   expect(new PreparedText(text).passages.map((passage) => query.count(passage))).toEqual([count])
 })
 
-test('likelyTokens and likelySequences never skip a token that matches the query', () => {
+test('likelyTokens and likelySequences never skip a token that matches the query', async () => {
   const unit = fc.constantFrom(...Array.from("aAbCÉß1索  \n.'’_-+#$/"), '++', 'Node.js')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
       for (const token of tokens(text)) {
         for (const term of listTerms(token)) {

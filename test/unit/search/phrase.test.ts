@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import type { Piece } from '../../../src/search/query/excerpt.ts'
@@ -105,7 +105,7 @@ describe('phrase search', () => {
     expect(find('"xylophone yodel"')).toMatchObject({ total: 0, meant: undefined })
   })
 
-  test('agrees with a substring search after updates and a snapshot reload', () => {
+  test('agrees with a substring search after updates and a snapshot reload', async () => {
     const word = fc.constantFrom('otter', 'heron', 'marten', 'node.js', '搜索引擎', 'c++')
     const text = fc
       .array(word, { maxLength: 12 })
@@ -114,7 +114,7 @@ describe('phrase search', () => {
     const phrases = fc
       .uniqueArray(word, { minLength: 2, maxLength: 4 })
       .map((words) => words.join(' '))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text, { minLength: 1, maxLength: 8 }), phrases, (texts, phrase) => {
         const { put, find, ask } = createTestEngine()
         for (const again of ['before', '']) {

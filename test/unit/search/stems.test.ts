@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { fold } from '../../../src/common/encoding/text.ts'
@@ -79,12 +79,12 @@ test('a spelling with thousands of combining marks is not stemmed', () => {
   expect(listStems('hauser', [`ha${'\u0308'.repeat(5_000)}user`], 'de')).toContain('hauser')
 })
 
-test('any text can be stemmed, parsed as a query and stripped of formulas', () => {
+test('any text can be stemmed, parsed as a query and stripped of formulas', async () => {
   const text = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.string({ unit: fc.constantFrom(...'aB1é"$\\{}.-\u00ad 집을搜`~\n'.split(''), 'math') }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(
       text,
       fc.constantFrom('en', 'de', 'ru', 'el', 'ar', 'tr', 'xx', ''),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 
 import { Vocabulary } from '../../../src/search/index/vocabulary.ts'
@@ -26,8 +26,8 @@ const words = fc.array(
 )
 
 describe('vocabulary lookup by prefix', () => {
-  test('returns exactly the longer words, including those added since the last lookup', () => {
-    fc.assert(
+  test('returns exactly the longer words, including those added since the last lookup', async () => {
+    await fc.assert(
       fc.property(words, (endings) => {
         const vocabulary = new Vocabulary()
         for (const ending of endings) {
@@ -77,8 +77,8 @@ describe('vocabulary lookup by stem', () => {
 })
 
 describe('fuzzy vocabulary lookup', () => {
-  test('returns exactly the words within the edit distance', () => {
-    fc.assert(
+  test('returns exactly the words within the edit distance', async () => {
+    await fc.assert(
       fc.property(words, fc.integer({ min: 1, max: 2 }), (known, max) => {
         const vocabulary = new Vocabulary()
         for (const word of known) vocabulary.number(word)

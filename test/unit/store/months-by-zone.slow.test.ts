@@ -1,6 +1,6 @@
 /** Month listings follow the site's time zone, although they are stored by UTC. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Clock } from '../../../src/common/ports.ts'
 import { monthIn } from '../../../src/common/time/time-zone.ts'
@@ -54,7 +54,7 @@ describe('months in a time zone', () => {
       page: fc.integer({ min: 1, max: 12 }),
     })
     await fc.assert(
-      fc.asyncProperty(cases, async ({ timeZone, nowMs, page }) => {
+      fc.property(cases, async ({ timeZone, nowMs, page }) => {
         wall.nowMs = nowMs
         const expected = new Map<string, string[]>()
         for (const atMs of times.filter((each) => each <= nowMs)) {

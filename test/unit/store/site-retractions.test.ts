@@ -1,6 +1,6 @@
 /** A site-wide retraction wins over later writes from the other side of a partition. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { largerJson } from '../../../buckets/lattice.ts'

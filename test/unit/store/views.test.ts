@@ -1,6 +1,6 @@
 import { appendFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { mergeDays, type DayValue } from '../../../buckets/views/bucket.ts'
@@ -27,7 +27,7 @@ describe('daily view tallies', () => {
   )
 })
 
-const eventually = <T>(getValue: () => T) => expect.poll(getValue, { timeout: 30_000 })
+const eventually = <T>(getValue: () => T) => expect.poll(() => getValue(), { timeout: 30_000 })
 
 let clock: FakeClock
 let riak: MemoryRiakKv

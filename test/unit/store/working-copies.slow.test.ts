@@ -1,6 +1,6 @@
 /** Working copies in the store, on both sides of a partition. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { hashId } from '../../../buckets/canonical-json.ts'

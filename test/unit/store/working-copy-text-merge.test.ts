@@ -1,6 +1,6 @@
 /** A snapshot or private draft can have text in common with the working copy that their merge base lacks. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { mergeTexts } from '../../../src/store/working-copies/overlaps/merge-texts.ts'
@@ -34,14 +34,14 @@ test('two insertions at one position are both kept and reported, as between save
   })
 })
 
-test('a merge that repeats a shared insertion of three or more words reports an overlap', () => {
+test('a merge that repeats a shared insertion of three or more words reports an overlap', async () => {
   const sentence = fc.tuple(
     fc.integer({ min: 3, max: 8 }),
     fc.constantFrom(' ', '. ', '.\n', '.\n\n'),
   )
   const passage = (minLength: number) => fc.array(sentence, { minLength, maxLength: 4 })
   const passages = fc.tuple(passage(0), passage(1), passage(1))
-  fc.assert(
+  await fc.assert(
     fc.property(passages, fc.nat(), (shapes, position) => {
       let count = 0
       const [base = '', shared = '', later = ''] = shapes.map((shape) =>

@@ -1,4 +1,4 @@
-/** Checks the version of Node.js, the environment variables, the data folder, and the key for Akismet. */
+/** Checks the environment variables, the data folder, and the key for Akismet. */
 
 import { X509Certificate } from 'node:crypto'
 import { readFile, stat, statfs } from 'node:fs/promises'
@@ -13,8 +13,6 @@ import type { Environment } from '../../../assembly/startup/environment.ts'
 import type { KeyVerification } from '../../../web/spam/spam-check.ts'
 import { withCheckName, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
-const oldestRuntime = 20
-const endOfLifeRuntime = 20
 /** LevelDB needs free space for compaction. */
 const freeMbMin = 200
 /** Certificates that expire sooner than this are reported. */
@@ -22,19 +20,6 @@ const certificateDaysMin = 14
 
 /** File descriptors needed for connections and storage files. */
 const openFilesMin = 1_024
-
-/** @param version - e.g. `20.19.4`. */
-export function assessRuntime(version: string): Finding {
-  const major = Number(version.split('.', 1)[0])
-  const message = `Node.js ${version}`
-  if (major < oldestRuntime) {
-    return wrong(`${message} is too old`, `install Node.js ${oldestRuntime} or later`)
-  }
-  if (major === endOfLifeRuntime) {
-    return note(`${message} is past its end of life`, 'plan for Node.js 24 or 26')
-  }
-  return ok(message)
-}
 
 interface DataFolder {
   readonly mode: number

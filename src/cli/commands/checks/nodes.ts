@@ -4,7 +4,6 @@ import { formatMs } from '../../../common/encoding/text.ts'
 import type { StoreError } from '../../../common/errors.ts'
 import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
 import type { CheckContext } from './check.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import {
   ok,
   withOutageRole,
@@ -139,7 +138,7 @@ export function assessVersions(
   nodes: readonly Pick<ReachableNode, 'node' | 'version'>[],
 ): Findings {
   const findings: Finding[] = []
-  const byVersion = [...groupBy(nodes, ({ version }) => version)]
+  const byVersion = [...Map.groupBy(nodes, ({ version }) => version)]
   for (const [version, group] of byVersion) {
     const parsed = parseVersion(version)
     if (parsed === undefined) {

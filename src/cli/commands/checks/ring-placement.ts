@@ -2,7 +2,6 @@
 
 import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { StoreError } from '../../../common/errors.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import { limits } from '../../../common/limits.ts'
 import { monitoringBucket } from '../../../common/cluster/location.ts'
 import type { RiakKv } from '../../../riak/riak-kv.ts'
@@ -28,7 +27,7 @@ export async function checkRingPlacement({ riak, isEmbedded }: CheckContext): Pr
 /** @param owners - of each partition, if known. */
 export function assessRingPlacement(owners: readonly (string | undefined)[]): Findings {
   const known = owners.filter((owner) => owner !== undefined)
-  const counts = [...groupBy(known, (owner) => owner).values()].map(({ length }) => length)
+  const counts = [...Map.groupBy(known, (owner) => owner).values()].map(({ length }) => length)
   const imbalance = Math.max(...counts) - Math.min(...counts) - (owners.length - known.length)
   if (counts.length < replicas || imbalance > imbalanceMax) return []
   const wrapped = [...owners, ...owners]

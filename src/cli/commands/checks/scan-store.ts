@@ -17,7 +17,6 @@ import type { Random } from '../../../common/ports.ts'
 import { pageKeys } from '../../../riak/index-pages.ts'
 import type { RiakKv, Sibling } from '../../../riak/riak-kv.ts'
 import type { CheckContext } from './check.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import type { Location } from '../../../common/cluster/location.ts'
 import { pluralise, joinWithAnd } from '../../../common/encoding/text.ts'
 import {
@@ -129,7 +128,7 @@ export async function scanStore(
       },
     )
   }
-  const byType = [...groupBy(readable, ([, facts]) => facts).values()]
+  const byType = [...Map.groupBy(readable, ([, facts]) => facts).values()]
   const values = interleave(
     isFullScan ? byType : byType.map((item) => item.slice(0, checkValuesMax)),
   )

@@ -11,7 +11,6 @@
 import { bucketTypes } from '../../../../buckets/bucket-types.ts'
 import { mapConcurrent } from '../../../common/concurrency/async.ts'
 import { ignoreStoreError, QuorumUnmetError } from '../../../common/errors.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import { limits } from '../../../common/limits.ts'
 import type { Quorum, RiakKv } from '../../../riak/riak-kv.ts'
 import { adviseBucketReset } from './bucket-types.ts'
@@ -54,7 +53,7 @@ export async function checkWriteQuorums({ riak, site, admin }: CheckContext): Pr
           : `the bucket ${site} overrides its type; ${adviseBucketReset(type, site)}`
       return [{ type, value, advice }]
     })
-    return [...groupBy(found.flat(), ({ value }) => value)].map(([value, types]) =>
+    return [...Map.groupBy(found.flat(), ({ value }) => value)].map(([value, types]) =>
       note(
         `${name} is ${value} for ${formatNames(types.map(({ type }) => type))}: ${effect}`,
         types.map(({ advice }) => advice).join('\n'),

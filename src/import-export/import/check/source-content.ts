@@ -105,22 +105,20 @@ const destination =
 
 function stripMarkdown(markdown: string): string {
   const labels = new Set(markdown.toLowerCase().match(/(?<=\[)[^[\]]{1,200}(?=\](?!:))/g))
-  return (
-    markdown
-      // Only the first definition of a label that is in use has an effect.
-      .replace(definition, (_, label: string, url: string) =>
-        labels.delete(label.toLowerCase()) ? linkHtml(url) : '',
-      )
-      .replace(
-        destination,
-        (_, bracketed?: string, bare?: string, title?: string) =>
-          linkHtml(bracketed ?? bare ?? '') + (title === undefined ? '' : `\n${title}\n`),
-      )
-      .replace(/!\[\[([^[\]|\n]{1,300})/g, (_, file: string) => (isUrl(file) ? linkHtml(file) : ''))
-      .replace(/\[\[[^[\]|\n]{1,300}\|/g, '')
-      .replace(/<(https?:\/\/[^\s<>]+)>/g, (_, url: string) => linkHtml(url))
-      .replace(markdownSyntax, '\n')
-  )
+  return markdown
+    // Only the first definition of a label that is in use has an effect.
+    .replace(definition, (_, label: string, url: string) =>
+      labels.delete(label.toLowerCase()) ? linkHtml(url) : '',
+    )
+    .replace(
+      destination,
+      (_, bracketed?: string, bare?: string, title?: string) =>
+        linkHtml(bracketed ?? bare ?? '') + (title === undefined ? '' : `\n${title}\n`),
+    )
+    .replace(/!\[\[([^[\]|\n]{1,300})/g, (_, file: string) => (isUrl(file) ? linkHtml(file) : ''))
+    .replace(/\[\[[^[\]|\n]{1,300}\|/g, '')
+    .replace(/<(https?:\/\/[^\s<>]+)>/g, (_, url: string) => linkHtml(url))
+    .replace(markdownSyntax, '\n')
 }
 
 function stripRest(rest: string): string {

@@ -1,7 +1,6 @@
 /** The interface that each CMS adapter implements, and typed access to the tables of a dump. */
 
 import { escapeText } from '../html/escape-html.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import type { OldRecord, OldTerm } from '../old-blog/old-post.ts'
 import type { SqlRow } from './sql-rows.ts'
 import { buildRow, type Row, type Column } from '../text/csv.ts'
@@ -60,7 +59,7 @@ export class Tables<S extends Schema> {
     column: Column<S[T]>,
     where: (row: Row<S[T]>) => boolean = () => true,
   ): (key: string) => readonly Row<S[T]>[] {
-    const groups = groupBy(this.rows(table).filter(where), (row): string => row[column])
+    const groups = Map.groupBy(this.rows(table).filter(where), (row): string => row[column])
     return (key) => groups.get(key) ?? []
   }
 }

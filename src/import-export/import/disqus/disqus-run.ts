@@ -29,7 +29,6 @@ import {
   type ScannedThread,
 } from './disqus-reader.ts'
 import { oldPath, findThreadPost, type FoundPost } from './thread-posts.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 
 /** Comments are buffered and grouped by post, so that each thread is written less often. */
 const bufferedCommentsMax = 5_000
@@ -141,7 +140,7 @@ class DisqusRun {
   }
 
   async #flush(buffer: readonly BufferedComment[]): Promise<void> {
-    const byPost = [...groupBy(buffer, ({ postId }) => postId)]
+    const byPost = [...Map.groupBy(buffer, ({ postId }) => postId)]
     await mapConcurrent(byPost, limits.storeConcurrency, async ([postId, entries]) => {
       const comments = entries.map(({ comment }) => comment)
       try {
@@ -261,7 +260,7 @@ async function createDuplicateFinder(
     cursor = reached.slice(0, 19) > (last?.createdAt.slice(0, 19) ?? '') ? null : page.next
   }
   const byId = new Map(stored.map((comment) => [comment.id, comment]))
-  const byFingerprint = groupBy(stored, fingerprint)
+  const byFingerprint = Map.groupBy(stored, fingerprint)
   return (comment) => {
     if (byId.has(comment.id)) return byId.get(comment.id)
     const same = byFingerprint.get(fingerprint(comment)) ?? []

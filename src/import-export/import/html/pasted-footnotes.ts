@@ -1,6 +1,5 @@
 /** Converts footnotes. In Word and LibreOffice they are pairs of links, and on web pages links to list items. */
 
-import { groupBy } from '../../../common/collections/group-by.ts'
 import {
   asElement,
   attribute,
@@ -48,7 +47,7 @@ export function findPageFootnotes(elements: readonly HtmlElement[]): PageFootnot
         (node) => asElement(node, 'pre', 'code', 'figcaption', 'template') !== undefined,
       ),
   )
-  const byTarget = new Map(groupBy(markers, readFragment))
+  const byTarget = Map.groupBy(markers, readFragment)
   return elements.flatMap((item) => {
     const id = attribute(item, 'id')
     const links = item.name === 'li' && byTarget.get(id)

@@ -408,7 +408,7 @@ export function defaultsFor(path: string, type: string, config: MetadataTable): 
 
 /** `section/*` matches every file below. */
 function compileScope(within: string): RegExp {
-  const source = within.split('*').map((part) => part.replace(/[\\^$+?.()|[\]{}]/g, '\\$&'))
+  const source = within.split('*').map((text) => RegExp.escape(text))
   return new RegExp(`^${source.join('[^/]{0,200}')}(?:/|$)`)
 }
 

@@ -59,33 +59,28 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
 
 /** Converts script-rendered elements from their data attribute, and unwraps images that link to themselves. */
 function convertEmbeds(html: string): string {
-  return (
-    html
-      .replace(/<a\b(?=[^<>]*\shref="https:\/\/substackcdn\.com\/image\/fetch\/)[^<>]*>/g, '')
-      .replace(/<a\b(?=[^<>]*\sclass="footnote-anchor")[^<>]*>\d+<\/a>/g, '<sup>$&</sup>')
-      .replace(/(<a\b[^<>]*>\d+<\/a>)(<div class="footnote-content"><p>)/g, '$2$1 ')
-      // Subscribe, share and comment buttons would not work here.
-      .replace(/<p\b(?=[^<>]*\sclass="button-wrapper")[^<>]*>(?:(?!<p\b)[^])*?<\/p>/g, (button) =>
-        /href="[^"]*(?:%%|\/subscribe\b|action=share|\/comments\b)/.test(button) ? '' : button,
+  return html
+    .replace(/<a\b(?=[^<>]*\shref="https:\/\/substackcdn\.com\/image\/fetch\/)[^<>]*>/g, '')
+    .replace(/<a\b(?=[^<>]*\sclass="footnote-anchor")[^<>]*>\d+<\/a>/g, '<sup>$&</sup>')
+    .replace(/(<a\b[^<>]*>\d+<\/a>)(<div class="footnote-content"><p>)/g, '$2$1 ')
+    // Subscribe, share and comment buttons would not work here.
+    .replace(/<p\b(?=[^<>]*\sclass="button-wrapper")[^<>]*>(?:(?!<p\b)[^])*?<\/p>/g, (button) =>
+      /href="[^"]*(?:%%|\/subscribe\b|action=share|\/comments\b)/.test(button) ? '' : button,
+    )
+    .replace(/<div\b(?:(?!\sdata-attrs=)[^<>])*?\sdata-attrs="[^"]*"[^<>]*>\s*<\/div>/g, (card) => {
+      const [node] = parseHtml(card) ?? []
+      const json = node !== undefined && isElement(node) ? node.attribs['data-attrs'] : ''
+      const attributes = asObject(tryParseJson(json ?? ''))
+      const formula = asString(attributes['persistentExpression'])
+      if (formula !== '') return `<p>$$${escapeText(formula)}$$</p>`
+      const { images, caption } = asObject(attributes['gallery'])
+      const imageTags = asArray(images).map(
+        (image) => `<img src="${escapeAttribute(asString(asObject(image)['src']))}" />`,
       )
-      .replace(
-        /<div\b(?:(?!\sdata-attrs=)[^<>])*?\sdata-attrs="[^"]*"[^<>]*>\s*<\/div>/g,
-        (card) => {
-          const [node] = parseHtml(card) ?? []
-          const json = node !== undefined && isElement(node) ? node.attribs['data-attrs'] : ''
-          const attributes = asObject(tryParseJson(json ?? ''))
-          const formula = asString(attributes['persistentExpression'])
-          if (formula !== '') return `<p>$$${escapeText(formula)}$$</p>`
-          const { images, caption } = asObject(attributes['gallery'])
-          const imageTags = asArray(images).map(
-            (image) => `<img src="${escapeAttribute(asString(asObject(image)['src']))}" />`,
-          )
-          if (imageTags.length > 0)
-            return `<p>${imageTags.join(' ')}</p><p><em>${escapeText(asString(caption))}</em></p>`
-          const url = asString(attributes['canonical_url'] ?? attributes['url'])
-          const label = asString(attributes['title'] ?? attributes['full_text'])
-          return url === '' ? '' : `<p>${linkHtml(url, label)}</p>`
-        },
-      )
-  )
+      if (imageTags.length > 0)
+        return `<p>${imageTags.join(' ')}</p><p><em>${escapeText(asString(caption))}</em></p>`
+      const url = asString(attributes['canonical_url'] ?? attributes['url'])
+      const label = asString(attributes['title'] ?? attributes['full_text'])
+      return url === '' ? '' : `<p>${linkHtml(url, label)}</p>`
+    })
 }

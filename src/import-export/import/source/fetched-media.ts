@@ -21,7 +21,6 @@ import { decodeUri, parseUrl } from '../../../common/encoding/text.ts'
 import { findLinkTargets } from '../text/links.ts'
 import type { Note } from '../text/notes.ts'
 import { missingFiles, type ImportedFile } from './import-source.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 
 const fetchConcurrency = 4
 /** Circuit breaker: a host is skipped after this many consecutive connection failures. */
@@ -60,7 +59,7 @@ export function skipStoredMedia(
 ): FetchedMedia {
   if (storedBody?.includes('/media/') !== true) return fetched
   const byName = (text: string, isStored: boolean): ReadonlyMap<string | undefined, string[]> =>
-    groupBy(
+    Map.groupBy(
       [...findLinkTargets(text)].filter(
         (target) => (parseMediaId(target) !== undefined) === isStored,
       ),

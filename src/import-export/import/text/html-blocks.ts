@@ -102,13 +102,11 @@ function findClosingTag(text: string, start: number, name: string): number | und
 function asMarkdown(inner: string): string {
   const widths = Array.from(inner.matchAll(/\n([ \t]*)(?=\S)/g), ([, blanks = '']) => blanks.length)
   const width = Math.min(...widths.slice(0, 1_000), 80)
-  return (
-    inner
-      .replace(/(?<=\n)[ \t]+/g, (blanks) => blanks.slice(width))
-      .trim()
-      // Without a blank line, the line after `<summary>` would be parsed as HTML.
-      .replace(/^(<summary\b[^\n]*<\/summary>)[ \t]*\n(?!\n)/gim, '$1\n\n')
-  )
+  return inner
+    .replace(/(?<=\n)[ \t]+/g, (blanks) => blanks.slice(width))
+    .trim()
+    // Without a blank line, the line after `<summary>` would be parsed as HTML.
+    .replace(/^(<summary\b[^\n]*<\/summary>)[ \t]*\n(?!\n)/gim, '$1\n\n')
 }
 
 const rawContent = new RegExp(placeholderSource('raw'))

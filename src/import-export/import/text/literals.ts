@@ -45,12 +45,10 @@ function findCodeLiterals(text: string, syntax: Syntax): readonly Literal[] {
 
 function findMath(text: string, code: readonly Range[]): readonly Literal[] {
   let hasTex: boolean | undefined
-  return (
-    findFormulas(text, true, code)
-      // In a post without TeX, `\(` is an escaped parenthesis.
-      .filter(({ start }) => text[start] === '$' || (hasTex ??= containsTex(text, code)))
-      .map(({ start, end, isDisplay }) => ({ kind: isDisplay ? 'display' : 'math', start, end }))
-  )
+  return findFormulas(text, true, code)
+    // In a post without TeX, `\(` is an escaped parenthesis.
+    .filter(({ start }) => text[start] === '$' || (hasTex ??= containsTex(text, code)))
+    .map(({ start, end, isDisplay }) => ({ kind: isDisplay ? 'display' : 'math', start, end }))
 }
 
 /* In each pattern, the first group marks a closing tag and the second is the name. */

@@ -18,7 +18,6 @@ import {
 import { mapBoth, mapThree, sideNames, type Three } from '../../../../buckets/text/regions.ts'
 import { listSentences } from '../../../../buckets/text/removals.ts'
 import { findFence, findWords } from '../../../../buckets/text/tokens.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import { findMoves } from './find-moves.ts'
 import { oneLine } from '../../../common/encoding/text.ts'
 import { findOpener, joinLines, parseVersions, type Line } from './markdown-lines.ts'
@@ -150,7 +149,7 @@ function findRepeated(
   differences: readonly Difference[],
   changedKeys: ReadonlySet<string>,
 ): ReadonlySet<Line> {
-  const positions = groupBy(
+  const positions = Map.groupBy(
     differences.flatMap(({ later }, at) => later.map(({ key }) => ({ key, at }))).reverse(),
     ({ key }) => key,
   )

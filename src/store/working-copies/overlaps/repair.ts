@@ -16,7 +16,6 @@ import {
   getWriters,
   type TextName,
 } from '../../../common/collaboration/document.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import { readBase } from '../base.ts'
 import { parseVersion } from '../versions.ts'
 import { applyPatches, deriveClient, patchText, writeAs } from '../yjs-items.ts'
@@ -197,11 +196,11 @@ function traceWords(
     const toKey = ({ all, at, text }: Word): string =>
       `${text} ${all.slice(Math.max(0, at - before), at + after + 1).join(' ')}`
     const wanted = new Set([...pending].map(({ text }) => text))
-    const sources = groupBy(
+    const sources = Map.groupBy(
       sides.flat().filter(({ text }) => wanted.has(text)),
       toKey,
     )
-    for (const [key, same] of groupBy([...pending], toKey)) {
+    for (const [key, same] of Map.groupBy([...pending], toKey)) {
       const [source, ...others] = sources.get(key) ?? []
       if (source === undefined) continue
       // If both sides have typed the same phrase, either is its author.

@@ -9,7 +9,6 @@ import { problems } from '../request/problem.ts'
 import { idempotencyKeyCharsMax } from './endpoint.ts'
 import type { ResponseHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
 import { responseSchemas, defineResponse, requestSchemas } from './schema-names.ts'
-import { groupBy } from '../../../common/collections/group-by.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
 
@@ -255,7 +254,7 @@ function groupErrorsByStatus(endpoint: Endpoint): ReadonlyMap<number, readonly E
     ...(at.startsWith('GET') ? [] : (['BLOG_INVALID_INPUT'] as const)),
     ...errorCodes,
   ])
-  return new Map([...groupBy(codes, (code) => problems[code].status)].sort(([a], [b]) => a - b))
+  return new Map([...Map.groupBy(codes, (code) => problems[code].status)].sort(([a], [b]) => a - b))
 }
 
 function queryParameters(query: z.ZodType): readonly Parameter[] {

@@ -3,8 +3,7 @@
  *
  *     settings ─▶ loadLocale ─▶ renderToText(<Page />, locale) ─▶ useLocale() in any component
  *
- * The Hono context is set manually, because its `Provider` uses AsyncLocalStorage (see `renderToText`). Rendering is
- * synchronous, so pages never share it.
+ * The Hono context is set without a `Provider`. Rendering is synchronous, so pages never share it.
  */
 
 import { createContext, useContext, type Child } from 'hono/jsx'

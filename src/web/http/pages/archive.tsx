@@ -12,7 +12,6 @@ import { EntryList } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
 import { listingPage } from './listings.tsx'
-import { groupBy } from '../../../common/collections/group-by.ts'
 import { upperFirst } from '../../../common/encoding/text.ts'
 
 interface Month {
@@ -22,7 +21,7 @@ interface Month {
 
 /** Newest year first; within it newest month first. */
 function byYear(months: readonly Month[]): readonly (readonly [string, readonly Month[]])[] {
-  const years = groupBy(months, ({ month }) => month.slice(0, 4))
+  const years = Map.groupBy(months, ({ month }) => month.slice(0, 4))
   return [...years].sort(([a], [b]) => (a < b ? 1 : -1))
 }
 

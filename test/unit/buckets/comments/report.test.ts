@@ -1,6 +1,6 @@
 /** Akismet reports, and the merge laws of the check and report registers. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { storedBytes } from '../../../../buckets/canonical-json.ts'
@@ -37,8 +37,8 @@ describe('merging siblings with a shared history', () => {
     fc.tuple(...[0, 1, 2].map(() => fc.constantFrom(...moments))),
   )
 
-  test('is idempotent, commutative and associative', () => {
-    fc.assert(
+  test('is idempotent, commutative and associative', async () => {
+    await fc.assert(
       fc.property(triples, (values) => {
         const [a, b, c] = values as [PostValue, PostValue, PostValue]
         expect(mergePosts(a, a)).toEqual(a)
@@ -49,11 +49,11 @@ describe('merging siblings with a shared history', () => {
     )
   })
 
-  test('is commutative and associative with truncated ancestors', () => {
+  test('is commutative and associative with truncated ancestors', async () => {
     const truncated = triples.map((values) =>
       values.map((value) => ({ ...value, ancestors: newestAncestors(value.ancestors, 2) })),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(truncated, (values) => {
         const [a, b, c] = values as [PostValue, PostValue, PostValue]
         expect(mergePosts(mergePosts(a, b), c)).toEqual(mergePosts(a, mergePosts(b, c)))
@@ -63,22 +63,22 @@ describe('merging siblings with a shared history', () => {
     )
   })
 
-  test('gives the same result in any merge order', () => {
+  test('gives the same result in any merge order', async () => {
     const shuffled = histories().chain(({ moments }) =>
       fc.tuple(
         fc.constant(moments),
         fc.shuffledSubarray([...moments], { minLength: moments.length }),
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([inOrder, mixed]) => {
         expect(mixed.reduce(mergePosts)).toEqual(inOrder.reduce(mergePosts))
       }),
     )
   })
 
-  test('loses no acknowledged revision: each is a head or an ancestor of the merge', () => {
-    fc.assert(
+  test('loses no acknowledged revision: each is a head or an ancestor of the merge', async () => {
+    await fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const merged = servers.reduce(mergePosts)
         for (const id of saved.keys()) expect(classifyRevision(merged, id)).toBeDefined()
@@ -86,8 +86,8 @@ describe('merging siblings with a shared history', () => {
     )
   })
 
-  test('keeps exactly the revisions without descendants as heads', () => {
-    fc.assert(
+  test('keeps exactly the revisions without descendants as heads', async () => {
+    await fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const heads = [...saved.keys()].filter((id) =>
           [...saved.keys()].every((other) => other === id || !descends(saved, other, id)),
@@ -97,8 +97,8 @@ describe('merging siblings with a shared history', () => {
     )
   })
 
-  test('keeps a head until it is proven to be an ancestor', () => {
-    fc.assert(
+  test('keeps a head until it is proven to be an ancestor', async () => {
+    await fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const complete = servers.reduce(mergePosts)
         const truncated = servers

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { newestAncestors } from '../../../../buckets/lattice.ts'
@@ -173,11 +173,11 @@ describe('a withdrawal concurrent with other saves', () => {
     { requiredKeys: [] },
   )
 
-  test('wins regardless of their changes and clocks', () => {
+  test('wins regardless of their changes and clocks', async () => {
     const others = fc.array(fc.record({ change: anyChange, ms: fc.integer({ min: 2_000 }) }), {
       maxLength: 4,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(others, fc.integer({ min: 2_000, max: 9_000_000 }), (all, ms) => {
         const withdrawal = save([live], withdrawnAt(ms), ms)
         const saves = all.map((each) => save([live], each.change, each.ms))
@@ -370,14 +370,14 @@ describe('a history longer than the 500 stored ancestors', () => {
 })
 
 describe('the view of any history', () => {
-  test('is the same whatever the order of merging, and equal on two servers', () => {
+  test('is the same whatever the order of merging, and equal on two servers', async () => {
     const shuffled = histories().chain((history) =>
       fc.tuple(
         fc.constant(history),
         fc.shuffledSubarray([...history.moments], { minLength: history.moments.length }),
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([{ moments, saved }, mixed]) => {
         const one = moments.reduce(mergePosts)
         const other = mixed.reduce(mergePosts)
@@ -386,8 +386,8 @@ describe('the view of any history', () => {
     )
   })
 
-  test('does not depend on how many ancestors are stored', () => {
-    fc.assert(
+  test('does not depend on how many ancestors are stored', async () => {
+    await fc.assert(
       fc.property(histories(), fc.nat(3), ({ servers, saved }, kept) => {
         const complete = servers.reduce(mergePosts)
         const truncated = { ...complete, ancestors: newestAncestors(complete.ancestors, kept) }
@@ -397,8 +397,8 @@ describe('the view of any history', () => {
     )
   })
 
-  test('does not depend on revisions that it did not request', () => {
-    fc.assert(
+  test('does not depend on revisions that it did not request', async () => {
+    await fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const value = servers.reduce(mergePosts)
         expect(view(value, readBases(value, saved))).toEqual(view(value, saved))
@@ -406,8 +406,8 @@ describe('the view of any history', () => {
     )
   })
 
-  test('is pending, with a single head, exactly when a needed revision is missing', () => {
-    fc.assert(
+  test('is pending, with a single head, exactly when a needed revision is missing', async () => {
+    await fc.assert(
       fc.property(histories(), fc.func(fc.boolean()), ({ servers, saved }, can) => {
         const value = servers.reduce(mergePosts)
         const bases = readBases(value, saved, can)
@@ -423,8 +423,8 @@ describe('the view of any history', () => {
     )
   })
 
-  test('shows only heads, and supersedes all of them when saved as a merge revision', () => {
-    fc.assert(
+  test('shows only heads, and supersedes all of them when saved as a merge revision', async () => {
+    await fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const value = servers.reduce(mergePosts)
         const result = resolveView(value, saved)

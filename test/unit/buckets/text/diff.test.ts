@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../buckets/text/diff.ts'
@@ -30,8 +30,8 @@ const formatDiff = (before: string, after: string): string =>
     .join('')
 
 describe('diffTexts', () => {
-  test('preserves both texts, even when the budget runs out', () => {
-    fc.assert(
+  test('preserves both texts, even when the budget runs out', async () => {
+    await fc.assert(
       fc.property(text, text, fc.constantFrom(0, 1, 9, 500_000), (before, after, steps) => {
         const found = diffTexts(before, after, steps)
         expect(joined(found, 'new')).toBe(before)

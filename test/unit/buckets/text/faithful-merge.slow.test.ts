@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
@@ -36,7 +36,7 @@ describe('generated edits', () => {
   })
 })
 
-test('a new word is in the merged text or a conflict, and in a merged working copy exactly once', () => {
+test('a new word is in the merged text or a conflict, and in a merged working copy exactly once', async () => {
   const part = fc.constantFrom(
     'cat',
     'the',
@@ -54,14 +54,14 @@ test('a new word is in the merged text or a conflict, and in a merged working co
     minLength: 1,
     maxLength: 3,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(part, { maxLength: 24, size: 'max' }),
       splices,
       splices,
-      (parts, ...edits) => {
+      (parts, first, second) => {
         const join = (list: readonly string[]): string => list.join(' ').replace(/ *\n */g, '\n')
-        const [earlier = '', later = ''] = edits.map((list, side) => {
+        const [earlier = '', later = ''] = [first, second].map((list, side) => {
           const edited: string[] = [...parts]
           for (const [step, [from, length, to, isMove]] of list.entries()) {
             const removed = edited.splice(from, length)

@@ -1,6 +1,6 @@
 /** What readers see while two edits of hard-wrapped prose conflict. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
@@ -77,8 +77,8 @@ test('the editor restores only the deleted line that the other side has edited',
   })
 })
 
-test('a conflict shows each sentence once, as one side wrote it', () => {
-  fc.assert(
+test('a conflict shows each sentence once, as one side wrote it', async () => {
+  await fc.assert(
     fc.property(
       essay,
       fc.nat(99),
@@ -105,8 +105,8 @@ test('a conflict shows each sentence once, as one side wrote it', () => {
   )
 })
 
-test('edits of different sentences merge, however their paragraph is rewrapped', () => {
-  fc.assert(
+test('edits of different sentences merge, however their paragraph is rewrapped', async () => {
+  await fc.assert(
     fc.property(essay, fc.nat(99), fc.tuple(width, width, width), (base, at, widths) => {
       fc.pre(base[0]!.length > 1)
       const [one, other] = [reword(base, 0, at, ['this']), reword(base, 0, at + 1, ['that'])]
@@ -122,8 +122,8 @@ test('edits of different sentences merge, however their paragraph is rewrapped',
   )
 })
 
-test('any edit of the body merges cleanly with an edit of the heading above it', () => {
-  fc.assert(
+test('any edit of the body merges cleanly with an edit of the heading above it', async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const [base, edited] = generatePair(seed).texts
       const [old, renamed] = ['# Harbour notes\n\n', '# Harbour diary\n\n']
@@ -136,8 +136,8 @@ test('any edit of the body merges cleanly with an edit of the heading above it',
   )
 })
 
-test('a conflict hides no edit of another paragraph', () => {
-  fc.assert(
+test('a conflict hides no edit of another paragraph', async () => {
+  await fc.assert(
     fc.property(
       essay,
       fc.nat(99),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { mergeChoices } from '../../../../buckets/text/merge-choices.ts'
@@ -27,7 +27,7 @@ const edit = fc.record({
 
 test.each(Object.entries(layouts))(
   'either choice in a %s keeps every edit of the sentences that do not collide',
-  (_, format) => {
+  async (_, format) => {
     const order = fc.shuffledSubarray([...sentences], { minLength: 3 })
     const edits = fc.array(edit, { minLength: sentences.length, maxLength: sentences.length })
     const law = fc.property(order, edits, fc.nat(), (chosen, all, index) => {
@@ -52,7 +52,7 @@ test.each(Object.entries(layouts))(
       const unwrap = (text: string) => text.replace(/\n(?=\S)/g, ' ')
       expect([earlier, later].map(unwrap)).toEqual([write(sides, 2), write(sides, 3)].map(unwrap))
     })
-    fc.assert(law, { numRuns: rounds(100, 5_000) })
+    await fc.assert(law, { numRuns: rounds(100, 5_000) })
   },
 )
 

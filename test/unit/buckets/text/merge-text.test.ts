@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -35,8 +35,8 @@ function replay(
 }
 
 describe('splitting', () => {
-  test('into lines or words is lossless for any text', () => {
-    fc.assert(
+  test('into lines or words is lossless for any text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), text, (wild, tame) => {
         for (const some of [wild, tame, wild + '\n' + tame]) {
           expect(splitLines(some).join('')).toBe(some)
@@ -52,8 +52,8 @@ describe('splitting', () => {
 })
 
 describe('diffTokens', () => {
-  test('returns ordered, separate hunks that transform the base into the side', () => {
-    fc.assert(
+  test('returns ordered, separate hunks that transform the base into the side', async () => {
+    await fc.assert(
       fc.property(tokens, tokens, (base, side) => {
         const hunks = diffTokens(base, side, { steps: stepsMax })!
         expect(replay(base, side, hunks)).toEqual(side)
@@ -87,8 +87,8 @@ describe('diffTokens', () => {
 })
 
 describe('findRegions', () => {
-  test('every token of each list is in exactly one region, in order', () => {
-    fc.assert(
+  test('every token of each list is in exactly one region, in order', async () => {
+    await fc.assert(
       fc.property(tokens, tokens, tokens, (base, earlier, later) => {
         const diff = (side: readonly string[]) => diffTokens(base, side, { steps: stepsMax })!
         const regions = findRegions(base.length, { earlier: diff(earlier), later: diff(later) })
@@ -103,8 +103,8 @@ describe('findRegions', () => {
 })
 
 describe('mergeText', () => {
-  test('applies a one-sided or identical change without a conflict', () => {
-    fc.assert(
+  test('applies a one-sided or identical change without a conflict', async () => {
+    await fc.assert(
       fc.property(text, text, (base, a) => {
         for (const merged of [
           mergeText(base, a, base),
@@ -118,8 +118,8 @@ describe('mergeText', () => {
     )
   })
 
-  test('finds conflicts in the same places, or the same clean result, with the sides swapped', () => {
-    fc.assert(
+  test('finds conflicts in the same places, or the same clean result, with the sides swapped', async () => {
+    await fc.assert(
       fc.property(text, text, text, (base, a, b) => {
         const [one, other] = [mergeText(base, a, b), mergeText(base, b, a)]
         // Adjacent conflicts are joined only if they show the same side, so their exact ranges depend on the order.
@@ -136,8 +136,8 @@ describe('mergeText', () => {
     )
   })
 
-  test('merging the result once more with either side changes nothing', () => {
-    fc.assert(
+  test('merging the result once more with either side changes nothing', async () => {
+    await fc.assert(
       fc.property(text, text, text, (base, a, b) => {
         const { text: merged } = mergeText(base, a, b)
         expect(mergeText(b, merged, b).text).toBe(merged)
@@ -146,8 +146,8 @@ describe('mergeText', () => {
     )
   })
 
-  test('the ranges of a conflict name the lines of each side', () => {
-    fc.assert(
+  test('the ranges of a conflict name the lines of each side', async () => {
+    await fc.assert(
       fc.property(text, text, text, (base, a, b) => {
         for (const conflict of mergeText(base, a, b).conflicts) {
           const [ours, theirs] = [sliceLines(a, conflict.earlier), sliceLines(b, conflict.later)]

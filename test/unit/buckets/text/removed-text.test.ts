@@ -1,6 +1,6 @@
 /** Text that one author removed stays removed, whichever save is later. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { ConflictPlacement } from '../../../../buckets/text/conflict-placement.ts'
@@ -261,7 +261,7 @@ describe('if both sides removed lines', () => {
     }
   })
 
-  test('readers see each line that both kept once, and no other line of the base', () => {
+  test('readers see each line that both kept once, and no other line of the base', async () => {
     const base = 'abcdef'
     const edits = (added: string) =>
       fc
@@ -277,7 +277,7 @@ describe('if both sides removed lines', () => {
           }
           return letters.join('')
         })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom('prose', 'list', 'table', 'code'),
         edits('pqr'),

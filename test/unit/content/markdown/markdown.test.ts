@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { lineStart } from '../../../../src/content/markdown/extensions.ts'
@@ -157,7 +157,7 @@ describe('Markdown sanitising', () => {
     expect(html).not.toMatch(/<(?!code class="language-|span class="hljs-)[^>]* class=/)
   })
 
-  test('neutralises random combinations of payloads', () => {
+  test('neutralises random combinations of payloads', async () => {
     const piece = fc.oneof(
       fc.constantFrom(...attacks),
       fc.constantFrom(
@@ -178,7 +178,7 @@ describe('Markdown sanitising', () => {
       ),
       fc.string({ maxLength: 8 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 6 }), (pieces) => {
         const source = pieces.join('')
         expect(findUnsafeTags(renderPostMarkdown(source))).toEqual([])

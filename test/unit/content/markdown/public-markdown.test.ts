@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -150,7 +150,7 @@ test('the public Markdown of any post renders like its source, and has no hidden
       (blocks) => `${blocks.join('\n\n')}\n\n[used]: /used\n\n[^used]: Note\n\n[^inner]: SECRET\n`,
     )
   const render = (text: string): string => renderPostMarkdown(text).replace(/\s+/g, '')
-  const sources = fc.sample(post, { seed: 1, numRuns: 200 })
+  const sources = await fc.sample(post, { seed: 1, numRuns: 200 })
   let fallbacks = 0
   for (const source of sources) {
     const body = await toPublic(source)

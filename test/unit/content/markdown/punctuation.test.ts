@@ -1,6 +1,6 @@
 /** Smart quotes, dashes and ellipses by language. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { renderPostMarkdown } from '../../../../src/content/markdown/markdown.ts'
@@ -60,11 +60,11 @@ test('smart quotes follow lang attributes and reset at each paragraph', () => {
   )
 })
 
-test('smart punctuation never changes tags, attributes or words', () => {
+test('smart punctuation never changes tags, attributes or words', async () => {
   const parts = ['"', "'", '-', '.', ' ', 'a', '1', '*', '`', '$', '&', '<', '\n\n', '[a](/"b)']
   const rest = (html: string): string => html.replace(/&quot;|&#39;|["'.“”‘’–—…-]/g, '')
   const tags = (html: string): unknown => html.match(/<[^>]*>/g)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...parts), { maxLength: 40 }), (typed) => {
       const html = renderPostMarkdown(typed.join(''))
       expect(tags(convert(html))).toEqual(tags(inPost(html)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { renderPostMarkdown } from '../../../../src/content/markdown/markdown.ts'
@@ -28,12 +28,12 @@ const blocks = [
   ...['[^@]: % a\n[^@]: % a', '%\n[^@]: % a', '- [^@]: % a', '[%[^@]](/a)', '%\n: %[^@]'],
 ]
 
-test('removes exactly the footnotes that the page does not show', () => {
-  const labels = fc.infiniteStream(fc.constantFrom('a', 'b', 'c'))
+test('removes exactly the footnotes that the page does not show', async () => {
+  const labels = fc.iterator(fc.constantFrom('a', 'b', 'c'))
   const parts = fc.array(fc.constantFrom(...blocks), { maxLength: 7 })
   const listMarkers = (text: string) => text.match(/w\d+/g)?.sort()
   const readPage = (text: string) => extractVisibleText(renderPostMarkdown(text))
-  fc.assert(
+  await fc.assert(
     fc.property(parts, labels, (chosen, label) => {
       const text = chosen
         .join('\n\n')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Marked } from 'marked'
 import { expect, test } from 'vitest'
 
@@ -74,8 +74,8 @@ function generateBlocks(depth: number): fc.Arbitrary<string> {
     )
 }
 
-test('finds the same code as marked in generated Markdown', () => {
-  fc.assert(
+test('finds the same code as marked in generated Markdown', async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(generateBlocks(1), generateBlocks(2)),
       fc.constantFrom('\n', '\r\n'),

@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { encodeTerm } from '../../../../src/embedded/terms/external-term.ts'
 import { encodeCounter, type CounterForm } from '../../../../src/embedded/datatype/counter-codec.ts'
@@ -34,8 +34,8 @@ describe('counter codec', () => {
     expect(hex(bytes)).toBe(`450147010000001e${ups}000000044601836a`)
   })
 
-  test.each<CounterForm>(['counter', 'old'])('round-trips the %s form', (form) => {
-    fc.assert(
+  test.each<CounterForm>(['counter', 'old'])('round-trips the %s form', async (form) => {
+    await fc.assert(
       fc.property(counters, (counter) => {
         expect(decodeData(encodeCounter(form, counter))).toEqual({ form, state: counter })
       }),
@@ -66,7 +66,7 @@ describe('counter codec', () => {
     expect(decodeData(bytes)).toBeUndefined()
   })
 
-  test('rejects truncated input and never throws on corrupt input', () => {
+  test('rejects truncated input and never throws on corrupt input', async () => {
     const typed = encodeCounter('counter', [{ actor, up: 5n, down: 7n }])
     const old = encodeCounter('old', [{ actor, up: 5n, down: 7n }])
     for (const bytes of [typed, old]) {
@@ -74,7 +74,7 @@ describe('counter codec', () => {
         expect(decodeData(bytes.subarray(0, end))).toBeUndefined()
       }
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.nat(60), fc.nat(255), (noise, at, byte) => {
         decodeData(Buffer.concat([Buffer.of(69, 1), noise]))
         decodeData(Buffer.concat([Buffer.of(69, 2), noise]))

@@ -1,6 +1,6 @@
 /** Counters on a three-node ring with unreachable, wiped and stale replicas. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { encodeCounter } from '../../../../src/embedded/datatype/counter-codec.ts'
 import {
@@ -144,12 +144,12 @@ describe('counter siblings', () => {
     expect(readCounterValue([], 'old')).toBe(0n)
   })
 
-  test('merge to the same bytes in any order', () => {
+  test('merge to the same bytes in any order', async () => {
     const entries = fc.array(fc.record({ who: fc.nat(3), up: fc.nat(50), micros: fc.nat(3) }), {
       minLength: 2,
       maxLength: 6,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(entries, (generated) => {
         const values = generated.map(({ who, up, micros }) =>
           sibling(

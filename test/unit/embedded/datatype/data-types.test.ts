@@ -1,6 +1,6 @@
 /** Sets, maps, HyperLogLogs and G-sets, updated concurrently on three replicas. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readCrdtResult, updateDataValues } from '../../../../src/embedded/datatype/data-values.ts'
 import {
@@ -90,8 +90,8 @@ describe.each(Object.keys(changes) as Form[])('%s merge', (form) => {
     return form === 'map' ? readCrdtResult([{ ...stamp, value }], form) : value.toString('latin1')
   }
 
-  test('is commutative, associative and idempotent, and its result round-trips', () => {
-    fc.assert(
+  test('is commutative, associative and idempotent, and its result round-trips', async () => {
+    await fc.assert(
       fc.property(states, ([a, b, c]) => {
         const all = merge(merge(a!, b!), c!)
         expect(comparable(merge(a!, merge(b!, c!)))).toEqual(comparable(all))
@@ -170,7 +170,7 @@ test('a HyperLogLog matches Riak exactly at low cardinalities, and within 1% at 
   expect(Math.abs(estimate(50_000) - 49_877)).toBeLessThan(500)
 })
 
-test('decodeData never throws on corrupt input', () => {
+test('decodeData never throws on corrupt input', async () => {
   const inner = [fieldUpdate({ kind: 'counter', name: 'n' }, 5)]
   const fields = [fieldUpdate({ kind: 'map', name: 'm' }, inner)]
   const change = { actor: 'actor', micros: 1 }
@@ -178,7 +178,7 @@ test('decodeData never throws on corrupt input', () => {
     dataTypes.map.encode(dataTypes.map.update(dataTypes.map.empty, fields, change)),
     dataTypes.hll.encode(addToHyperLogLog(emptyHyperLogLog(4), [Buffer.from('x')])),
   ]
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...encodings),
       fc.nat(),

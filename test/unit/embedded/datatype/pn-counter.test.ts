@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   counterFrom,
@@ -29,9 +29,9 @@ describe('mergeCounters', () => {
 })
 
 describe('PN-counter', () => {
-  test('equals the sum of all increments, regardless of actor and order', () => {
+  test('equals the sum of all increments, regardless of actor and order', async () => {
     const steps = fc.array(fc.tuple(fc.integer({ min: 0, max: 4 }), amounts), { maxLength: 30 })
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (increments) => {
         const counter = increments.reduce<PnCounter>(
           (before, [actorId, amount]) => incrementCounter(before, actor(actorId), amount),
@@ -43,12 +43,12 @@ describe('PN-counter', () => {
     )
   })
 
-  test('counts each concurrent increment exactly once after merging', () => {
+  test('counts each concurrent increment exactly once after merging', async () => {
     const steps = fc.array(
       fc.tuple(fc.integer({ min: 0, max: 2 }), amounts, fc.integer({ min: 0, max: 2 })),
       { maxLength: 30 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (increments) => {
         // Replica i counts as actor i; after each step it may take in another replica's state.
         const replicas: PnCounter[] = [emptyCounter, emptyCounter, emptyCounter]

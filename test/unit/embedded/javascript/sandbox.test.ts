@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   parseSandboxOutput,
@@ -50,8 +50,8 @@ describe('sandbox batch', () => {
     expect(results).toEqual([list(1, 'two', { c: [3] }), list(null, null, null), list(1, 2, null)])
   })
 
-  test('round-trips arbitrary JSON values', () => {
-    fc.assert(
+  test('round-trips arbitrary JSON values', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.jsonValue(), { maxLength: 8 }), (values) => {
         const { results } = run(
           'function (a) { return [a] }',

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   ListJson,
@@ -10,8 +10,8 @@ import {
 const text = fc.string({ unit: 'binary' })
 
 describe('Riak-style JSON encoding', () => {
-  test('produces compact ASCII that round-trips', () => {
-    fc.assert(
+  test('produces compact ASCII that round-trips', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ stringUnit: 'binary' }), (value) => {
         const json = riakJson(value)
         expect(JSON.parse(json)).toEqual(JSON.parse(JSON.stringify(value)))
@@ -23,8 +23,8 @@ describe('Riak-style JSON encoding', () => {
     )
   })
 
-  test('encodes a list identically regardless of batching', () => {
-    fc.assert(
+  test('encodes a list identically regardless of batching', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(text)),
         fc.option(text, { nil: undefined }),
@@ -40,8 +40,8 @@ describe('Riak-style JSON encoding', () => {
     expect(Buffer.from(new ListJson({}, 'keys').finish()).toString()).toBe('{"keys":[]}')
   })
 
-  test('preserves the value when pretty-printing', () => {
-    fc.assert(
+  test('preserves the value when pretty-printing', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(JSON.parse(prettyJson(riakJson(value)))).toEqual(JSON.parse(JSON.stringify(value)))
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   headerName,
@@ -8,8 +8,8 @@ import {
 import { unquote } from '../../../../src/common/encoding/text.ts'
 
 describe('request target', () => {
-  test('any byte string round-trips through URL encoding', () => {
-    fc.assert(
+  test('any byte string round-trips through URL encoding', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1 }), (bytes) => {
         const quoted = quotePlus(bytes)
         expect(quoted).toMatch(/^[A-Za-z0-9.~_+%-]+$/)

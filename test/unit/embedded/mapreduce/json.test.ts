@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { atom, decodeTerm, tuple } from '../../../../src/embedded/terms/external-term.ts'
 import { prettyTerm } from '../../../../src/embedded/terms/pretty-term.ts'
@@ -58,8 +58,8 @@ describe('readJson', () => {
     })
   })
 
-  test('round-trips arbitrary JSON through writeJson', () => {
-    fc.assert(
+  test('round-trips arbitrary JSON through writeJson', async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 5 }), (text) => {
         const result = read(text)
         // A lone surrogate is an error in Riak; JSON.parse lets it pass.
@@ -69,7 +69,7 @@ describe('readJson', () => {
     )
   })
 
-  test('never throws on arbitrary bytes', () => {
+  test('never throws on arbitrary bytes', async () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
       fc.string({
@@ -77,7 +77,7 @@ describe('readJson', () => {
         maxLength: 40,
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (input) => {
         expect(['term', 'invalid', 'bad-utf8', 'too-large']).toContain(read(input).kind)
       }),
@@ -138,8 +138,8 @@ describe('writeJson', () => {
     )
   })
 
-  test('writes only ASCII and preserves JSON values', () => {
-    fc.assert(
+  test('writes only ASCII and preserves JSON values', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), (value) => {
         const json = value as JsonValue
         const text = writeJson(jsonToTerm(json))

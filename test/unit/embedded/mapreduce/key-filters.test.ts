@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Term } from '../../../../src/embedded/terms/external-term.ts'
 import { ErlangError } from '../../../../src/embedded/mapreduce/job-errors.ts'
@@ -206,9 +206,9 @@ describe('key filters', () => {
     expect(() => accepts([['matches', '^(a+)+$']], key)).toThrow(ErlangError)
   })
 
-  test('Levenshtein distance is symmetric, zero for equal strings and bounded by their lengths', () => {
+  test('Levenshtein distance is symmetric, zero for equal strings and bounded by their lengths', async () => {
     const text = fc.uint8Array({ maxLength: 12 })
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (a, b) => {
         const distance = levenshtein(a, b)
         expect(distance).toBe(levenshtein(b, a))

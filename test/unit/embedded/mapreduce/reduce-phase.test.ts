@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Term } from '../../../../src/embedded/terms/external-term.ts'
 import {
@@ -113,7 +113,7 @@ describe('a reduce phase', () => {
       maxLength: 6,
     })
     await fc.assert(
-      fc.asyncProperty(batches, fc.integer({ min: 1, max: 50 }), async (input, size) => {
+      fc.property(batches, fc.integer({ min: 1, max: 50 }), async (input, size) => {
         const { rows } = await reduce(input, sum, { reduce_phase_batch_size: size })
         expect(rows).toEqual([input.flat().reduce((all, value) => all + value, 0)])
       }),
@@ -124,7 +124,7 @@ describe('a reduce phase', () => {
   test('receives every input exactly once', async () => {
     const lists = fc.array(fc.array(fc.nat(), { maxLength: 40 }), { maxLength: 5 })
     await fc.assert(
-      fc.asyncProperty(lists, async (input) => {
+      fc.property(lists, async (input) => {
         const { rows } = await reduce(input, (values) => values)
         expect(rows).toEqual(input.flat())
       }),

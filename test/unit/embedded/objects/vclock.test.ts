@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compareBytes, equalBytes } from '../../../../src/common/encoding/bytes.ts'
 import { encodeTerm, atom, tuple } from '../../../../src/embedded/terms/external-term.ts'
@@ -78,8 +78,8 @@ describe('vclock on the wire', () => {
     expect(decodeVclock(raw)).toEqual(clock)
   })
 
-  test('round-trips any clock', () => {
-    fc.assert(
+  test('round-trips any clock', async () => {
+    await fc.assert(
       fc.property(clocks, (clock) => {
         expect(equalVclocks(decodeVclock(encodeVclock(clock)), clock)).toBe(true)
       }),
@@ -108,8 +108,8 @@ describe('vclock on the wire', () => {
 })
 
 describe('vclock order', () => {
-  test('merge is the least upper bound: commutative, associative, idempotent, above both', () => {
-    fc.assert(
+  test('merge is the least upper bound: commutative, associative, idempotent, above both', async () => {
+    await fc.assert(
       fc.property(clocks, clocks, clocks, (a, b, c) => {
         const ab = mergeVclocks(a, b)
         expect(equalVclocks(ab, mergeVclocks(b, a))).toBe(true)
@@ -121,8 +121,8 @@ describe('vclock order', () => {
     )
   })
 
-  test('descends is a partial order, and dominates its strict part', () => {
-    fc.assert(
+  test('descends is a partial order, and dominates its strict part', async () => {
+    await fc.assert(
       fc.property(clocks, clocks, clocks, (a, b, c) => {
         expect(descends(a, a)).toBe(true)
         expect(descends(a, [])).toBe(true)
@@ -133,8 +133,8 @@ describe('vclock order', () => {
     )
   })
 
-  test('an incremented clock dominates the original and has a new dot', () => {
-    fc.assert(
+  test('an incremented clock dominates the original and has a new dot', async () => {
+    await fc.assert(
       fc.property(clocks, fc.nat(6), (clock, n) => {
         const { clock: next, dot } = increment(clock, actor(n), 99)
         expect(dominates(next, clock)).toBe(true)
@@ -195,8 +195,8 @@ describe('vclock pruning', () => {
     expect(pruned).toEqual([clock[0], clock[2], clock[3]])
   })
 
-  test('the original clock always descends from the pruned one', () => {
-    fc.assert(
+  test('the original clock always descends from the pruned one', async () => {
+    await fc.assert(
       fc.property(clocks, (clock) => {
         expect(descends(clock, prune(clock, 10_000, limits))).toBe(true)
       }),

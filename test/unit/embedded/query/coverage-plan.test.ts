@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { planCoverage } from '../../../../src/embedded/query/coverage-plan.ts'
 import { mergeSorted } from '../../../../src/embedded/query/index-query.ts'
@@ -19,8 +19,8 @@ describe('coverage plan', () => {
     expect(planCoverage(claimFresh(8, ['a']), 4_294_967_295, up)?.length).toBe(1)
   })
 
-  test('assigns each key range to exactly one live vnode that holds it', () => {
-    fc.assert(
+  test('assigns each key range to exactly one live vnode that holds it', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(8, 16, 64),
         fc.integer({ min: 1, max: 5 }),
@@ -79,7 +79,7 @@ async function collect<T>(source: AsyncIterable<T>): Promise<T[]> {
 describe('mergeSorted', () => {
   test('yields all values of all streams in order', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.array(fc.nat(20)), { maxLength: 6 }), async (lists) => {
+      fc.property(fc.array(fc.array(fc.nat(20)), { maxLength: 6 }), async (lists) => {
         const sorted = lists.map((list) => list.toSorted((a, b) => a - b))
         const merged = await collect(
           mergeSorted(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { claim } from '../../../../src/embedded/ring/claim.ts'
 import { claimFresh } from '../../../support/fresh-ring.ts'
@@ -41,8 +41,8 @@ const ringSizes = fc.constantFrom(8, 16, 32, 64, 128, 256)
 const anySteps = fc.array(fc.nat(999), { minLength: 1, maxLength: 12 })
 
 describe('claim under random joins and leaves (8 to 256 partitions, up to 10 members)', () => {
-  test('assigns every partition and balances the counts to within one', () => {
-    fc.assert(
+  test('assigns every partition and balances the counts to within one', async () => {
+    await fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { owners, members } of history(size, steps)) {
           expect(owners).toHaveLength(size)
@@ -54,8 +54,8 @@ describe('claim under random joins and leaves (8 to 256 partitions, up to 10 mem
     )
   })
 
-  test('gives any four consecutive partitions distinct owners with five or more members', () => {
-    fc.assert(
+  test('gives any four consecutive partitions distinct owners with five or more members', async () => {
+    await fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { owners, members } of history(size, steps)) {
           if (members.length >= 5) expect(repeats(owners, 4)).toBe(0)
@@ -67,8 +67,8 @@ describe('claim under random joins and leaves (8 to 256 partitions, up to 10 mem
     )
   })
 
-  test('moves only the share of the new member from the sixth member onwards', () => {
-    fc.assert(
+  test('moves only the share of the new member from the sixth member onwards', async () => {
+    await fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { isJoin, before, owners, members } of history(size, steps)) {
           if (!isJoin || members.length <= 5) continue
@@ -83,8 +83,8 @@ describe('claim under random joins and leaves (8 to 256 partitions, up to 10 mem
     )
   })
 
-  test('is idempotent', () => {
-    fc.assert(
+  test('is idempotent', async () => {
+    await fc.assert(
       fc.property(ringSizes, anySteps, (size, steps) => {
         for (const { owners, members } of history(size, steps)) {
           expect(claim({ owners, members })).toBe(owners)

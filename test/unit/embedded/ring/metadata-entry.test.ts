@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sortedProps, type PropValue } from '../../../../src/embedded/ring/bucket-props.ts'
 import {
@@ -83,14 +83,14 @@ describe('resolveEntry with concurrent changes', () => {
   })
 })
 
-test('a metadata entry round-trips through JSON, and arbitrary JSON never throws', () => {
-  fc.assert(
+test('a metadata entry round-trips through JSON, and arbitrary JSON never throws', async () => {
+  await fc.assert(
     fc.property(entries, (entry) => {
       const json: unknown = JSON.parse(JSON.stringify(entryToJson(entry)))
       expect(entryFromJson(json)).toEqual(entry)
     }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (json) => {
       const entry = entryFromJson(json)
       if (entry !== undefined) expect(entryFromJson(entryToJson(entry))).toEqual(entry)

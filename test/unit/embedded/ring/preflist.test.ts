@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { claimFresh } from '../../../support/fresh-ring.ts'
 import {
@@ -42,8 +42,8 @@ describe('preference list', () => {
     expect(list.every(({ role }) => role === 'primary')).toBe(true)
   })
 
-  test('lists live primaries first, in order, with at most N distinct partitions', () => {
-    fc.assert(
+  test('lists live primaries first, in order, with at most N distinct partitions', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(7),
         fc.integer({ min: 1, max: 8 }),

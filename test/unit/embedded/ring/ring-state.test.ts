@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { advanceRing } from '../../../../src/embedded/ring/claimant.ts'
 import {
@@ -107,8 +107,8 @@ describe('ring gossip under random changes', () => {
     }
   }
 
-  test('converges to one ready ring whose claimant and owners are members', () => {
-    fc.assert(
+  test('converges to one ready ring whose claimant and owners are members', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const rings = nodes.map(() => buildClusterState(4, 16))
         for (const { kind, a, b, ...more } of steps) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   TermError,
@@ -57,16 +57,16 @@ describe('external term format', () => {
     ),
   })).term
 
-  test('round-trips any term', () => {
-    fc.assert(
+  test('round-trips any term', async () => {
+    await fc.assert(
       fc.property(terms, (term) => {
         expect(decodeTerm(encodeTerm(term))).toEqual(term)
       }),
     )
   })
 
-  test('throws only TermError on corrupt input', () => {
-    fc.assert(
+  test('throws only TermError on corrupt input', async () => {
+    await fc.assert(
       fc.property(terms, fc.nat(), fc.nat(255), fc.boolean(), (term, at, value, truncate) => {
         const bytes = encodeTerm(term)
         bytes[at % bytes.length] = value

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { atom, decodeTerm, tuple } from '../../../../src/embedded/terms/external-term.ts'
 import { prettyTerm } from '../../../../src/embedded/terms/pretty-term.ts'
@@ -43,8 +43,8 @@ describe('prettyTerm', () => {
     ),
   })).term
 
-  test('differs from printTerm only in whitespace', () => {
-    fc.assert(
+  test('differs from printTerm only in whitespace', async () => {
+    await fc.assert(
       fc.property(terms, (term) => {
         const unwrap = (text: string): string => text.replace(/\n */g, '')
         const singleLine = printTerm(term as never)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   KeyReader,
@@ -19,8 +19,8 @@ const within = (key: Buffer, range: { gte: Uint8Array; lt: Uint8Array }): boolea
   Buffer.compare(range.gte, key) <= 0 && Buffer.compare(key, range.lt) < 0
 
 describe('disk keys', () => {
-  test('object keys sort by (type, bucket, key), even with zero bytes in names', () => {
-    fc.assert(
+  test('object keys sort by (type, bucket, key), even with zero bytes in names', async () => {
+    await fc.assert(
       fc.property(bkeys, bkeys, (a, b) => {
         const byParts =
           Buffer.compare(a.type, b.type) ||
@@ -31,8 +31,8 @@ describe('disk keys', () => {
     )
   })
 
-  test('an object key round-trips through KeyReader', () => {
-    fc.assert(
+  test('an object key round-trips through KeyReader', async () => {
+    await fc.assert(
       fc.property(bkeys, (at) => {
         const reader = new KeyReader(objectKey(513, at))
         expect(
@@ -42,8 +42,8 @@ describe('disk keys', () => {
     )
   })
 
-  test("a bucket's range holds its keys and no other bucket's", () => {
-    fc.assert(
+  test("a bucket's range holds its keys and no other bucket's", async () => {
+    await fc.assert(
       fc.property(bkeys, bkeys, (a, b) => {
         const isSame = a.type.equals(b.type) && a.bucket.equals(b.bucket)
         expect(within(objectKey(7, b), bucketRange(7, a))).toBe(isSame)
@@ -51,10 +51,10 @@ describe('disk keys', () => {
     )
   })
 
-  test('a term range is inclusive at both ends and holds nothing beyond', () => {
+  test('a term range is inclusive at both ends and holds nothing beyond', async () => {
     const of = { type: Buffer.from('t'), bucket: Buffer.from('b') }
     const field = Buffer.from('f_bin')
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, bytes, bytes, bytes, (from, to, term, key) => {
         const range = termRange(1, of, field, from, to)
         const inRange = Buffer.compare(from, term) <= 0 && Buffer.compare(term, to) <= 0
@@ -63,8 +63,8 @@ describe('disk keys', () => {
     )
   })
 
-  test('afterPrefix is greater than every key with that prefix', () => {
-    fc.assert(
+  test('afterPrefix is greater than every key with that prefix', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (prefix, rest) => {
         const start = Buffer.concat([Buffer.of(1), prefix])
         expect(within(Buffer.concat([start, rest]), { gte: start, lt: afterPrefix(start) })).toBe(
@@ -76,12 +76,12 @@ describe('disk keys', () => {
 })
 
 describe('integer index terms', () => {
-  test('sort numerically and round-trip', () => {
+  test('sort numerically and round-trip', async () => {
     const integers = fc.oneof(
       fc.bigInt({ min: -300n, max: 300n }),
       fc.bigInt({ min: -(2n ** 70n), max: 2n ** 70n }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(integers, integers, (a, b) => {
         const order = Buffer.compare(encodeIntTerm(a), encodeIntTerm(b))
         expect(Math.sign(order)).toBe(a < b ? -1 : a > b ? 1 : 0)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   ObjectCodecError,
@@ -59,8 +59,8 @@ const plain = (object: RiakObject): unknown =>
   )
 
 describe('object codec', () => {
-  test('round-trips any object', () => {
-    fc.assert(
+  test('round-trips any object', async () => {
+    await fc.assert(
       fc.property(objects, (object) => {
         expect(plain(decodeObject(encodeObject(object)))).toEqual(plain(object))
       }),
@@ -96,8 +96,8 @@ describe('object codec', () => {
     )
   })
 
-  test('throws only ObjectCodecError on corrupt input', () => {
-    fc.assert(
+  test('throws only ObjectCodecError on corrupt input', async () => {
+    await fc.assert(
       fc.property(objects, fc.nat(), fc.nat(255), fc.boolean(), (object, at, byte, truncate) => {
         const encoded = encodeObject(object)
         encoded[at % encoded.length] = byte

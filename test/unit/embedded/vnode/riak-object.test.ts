@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { descends, mergeVclocks } from '../../../../src/embedded/objects/vclock.ts'
 import {
@@ -205,8 +205,8 @@ function play(steps: readonly { kind: string; from: number; to: number }[]): {
 }
 
 describe('object merge laws', () => {
-  test('syntactic merge is idempotent, commutative and associative', () => {
-    fc.assert(
+  test('syntactic merge is idempotent, commutative and associative', async () => {
+    await fc.assert(
       fc.property(histories, fc.nat(), fc.nat(), fc.nat(), (steps, i, j, k) => {
         const { all } = play(steps)
         const pick = (n: number): RiakObject | undefined => all[n % Math.max(1, all.length)]
@@ -221,8 +221,8 @@ describe('object merge laws', () => {
     )
   })
 
-  test('a merge has at least one value and descends from both inputs', () => {
-    fc.assert(
+  test('a merge has at least one value and descends from both inputs', async () => {
+    await fc.assert(
       fc.property(histories, (steps) => {
         const { all } = play(steps)
         for (const a of all) {
@@ -237,8 +237,8 @@ describe('object merge laws', () => {
     )
   })
 
-  test('an acknowledged value survives unless a later write has seen it', () => {
-    fc.assert(
+  test('an acknowledged value survives unless a later write has seen it', async () => {
+    await fc.assert(
       fc.property(histories, (steps) => {
         const { last, acked, all } = play(steps)
         const replicas = last.filter((object) => object !== undefined)
@@ -263,9 +263,9 @@ describe('object merge laws', () => {
     )
   })
 
-  test('replicas converge regardless of merge order', () => {
-    fc.assert(
-      fc.property(histories, fc.infiniteStream(fc.nat()), (steps, random) => {
+  test('replicas converge regardless of merge order', async () => {
+    await fc.assert(
+      fc.property(histories, fc.iterator(fc.nat()), (steps, random) => {
         const { last } = play(steps)
         const replicas = last.filter((object) => object !== undefined)
         const shuffled = replicas

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { base62, makeKey, makeVtag } from '../../../../src/embedded/node/stamps.ts'
 
 describe('vtags and generated keys', () => {
-  test('base62 encodes bytes as a number with the alphabet 0-9A-Za-z', () => {
+  test('base62 encodes bytes as a number with the alphabet 0-9A-Za-z', async () => {
     const alphabet = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 2, maxLength: 16 }).filter((b) => b.length % 2 === 0),
         (bytes) => {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 
 import { posts } from '../../../../buckets/posts/bucket.ts'
@@ -27,7 +27,7 @@ afterAll(() => {
 test('exporting, importing and re-exporting any history gives identical bytes', async () => {
   let n = 0
   await fc.assert(
-    fc.asyncProperty(histories(), async ({ servers, saved }) => {
+    fc.property(histories(), async ({ servers, saved }) => {
       const { blog, riak } = await newBlog()
       for (const revision of saved.values()) {
         const at = { type: 'revisions', bucket: 'blog', key: `${id}/${revision.id}` }

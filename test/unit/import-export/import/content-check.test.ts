@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { renderPost } from '../../../../src/content/markdown/markdown.ts'
@@ -230,7 +230,7 @@ test('a repeated import still reports a missing image', async () => {
   )
 })
 
-test('leaving out plain lines hides no lost word and changes no warning', () => {
+test('leaving out plain lines hides no lost word and changes no warning', async () => {
   const lines = [
     '',
     '',
@@ -269,7 +269,7 @@ test('leaving out plain lines hides no lost word and changes no warning', () => 
     ]
     expect(kinds(rest)).toEqual(kinds(text))
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 test('a dropped sentence is found although each of its words occurs elsewhere', () => {
@@ -298,11 +298,11 @@ const markup = [
 
 test.each(['markdown', 'html', 'rest'] as const)(
   'malformed %s is read without an error',
-  (syntax) => {
+  async (syntax) => {
     const expectStart = (text: string): void => {
       expect(readSource({ text: `Start\n\n${text}`, syntax, fields: [] }).text).toContain('Start')
     }
-    fc.assert(fc.property(fc.string({ unit: fc.constantFrom(...markup) }), expectStart), {
+    await fc.assert(fc.property(fc.string({ unit: fc.constantFrom(...markup) }), expectStart), {
       seed: 1,
     })
     for (const part of markup) expectStart(part.repeat(20_000))

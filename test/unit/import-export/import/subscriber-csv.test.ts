@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 
 import { openSubscriberFile } from '../../../../src/import-export/import/csv/subscriber-csv.ts'
@@ -169,7 +169,7 @@ test('yields to the event loop while it parses', async () => {
 
 test('malformed input is rejected with a reason or yields only valid rows', async () => {
   const part = fc.constantFrom('email', 'a@x.org', 'no', ...',;\t"\n\r <>\0é'.split(''))
-  const property = fc.asyncProperty(fc.array(part, { maxLength: 30, size: 'max' }), (parts) =>
+  const property = fc.property(fc.array(part, { maxLength: 30, size: 'max' }), (parts) =>
     read(`email\n${parts.join('')}`).then(
       (rows) => rows.every((row) => /^(?:\?|[^\s",]+@[^\s",]+ \w+)$/.test(row)),
       (error: unknown) => error instanceof SourceError,

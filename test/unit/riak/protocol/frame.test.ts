@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { FrameDecoder, type FrameEvent } from '../../../../src/riak/protocol/frame.ts'
 import { framed } from '../../../support/hostile/frames.ts'
@@ -15,11 +15,11 @@ function drain(decoder: FrameDecoder): FrameEvent[] {
 }
 
 describe('frame decoder', () => {
-  test('returns the same frames however the stream is chunked', () => {
+  test('returns the same frames however the stream is chunked', async () => {
     const frames = fc.array(fc.tuple(fc.nat(255), fc.uint8Array({ maxLength: 2_000 })), {
       maxLength: 12,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         frames,
         fc.array(fc.integer({ min: 1, max: 700 }), { minLength: 1 }),

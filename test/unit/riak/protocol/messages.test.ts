@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   messageCodes,
@@ -117,12 +117,12 @@ describe('messages', () => {
     }
   })
 
-  test('random bytes throw only MalformedMessageError', () => {
+  test('random bytes throw only MalformedMessageError', async () => {
     const names = Object.keys(messageCodes) as MessageName[]
     expect(() => decodeMessage('RpbGetReq', Buffer.from('ffffffff', 'hex'))).toThrow(
       MalformedMessageError,
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...names), fc.uint8Array({ maxLength: 60 }), (name, body) => {
         try {
           decodeMessage(name, body)
@@ -133,9 +133,9 @@ describe('messages', () => {
     )
   })
 
-  test('random messages of every type round-trip', () => {
+  test('random messages of every type round-trip', async () => {
     const names = Object.keys(messageCodes) as MessageName[]
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc
           .constantFrom(...names)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -70,13 +70,13 @@ describe('arrangeThread', () => {
     expect(arranged(pairs)).toBe(drawing)
   })
 
-  test('includes every comment once and within the depth limit, for any input', () => {
+  test('includes every comment once and within the depth limit, for any input', async () => {
     const id = fc.integer({ min: 0, max: 14 }).map(String)
     const list = fc.uniqueArray(
       fc.record({ id, parent: fc.option(id) }).map((each) => comment(each.id, each.parent)),
       { selector: (each) => each.id },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(list, fc.boolean(), (comments, isComplete) => {
         const seen: string[] = []
         const walk = (nodes: readonly ThreadNode[], depth: number): void => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { mediaPath } from '../../../../buckets/media/urls.ts'
@@ -238,7 +238,7 @@ describe('legacy URLs', () => {
         path = (await app.get(path)).headers.get('location')?.split('#')[0]
       }
     }
-    await fc.assert(fc.asyncProperty(paths, endsWithoutLoop), {
+    await fc.assert(fc.property(paths, endsWithoutLoop), {
       numRuns: 500,
       examples: [['/tags/index.php'], ['/tags/old?page=9']],
     })

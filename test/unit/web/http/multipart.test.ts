@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
@@ -28,7 +28,7 @@ describe('the multipart parser', () => {
       ),
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(part, { minLength: 1, maxLength: 5 }), async (parts) => {
+      fc.property(fc.array(part, { minLength: 1, maxLength: 5 }), async (parts) => {
         const data = new FormData()
         for (const { field, file, bytes } of parts) {
           if (file === null) data.append(field, 'a text')
@@ -71,7 +71,7 @@ describe('the multipart parser', () => {
     }
     const chunkSize = fc.integer({ min: 1, max: 200 })
     await fc.assert(
-      fc.asyncProperty(fc.array(content), chunkSize, fc.nat(), async (files, size, cut) => {
+      fc.property(fc.array(content), chunkSize, fc.nat(), async (files, size, cut) => {
         const body = form([...files.flatMap((file) => ['--bb', head, '', file]), '--bb--', ''])
         expect(await read(body, size)).toEqual(files)
         await expect(read(body.subarray(0, cut % (body.length - 2)), size)).rejects.toMatchObject({

@@ -10,7 +10,6 @@ import { useAdminMessages, formatPlural, useLocale, type Locale } from '../../i1
 import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
-import { groupBy } from '../../../../common/collections/group-by.ts'
 import { BackgroundJobs, ClockWarning, FailedItemAlerts } from './background-jobs.tsx'
 import { IndexJobs, buildRefreshHeader } from './index-jobs.tsx'
 import { OwnershipChanges, Servers } from './scale-out.tsx'
@@ -30,7 +29,7 @@ const hues = 8
 /** Sorted by name, so that nodes keep their colours. */
 function computeShares(owners: Owners): readonly RingShare[] {
   const known = owners.filter((owner) => owner !== undefined)
-  return [...groupBy(known, (owner) => owner)]
+  return [...Map.groupBy(known, (owner) => owner)]
     .sort(([a], [b]) => compareText(a, b))
     .map(([node, { length: count }], index) => ({ node, count, hue: `var(--hue-${index % hues})` }))
 }

@@ -85,14 +85,14 @@ export function Stats({ figures }: { figures: readonly Stat[] }): Child {
 }
 
 /**
- * Renders `<svg>` without Hono's namespace context, which would start an AsyncLocalStorage (see `renderToText`) and
- * hide the page's locale. Children must use SVG attribute names (`stroke-width`) and `SvgTitle`.
+ * Renders `<svg>` without Hono's namespace context, which would hide the page's locale.
+ * Children must use SVG attribute names (`stroke-width`) and `SvgTitle`.
  */
 export function Svg(attributes: Readonly<Record<string, Child>>): Child {
   return Object.assign(<g {...attributes} />, { tag: 'svg' })
 }
 
-/** Hono would treat `<title>` as the page title, and start an AsyncLocalStorage. */
+/** Hono would treat `<title>` as the page title. */
 export function SvgTitle({ children }: { readonly children: string }): Child {
   return Object.assign(<g>{children}</g>, { tag: 'title' })
 }

@@ -4,7 +4,6 @@ import { splitLines } from '../../../../../buckets/text/hunks.ts'
 import { lineMap } from '../../../../../buckets/text/merge-text.ts'
 import { subtract, type Words } from '../../../../../buckets/text/similarity.ts'
 import { findWords } from '../../../../../buckets/text/tokens.ts'
-import { groupBy } from '../../../../common/collections/group-by.ts'
 import { isBlank, trimmedParts } from '../../../../common/encoding/text.ts'
 import type {
   ConflictView,
@@ -56,7 +55,7 @@ function pairMoveEnds(conflicts: readonly ConflictView[]) {
 }
 
 function groupMoves(conflicts: readonly ConflictView[]): readonly ConflictGroup[] {
-  const merges = groupBy(
+  const merges = Map.groupBy(
     conflicts.filter(({ field }) => field === 'body'),
     ({ hidden, shown }) => `${hidden.revision} ${shown.revision}`,
   )
@@ -69,7 +68,7 @@ function groupMoves(conflicts: readonly ConflictView[]): readonly ConflictGroup[
     const ends = [...from, ...to]
     for (const end of ends) moves.set(end, ends)
   }
-  const groups = groupBy(conflicts, (conflict) => moves.get(conflict) ?? conflict)
+  const groups = Map.groupBy(conflicts, (conflict) => moves.get(conflict) ?? conflict)
   return [...groups.values()].flatMap(([first, ...rest]) =>
     first ? [[first, ...rest] as const] : [],
   )
@@ -82,7 +81,7 @@ function groupIdentical(conflicts: readonly ConflictView[]): (readonly ConflictG
     if (hidden.isUnreadable || shown.isUnreadable || !isInPlace(conflict)) return id
     return JSON.stringify([field, part, at, hidden.text, hidden.value, shown.text])
   }
-  return [...groupBy(groupMoves(conflicts), (ends) => ends.map(identify).join()).values()]
+  return [...Map.groupBy(groupMoves(conflicts), (ends) => ends.map(identify).join()).values()]
 }
 
 /** A choice also closes the identical conflicts, which were not listed. */
@@ -105,7 +104,9 @@ export function findSharedPassages(groups: readonly ConflictGroup[]): ReadonlySe
     )
     return [...new Set(trimmedParts(texts.join('\n'), '\n'))].map((line) => ({ line, ends }))
   })
-  const shared = [...groupBy(lines, ({ line }) => line).values()].filter(({ length }) => length > 1)
+  const shared = [...Map.groupBy(lines, ({ line }) => line).values()].filter(
+    ({ length }) => length > 1,
+  )
   return new Set(shared.flat().map(({ ends }) => ends))
 }
 

@@ -3,7 +3,7 @@
  * no links, controls, ids or headings.
  */
 
-import { DomUtils, parseDocument } from 'htmlparser2'
+import { ElementType, parseDocument } from 'htmlparser2'
 
 import { escapeHtml } from '../../../../common/encoding/text.ts'
 
@@ -99,8 +99,8 @@ function convertElement(node: HtmlElement, html: string, depth: number): readonl
 /** Joins adjacent text, which syntax highlighting splits. */
 function convertNodes(nodes: readonly HtmlNode[], html: string, depth: number): FormattedNode[] {
   const converted = nodes.flatMap((node): readonly FormattedNode[] => {
-    if (DomUtils.isText(node)) return [{ type: 'text', text: node.data }]
-    return DomUtils.isTag(node) ? convertElement(node, html, depth) : []
+    if (node.type === ElementType.Text) return [{ type: 'text', text: node.data }]
+    return 'attribs' in node ? convertElement(node, html, depth) : []
   })
   const joined: FormattedNode[] = []
   for (const node of converted) {

@@ -5,7 +5,6 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import {
   assessAkismetKey,
   assessConfiguration,
-  assessRuntime,
 } from '../../../../../src/cli/commands/checks/configuration.ts'
 import { readEnvironment } from '../../../../../src/assembly/startup/environment.ts'
 import { createAuthority } from '../../../../../src/embedded/testing/authority.ts'
@@ -78,12 +77,6 @@ describe('doctor configuration checks', () => {
   test('note a TRUST_PROXY value that does not match the deployment', () => {
     expect(report({ HOST: '0.0.0.0', TRUST_PROXY: '1' })).toMatch(/can spoof their IP address/)
     expect(report({ RINGPOST_URL: 'https://blog.example' })).toMatch(/TRUST_PROXY=1/)
-  })
-
-  test('fail an unsupported Node.js version and note an end-of-life one', () => {
-    expect(assessRuntime('18.20.0').state).toBe('wrong')
-    expect(assessRuntime('20.19.4').state).toBe('note')
-    expect(assessRuntime('24.1.0').state).toBe('ok')
   })
 })
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { importDisqus } from '../../../../../src/import-export/import/disqus/disqus-run.ts'
 import {
@@ -369,7 +369,7 @@ describe('Disqus export parsing', () => {
   test('imports the start of a file truncated at any offset, and reports the truncation', async () => {
     const from = full.indexOf('<post dsq:id="2"')
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: from, max: full.length - 12 }), async (at) => {
+      fc.property(fc.integer({ min: from, max: full.length - 12 }), async (at) => {
         await runImport(full.slice(0, at))
         expect(notes).toContain('truncated files')
         expect((await bodies('hello'))[0]).toBe('Comment 1')
@@ -412,7 +412,7 @@ describe('Disqus export parsing', () => {
   test("accepts arbitrary text in a comment's fields", async () => {
     const text = fc.string({ unit: 'binary', maxLength: 60 })
     await fc.assert(
-      fc.asyncProperty(text, text, text, async (html, author, at) => {
+      fc.property(text, text, text, async (html, author, at) => {
         const safe = (text: string): string => text.replaceAll(']]>', '')
         const source = disqus(
           thread(1, 'http://old.example/hello/') +

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   derivePostPaths,
@@ -36,8 +36,8 @@ describe('slugs', () => {
     expect(slugFromFile(path)).toBe(slug)
   })
 
-  test('any string gives a valid or empty slug', () => {
-    fc.assert(
+  test('any string gives a valid or empty slug', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'grapheme' }), fc.string({ maxLength: 400 })),
         (text) => {

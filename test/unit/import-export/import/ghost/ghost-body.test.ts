@@ -1,6 +1,6 @@
 /** Converts Lexical (Ghost 5 and 6), Mobiledoc (Ghost 2 to 4) and their cards to Markdown. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import type { Note } from '../../../../../src/import-export/import/text/notes.ts'
@@ -305,7 +305,7 @@ describe('readLexical', () => {
     expect(notes.map(({ kind }) => kind)).toEqual(['unknown cards converted to plain text'])
   })
 
-  test('preserves all text in randomly generated trees', () => {
+  test('preserves all text in randomly generated trees', async () => {
     const leaf = fc.record({
       type: fc.constantFrom('text', 'extended-text'),
       text: fc.stringMatching(/^[a-z]{3,8}$/),
@@ -328,7 +328,7 @@ describe('readLexical', () => {
       const { text = '', children = [] } = node as { text?: string; children?: readonly unknown[] }
       return text + children.map(collectText).join('')
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(tree, { maxLength: 5 }), (nodes) => {
         const root = parentNode('root', nodes)
         const pieces = readLexical(JSON.stringify({ root }), []) ?? []
@@ -404,8 +404,8 @@ describe('readMobiledoc', () => {
     ).toMatch(/^Mine \*too\*\n\n```sh\nx\n```\n\n(?:---|\*\*\*)$/)
   })
 
-  test('does not throw on arbitrary JSON', () => {
-    fc.assert(
+  test('does not throw on arbitrary JSON', async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 4 }), (json) => {
         readMobiledoc(
           `{"sections":[[1,"p",${json}],[3,"ul",${json}],[10,${json}]],"cards":[${json}]}`,

@@ -1,6 +1,6 @@
 /** Markdown escapes a bracket as `\[`, which is also a TeX delimiter. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import {
@@ -22,13 +22,13 @@ function convertFile(path: string, text: string): { title: string; body: string 
   return read.post
 }
 
-test('brackets in HTML stay text in a post with math and in a comment', () => {
+test('brackets in HTML stay text in a post with math and in a comment', async () => {
   const unit = fc.constantFrom(
     ...r`[|[|]|]| |Alt+F4|k=3|^a|x_1|f(x)|C:\tmp|&lt;|a|<br>|<b>b</b>|<code>[a+b]</code>|</p><p>`.split(
       '|',
     ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 10 }), (content) => {
       const html = `<p>${content}</p>`
       const post = renderPostMarkdown(htmlToMarkdown(html)!, { math: true })

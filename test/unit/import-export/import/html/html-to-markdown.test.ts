@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../../src/import-export/import/html/html-to-markdown.ts'
 import { htmlToLine } from '../../../../../src/import-export/import/html/html-tree.ts'
@@ -7,7 +7,7 @@ import { renderPostMarkdown } from '../../../../../src/content/markdown/markdown
 const escaped = (text: string): string => text.replace(/&/g, '&amp;').replace(/</g, '&lt;')
 
 describe('htmlToMarkdown', () => {
-  test('escapes text that looks like Markdown syntax', () => {
+  test('escapes text that looks like Markdown syntax', async () => {
     const word = fc.constantFrom(
       ...[
         '*',
@@ -30,7 +30,7 @@ describe('htmlToMarkdown', () => {
       ],
       ...['a_b', '$BIGCMS', '===', '---', 'import x', '[^1]', 'word'],
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.array(word, { minLength: 1, maxLength: 6 }), { minLength: 1 }),
         (lines) => {

@@ -1,6 +1,6 @@
 /** Converting HTML to Markdown and rendering it must preserve the visible text and its whitespace. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   renderCommentMarkdown,
@@ -52,8 +52,8 @@ describe('htmlToMarkdown at element boundaries', () => {
 })
 
 describe('HTML to Markdown round trip', () => {
-  test('preserves the visible text of inline content', () => {
-    fc.assert(
+  test('preserves the visible text of inline content', async () => {
+    await fc.assert(
       fc.property(line, (html) => {
         expect(convertedText(html)).toBe(originalText(html))
       }),
@@ -79,8 +79,8 @@ describe('HTML to Markdown round trip', () => {
     expect(convertedText(html)).toBe(originalText(html))
   })
 
-  test('preserves the visible text of a comment', () => {
-    fc.assert(
+  test('preserves the visible text of a comment', async () => {
+    await fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n').replace(/<img[^<>]*>/g, '')
         const markdown = htmlToMarkdown(html, 'comment') ?? ''
@@ -90,8 +90,8 @@ describe('HTML to Markdown round trip', () => {
     )
   })
 
-  test('preserves the visible text of block content', () => {
-    fc.assert(
+  test('preserves the visible text of block content', async () => {
+    await fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n')
         expect(convertedText(html)).toBe(originalText(html))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { renderPostMarkdown } from '../../../../../src/content/markdown/markdown.ts'
@@ -49,12 +49,12 @@ test.each([
   expect(convert(source, jekyll)).toBe(expected)
 })
 
-test('malformed Liquid never fails a post or drops the text around it', () => {
+test('malformed Liquid never fails a post or drops the text around it', async () => {
   const parts = ['{{', '}}', '{%', '%}', ' if a ', ' endif ', ' raw ', '"', '|', '-', '`', '\n']
   const property = fc.property(fc.string({ unit: fc.constantFrom(...parts) }), (middle) => {
     expect(convert(`Start ${middle} end`, jekyll)).toMatch(/^Start[^]*end$/)
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../../src/import-export/import/text/notes.ts'
 import { convertMdx } from '../../../../../src/import-export/import/markdown/mdx.ts'
@@ -65,7 +65,7 @@ describe('convertMdx', () => {
     ])
   })
 
-  test('never throws or duplicates text on random input', () => {
+  test('never throws or duplicates text on random input', async () => {
     const pieces = [
       '<A>',
       '</A>',
@@ -82,7 +82,7 @@ describe('convertMdx', () => {
       '<img src={a} ',
       '>',
     ]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), (parts) => {
         const text = parts.join('')
         const countWords = (found: string): number => found.split('word').length

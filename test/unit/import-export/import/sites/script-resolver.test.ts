@@ -1,5 +1,5 @@
 import { runInThisContext } from 'node:vm'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { parseScript } from '../../../../../src/import-export/import/sites/scripts/script-modules.ts'
@@ -91,9 +91,9 @@ const bodies = fc
   .array(fc.noBias(fc.nat(1_000)), { minLength: 60, maxLength: 60 })
   .map(generateBody)
 
-test('whatever the resolver decides about a generated function agrees with its real result', () => {
+test('whatever the resolver decides about a generated function agrees with its real result', async () => {
   let decided = 0
-  fc.assert(
+  await fc.assert(
     fc.property(bodies, (body) => {
       const values = readExported(parseBody(body))
       const run = runInThisContext(`(input) => { ${body} }`) as (input: unknown) => unknown
@@ -108,8 +108,8 @@ test('whatever the resolver decides about a generated function agrees with its r
   expect(decided).toBeGreaterThan(runs.numRuns / 2)
 })
 
-test('a script with a random part removed is read without an exception', () => {
-  fc.assert(
+test('a script with a random part removed is read without an exception', async () => {
+  await fc.assert(
     fc.property(bodies, fc.nat(250), fc.nat(12), (body, at, length) => {
       const script = parseBody(body.slice(0, at) + body.slice(at + length))
       expect(() => translatePermalink(new Resolver().readDefaultExport(script.tree))).not.toThrow()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { restToMarkdown } from '../../../../../src/import-export/import/rest/rest-to-markdown.ts'
@@ -22,13 +22,13 @@ test.each([
   expect(parseCsv(text, separator)).toEqual(rows)
 })
 
-test('parseCsv loses no text from malformed input', () => {
+test('parseCsv loses no text from malformed input', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '"', ',', '\t', ' ', '\n') })
   const letters = (value: string): string => value.replace(/[^ab]/g, '')
   const property = fc.property(text, fc.constantFrom(',', '\t'), (csv, separator) => {
     expect(letters(parseCsv(csv, separator).join())).toBe(letters(csv))
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 test('a reST csv-table keeps its title, quoted cells and inline markup', () => {

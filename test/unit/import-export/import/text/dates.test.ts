@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { dateFromPath, readDate } from '../../../../../src/import-export/import/text/dates.ts'
 
@@ -117,8 +117,8 @@ describe('readDate', () => {
     expect(readDate(text)).toBeUndefined()
   })
 
-  test('round-trips any ISO 8601 timestamp', () => {
-    fc.assert(
+  test('round-trips any ISO 8601 timestamp', async () => {
+    await fc.assert(
       fc.property(
         fc.date({
           min: new Date('0001-01-01T00:00:00Z'),
@@ -132,8 +132,8 @@ describe('readDate', () => {
     )
   })
 
-  test('returns a valid date or undefined for any string', () => {
-    fc.assert(
+  test('returns a valid date or undefined for any string', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.stringMatching(/^[\d:/T .+-]{0,30}$/)), (text) => {
         const date = readDate(text)
         expect(date === undefined || !Number.isNaN(Date.parse(date.iso))).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readMarkdownPost } from '../../../../../src/import-export/import/markdown/markdown-post.ts'
 import type { Site } from '../../../../../src/import-export/import/sites/site.ts'
@@ -92,8 +92,8 @@ test.each([
   ['a.mdx', mdxLiterals],
 ])(
   'no dialect changes code or math in %s, and the text around it is converted',
-  (path, literals) => {
-    fc.assert(
+  async (path, literals) => {
+    await fc.assert(
       fc.property(
         sites,
         fc.oneof(...literals),
@@ -110,11 +110,11 @@ test.each([
   },
 )
 
-test('restores the lines that a rewrite does not change', () => {
+test('restores the lines that a rewrite does not change', async () => {
   const unit = fc.constantFrom(
     ...'`|```|$|$$|\\pi|\n|\n\n|    |\t|> |- |<pre>|</pre>|§|1'.split('|'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 40, size: 'max' }), (text) => {
       expect(rewriteProse(text, (masked) => `A\n${masked}`)).toBe(`A\n${text}`)
     }),

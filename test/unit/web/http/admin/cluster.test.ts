@@ -55,7 +55,7 @@ test('the cluster page shows node status, ownership, latency and findings', asyn
   expect(html.match(/<path /g)).toHaveLength(4)
 })
 
-test('the ring diagram starts no AsyncLocalStorage, which would slow all later promises', async () => {
+test('the ring diagram starts no AsyncLocalStorage, which would hide the page’s locale', async () => {
   const run = vi.spyOn(AsyncLocalStorage.prototype, 'run')
   expect(await page(() => Promise.resolve(report))).toContain('<svg class="ring"')
   expect(run).not.toHaveBeenCalled()

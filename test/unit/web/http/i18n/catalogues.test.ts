@@ -8,7 +8,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { translatedLanguages, withFallbacks } from '../../../../../src/web/http/i18n/messages.ts'
-import { groupBy } from '../../../../../src/common/collections/group-by.ts'
 
 const folder = new URL('../../../../../locales/', import.meta.url)
 
@@ -56,7 +55,7 @@ describe.each(['en', ...translatedLanguages])('the %s catalogue', (tag) => {
   })
 
   test('has the English placeholders and no surrounding whitespace', () => {
-    const countsOf = groupBy(counts.slice(1), (count): string => rules.select(count))
+    const countsOf = Map.groupBy(counts.slice(1), (count): string => rules.select(count))
     for (const [key, message] of messages) {
       expect([key, message.trim()]).toEqual([key, message])
       const { name, form } = pluralKey.exec(key)?.groups ?? {}

@@ -10,7 +10,7 @@ describe('rendering', () => {
     vi.restoreAllMocks()
   })
 
-  test('never uses AsyncLocalStorage, which would slow down every promise', async () => {
+  test('never uses AsyncLocalStorage, which would hide the page’s locale', async () => {
     const run = vi.spyOn(AsyncLocalStorage.prototype, 'run')
     const app = openTestApp()
     await fillSampleBlog(app.blog)

@@ -1,6 +1,6 @@
 /** Bodies within the byte limits that would be expensive to process. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { readMentionTitle } from '../../../../../src/web/http/comments/mention.ts'
@@ -30,7 +30,7 @@ const post = async (path: string, type: string, body: string, headers = {}): Pro
     headers: { 'content-type': type, 'sec-fetch-site': 'same-origin', ...headers },
   })
 
-test('parseForm agrees with URLSearchParams', () => {
+test('parseForm agrees with URLSearchParams', async () => {
   const parts = fc.constantFrom(
     'a',
     'F',
@@ -48,7 +48,7 @@ test('parseForm agrees with URLSearchParams', () => {
   const encoded = fc
     .array(fc.tuple(fc.string({ unit: 'grapheme' }), fc.string({ unit: 'binary' })))
     .map((pairs) => new URLSearchParams(pairs).toString())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string({ unit: parts, maxLength: 30 }), encoded), (text) => {
       expect([...parseForm(Buffer.from(text))]).toEqual([...new URLSearchParams(text)])
     }),

@@ -3,7 +3,7 @@
  * covered by `hostile-words.test.ts`.
  */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../../../src/common/limits.ts'
@@ -256,7 +256,7 @@ describe('random combinations of XSS payloads', () => {
 
   test('are inert in pages, feeds and the moderation queue', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.record({ title: words, body: words, summary: words, tag: words, author: words }),
         async ({ title, body, summary, tag, author }) => {
           const app = openTestApp()

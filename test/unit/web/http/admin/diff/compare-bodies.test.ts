@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { unescapeHtml } from '../../../../../../src/common/encoding/text.ts'
@@ -121,7 +121,7 @@ const template = fc.constantFrom(...templates)
 test('marks every replaced value, wherever it is in the Markdown', async () => {
   const blocks = fc.array(fc.tuple(template, fc.boolean()), { minLength: 1, maxLength: 4 })
   await fc.assert(
-    fc.asyncProperty(blocks, async (chosen) => {
+    fc.property(blocks, async (chosen) => {
       const build = (version: string) =>
         chosen
           .map(([text, editsWord], at) =>
@@ -143,7 +143,7 @@ test('an edit of any character changes the comparison, also beside a visible edi
   const character = fc.constantFrom('', ...Array.from(' \n*_~`#<>|\\[]()!"-+=:$&x7\u200b'))
   const edit = fc.tuple(fc.nat(), fc.nat(1), character)
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       template,
       fc.boolean(),
       edit,

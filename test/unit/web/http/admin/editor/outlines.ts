@@ -63,7 +63,7 @@ const blockTags = /^(?:p|h\d|pre|ul|ol|li|blockquote|hr|div|figure|t[a-z]+)$/
 
 function describeHtmlInline(nodes: readonly HtmlNode[], formats: readonly string[] = []): string {
   const parts = nodes.map((node) => {
-    if (!DomUtils.isTag(node)) return format(DomUtils.textContent(node), formats)
+    if (!('attribs' in node)) return format(DomUtils.textContent(node), formats)
     const { name, attribs, children } = node
     if (name === 'br') return '⏎'
     if (name === 'sup') return '†'
@@ -89,7 +89,7 @@ function describeHtmlBlocks(nodes: readonly HtmlNode[]): string {
   let outline = ''
   let inline: HtmlNode[] = []
   for (const node of [...nodes, undefined]) {
-    if (node && !(DomUtils.isTag(node) && blockTags.test(node.name))) {
+    if (node && !('attribs' in node && blockTags.test(node.name))) {
       inline.push(node)
       continue
     }
@@ -101,7 +101,7 @@ function describeHtmlBlocks(nodes: readonly HtmlNode[]): string {
 }
 
 function describeHtmlBlock(node: HtmlNode): string {
-  if (!DomUtils.isTag(node) || node.attribs['class'] === 'footnotes') return ''
+  if (!('attribs' in node) || node.attribs['class'] === 'footnotes') return ''
   const { name, attribs, children } = node
   const text = DomUtils.textContent(node)
   if (attribs['class'] === 'alert-title') return ''

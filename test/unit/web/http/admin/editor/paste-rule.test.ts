@@ -1,6 +1,6 @@
 /** Conversion may lose formatting, but never changes a word, a number or anything outside the paste. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Slice, type Node } from 'prosemirror-model'
 import type { EditorView } from 'prosemirror-view'
 import { describe, expect, test } from 'vitest'
@@ -213,29 +213,32 @@ const targets = {
 const rest = '\n\nThe [mill][1] costs $9 * 2.[^a]\n\n[1]: https://a.example/\n\n[^a]: Net.'
 
 describe.each(modes)('pasting in %s', (_, paste) => {
-  test.each(Object.entries(targets))('generated content keeps its words in %s', (name, target) => {
-    const post = target + rest
-    // Items that are added to the target's list get numbers or checkboxes of their own, and flattened ones keep bullets.
-    const read = (markdown: string): string =>
-      readWords(markdown).replace(/\b1[01]\d\. |[☐•-] /g, '')
-    const template = read(post.replace('‸', 'PASTE'))
-    const findRest = (markdown: string) => /<p>The .*?<\/p>/.exec(render(markdown))?.[0]
-    const restHtml = findRest(post)
-    const numRuns = isFullRun ? 100 : 12
-    let conversions = 0
-    const property = fc.property(content, fc.boolean(), (sample, isHtml) => {
-      const copied = isHtml ? sample : { text: sample.markdown }
-      const { markdown, isConverted } = paste(post, copied)
-      conversions += Number(isConverted)
-      const words = isConverted
-        ? sample.words
-        : copied.text.replace(/\s+/g, ' ').replaceAll('- ', '')
-      expect(read(markdown), markdown).toBe(template.replace('PASTE', () => words))
-      expect(findRest(markdown)).toBe(restHtml)
-    })
-    fc.assert(property, { numRuns, ...(isFullRun ? {} : { seed: name.length }) })
-    expect(conversions).toBeGreaterThan(numRuns * 0.7)
-  })
+  test.each(Object.entries(targets))(
+    'generated content keeps its words in %s',
+    async (name, target) => {
+      const post = target + rest
+      // Items that are added to the target's list get numbers or checkboxes of their own, and flattened ones keep bullets.
+      const read = (markdown: string): string =>
+        readWords(markdown).replace(/\b1[01]\d\. |[☐•-] /g, '')
+      const template = read(post.replace('‸', 'PASTE'))
+      const findRest = (markdown: string) => /<p>The .*?<\/p>/.exec(render(markdown))?.[0]
+      const restHtml = findRest(post)
+      const numRuns = isFullRun ? 100 : 12
+      let conversions = 0
+      const property = fc.property(content, fc.boolean(), (sample, isHtml) => {
+        const copied = isHtml ? sample : { text: sample.markdown }
+        const { markdown, isConverted } = paste(post, copied)
+        conversions += Number(isConverted)
+        const words = isConverted
+          ? sample.words
+          : copied.text.replace(/\s+/g, ' ').replaceAll('- ', '')
+        expect(read(markdown), markdown).toBe(template.replace('PASTE', () => words))
+        expect(findRest(markdown)).toBe(restHtml)
+      })
+      await fc.assert(property, { numRuns, ...(isFullRun ? {} : { seed: name.length }) })
+      expect(conversions).toBeGreaterThan(numRuns * 0.7)
+    },
+  )
 
   test.each([
     '2. April\n9. April',
@@ -352,13 +355,13 @@ describe.each(modes)('pasting in %s', (_, paste) => {
   })
 })
 
-test('generated text cannot close the code block that it is pasted into', () => {
+test('generated text cannot close the code block that it is pasted into', async () => {
   const property = fc.property(content, ({ markdown }) => {
     const [source, range] = insertSource('```\nLeft\n‸\n```\n\n*right*', '')
     const result = applyChanges(source, planCodePaste(source, range, markdown)!.changes)
     expect(readWords(result)).toBe(`Left ${markdown.replace(/\s+/g, ' ')} right`)
   })
-  fc.assert(property, { numRuns: 20, seed: 1 })
+  await fc.assert(property, { numRuns: 20, seed: 1 })
 })
 
 test('a clipboard with only HTML gets plain text with its lines and indentation', () => {
@@ -439,7 +442,7 @@ test.each([
   expect(isCellRange(text, html)).toBe(expected)
 })
 
-test('generated plain text keeps its words as source, or is escaped with backslashes', () => {
+test('generated plain text keeps its words as source, or is escaped with backslashes', async () => {
   const start = fc.constantFrom('', '> 5 ', '# of ', '4. ', '12. ')
   const line = fc
     .tuple(start, fc.constantFrom(...literals))
@@ -452,7 +455,7 @@ test('generated plain text keeps its words as source, or is escaped with backsla
     expect(readWords(markdown)).toBe(lines.join(' '))
     expect(markdown).not.toContain('&#')
   })
-  fc.assert(property, isFullRun ? { numRuns: 500 } : { numRuns: 40, seed: 1 })
+  await fc.assert(property, isFullRun ? { numRuns: 500 } : { numRuns: 40, seed: 1 })
 })
 
 test.each([

@@ -1,6 +1,6 @@
 /** How the rich-text editor writes Markdown, and how it follows a co-author's changes. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import {
@@ -178,7 +178,7 @@ describe("a co-author's edit", () => {
 })
 
 describe('changes that are held during a composition', () => {
-  it('give the shared text exactly the characters that nobody deleted', () => {
+  it('give the shared text exactly the characters that nobody deleted', async () => {
     const anyEdit = fc.tuple(fc.boolean(), fc.nat(20), fc.nat(4))
     const property = fc.property(fc.array(anyEdit), (edits) => {
       let [shown, shared] = ['abcdefgh', 'abcdefgh']
@@ -201,6 +201,6 @@ describe('changes that are held during a composition', () => {
       expect(Array.from(shared).sort()).toEqual([...remaining].sort())
       expect(applyChanges(shown, held.release(shared))).toBe(shared)
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 })

@@ -1,6 +1,6 @@
 /** Random edits in the rich-text editor, compared with the published page. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toggleMark } from 'prosemirror-commands'
 import { Slice, type Node } from 'prosemirror-model'
 import { Plugin, type Command } from 'prosemirror-state'
@@ -219,7 +219,7 @@ function listDefinitions({ children }: Node): string {
 const readText = (doc: Node): string => doc.textContent.replace(/\s/g, '')
 
 describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
-  it('keep every typed character, and give the page the text and structure of the editor', () => {
+  it('keep every typed character, and give the page the text and structure of the editor', async () => {
     const property = fc.property(
       anyPost,
       fc.array(anyStep, { maxLength: 25, size: 'max' }),
@@ -253,10 +253,10 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
         expect(author.rejections).toBe(0)
       },
     )
-    fc.assert(property, { numRuns: 150 })
+    await fc.assert(property, { numRuns: 150 })
   })
 
-  it('converge without losing a word while a co-author changes the syntax', () => {
+  it('converge without losing a word while a co-author changes the syntax', async () => {
     const anySyntaxChange = fc.oneof(
       anyFormat,
       fc.record({ run: fc.constantFrom('link', 'addColumnAfter', 'addRowBefore', 'insertTable') }),
@@ -294,12 +294,12 @@ describe('random edits in the rich-text editor', { timeout: 60_000 }, () => {
         }
       },
     )
-    fc.assert(property, { numRuns: 150 })
+    await fc.assert(property, { numRuns: 150 })
   })
 })
 
 describe('parsing random Markdown', () => {
-  it('gives a valid document whose blocks cover the text, with ordered spans', () => {
+  it('gives a valid document whose blocks cover the text, with ordered spans', async () => {
     const anyPart = fc.oneof(
       fc.constantFrom(...blocks),
       fc.constantFrom(...texts),
@@ -324,6 +324,6 @@ describe('parsing random Markdown', () => {
         expect(text.slice(end).trim()).toBe('')
       },
     )
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 })

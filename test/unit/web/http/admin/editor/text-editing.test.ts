@@ -1,6 +1,6 @@
 /** The editor's text operations. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import {
@@ -23,8 +23,8 @@ const replay = (text: string, patches: readonly Patch[]): string =>
 const line = fc.constantFrom('', 'a', 'b', 'one two', 'one too', '😀', '😁', '    code')
 const text = fc.array(line, { maxLength: 12 }).map((lines) => lines.join('\n'))
 
-test('findChange turns one text into another without splitting a surrogate pair', () => {
-  fc.assert(
+test('findChange turns one text into another without splitting a surrogate pair', async () => {
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const { from, to, insert } = findChange(before, after)
       expect(replay(before, [[from, to, insert]])).toBe(after)
@@ -42,8 +42,8 @@ test('countWords handles punctuation, numbers and CJK text', () => {
   expect(countWords('&nbsp;\n\n1. one<br>two[^1]\n- [x] three\n\n```js\n```')).toBe(3)
 })
 
-test('the incremental word count equals a complete recount', () => {
-  fc.assert(
+test('the incremental word count equals a complete recount', async () => {
+  await fc.assert(
     fc.property(fc.array(text), (versions) => {
       const counter = new WordCounter('')
       for (const [index, version] of versions.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { layOutGraph } from '../../../../../../src/web/http/admin/merging/history-page.tsx'
@@ -40,7 +40,7 @@ describe('the revision graph layout', () => {
     expect(rows).toEqual([{ rail: 0, above: [[0, 0]], below: [0] }])
   })
 
-  test('connects every revision to each of its parents in any graph', () => {
+  test('connects every revision to each of its parents in any graph', async () => {
     // Parents are older, so they come later in the list.
     const graphs = fc
       .array(fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 4 }), { maxLength: 20 })
@@ -52,7 +52,7 @@ describe('the revision graph layout', () => {
           ].map(String),
         })),
       )
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, (revisions) => {
         const { rows, rails } = layOutGraph(revisions, false)
         for (const [at, { parents }] of revisions.entries()) {
