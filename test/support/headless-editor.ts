@@ -144,7 +144,7 @@ export class HeadlessEditor {
   /** Pastes content that was copied in an editor. */
   paste(slice: Slice): this {
     const isHandled = this.state.plugins.some((plugin) =>
-      plugin.props.handlePaste?.call(plugin, this.#view, {} as ClipboardEvent, slice),
+      plugin.props.handlePaste?.call(plugin, this.#view, {} as ClipboardEvent, slice, false),
     )
     if (!isHandled) this.dispatch(this.state.tr.replaceSelection(slice).setMeta('uiEvent', 'paste'))
     return this
@@ -170,7 +170,7 @@ export class HeadlessEditor {
 
   #input(text: string): void {
     const { from, to } = this.state.selection
-    const insert = (): Transaction => this.state.tr.insertText(text)
+    const insert = (): Transaction => this.state.tr.insertText(text).setMeta('uiEvent', 'input')
     const isHandled = this.state.plugins.some((plugin) =>
       plugin.props.handleTextInput?.call(plugin, this.#view, from, to, text, insert),
     )
