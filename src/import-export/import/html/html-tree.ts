@@ -1,6 +1,7 @@
 /** Parses HTML into a tree, with the parser that also sanitises pages, and writes it again. */
 
 import { DomHandler, Parser } from 'htmlparser2'
+import { FallbackTokenizer } from '../../../content/syntax/fallback-tokenizer.ts'
 import { isHiddenElement, katexHtmlClass } from '../../../content/syntax/hidden-html.ts'
 import { readImageSource } from '../../../content/syntax/lazy-images.ts'
 import { voidNames } from '../../../content/syntax/html-elements.ts'
@@ -29,18 +30,11 @@ const boilerplateClass =
 /** Screen-reader-only text. It is kept inside links, where it may be the only label. */
 const screenReaderClass = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visually-hidden)(?=\s|$)/
 
-/** The depth is checked after each chunk, because parsing time is quadratic in the depth. */
-const chunkChars = 16_384
-
 /** @returns undefined for a tree that is too deep. */
 export function parseHtml(html: string): readonly HtmlNode[] | undefined {
   const tree = new DepthLimitedHandler()
-  const parser = new Parser(tree, { decodeEntities: true, recognizeSelfClosing: true })
-  for (let at = 0; at < html.length; at += chunkChars) {
-    parser.write(html.slice(at, at + chunkChars))
-    if (tree.isTooDeep) return undefined
-  }
-  parser.end()
+  const options = { decodeEntities: true, recognizeSelfClosing: true, Tokenizer: FallbackTokenizer }
+  new Parser(tree, options).end(html)
   return tree.isTooDeep ? undefined : tree.root.children
 }
 
@@ -51,6 +45,7 @@ class DepthLimitedHandler extends DomHandler {
     this.isTooDeep ||= this.tagStack.length > depthMax
     const classes = attributes['class'] ?? ''
     const isHidden =
+      !this.isTooDeep &&
       screenReaderClass.test(classes) &&
       !this.tagStack.some((item) => asElement(item, 'a', 'button'))
     const isDropped =
