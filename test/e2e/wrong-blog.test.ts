@@ -62,7 +62,8 @@ test.each(commands)('%s creates nothing in a folder without a blog', async (name
 
 test('import --dry-run and a command for a misspelt site create no blog', async () => {
   writePost()
-  const output = await expectExit(0, 'import posts --dry-run', { TMPDIR: path() })
+  const variables = { TMPDIR: path(), NODE_DISABLE_COMPILE_CACHE: '1' }
+  const output = await expectExit(0, 'import posts --dry-run', variables)
   expect(output).toContain('created 1,')
   expect(output).not.toContain('Created a new blog')
   await expectExit(2, 'token create --name me --site blgo')
