@@ -1,11 +1,11 @@
 /**
  * Finds the comments and elements of HTML that readers do not see, in linear time. An HTML parser cannot do this for
- * Markdown source, and takes quadratic time in the depth of the tree.
+ * Markdown source.
  */
 
 import { unescapeHtml } from '../../common/encoding/text.ts'
 import { applyEdits, type Edit } from './fences.ts'
-import { blocks, createProseTagTest, nonTextTags } from './html-elements.ts'
+import { blocks, createProseTagTest, knownTags, nonTextTags } from './html-elements.ts'
 import { replacementTags, voidNames } from './html-elements.ts'
 
 export type Attributes = Readonly<Record<string, string>>
@@ -55,9 +55,9 @@ export const separator = '<!-- -->'
 /** Its groups are the slash of a closing tag, the name and the attributes. */
 export const looseTagSource: string = String.raw`<(/?)([a-z][\w.-]*(?::\w+)?)(?=[\s/>])((?:=\s*"[^"]{0,9999}"|=\s*'[^']{0,9999}'|=(?!\s*["'])|[^<>=])*|[^<>]*)>`
 
-/** Browsers also read `<!x>`, `<?x>` and `</ x>` as comments. */
+/** Browsers also read `<!x>`, `<?x>` and `</ x>` as comments. `repairTags` makes a mistyped `</ b>` an end tag. */
 const commentOrTag = new RegExp(
-  String.raw`<!--|<!\[CDATA\[|<[!?]|</(?![a-z>])|${looseTagSource}`,
+  String.raw`<!--|<!\[CDATA\[|<[!?]|</(?![a-z>]| (?:${[...knownTags].join('|')})>)|${looseTagSource}`,
   'gi',
 )
 const attribute = /([^\s/=]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(\S*)))?/g

@@ -1,7 +1,7 @@
 /** Parses HTML into a tree, with the parser that also sanitises pages, and writes it again. */
 
 import { DomHandler, Parser } from 'htmlparser2'
-import { FallbackTokenizer } from '../../../content/syntax/fallback-tokenizer.ts'
+import { FallbackTokenizer, repairTags } from '../../../content/syntax/lenient-html.ts'
 import { isHiddenElement, katexHtmlClass } from '../../../content/syntax/hidden-html.ts'
 import { readImageSource } from '../../../content/syntax/lazy-images.ts'
 import { voidNames } from '../../../content/syntax/html-elements.ts'
@@ -34,7 +34,7 @@ const screenReaderClass = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visua
 export function parseHtml(html: string): readonly HtmlNode[] | undefined {
   const tree = new DepthLimitedHandler()
   const options = { decodeEntities: true, recognizeSelfClosing: true, Tokenizer: FallbackTokenizer }
-  new Parser(tree, options).end(html)
+  new Parser(tree, options).end(repairTags(html))
   return tree.isTooDeep ? undefined : tree.root.children
 }
 

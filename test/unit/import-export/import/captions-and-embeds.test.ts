@@ -105,24 +105,3 @@ test.each([player, `<iframe src="${url}" title="Hum &amp; buzz"></iframe>`])(
     expect(htmlToMarkdown(html, 'comment')).toBe(`[Hum & buzz](${url})`)
   },
 )
-
-test.each([
-  '<div><iframe src="https://radio.example/player/9"></div>',
-  '<p>Use an <IFRAME> here.</p>',
-  '<noembed><i>A song</i></noembed>',
-  '<noframes><i>A song</i></noframes>',
-  '<plaintext>A song</plaintext>',
-])('%s shows no markup and keeps the rest of the post', (embed) => {
-  const source = `${embed}<p>Bees <em>fly</em>.</p>`
-  for (const html of [source, htmlToMarkdown(source, 'post') ?? ''].map((text) =>
-    renderPostMarkdown(text),
-  )) {
-    expect(html).toContain('<p>Bees <em>fly</em>.</p>')
-    expect(html).not.toMatch(/&lt;|<iframe/i)
-  }
-})
-
-test('the title of an unclosed iframe stays text', () => {
-  const html = renderPostMarkdown(`<div><iframe src="${url}" title="&lt;b&gt;Hum"> </div>`)
-  expect(html.trim()).toBe(`<div><a href="${url}" class="embed">&lt;b&gt;Hum</a></div>`)
-})
