@@ -44,6 +44,8 @@ async function createRunner(): Promise<MutationRunner> {
     {
       config: false,
       cache: false,
+      // It would serve one mutation's code for the next, because the file on disk is the same.
+      fsModuleCache: false,
       watch: false,
       include: ['test/unit/**/*.test.{ts,tsx}'],
       testTimeout: 60_000,
