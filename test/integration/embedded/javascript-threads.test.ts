@@ -2,11 +2,9 @@
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test } from 'vitest'
 
 import type {
   JavascriptEngine,
@@ -16,30 +14,18 @@ import { openJavascriptEngine } from '../../../src/embedded/javascript/open-java
 import type { EngineOptions } from '../../../src/embedded/javascript/open-javascript-engine.ts'
 import { systemClock } from '../../../src/common/adapters/system-clock.ts'
 import { workerThreads } from '../../../src/common/adapters/worker-threads.ts'
-import { compileSources, type CompiledSources } from '../../support/compiled-sources.ts'
 import { until } from '../../support/program.ts'
 import { rounds } from '../../support/rounds.ts'
 
-let compiled: CompiledSources
 let engine: JavascriptEngine
 
-beforeAll(() => {
-  compiled = compileSources([
-    ...['src/embedded/javascript', 'src/common', 'src/common/encoding', 'src/common/validation'],
-    ...['src/common/adapters/system-clock.ts', 'src/common/adapters/worker-threads.ts'],
-  ])
-})
-afterAll(() => {
-  compiled.remove()
-})
 afterEach(async () => {
   await engine.close()
 })
 
 function open(options: EngineOptions = {}): void {
   const deps = { clock: systemClock(), log: { write: () => undefined }, threads: workerThreads() }
-  const file = compiled.url('src/embedded/javascript/javascript-worker.ts')
-  engine = openJavascriptEngine(deps, { file, ...options })
+  engine = openJavascriptEngine(deps, options)
 }
 
 const run = (source: string, timeoutMs = 60_000): Promise<readonly JavascriptResult[]> =>
@@ -134,12 +120,9 @@ describe('the server process', () => {
 
   test('exits when idle, even while a function loops forever', async () => {
     open()
-    const script = join(compiled.folder, 'run-for-ever.js')
-    writeFileSync(
-      script,
-      `import { openJavascriptEngine } from './src/embedded/javascript/open-javascript-engine.js'
-      import { systemClock } from './src/common/adapters/system-clock.js'
-      import { workerThreads } from './src/common/adapters/worker-threads.js'
+    const script = `import { openJavascriptEngine } from './src/embedded/javascript/open-javascript-engine.ts'
+      import { systemClock } from './src/common/adapters/system-clock.ts'
+      import { workerThreads } from './src/common/adapters/worker-threads.ts'
       const alive = setInterval(() => undefined, 1_000)
       const log = { write: () => undefined }
       const engine = openJavascriptEngine({ clock: systemClock(), log, threads: workerThreads() })
@@ -147,9 +130,10 @@ describe('the server process', () => {
         engine.call({ fn: { kind: 'source', source }, argumentLists: ['[1]'], timeoutMs: 60_000 })
       console.log(JSON.stringify(await call('function (a) { return [a] }')))
       void call('function () { while (1); }')
-      clearInterval(alive)`,
-    )
-    const child = spawn(process.execPath, [script], { stdio: ['ignore', 'pipe', 'inherit'] })
+      clearInterval(alive)`
+    const child = spawn(process.execPath, ['--eval', script], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
     let output = ''
     child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
     const killTimer = setTimeout(() => child.kill(), 30_000)

@@ -1,45 +1,15 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 
 import { createRenderWorker } from '../../../../../src/web/http/rendering/render-worker-pool.ts'
-import { compileSources, type CompiledSources } from '../../../../support/compiled-sources.ts'
 import { fakeClock } from '../../../../support/fake-clock.ts'
 
 const log = { write: () => undefined }
-
-let folder: string
-let file: URL
-let compiled: CompiledSources
-
-/** Workers need JavaScript, so compile the renderer. */
-beforeAll(() => {
-  compiled = compileSources([
-    'src/web/http/rendering',
-    'src/content/syntax',
-    'src/content/markdown',
-    'src/content/markdown/math',
-    'src/import-export/import/html',
-    'src/import-export/import/text',
-    'src/common',
-    ...['blog', 'collections', 'concurrency', 'encoding', 'time', 'validation'].map(
-      (name) => `src/common/${name}`,
-    ),
-    'buckets',
-    'buckets/media',
-  ])
-  folder = compiled.folder
-  file = compiled.url('src/web/http/rendering/render-worker.ts')
-})
-
-afterAll(() => {
-  compiled.remove()
-})
+const file = pathToFileURL('src/web/http/rendering/render-worker.ts')
 
 describe('createRenderWorker', () => {
   test('returns the right result to each concurrent caller', async () => {
@@ -92,17 +62,15 @@ describe('createRenderWorker', () => {
   })
 
   test('does not keep the process alive', async () => {
-    const script = join(folder, 'render-one.js')
-    writeFileSync(
-      script,
-      `import { createRenderWorker } from './src/web/http/rendering/render-worker-pool.js'
+    const script = `import { createRenderWorker } from './src/web/http/rendering/render-worker-pool.ts'
       const clock = { after: () => ({ cancel: () => undefined }) }
       const alive = setInterval(() => undefined, 1_000)
       const worker = createRenderWorker({ clock, log: { write: () => undefined } })
       console.log((await worker.render('*a*')).html)
-      clearInterval(alive)`,
-    )
-    const child = spawn(process.execPath, [script], { stdio: ['ignore', 'pipe', 'inherit'] })
+      clearInterval(alive)`
+    const child = spawn(process.execPath, ['--eval', script], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    })
     let output = ''
     child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
     const killTimer = setTimeout(() => child.kill(), 10_000)
