@@ -44,7 +44,7 @@ async function createRunner(): Promise<MutationRunner> {
     {
       config: false,
       cache: false,
-      // It would serve one mutation's code for the next, because the file on disk is the same.
+      // This cache is keyed by the unchanged file on disk, so every mutation of a file would run the first one's code.
       fsModuleCache: false,
       watch: false,
       include: ['test/unit/**/*.test.{ts,tsx}'],

@@ -31,7 +31,7 @@ export function defaultLogLevel(isServer: boolean): LogLevel {
 
 /** The container's limit if there is one, and otherwise the machine's memory. */
 function readAvailableBytes(): number {
-  // Without a limit, Node.js reports 0 or a huge number.
+  // Without a memory limit, `constrainedMemory` returns 0 or a huge number.
   return Math.min(totalmem(), process.constrainedMemory() || Infinity)
 }
 

@@ -55,7 +55,7 @@ export const separator = '<!-- -->'
 /** Its groups are the slash of a closing tag, the name and the attributes. */
 export const looseTagSource: string = String.raw`<(/?)([a-z][\w.-]*(?::\w+)?)(?=[\s/>])((?:=\s*"[^"]{0,9999}"|=\s*'[^']{0,9999}'|=(?!\s*["'])|[^<>=])*|[^<>]*)>`
 
-/** Browsers also read `<!x>`, `<?x>` and `</ x>` as comments. `repairTags` makes a mistyped `</ b>` an end tag. */
+/** Browsers also read `<!x>`, `<?x>` and `</ x>` as comments. A known tag such as `</ b>` is left for `repairTags`. */
 const commentOrTag = new RegExp(
   String.raw`<!--|<!\[CDATA\[|<[!?]|</(?![a-z>]| (?:${[...knownTags].join('|')})>)|${looseTagSource}`,
   'gi',

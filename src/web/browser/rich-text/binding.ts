@@ -61,14 +61,14 @@ type Offsets = readonly [anchor: number, head: number]
 export const isRemote = (transaction: Transaction): boolean =>
   transaction.getMeta('remote') === true
 
-/** Whether a transaction cuts, pastes or drops content. */
-export const isTransfer = (transaction: Transaction): boolean =>
+/** ProseMirror sets `uiEvent` to `cut`, `paste` or `drop`, and to `input` for typing. */
+export const isCutPasteOrDrop = (transaction: Transaction): boolean =>
   (transaction.getMeta('uiEvent') ?? 'input') !== 'input'
 
 /** Whether a transaction types text or deletes a character, as opposed to running a command. */
 function isTyping(transaction: Transaction, { selection }: EditorState): boolean {
   const [step] = transaction.steps
-  if (isTransfer(transaction) || !(step instanceof ReplaceStep)) return false
+  if (isCutPasteOrDrop(transaction) || !(step instanceof ReplaceStep)) return false
   const { content } = step.slice
   if (content.size === 0) return selection.empty && transaction.steps.length === 1
   return transaction.steps.length === 1 && content.content.every(({ isText }) => isText)

@@ -2,7 +2,7 @@
 
 import type { EditorState, StateField } from 'prosemirror-state'
 
-import { isRemote, isTransfer } from '../binding.ts'
+import { isRemote, isCutPasteOrDrop } from '../binding.ts'
 import { nodes } from '../schema.ts'
 import { isAtEdge, isEmptyParagraph, readText } from './edits.ts'
 
@@ -15,7 +15,7 @@ function readQuery({ selection: { $head, empty } }: EditorState): string | undef
 export const slashQuery: StateField<string | undefined> = {
   init: () => undefined,
   apply(tr, query, before, after) {
-    if (tr.getMeta('closeMenu') || isTransfer(tr)) return undefined
+    if (tr.getMeta('closeMenu') || isCutPasteOrDrop(tr)) return undefined
     const isTyping = tr.docChanged && !isRemote(tr)
     if (query !== undefined)
       return isTyping || readQuery(after) === query ? readQuery(after) : undefined
