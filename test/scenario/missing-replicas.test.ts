@@ -17,8 +17,13 @@ async function countKeys(node: EmbeddedRiakNode): Promise<number> {
   return found
 }
 
+/** Waits for the join first, because a partition's new owner may briefly lack a write to its old owner. */
 async function fill(): Promise<void> {
   const { node } = cluster.at(0)
+  await vi.waitFor(() => {
+    const pending = cluster.running().flatMap((each) => each.node.membership.state().transfers)
+    expect(pending).toEqual([])
+  }, waitOptions)
   for (let n = 0; n < count; n++) {
     await node.put(labBucket, bytes(`k${n}`), { value: bytes('v') }, { w: 'all', dw: 'all' })
   }

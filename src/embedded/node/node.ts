@@ -173,7 +173,8 @@ export class EmbeddedRiakNode {
         },
       },
     })
-    const clusterVnodes = peers && new ClusterVnodes(peers, this.vnodes, backend, ring.size)
+    const clusterVnodes =
+      peers && gossiped && new ClusterVnodes(peers, this.vnodes, backend, gossiped)
     this.fsmDeps = {
       cluster: this.cluster,
       transport: clusterVnodes ?? this.vnodes,

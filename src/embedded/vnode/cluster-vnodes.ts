@@ -3,7 +3,8 @@
  * node. Objects to be written are sent in their storage encoding.
  *
  * Requests and replies are lost if the link is down, so callers need their own timeout, as in Riak. Requests for a
- * partition outside the ring are rejected.
+ * partition outside the ring are rejected. A fold continues on the new owner of a partition that has moved, because the
+ * old owner deletes its data.
  *
  * Source: basho/riak_core src/riak_core_vnode_master.erl `command/4`, riak_core_vnode_proxy.erl.
  */
@@ -15,6 +16,7 @@ import { RiakError } from '../objects/requests.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import { bytesSchema as bytes, PeerError, service, type Peers } from '../peers/peers.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
+import type { RingManager } from '../ring/ring-manager.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import type {
@@ -88,6 +90,8 @@ const termFold = z.object({
 })
 const bucketFold = z.object({ type: bytes, after: bound })
 
+type VnodeRing = Pick<RingManager, 'ring' | 'isIncomingPartition'>
+
 /** A remote put that is still awaiting replies. */
 interface PendingPut {
   readonly node: string
@@ -102,15 +106,15 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   readonly buckets: VnodeFolds['buckets']
   readonly #peers: Peers
   readonly #local: VnodeTransport
-  readonly #ringSize: number
+  readonly #ring: VnodeRing
   readonly #puts = new Map<number, PendingPut>()
   #lastId = 0
 
   /** Also registers the handlers that serve other nodes' requests. */
-  constructor(peers: Peers, local: VnodeTransport, folds: VnodeFolds, ringSize: number) {
+  constructor(peers: Peers, local: VnodeTransport, folds: VnodeFolds, ring: VnodeRing) {
     this.#peers = peers
     this.#local = local
-    this.#ringSize = ringSize
+    this.#ring = ring
     this.keys = this.#paged('vnode.keys', keyFold, folds.keys.bind(folds))
     this.terms = this.#paged('vnode.terms', termFold, folds.terms.bind(folds))
     this.buckets = this.#paged('vnode.buckets', bucketFold, folds.buckets.bind(folds))
@@ -236,8 +240,15 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   }
 
   readonly #localVnode = (partition: number): VnodeRef => {
-    if (partition >= this.#ringSize) throw new RangeError(`no partition ${partition}`)
+    if (partition >= this.#ring.ring().size) throw new RangeError(`no partition ${partition}`)
     return { partition, node: this.#peers.self }
+  }
+
+  /** @returns undefined if this node owns the partition, or is receiving it: the caller's ring may be newer. */
+  #findOtherOwner(partition: number): string | undefined {
+    const owner = this.#ring.ring().owners[partition]
+    const isLocal = owner === this.#peers.self || this.#ring.isIncomingPartition(partition)
+    return isLocal ? undefined : owner
   }
 
   /**
@@ -258,22 +269,33 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     peers.handle(pageService, async (_from, { partition, fold }) => {
       const entries: Entry[] = []
       let size = 0
-      for await (const entry of read(this.#localVnode(partition), fold)) {
+      for await (const entry of foldVnode(this.#localVnode(partition), fold)) {
         size += entry instanceof Uint8Array ? entry.length : entry.term.length + entry.key.length
         if (entries.push(entry) >= pageEntries || size >= pageBytes)
           return { entries, isLast: false }
       }
       return { entries, isLast: true }
     })
-    return async function* (vnode, fold) {
-      const { partition, node } = vnode
-      if (node === peers.self) return yield* read(vnode, fold)
+    const findOtherOwner = this.#findOtherOwner.bind(this)
+    async function* foldVnode(vnode: VnodeRef, fold: Fold): AsyncGenerator<Entry, void> {
+      const { partition } = vnode
+      let { node } = vnode
+      let after: Entry | undefined = fold.after
+      if (node === peers.self) {
+        for await (const entry of read(vnode, fold)) {
+          if (findOtherOwner(partition) !== undefined) break
+          yield (after = entry)
+        }
+        const owner = findOtherOwner(partition)
+        if (owner === undefined) return
+        node = owner
+      }
       const failed = (error: unknown): never => {
         if (!(error instanceof PeerError)) throw error
         // A listing without these keys would be wrong, so it fails.
         throw new RiakError(printTerm(tuple(atom(error.reason), atom(node))))
       }
-      for (let { after } = fold; ;) {
+      for (;;) {
         const request = { partition, fold: { ...fold, after } }
         const { entries, isLast } = await peers
           .call(node, pageService, request, readTimeoutMs)
@@ -283,6 +305,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
         after = entries.at(-1)
       }
     }
+    return foldVnode
   }
 }
 
