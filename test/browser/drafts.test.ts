@@ -65,6 +65,17 @@ describe.skipIf(!hasBrowser)('drafts', { timeout: 120_000 }, () => {
     expect(readFileSync(`${path}/drafts/lighthouses/index.md`, 'utf8')).toContain('a parrot')
   })
 
+  test.for([1280, 320])('the first autosave moves no button at %i px', async (width) => {
+    await page.setViewportSize({ width, height: 900 })
+    await edit()
+    const measure = () =>
+      Promise.all(['#preview', '#do-publish'].map((id) => page.locator(id).boundingBox()))
+    const before = await measure()
+    await page.fill('#title', `At ${width} px`)
+    await page.getByRole('link', { name: 'History' }).waitFor()
+    expect(await measure()).toEqual(before)
+  })
+
   test('a working title does not become the public URL', async () => {
     const id = await edit()
     await page.fill('#title', 'notes, do not post')
