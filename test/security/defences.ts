@@ -902,7 +902,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'compaction-on-exit': {
     against: 'Erased data that stays on disk because no server runs',
     by: 'a command or the library compacts before it closes its node',
-    test: 'test/e2e/compaction.test.ts',
+    test: 'test/integration/erase-command.test.ts',
   },
   'resumed-erasure-purge': {
     against: 'Erased data that stays on disk after a crash',
@@ -918,7 +918,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Reading an erased slug, tag or username from the key of its tombstone',
     by: 'tombstones are reaped before a compaction',
     without: 'const compact = () => disk.compact()',
-    test: 'test/e2e/compaction.test.ts',
+    test: 'test/integration/erase-command.test.ts',
   },
   'erasure-snapshots': {
     against: 'Reading erased text from a search or page snapshot',

@@ -47,7 +47,7 @@ async function createRunner(): Promise<MutationRunner> {
       // This cache is keyed by the unchanged file on disk, so every mutation of a file would run the first one's code.
       fsModuleCache: false,
       watch: false,
-      include: ['test/unit/**/*.test.{ts,tsx}'],
+      include: ['test/{unit,integration}/**/*.test.{ts,tsx}'],
       testTimeout: 60_000,
       hookTimeout: 60_000,
       execArgv: ['--max-semi-space-size=64'],
