@@ -2,6 +2,8 @@
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { gossipService } from '../../src/embedded/ring/membership.ts'
+import { encodeRing } from '../../src/embedded/ring/ring-codec.ts'
 import { getMemberStatus } from '../../src/embedded/ring/ring-state.ts'
 import { seededRandom } from '../../src/testing/simulator/world/seeded-random.ts'
 import { LabCluster, labBucket, waitOptions } from '../support/lab-cluster.ts'
@@ -204,6 +206,23 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await stopWriters()
     await waitForOwners(a, b, c, d, e)
     await expectInvariants(cluster, history)
+  })
+
+  test('a node that has left joins again although a member still tells it that it was removed', async () => {
+    await cluster.join(0, 1)
+    await getMembership(0).callClaimant({ op: 'stage', node: b, change: { kind: 'leave' } })
+    await cluster.commit(0)
+    await stopWhenRemoved(1)
+    const stale = { kind: 'removed', ring: encodeRing(getMembership(0).state()) } as const
+    await cluster.start(1)
+    expect(await getMembership(1).join(a)).toBe('done')
+    const sendStale = () => cluster.at(0).peers.send(b, gossipService, stale)
+    await vi.waitFor(() => expect(sendStale()).toBe(true), waitOptions)
+    await cluster.commit(0)
+    await vi.waitFor(() => expect(statusAt(1, b)).toBe('valid'), waitOptions)
+    expect(sendStale()).toBe(true)
+    await waitForOwners(a, b)
+    expect(cluster.removed).toEqual([b])
   })
 
   test('a force-removed node that restarts does not affect a node that has already left', async () => {

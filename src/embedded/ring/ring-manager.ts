@@ -420,7 +420,8 @@ export class RingManager {
   }
 
   async #onRemoved(from: string, ring: RingState): Promise<void> {
-    if (getMemberStatus(ring, this.self) !== 'invalid') return
+    // The sender may not have seen yet that this node has joined again.
+    if (mergeMembers(this.#local, ring).get(this.self)?.status !== 'invalid') return
     if (
       gossipKindFor(getMemberStatus(this.#local, from)) !== 'ring' &&
       isLargerSide(this.#local, ring)
@@ -443,14 +444,15 @@ export class RingManager {
 
   /** Stores the ring of the cluster that this node asked to join, until it becomes a member. */
   async #onJoiningRing(ring: RingState): Promise<void> {
-    const status = getMemberStatus(ring, this.self)
     const before = this.#joining
+    const latest = before === undefined ? ring : reconcile(before, ring, this.self).state
+    // A member that has not seen the join yet still sends this node's status from an earlier membership.
+    const status = getMemberStatus(latest, this.self)
     const isJoined = status !== 'joining' && status !== 'invalid'
     const isCleared = status === 'invalid'
-    const latest = before === undefined ? ring : reconcile(before, ring, this.self).state
     if (latest === before && !isJoined && !isCleared) return
     this.#joining = isJoined || isCleared ? undefined : latest
-    const joined = isJoined ? recordRingChange(ring, this.self) : undefined
+    const joined = isJoined ? recordRingChange(latest, this.self) : undefined
     // Write both records atomically, or a crash could leave the node in neither cluster.
     const records = joined === undefined ? [] : [ringRecord(joined)]
     await this.#options.disk.write([joiningRecord(this.#joining), ...records], { sync: true })
