@@ -269,7 +269,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     peers.handle(pageService, async (_from, { partition, fold }) => {
       const entries: Entry[] = []
       let size = 0
-      for await (const entry of foldVnode(this.#localVnode(partition), fold)) {
+      for await (const entry of foldVnode(this.#localVnode(partition), fold, true)) {
         size += entry instanceof Uint8Array ? entry.length : entry.term.length + entry.key.length
         if (entries.push(entry) >= pageEntries || size >= pageBytes)
           return { entries, isLast: false }
@@ -277,7 +277,11 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
       return { entries, isLast: true }
     })
     const findOtherOwner = this.#findOtherOwner.bind(this)
-    async function* foldVnode(vnode: VnodeRef, fold: Fold): AsyncGenerator<Entry, void> {
+    async function* foldVnode(
+      vnode: VnodeRef,
+      fold: Fold,
+      isForPeer = false,
+    ): AsyncGenerator<Entry, void> {
       const { partition } = vnode
       let { node } = vnode
       let after: Entry | undefined = fold.after
@@ -291,7 +295,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
         node = owner
       }
       const failed = (error: unknown): never => {
-        if (!(error instanceof PeerError)) throw error
+        if (isForPeer || !(error instanceof PeerError)) throw error
         // A listing without these keys would be wrong, so it fails.
         throw new RiakError(printTerm(tuple(atom(error.reason), atom(node))))
       }
