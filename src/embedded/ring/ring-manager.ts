@@ -448,10 +448,9 @@ export class RingManager {
     const latest = before === undefined ? ring : reconcile(before, ring, this.self).state
     // A member that has not seen the join yet still sends this node's status from an earlier membership.
     const status = getMemberStatus(latest, this.self)
+    if (latest === before && status === 'joining') return
+    this.#joining = status === 'joining' ? latest : undefined
     const isJoined = status !== 'joining' && status !== 'invalid'
-    const isCleared = status === 'invalid'
-    if (latest === before && !isJoined && !isCleared) return
-    this.#joining = isJoined || isCleared ? undefined : latest
     const joined = isJoined ? recordRingChange(latest, this.self) : undefined
     // Write both records atomically, or a crash could leave the node in neither cluster.
     const records = joined === undefined ? [] : [ringRecord(joined)]
