@@ -12,7 +12,7 @@ import { nextTurn, sleep, toBatches } from '../../common/concurrency/async.ts'
 import { unpaced, type Pace } from '../../common/jobs/background-pace.ts'
 import type { Clock } from '../../common/ports.ts'
 import type { Blog, ChangeBatch } from '../../store/blog/blog.ts'
-import type { SearchPost } from '../index/search-index.ts'
+import { mayBeStale, type SearchPost } from '../index/search-index.ts'
 import { toSearchPost } from '../search-post.ts'
 import { toDocument, type PostMarker } from './documents.ts'
 import type { FailedWrite, SiteIndex, SiteIndexes, StoredMarker, Write } from './site-indexes.ts'
@@ -103,9 +103,8 @@ async function copyPosts(
   return failed
 }
 
-/** An earlier time means that the post was read from a stale replica. */
 function isNewer(post: SearchPost, marker: PostMarker | undefined, nowMs: number): boolean {
   if (marker === undefined || post.changedMs > marker.changedMs) return true
-  if (post.changedMs < marker.changedMs) return false
+  if (mayBeStale(post, marker)) return false
   return post.version !== marker.version || (marker.dueMs ?? Infinity) <= nowMs
 }

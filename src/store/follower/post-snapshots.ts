@@ -11,7 +11,7 @@ import { dayMs } from '../../common/time/time-zone.ts'
 import { toChangesQuery } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readLatest, restoredAtKey } from '../objects/watermark.ts'
-import { overlapMs, recentObjects, RecentRange } from './recent-range.ts'
+import { recentObjects, RecentRange } from './recent-range.ts'
 
 export interface PostSnapshot {
   /** The id of each index entry, by its timestamp and id, oldest first. */
@@ -34,7 +34,7 @@ export function openPostSnapshots(core: StoreCore): TakeSnapshot {
   const recent = new RecentRange(clock.nowMs() - dayMs)
   return async (sinceMs, maxResults) => {
     const startedMs = clock.nowMs()
-    const fromMs = Math.min(recent.fromMs, sinceMs - skewMs - overlapMs)
+    const fromMs = Math.min(recent.fromMs, sinceMs - skewMs - limits.writeInFlightMs)
     const [{ entries, continuation }, restoredMs] = await Promise.all([
       riak.queryIndex({ ...toChangesQuery({ type: 'posts', bucket: site }, fromMs), maxResults }),
       readLatest(objects, [restoredAtKey]),

@@ -5,9 +5,9 @@
  * objects instead of by time. It also includes everything stamped since shortly before the previous scan.
  */
 
+import { limits } from '../../common/limits.ts'
+
 export const recentObjects = 100
-/** For writes that were in flight during the previous scan. */
-export const overlapMs = 10_000
 
 export class RecentRange {
   readonly #objects: number
@@ -15,7 +15,7 @@ export class RecentRange {
 
   /** @param startMs - where the first scan begins: the index can only be read in ascending order. */
   constructor(startMs: number, objects: number = recentObjects) {
-    this.#fromMs = startMs - overlapMs
+    this.#fromMs = startMs - limits.writeInFlightMs
     this.#objects = objects
   }
 
@@ -30,6 +30,6 @@ export class RecentRange {
     readonly timestamps: readonly number[]
   }): void {
     const oldestMs = scan.timestamps.at(-this.#objects) ?? Math.min(scan.fromMs, this.#fromMs)
-    this.#fromMs = Math.min(oldestMs, scan.startedMs - overlapMs)
+    this.#fromMs = Math.min(oldestMs, scan.startedMs - limits.writeInFlightMs)
   }
 }

@@ -6,9 +6,16 @@ import { SiteIndexes } from '../../../src/search/opensearch/site-indexes.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 
-/** Copies one post for each body to a mock index that rejects the word "poison" with this status. */
-async function copy(bodies: readonly string[], status: number) {
-  const blog = await blogOn(memoryRiak())
+const hourMs = 3_600_000
+
+/**
+ * Saves one post for each body, and an hour later copies them to a mock index that rejects the word "poison" with this status.
+ * @param indexedMs - the clock of another version that the index has of each post.
+ */
+async function copy(bodies: readonly string[], status: number, indexedMs?: number) {
+  let behindMs = hourMs
+  const clock = { ...realClock(), nowMs: () => Date.now() - behindMs }
+  const blog = await blogOn(memoryRiak(clock), { clock })
   const ids: string[] = []
   for (const body of bodies) {
     const input = {
@@ -19,10 +26,12 @@ async function copy(bodies: readonly string[], status: number) {
     } as const
     ids.push((await blog.posts.create(input, { by: 'ada' })).post.id)
   }
+  behindMs = 0
+  const _source = indexedMs && { changedMs: indexedMs, version: 1 }
   const written: string[] = []
   const isBad = (value: object): boolean => JSON.stringify(value).includes('poison')
   const send: Send = async ({ lines, response }) => {
-    if (lines === undefined) return response.parse({ docs: ids.map((_id) => ({ _id })) })
+    if (lines === undefined) return response.parse({ docs: ids.map((_id) => ({ _id, _source })) })
     if (status === 413 && isBad(lines)) throw new OpenSearchError('too large', status)
     const documents = lines.filter((line): line is { id: string } => 'id' in line)
     written.push(...documents.filter((each) => !isBad(each)).map(({ id }) => id))
@@ -35,7 +44,7 @@ async function copy(bodies: readonly string[], status: number) {
   const result = await copyChanges(
     {
       blog,
-      clock: realClock(),
+      clock,
       index,
       indexes: new SiteIndexes('alias', send),
       siteLanguage: 'en',
@@ -54,6 +63,12 @@ test.each([
   expect(result).toEqual({ failedKeys: [ids[0]] })
   expect(failed).toMatchObject([{ key: ids[0] }])
   expect(written).toEqual(ids.slice(1))
+})
+
+test('a post replaces a document with a later clock, unless that was saved around the time of the read', async () => {
+  const { ids, written } = await copy(['otter'], 201, Date.now() - hourMs / 2)
+  expect(written).toEqual(ids)
+  expect((await copy(['otter'], 201, Date.now() + 1_000)).written).toEqual([])
 })
 
 test('an OpenSearch write block fails the pass instead of a post', async () => {

@@ -430,6 +430,16 @@ test('the search indexer rescans after a burst of writes overflows its queue', a
   await until('all are found', 15_000, () => running.search.state().posts === count)
 })
 
+test('a version with a lower clock replaces the indexed one only if its read cannot have missed that', () => {
+  const { put, find } = createTestEngine(searchable('post', { text: 'heron', changedMs: 50 }))
+  const countAfterPut = (more: { completeUntilMs?: number }): number => {
+    put(searchable('post', { text: 'otter', changedMs: 40, ...more }))
+    return find('otter').total
+  }
+  const reads = [{}, { completeUntilMs: 45 }, { completeUntilMs: 55 }]
+  expect(reads.map(countAfterPut)).toEqual([0, 0, 1])
+})
+
 test('replaces a snapshot of 0.6.0, which has hidden text and no facets', async () => {
   const riak = memoryRiak()
   const blog = await blogOn(riak)

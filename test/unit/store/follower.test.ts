@@ -101,6 +101,18 @@ test('delivers a write from a slow clock that is among the newest', async () => 
   expect(await catchUp()).toEqual([late])
 })
 
+test('a scanned post is known to be complete only on a settled cluster, and only until just before the read', async () => {
+  const id = await group.publish(blog, 'First')
+  const read = async () => (await group.run(blog.postScan.readMany([id]))).get(id)!
+  const fresh = await read()
+  expect(fresh.completeUntilMs).toBeLessThan(fresh.changedMs)
+  group.clock.advance(hourMs)
+  expect((await read()).completeUntilMs).toBeGreaterThan(fresh.changedMs)
+  group.riak.setHealth(1, 2)
+  await group.publish(blog, 'During')
+  expect(await read()).not.toHaveProperty('completeUntilMs')
+})
+
 test('holds the checkpoint during a fault, and rechecks once after the cluster has settled', async () => {
   const { catchUp, checkpoint, subscription } = follow()
   const before = await group.publish(blog, 'Before')
