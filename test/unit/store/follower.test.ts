@@ -101,7 +101,7 @@ test('delivers a write from a slow clock that is among the newest', async () => 
   expect(await catchUp()).toEqual([late])
 })
 
-test('a scanned post is known to be complete only on a settled cluster, and only until just before the read', async () => {
+test('postScan sets completeUntilMs to shortly before the read, and omits it just after a node fails', async () => {
   const id = await group.publish(blog, 'First')
   const read = async () => (await group.run(blog.postScan.readMany([id]))).get(id)!
   const fresh = await read()
@@ -251,6 +251,13 @@ describe('while one node stays down', () => {
     group.clock.advance(limits.unsettledMs)
     expect(await catchUp()).toContain(`recheck ${late}`)
     expect(await catchUp()).toEqual([])
+  })
+
+  test('a scanned post still has completeUntilMs, so that search can correct its index', async () => {
+    const id = await group.publish(blog, 'Boats')
+    group.clock.advance(7 * dayMs)
+    const update = (await group.run(blog.postScan.readMany([id]))).get(id)!
+    expect(update.completeUntilMs).toBeGreaterThan(update.changedMs)
   })
 
   test('the end of a second fault is rechecked once', async () => {
