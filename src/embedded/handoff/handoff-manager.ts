@@ -24,6 +24,7 @@ import {
   type HandoffProgress,
   sendObjects,
 } from './handoff.ts'
+import { findOtherOwner } from '../ring/ring.ts'
 import type { RingManager } from '../ring/ring-manager.ts'
 
 /** The part of the ring that the manager uses. */
@@ -117,7 +118,7 @@ export class HandoffManager {
 
   #isFallback(partition: number): boolean {
     const { self, ring } = this.#options
-    return ring.ring().owners[partition] !== self && !ring.isIncomingPartition(partition)
+    return findOtherOwner(ring, self, partition) !== undefined
   }
 
   #scheduleTick(): void {

@@ -43,6 +43,25 @@ export function makeRing(
   return { size: owners.length, owners, members, claimant }
 }
 
+/** One node's current knowledge of who owns what. */
+export interface RingView {
+  ring(): Ring
+  isIncomingPartition(partition: number): boolean
+}
+
+/**
+ * @returns the partition's owner, if `self` is only a fallback for it. A node that is receiving a partition is no fallback,
+ *   because other nodes may already know it as the owner.
+ */
+export function findOtherOwner(
+  view: RingView,
+  self: string,
+  partition: number,
+): string | undefined {
+  const owner = view.ring().owners[partition]
+  return owner === self || view.isIncomingPartition(partition) ? undefined : owner
+}
+
 /** How many partitions each member owns. */
 export function ownership(ring: Ring): readonly (readonly [node: string, partitions: number])[] {
   return ring.members.map((node) => [node, ring.owners.filter((owner) => owner === node).length])

@@ -16,7 +16,7 @@ import { RiakError } from '../objects/requests.ts'
 import type { RiakObject } from '../objects/riak-object.ts'
 import { bytesSchema as bytes, PeerError, service, type Peers } from '../peers/peers.ts'
 import type { VnodeRef } from '../ring/preflist.ts'
-import type { RingManager } from '../ring/ring-manager.ts'
+import { findOtherOwner, type RingView } from '../ring/ring.ts'
 import { atom, tuple, type Term } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
 import type {
@@ -90,8 +90,6 @@ const termFold = z.object({
 })
 const bucketFold = z.object({ type: bytes, after: bound })
 
-type VnodeRing = Pick<RingManager, 'ring' | 'isIncomingPartition'>
-
 /** A remote put that is still awaiting replies. */
 interface PendingPut {
   readonly node: string
@@ -106,12 +104,12 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
   readonly buckets: VnodeFolds['buckets']
   readonly #peers: Peers
   readonly #local: VnodeTransport
-  readonly #ring: VnodeRing
+  readonly #ring: RingView
   readonly #puts = new Map<number, PendingPut>()
   #lastId = 0
 
   /** Also registers the handlers that serve other nodes' requests. */
-  constructor(peers: Peers, local: VnodeTransport, folds: VnodeFolds, ring: VnodeRing) {
+  constructor(peers: Peers, local: VnodeTransport, folds: VnodeFolds, ring: RingView) {
     this.#peers = peers
     this.#local = local
     this.#ring = ring
@@ -244,13 +242,6 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
     return { partition, node: this.#peers.self }
   }
 
-  /** @returns undefined if this node owns the partition, or is receiving it: the caller's ring may be newer. */
-  #findOtherOwner(partition: number): string | undefined {
-    const owner = this.#ring.ring().owners[partition]
-    const isLocal = owner === this.#peers.self || this.#ring.isIncomingPartition(partition)
-    return isLocal ? undefined : owner
-  }
-
   /**
    * Exposes a local fold to peers.
    * @returns a fold that works on a vnode of any node.
@@ -276,7 +267,7 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
       }
       return { entries, isLast: true }
     })
-    const findOtherOwner = this.#findOtherOwner.bind(this)
+    const ring = this.#ring
     async function* foldVnode(
       vnode: VnodeRef,
       fold: Fold,
@@ -287,10 +278,10 @@ export class ClusterVnodes implements VnodeTransport, VnodeFolds {
       let after: Entry | undefined = fold.after
       if (node === peers.self) {
         for await (const entry of read(vnode, fold)) {
-          if (findOtherOwner(partition) !== undefined) break
+          if (findOtherOwner(ring, peers.self, partition) !== undefined) break
           yield (after = entry)
         }
-        const owner = findOtherOwner(partition)
+        const owner = findOtherOwner(ring, peers.self, partition)
         if (owner === undefined) return
         node = owner
       }
