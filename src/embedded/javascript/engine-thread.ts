@@ -52,14 +52,11 @@ export class EngineThread {
   /** Sends the pending call once the thread is ready. */
   #begin: (() => void) | undefined
 
-  constructor(
-    { clock, threads }: { readonly clock: Clock; readonly threads: Threads },
-    file: URL = workerUrl,
-  ) {
+  constructor({ clock, threads }: { readonly clock: Clock; readonly threads: Threads }) {
     const shared = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)
     this.#clock = clock
     this.#stop = new Int32Array(shared)
-    this.#thread = threads.start(file, {
+    this.#thread = threads.start(workerUrl, {
       stackMiB: javascriptThreadStackMiB,
       heapMiB: javascriptThreadHeapMiB,
       data: shared,

@@ -50,8 +50,6 @@ export interface EngineOptions {
   readonly workers?: number
   readonly callMsMax?: number
   readonly quickMs?: number
-  /** Overrides the worker script in tests. */
-  readonly file?: URL
 }
 
 interface Task {
@@ -180,7 +178,7 @@ class ThreadPool implements JavascriptEngine {
   }
 
   #createSlot(): WorkerSlot {
-    const thread = new EngineThread(this.#deps, this.#options.file)
+    const thread = new EngineThread(this.#deps)
     return { thread, task: undefined, job: undefined, timers: [], stopped: undefined }
   }
 

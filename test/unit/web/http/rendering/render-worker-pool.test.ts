@@ -9,11 +9,10 @@ import { createRenderWorker } from '../../../../../src/web/http/rendering/render
 import { fakeClock } from '../../../../support/fake-clock.ts'
 
 const log = { write: () => undefined }
-const file = pathToFileURL('src/web/http/rendering/render-worker.ts')
 
 describe('createRenderWorker', () => {
   test('returns the right result to each concurrent caller', async () => {
-    const worker = createRenderWorker({ clock: fakeClock(), log }, { file })
+    const worker = createRenderWorker({ clock: fakeClock(), log })
     const sources = ['# One', '*two*', '`three`']
     expect(
       await Promise.all(sources.map(async (source) => (await worker.render(source)).html)),
@@ -25,7 +24,7 @@ describe('createRenderWorker', () => {
   })
 
   test('returns the warnings of a rendering', async () => {
-    const worker = createRenderWorker({ clock: fakeClock(), log }, { file })
+    const worker = createRenderWorker({ clock: fakeClock(), log })
     expect((await worker.render('<canvas></canvas>')).warnings).toEqual([
       { kind: 'element', source: '<canvas>' },
     ])
@@ -34,7 +33,7 @@ describe('createRenderWorker', () => {
 
   test('terminates the worker on a timeout and starts a new one', async () => {
     const clock = fakeClock()
-    const worker = createRenderWorker({ clock, log }, { file, msMax: 1_000 })
+    const worker = createRenderWorker({ clock, log }, { msMax: 1_000 })
     await worker.render('warm')
     const slow = worker.render('*a_'.repeat(50_000))
     const next = worker.render('*next*')
@@ -46,7 +45,7 @@ describe('createRenderWorker', () => {
 
   test('excludes worker startup from the timeout', async () => {
     const clock = fakeClock()
-    const worker = createRenderWorker({ clock, log }, { file, msMax: 1_000 })
+    const worker = createRenderWorker({ clock, log }, { msMax: 1_000 })
     const first = worker.render('*first*')
     await setImmediate()
     clock.advance(1_000)
@@ -81,7 +80,7 @@ describe('createRenderWorker', () => {
 
   test('rejects pending and new tasks after close, which is idempotent', async () => {
     const clock = fakeClock()
-    const worker = createRenderWorker({ clock, log }, { file })
+    const worker = createRenderWorker({ clock, log })
     await worker.render('warm')
     const slow = [worker.render('*a_'.repeat(50_000)), worker.render('*next*')]
     const rejected = Promise.all(slow.map((each) => expect(each).rejects.toThrow('closed')))
