@@ -20,7 +20,7 @@ describe('erasing on the embedded store', { timeout: 150_000 }, () => {
     return output
   }
 
-  test('removes erased text with --compact, and after a crash', async () => {
+  test('removes erased text from the data folder with --compact, and at the next command after a crash', async () => {
     const server = remember(await serve(env()))
     const token = await createToken(server.env)
     // Bodies without repetition stay readable in compressed files.

@@ -208,7 +208,7 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await expectInvariants(cluster, history)
   })
 
-  test('a node that has left joins again although a member still tells it that it was removed', async () => {
+  test('a former member rejoins despite stale gossip that lists it as removed', async () => {
     await cluster.join(0, 1)
     await getMembership(0).callClaimant({ op: 'stage', node: b, change: { kind: 'leave' } })
     await cluster.commit(0)

@@ -446,7 +446,7 @@ export class RingManager {
   async #onJoiningRing(ring: RingState): Promise<void> {
     const before = this.#joining
     const latest = before === undefined ? ring : reconcile(before, ring, this.self).state
-    // A member that has not seen the join yet still sends this node's status from an earlier membership.
+    // Not from `ring`: if this node was a member before, a sender that has missed the new join lists it as removed.
     const status = getMemberStatus(latest, this.self)
     if (latest === before && status === 'joining') return
     this.#joining = status === 'joining' ? latest : undefined

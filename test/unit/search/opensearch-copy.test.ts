@@ -65,7 +65,7 @@ test.each([
   expect(written).toEqual(ids.slice(1))
 })
 
-test('a post replaces a document with a later clock, unless that was saved around the time of the read', async () => {
+test('a post replaces an OpenSearch document with a later clock, unless the read may have missed that save', async () => {
   const { ids, written } = await copy(['otter'], 201, Date.now() - hourMs / 2)
   expect(written).toEqual(ids)
   expect((await copy(['otter'], 201, Date.now() + 1_000)).written).toEqual([])

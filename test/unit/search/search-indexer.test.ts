@@ -430,7 +430,7 @@ test('the search indexer rescans after a burst of writes overflows its queue', a
   await until('all are found', 15_000, () => running.search.state().posts === count)
 })
 
-test('a version with a lower clock replaces the indexed one only if its read cannot have missed that', () => {
+test('the search index accepts a version with a lower clock only if completeUntilMs is after the indexed clock', () => {
   const { put, find } = createTestEngine(searchable('post', { text: 'heron', changedMs: 50 }))
   const countAfterPut = (more: { completeUntilMs?: number }): number => {
     put(searchable('post', { text: 'otter', changedMs: 40, ...more }))
