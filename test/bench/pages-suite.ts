@@ -5,7 +5,7 @@
  *                                                  bare Hono app  ◀─ the same requests, same bytes back
  */
 
-import { cpSync } from 'node:fs'
+import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { makePosts, makeText, seeded, writePosts } from './blog-data.ts'
 import type { HonoFloor } from './hono-floor.ts'
@@ -26,6 +26,8 @@ const commentsMax = 6
 const uncachedPostCount = 100
 /** With the smallest memory budget, the pages of this many posts fit, but their rendered Markdown does not. */
 const revalidatedPostCount = 100
+/** The pages of the home page after the first. */
+const renderedPageCount = 79
 const connections = 16
 
 const browserHeaders = {
@@ -43,10 +45,11 @@ const pageNames = [
 ] as const
 
 const basePathName = 'page.base-path'
+const themeNames = ['page.theme.cached', 'page.theme.uncached'] as const
 const publicationName = 'page.publication'
 
 export const pagesSuite: Suite = {
-  names: [...pageNames, basePathName, publicationName, 'import.posts'],
+  names: [...pageNames, basePathName, ...themeNames, publicationName, 'import.posts'],
 
   async run(context) {
     const { cleanUp } = context
@@ -63,6 +66,7 @@ export const pagesSuite: Suite = {
     })
     if (context.wants(basePathName))
       await measureBasePath(context, data, `/posts/${posts[0]?.slug ?? ''}`)
+    if (themeNames.some(context.wants)) await measureTheme(context, data)
     if (context.wants(publicationName)) {
       const paths = posts.slice(0, revalidatedPostCount).map(({ slug }) => `/posts/${slug}`)
       await measurePublication(context, data, paths)
@@ -107,6 +111,63 @@ async function measureBasePath(context: Context, data: string, path: string): Pr
   await Promise.all([root.stop(), prefixed.stop()])
 }
 
+/** Compares the example theme's home page with the built-in one that shows as many excerpts. */
+async function measureTheme(context: Context, data: string): Promise<void> {
+  const load = startWorker<HttpLoad>('http-load.ts')
+  context.cleanUp(load.end)
+  const start = async (name: string, env: Record<string, string>) => {
+    cpSync(data, `${data}-${name}`, { recursive: true })
+    const token = await createToken(`${data}-${name}`, 'admin')
+    const server = await startServe(`${data}-${name}`, { env })
+    context.cleanUp(server.stop)
+    const { url } = server
+    let round = 0
+    /** A new tagline makes every page render again. */
+    const changeSettings = () =>
+      send(`${url}/api/settings`, {
+        method: 'PATCH',
+        headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
+        body: JSON.stringify({ tagline: `Round ${++round}`, look: { home: 'excerpts' } }),
+      })
+    async function renderAll() {
+      await changeSettings()
+      return measureLoops((n) => send(`${url}/?page=${n + 2}`, { headers: uncachedHeaders }), {
+        concurrency: 1,
+        seconds: 0,
+        batch: renderedPageCount,
+      })
+    }
+    for (let warmUp = 0; warmUp < 20; warmUp++) await renderAll()
+    const options = { url, paths: ['/'], headers: browserHeaders, connections }
+    const readCached = (seconds: number) => load.call('round', { ...options, seconds })
+    return { ...server, rounds: [readCached, renderAll] as const }
+  }
+  const theme = `${data}-templates`
+  cpSync(new URL('../../examples/theme', import.meta.url), theme, { recursive: true })
+  writeFileSync(join(theme, 'theme.json'), JSON.stringify({ builtInStyles: false }))
+  const plain = await start('plain', {})
+  const themed = await start('themed', { RINGPOST_TEMPLATES: theme })
+  for (const { url } of [plain, themed]) await warmUpPage(`${url}/`, browserHeaders)
+  for (const at of [0, 1] as const) {
+    const [name, program, floor] = [themeNames[at], themed.rounds[at], plain.rounds[at]]
+    if (context.wants(name))
+      await measureWithBaseline(context, {
+        name,
+        unit: 'requests/s',
+        pid: themed.pid,
+        program,
+        floor,
+      })
+  }
+  await Promise.all([plain.stop(), themed.stop()])
+}
+
+async function send(url: string, init: RequestInit): Promise<void> {
+  const response = await fetch(url, init)
+  const text = await response.text()
+  if (!response.ok) throw new Error(`${url}: ${text}`)
+}
+
 /** Compares revalidating old posts after a publication with the same on a server where nothing is published. */
 async function measurePublication(
   context: Context,
@@ -118,19 +179,14 @@ async function measurePublication(
     const token = await createToken(`${data}-${name}`)
     const server = await startServe(`${data}-${name}`, { env: { RINGPOST_MEMORY_MB: '288' } })
     context.cleanUp(server.stop)
-    const send = async (path: string, init: RequestInit): Promise<void> => {
-      const response = await fetch(server.url + path, init)
-      const text = await response.text()
-      if (!response.ok) throw new Error(`${path}: ${text}`)
-    }
     const publish = (tag: string) =>
-      send('/api/posts', {
+      send(`${server.url}/api/posts`, {
         method: 'POST',
         headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
         body: JSON.stringify({ title: 'News', body: 'Text', tags: [tag], status: 'published' }),
       })
     const readAll = (headers: Record<string, string>) =>
-      measureLoops((n) => send(paths[n] ?? '', { headers }), {
+      measureLoops((n) => send(server.url + (paths[n] ?? ''), { headers }), {
         concurrency: 1,
         seconds: 0,
         batch: paths.length,

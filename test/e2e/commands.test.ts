@@ -327,6 +327,7 @@ describe('ringpost', () => {
     [['import', 'x'], { LOG_LEVEL: 'loud' }, 'LOG_LEVEL is "loud": expected'],
     [['serve'], { RIAK_NODES: '127.0.0.1:1' }, 'SESSION_SECRET is not set'],
     [['serve'], { RINGPOST_TEMPLATES: 'nowhere' }, 'cannot load RINGPOST_TEMPLATES (nowhere)'],
+    [['serve', '--watch'], {}, 'set RINGPOST_TEMPLATES'],
     [['import', 'nowhere'], {}, 'cannot import nowhere: there is no such file or folder'],
     [['import', 'package.json'], {}, 'package.json has an unknown format'],
     [['import'], {}, "missing required argument 'path'"],

@@ -481,17 +481,40 @@ export const defences: Readonly<Record<string, Defence>> = {
   'template-escaping': {
     against: 'XSS through values that a template prints',
     by: 'output is escaped by default',
-    test: 'test/unit/web/http/templates.test.ts',
+    without: 'return String(toText(value) ?? "")',
+    test: 'test/unit/web/http/themes/liquid-escaping.test.ts',
   },
   'template-json': {
     against: 'XSS by closing a template’s JSON script element',
-    by: 'the json filter escapes <, > and &',
-    test: 'test/unit/web/http/templates.test.ts',
+    by: 'the json filter and its aliases escape <, > and &',
+    test: 'test/unit/web/http/themes/liquid-escaping.test.ts',
   },
   'template-folder': {
     against: 'A template reading other files of the server',
     by: 'partials come from memory',
-    test: 'test/unit/web/http/templates.test.ts',
+    test: 'test/unit/web/http/themes/liquid-partials.test.ts',
+  },
+  'template-asset-links': {
+    against: 'Reading other files of the server through a link in a theme’s assets',
+    by: 'an asset’s real path must be a visible file in the assets folder',
+    without: 'return true',
+    test: 'test/unit/web/http/themes/assets.test.ts',
+  },
+  'template-query-public': {
+    against: 'A template listing drafts',
+    by: 'its queries cannot have a status',
+    test: 'test/unit/web/http/themes/queries.test.ts',
+  },
+  'template-query-retraction': {
+    against: 'An unpublished post that stays in a template’s query',
+    by: 'every change discards the shared results',
+    test: 'test/unit/web/http/themes/query-caching.test.ts',
+  },
+  'no-stale-query-blocks': {
+    against: 'An outage bringing back an unpublished post in a template’s query',
+    by: 'a stale page omits the blocks whose posts have changed',
+    without: 'const text = await this.#body.text()',
+    test: 'test/unit/web/http/themes/query-caching.test.ts',
   },
   'template-origins': {
     against: 'A line of origins.txt that adds CSP keywords or directives',

@@ -41,6 +41,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'markdown-mode.js': script('markdown-mode', 'esm'),
   'listing.js': script('listing', 'esm'),
   'style.css': stylesheet('palette', 'math', 'style'),
+  'essential.css': stylesheet('math', 'essential'),
   'admin.css': stylesheet(
     'palette',
     'admin',

@@ -44,13 +44,11 @@ function isPrivateView(c: Context<Env>): boolean {
 }
 
 /** Removes the scripts of templates from a private view's CSP. Admin pages never have them, and stay unchanged. */
-export function blockTemplateScripts({
-  readerScripts,
-  builtInScripts,
-}: Templates): MiddlewareHandler<Env> {
+export function blockTemplateScripts(templates: Templates): MiddlewareHandler<Env> {
   return async (c, next) => {
     await next()
     if (!isPrivateView(c)) return
+    const { readerScripts, builtInScripts } = templates
     const { headers } = c.res
     const policy = headers.get('content-security-policy')
     if (policy?.includes(readerScripts) !== true) return

@@ -2,9 +2,9 @@
 
 import { limits } from '../../../common/limits.ts'
 import type { Clock } from '../../../common/ports.ts'
-import { CachedPage, type Page } from './cached-page.ts'
+import { CachedPage, getExpiryMs, type Page } from './cached-page.ts'
 import type { PageHit } from './renderings.ts'
-import type { PageCacheEntry } from './segmented-lru.ts'
+import { hasChanged, type PageCacheEntry } from './segmented-lru.ts'
 
 /** The lifetime of a page that was rendered within `limits.listingLagMs` of a write. */
 export const pageFreshAfterWriteMs = 250
@@ -43,7 +43,7 @@ export function createEntry(
   clock: Clock,
   { key, page, result, start, sinceMs, wasJustChanged }: FinishedRender,
 ): PageCacheEntry {
-  const { isFreshOnly = false } = result
+  const { isFreshOnly = false, queries } = result
   const defaultFreshMs = result.isMissing
     ? limits.missingPageFreshMs
     : Math.min(result.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)
@@ -60,10 +60,11 @@ export function createEntry(
     cachedAtMs: clock.monotonicMs(),
     ...start,
     memo: result.memo,
-    outdatedBy: result.outdatedBy,
+    outdatedBy: queries === undefined ? result.outdatedBy : undefined,
+    blocks: queries?.blocks,
     ...(isBrief || isFreshOnly ? { briefMs: isBrief ? freshMs : freshOnlyMs } : {}),
     isFreshOnly,
-    expiresAtMs: result.expiresAtMs ?? Infinity,
+    expiresAtMs: getExpiryMs(result),
   }
 }
 
@@ -96,11 +97,11 @@ export function toSnapshot(
   entry: PageCacheEntry | undefined,
 ): PageSnapshot | undefined {
   const packed = entry?.page.packed()
-  if (entry?.isComplete !== true || entry.isSuperseded || packed === undefined) return undefined
+  if (entry?.isComplete !== true || hasChanged(entry) || packed === undefined) return undefined
   if (entry.page.status !== 200 || 'set-cookie' in packed.headers) return undefined
   return { key, ...packed, dependsOn: entry.dependsOn, madeAtMs: entry.madeAtMs }
 }
 
-export function toStaleHit({ page, isRestored, madeAtMs }: PageCacheEntry): PageHit {
-  return { page, isStale: true, ...(isRestored ? { restoredFromMs: madeAtMs } : {}) }
+export function toStaleHit({ page, isRestored, madeAtMs, omitted }: PageCacheEntry): PageHit {
+  return { page, isStale: true, omitted, ...(isRestored ? { restoredFromMs: madeAtMs } : {}) }
 }

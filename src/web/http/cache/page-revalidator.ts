@@ -87,6 +87,7 @@ export class PageRevalidator {
     const verifiedSinceMs = Math.min(this.#reportsCompleteSinceMs, startMs - unverifiedMsMax)
     const isDue = (entry: PageCacheEntry): boolean =>
       isInvalid(entry) ||
+      entry.omitted !== undefined ||
       !entry.isComplete ||
       entry.failedAtMs !== undefined ||
       entry.cachedAtMs < verifiedSinceMs

@@ -1,7 +1,7 @@
 /** Single-flight rendering: concurrent requests for a page share one render, unless a write has come between them. */
 
 import type { Clock } from '../../../common/ports.ts'
-import type { CachedPage, Page } from './cached-page.ts'
+import type { CachedPage, Page, QueryBlock } from './cached-page.ts'
 
 /** Must not put visitor-specific data into the page. */
 export type RenderPage = () => Promise<Page>
@@ -12,6 +12,8 @@ export interface PageHit {
   readonly isStale: boolean
   /** For a page restored from disk, the epoch ms at which it was rendered. */
   readonly restoredFromMs?: number
+  /** The blocks of a stale page whose posts have changed. */
+  readonly omitted?: readonly QueryBlock[] | undefined
 }
 
 export interface Rendered {

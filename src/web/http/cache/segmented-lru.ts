@@ -11,7 +11,7 @@
 
 import { LRUCache } from 'lru-cache'
 
-import type { CachedPage, MemoEntry, OutdatedBy } from './cached-page.ts'
+import type { CachedPage, MemoEntry, OutdatedBy, QueryBlock } from './cached-page.ts'
 
 /** A page that is requested again after this long is promoted to the protected segment. */
 export const pagePromotionMs = 5_000
@@ -132,9 +132,16 @@ export interface PageCacheEntry extends SegmentEntry {
   readonly expiresAtMs: number
   /** Set if a dependency has changed. The page is then served only during a store outage. */
   isSuperseded?: true
+  readonly blocks?: readonly QueryBlock[] | undefined
+  /** Set if only the dependencies of blocks have changed. The page is then served only during an outage, without these. */
+  omitted?: readonly QueryBlock[]
   /** The monotonic time of the last render, if it failed. */
   failedAtMs?: number
 }
+
+/** Whether a dependency has changed since the page was rendered. */
+export const hasChanged = (entry: PageCacheEntry): boolean =>
+  entry.isSuperseded === true || entry.omitted !== undefined
 
 /** All cached pages, indexed by key and by dependency. */
 export class PageEntries {
@@ -216,7 +223,10 @@ export class PageEntries {
       const entry = this.#pages.peek(key)
       this.#missing.delete(key)
       if (!entry) continue
-      if (keepAsFallback) entry.isSuperseded = true
+      const blocks = entry.blocks?.filter(({ dependsOn }) => dependsOn.includes(dependency)) ?? []
+      if (blocks.length > 0)
+        entry.omitted = [...new Set([...(entry.omitted ?? []), ...(keepAsFallback ? [] : blocks)])]
+      else if (keepAsFallback) entry.isSuperseded = true
       else this.#pages.delete(key)
     }
   }

@@ -107,7 +107,11 @@ export async function archivePage(web: AppContext): Promise<Page> {
         </section>
       ))}
     </>,
-    { dependsOn: ['months', 'settings'], isMissing: months.length === 0 },
+    {
+      subject: { kind: 'archive' },
+      dependsOn: ['months', 'settings'],
+      isMissing: months.length === 0,
+    },
   )
 }
 
@@ -182,6 +186,7 @@ async function renderYear(
         ...new Set(yearMonths.flatMap(({ month }) => monthDependencies(month, timeZone))),
       ],
       expiresAtMs: earliest(listings),
+      subject: { kind: 'archive' },
     },
   )
 }

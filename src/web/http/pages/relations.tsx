@@ -168,9 +168,8 @@ export async function readCards(
 ): Promise<readonly Card[]> {
   const read = async (entry: PostEntry): Promise<Card> => {
     if (!html.includes('<picture')) return { entry, summary: entry.summary }
-    const { post, rendered } = await readPost(web, entry)
-    if (rendered === undefined) return { entry, summary: entry.summary, isProvisional: true }
-    const isProvisional = rendered.isProvisional === true || post.revision !== entry.revision
+    const { rendered, isProvisional } = await readPost(web, entry)
+    if (rendered === undefined) return { entry, summary: entry.summary, isProvisional }
     const path = resizableImage.exec(rendered.html)?.[1]
     const card = { entry, summary: rendered.description, isProvisional }
     return path === undefined

@@ -55,29 +55,6 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
   )
 }
 
-/** The short form on the home page and under posts. */
-export function SignupBox(): Child {
-  const { newsletter, replyNotifications, layout } = useMessages()
-  return (
-    <Form class="notice signup" action="/subscribe" autocomplete="on">
-      <h2>{newsletter.title}</h2>
-      <p class="buttons">
-        <input
-          name="email"
-          type="email"
-          autocomplete="email"
-          aria-label={newsletter.email}
-          placeholder={newsletter.email}
-          required
-        />
-        <button type="submit">{layout.subscribe}</button>
-      </p>
-      <Honeypot id="signup-fax" />
-      <p class="hint">{replyNotifications.optInHint}</p>
-    </Form>
-  )
-}
-
 /** An uncached page with the newsletter heading. */
 export function newsletterPage(web: AppContext, children: Child, status = 200): Page {
   const frame = web.layoutCache.cached()

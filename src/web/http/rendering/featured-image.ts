@@ -1,6 +1,7 @@
 /** The editor and the importers put a featured image at the start of the body. An image further down belongs to the text. */
 
 import { unescapeHtml } from '../../../common/encoding/text.ts'
+import { resolvePostLink } from '../../../content/markdown/html-fragments.ts'
 
 /** `html` is the whole block, with any link and sizes. It and `caption` are sanitised HTML, and `alt` is plain text. */
 export type FeaturedImage = Readonly<Record<'url' | 'alt' | 'caption' | 'html', string>>
@@ -14,6 +15,9 @@ const leadingImage = new RegExp(
   ].join(''),
   's',
 )
+
+export const resolveImageUrl = ({ url }: FeaturedImage, postUrl: string): string =>
+  resolvePostLink(url, postUrl)?.href ?? url
 
 /** @param html - a rendered body. Its URLs are not resolved. */
 export function splitFeaturedImage(html: string): {

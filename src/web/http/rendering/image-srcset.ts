@@ -5,6 +5,7 @@
  *     /media/800/boat-7v3m9g2qf8t4.jpg   an 800 px WebP, generated on first request (`files/resized-images.ts`)
  */
 
+import { parseMediaId } from '../../../../buckets/media/urls.ts'
 import { limits } from '../../../common/limits.ts'
 
 /** 240 is for avatars and the media library, 1200 for 3x phone screens, and 1600 for large 2x screens. */
@@ -26,6 +27,17 @@ export function resizedImagePath(path: string, width: ImageWidth): string {
  */
 export function portableImagePath(path: string): string {
   return `${resizedImagePath(path, 1_200)}?format=jpeg`
+}
+
+/**
+ * @param url - an uploaded photo, or its `portableImagePath`. Any other URL is returned unchanged.
+ * @throws if images are not offered in this width.
+ */
+export function toResizedUrl(url: string, width: number): string {
+  if (!isImageWidth(width)) throw new Error(`the width must be one of ${imageWidths.join(', ')}`)
+  const original = url.replace(/\/1200(\/[^/]+)\?format=jpeg$/, '$1')
+  const [path = ''] = /\/media\/.*\.(?:jpe?g|png|webp|avif)$/i.exec(original) ?? []
+  return parseMediaId(path) === undefined ? url : resizedImagePath(original, width)
 }
 
 /** Whether files of this type can be resized. */

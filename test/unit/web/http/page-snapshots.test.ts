@@ -5,15 +5,13 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { pageRetryMs, pageStaleMs } from '../../../../src/web/http/cache/page-cache.ts'
 import { pageSnapshotAgeMsMax } from '../../../../src/web/http/cache/page-snapshots.ts'
 import { pagePromotionMs } from '../../../../src/web/http/cache/segmented-lru.ts'
-import { loadTemplates } from '../../../../src/web/http/themes/templates.ts'
 import { OperationError } from '../../../../src/common/errors.ts'
 import { limits } from '../../../../src/common/limits.ts'
 import { jobTable } from '../../../../src/common/jobs/job-table.ts'
-import { recordingLog } from '../../../support/open-blog.ts'
 import { memoryFile, withSearch, type MemoryFile } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
-import { writeTemplates } from '../../../support/template-folder.ts'
+import { loadTestTemplates } from '../../../support/template-folder.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
@@ -160,8 +158,7 @@ describe('a server restarted during a store outage', () => {
     ['equal', 'Acme', 200],
     ['changed', 'Acme Ltd', 503],
   ])('serves snapshots only with the same templates: %s', async (_what, footer, status) => {
-    const load = (text: string) =>
-      loadTemplates(writeTemplates({ 'footer.liquid': text }), recordingLog())
+    const load = (text: string) => loadTestTemplates({ 'footer.liquid': text })
     const before = await startServer({ templates: load('Acme') })
     await requestRepeatedly(before, '/posts/short')
     await before.close()

@@ -3,47 +3,17 @@
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 
-import type { PostInput } from '../../../../src/store/blog/blog.ts'
 import { previewLink } from '../../../../src/web/http/pages/preview-link.ts'
 import { contentHash } from '../../../../src/web/http/request/security.ts'
-import { loadTemplates } from '../../../../src/web/http/themes/templates.ts'
-import { recordingLog } from '../../../support/open-blog.ts'
 import {
   exampleTemplates,
+  loadTestTemplates as load,
+  openTemplatedBlog as openBlog,
+  printJson,
   writeTemplates,
   type TemplateFiles,
 } from '../../../support/template-folder.ts'
-import { openTestApp, testSecret } from '../../../support/test-app.ts'
-import { findHtmlErrors } from '../../../support/validate-html.ts'
-
-const load = (files: TemplateFiles) => loadTemplates(writeTemplates(files), recordingLog())
-
-/** Opens a blog with one post, `/posts/tea`. */
-async function openBlog(files: TemplateFiles | string, fields: PostInput = {}, basePath = '') {
-  const errors: string[] = []
-  const folder = typeof files === 'string' ? files : writeTemplates(files)
-  const templates = loadTemplates(folder, {
-    write: (_level, _event, about) =>
-      errors.push(`${String(about?.['file'])} ${String(about?.['error'])}`),
-  })
-  const app = openTestApp({ templates, publicUrl: `https://blog.example${basePath}` })
-  const input = { title: 'Tea', slug: 'tea', body: 'Hot.', status: 'published', ...fields } as const
-  const { post } = await app.blog.posts.create(input, { by: 'ann' })
-  const get = async (path: string) =>
-    app.fetch(new Request(`https://blog.example${basePath}${path}`))
-  const read = async (path = '/posts/tea') => (await get(path)).text()
-  /** The JSON that a template printed in `<output>`. */
-  const readJson = async (path?: string): Promise<Record<string, unknown>> =>
-    JSON.parse(/<output>(.*?)<\/output>/s.exec(await read(path))?.[1] ?? '') as Record<
-      string,
-      unknown
-    >
-  return { app, post, errors, get, read, readJson }
-}
-
-const printJson = (name: string) => ({
-  'footer.liquid': `<output>{{ ${name} | json | raw }}</output>`,
-})
+import { testSecret } from '../../../support/test-app.ts'
 
 test.each(['/', '/posts/tea', '/subscribe'])(
   'the built-in script of %s is allowed beside templates',
@@ -126,9 +96,10 @@ describe('template values', () => {
   test('of the post and the site equal those of the API', async () => {
     const fields = { body: '![A cup](/media/cup.png)', tags: ['CI/CD'], summary: 'Short.' }
     const posts = await openBlog(printJson('post'), fields)
-    const post = await posts.readJson()
+    const { htmlWithoutImage, minutes, ...post } = await posts.readJson()
+    expect([htmlWithoutImage, minutes]).toEqual(['', expect.any(Number)])
     expect(Object.keys(post).sort().join(' ')).toBe(
-      'author canonicalUrl cover data excerpt html kind language publishedAt slug summary tagNames tags title type url',
+      'author authors canonicalUrl cover data excerpt featuredImage html id kind language pinned publishedAt slug summary tagNames tags title type updatedAt url',
     )
     expect(await (await posts.get(`/api/posts/${posts.post.id}`)).json()).toMatchObject(post)
 
@@ -142,7 +113,7 @@ describe('template values', () => {
   test('describe the page', async () => {
     const { readJson } = await openBlog(printJson('page'))
     const home = { isHome: true, basePath: '', path: '/', url: 'https://blog.example/' }
-    expect(await readJson('/')).toEqual(home)
+    expect(await readJson('/')).toEqual({ ...home, kind: 'home', status: 200 })
     expect(await readJson()).toMatchObject({ title: 'Tea', isHome: false, path: '/posts/tea' })
     expect(await readJson('/nothing')).not.toHaveProperty('url')
   })
@@ -188,6 +159,9 @@ describe('loading templates', () => {
   test.each<[string, TemplateFiles, RegExp]>([
     ['an unclosed tag', { 'header.liquid': '\n{% if a %}' }, /file:header\.liquid, line:2/],
     ['an unknown filter', { 'parts/a.liquid': '\n\n{{ a | b }}' }, /file:parts\/a\.liquid, line:3/],
+    ['a missing partial', { 'post.liquid': "\n{% render 'nothing' %}" }, /post\.liquid, line 2/],
+    ['an unknown option', { 'theme.json': '{ "perPage": 3 }' }, /theme\.json .*"perPage"/],
+    ['invalid JSON', { 'theme.json': '{ "postsPerPage": 3, }' }, /theme\.json .*position 21/],
     ['an unclosed output', { 'head.liquid': '\n{{ a' }, /file:head\.liquid, line:2/],
     [
       'Liquid in a script',
@@ -226,7 +200,8 @@ describe('loading templates', () => {
 
 describe('a failing template', () => {
   test.each([
-    ['a missing partial', "{% render 'nothing' %}", 'nothing'],
+    ['a missing partial', '{% render page.kind %}', 'ENOENT'],
+    ['a missing asset', "{{ 'a.css' | asset_url }}", 'assets/a.css is missing'],
     ['endless recursion', "{% render 'footer' %}", ''],
     ['a huge range', '{% for n in (1..1000000000) %}{% endfor %}', 'memory alloc limit'],
     ['too much output', `{% for n in (1..200) %}${'x'.repeat(10_000)}{% endfor %}`, 'output limit'],
@@ -250,10 +225,10 @@ describe('a failing template', () => {
   test.each(['render', 'include', 'layout'])('cannot %s a file outside its folder', async (tag) => {
     const outside = writeTemplates({ 'secret.liquid': 'Classified' })
     const { read, errors } = await openBlog({
-      'header.liquid': `{% ${tag} '${join(outside, 'secret')}' %}`,
-      'footer.liquid': `{% ${tag} '${exampleTemplates}/partials/logo' %}`,
+      'header.liquid': `{% assign name = '${join(outside, 'secret')}' %}{% ${tag} name %}`,
+      'footer.liquid': `{% assign name = '${exampleTemplates}/error' %}{% ${tag} name %}`,
     })
-    expect(await read()).not.toMatch(/Classified|Acme/)
+    expect(await read()).not.toContain('Classified')
     expect(errors).toHaveLength(2)
   })
 })
@@ -266,27 +241,6 @@ test('the ETag is equal for equal templates, and changes with any file', async (
   expect(await readEtag(files)).toBe(etag)
   expect(await readEtag({ 'footer.liquid': 'Acme Ltd' })).not.toBe(etag)
   expect(await readEtag({ ...files, 'origins.txt': 'https://a.test' })).not.toBe(etag)
-})
-
-test('the example renders valid pages, with its own layout for an event', async () => {
-  const { app, read, errors } = await openBlog(exampleTemplates, {}, '/blog')
-  const data = {
-    startDate: '2030-05-14T18:30:00Z',
-    location: 'Hall <1>',
-    offers: 'https://a.test/',
-  }
-  const event = { title: 'Launch', slug: 'launch', type: 'event', data, body: 'Join us.' }
-  await app.blog.posts.create({ ...event, status: 'published' }, { by: 'ann' })
-  for (const path of ['/', '/posts/tea', '/posts/launch', '/nothing']) {
-    const html = await read(path)
-    expect(await findHtmlErrors(html), path).toEqual([])
-    expect(html).toMatch(/stats\.example\.com.*acme-logo" href="\/".*href="\/blog\/subscribe"/s)
-  }
-  expect(await read()).toContain('<article class="post h-entry">')
-  expect(await read('/posts/launch')).toMatch(
-    /Tuesday, 14 May 2030, 18:30.*Hall &lt;1&gt;.*Get tickets/s,
-  )
-  expect(errors).toEqual([])
 })
 
 test.each([

@@ -7,20 +7,18 @@ import { limits } from '../../../../../src/common/limits.ts'
 import { previewLink } from '../../../../../src/web/http/pages/preview-link.ts'
 import { mainLimits } from '../../../../../src/web/http/request/admission-queue.ts'
 import { contentHash } from '../../../../../src/web/http/request/security.ts'
-import { loadTemplates } from '../../../../../src/web/http/themes/templates.ts'
-import { recordingLog } from '../../../../support/open-blog.ts'
-import { writeTemplates } from '../../../../support/template-folder.ts'
+import { loadTestTemplates } from '../../../../support/template-folder.ts'
 import { openTestApp, testSecret } from '../../../../support/test-app.ts'
 
 const origin = 'https://stats.example'
 const outage = new OperationError('BLOG_UNAVAILABLE', 'no node responds')
 
 async function openBlog(options: Parameters<typeof openTestApp>[0] = {}) {
-  const folder = writeTemplates({
+  const templates = loadTestTemplates({
     'head.liquid': '<script>count()</script>{{ site.tagline | raw }}',
     'origins.txt': origin,
   })
-  const app = openTestApp({ templates: loadTemplates(folder, recordingLog()), ...options })
+  const app = openTestApp({ templates, ...options })
   const create = async (slug: string, status: 'draft' | 'published') =>
     (await app.blog.posts.create({ title: slug, slug, status }, { by: 'ann' })).post
   const [post, draft] = [await create('tea', 'published'), await create('draft', 'draft')]

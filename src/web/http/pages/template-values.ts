@@ -1,0 +1,164 @@
+/** The values that templates get. `docs/templates.md` lists them. */
+
+import { tagDisplayNames } from '../../../../buckets/names.ts'
+import { pickPublicData } from '../../../../buckets/posts/fields/declared-fields.ts'
+import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts'
+import { addBasePath, addBasePathToHtml } from '../../../common/blog/base-path.ts'
+import { normaliseUrlOrPath } from '../../../common/encoding/text.ts'
+import { rebase } from '../../../content/markdown/html-fragments.ts'
+import { withPunctuation } from '../../../content/markdown/punctuation.ts'
+import type { PostEntry } from '../../../store/blog/blog.ts'
+import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
+import type { AppContext } from '../context/app-context.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
+import { getPostLanguage } from '../page-data/related-posts.ts'
+import { resolveImageUrl, splitFeaturedImage } from '../rendering/featured-image.ts'
+import { localiseDescription, localiseHtml } from '../rendering/localize-html.ts'
+import type { RenderedPost } from '../rendering/rendered-posts.ts'
+import type { Templates, TemplateValues } from '../themes/templates.ts'
+import { listAuthorLinks, postPath } from '../urls/links.ts'
+import { findCoverUrl } from './covers.ts'
+
+export interface PostContent {
+  /** A preview has no id. A listing entry stands in for a post that cannot be read. */
+  readonly post: (PostFields | PostEntry) &
+    Partial<PostFields> &
+    Partial<Pick<PostEntry, 'id' | 'updatedAt'>>
+  readonly rendered: RenderedPost | undefined
+  readonly commentCount?: number | undefined
+  /** HTML. */
+  readonly snippet?: string
+}
+
+interface Pagination {
+  readonly page: number
+  readonly pages: number
+  readonly total: number
+  readonly toPath: (page: number) => string
+}
+
+/** What a page tells its templates. */
+export interface PageSubject {
+  readonly kind?: 'home' | 'tag' | 'author' | 'month' | 'search' | 'archive' | 'tags' | 'error'
+  /** The tag, author, month or search terms of a list. */
+  readonly name?: string
+  readonly post?: PostContent
+  /** A list, or the related posts. */
+  readonly posts?: readonly PostContent[]
+  readonly pagination?: Pagination
+  readonly previous?: PostContent | undefined
+  readonly next?: PostContent | undefined
+}
+
+export interface PageFacts extends PageSubject {
+  readonly title: string | undefined
+  readonly path: string | undefined
+  readonly status: number
+  readonly isHome: boolean
+  /** The HTML of the newsletter form, or empty. */
+  readonly signup: string
+}
+
+interface Site {
+  readonly web: AppContext
+  readonly layout: LayoutData
+  readonly templates: Templates
+}
+
+/** `links` has the first and last pages and two on each side of this one. A gap has no `url`. */
+function toTemplatePagination(basePath: string, { page, pages, total, toPath }: Pagination) {
+  const exists = (number: number): boolean => number >= 1 && number <= pages
+  const toUrl = (number: number) => (exists(number) ? basePath + toPath(number) : undefined)
+  const near = [1, page - 2, page - 1, page, page + 1, page + 2, pages]
+  const numbers = [...new Set(near)].filter(exists).sort((a, b) => a - b)
+  const links = numbers.flatMap((number, at) => [
+    ...(number > (numbers[at - 1] ?? 0) + 1 ? [{}] : []),
+    { number, url: toUrl(number), isCurrent: number === page },
+  ])
+  return { page, pages, total, previous: toUrl(page - 1), next: toUrl(page + 1), links }
+}
+
+/** @param isOnOwnPage - elsewhere, the body's relative links and ids must be adapted. */
+function toTemplatePost(
+  { web, layout, templates }: Site,
+  content: PostContent,
+  isOnOwnPage = false,
+) {
+  const { post, rendered, commentCount, snippet } = content
+  const { id, title, slug, summary, author, publishedAt, updatedAt, kind, tags, type = '' } = post
+  // defence: template-undeclared-fields
+  const publicData = pickPublicData(post, web.blog.declaredFields())
+  const contentType = layout.settings.kinds.find(({ name }) => name === type)
+  const url = web.links.absolute(postPath(post))
+  const toHtml = (html = ''): unknown => {
+    // Punctuation is converted only inside an article.
+    const start = `<article class="post" lang="${getPostLanguage(post) ?? layout.settings.language}">`
+    const article =
+      start + localiseHtml(layout.locale, isOnOwnPage ? html : rebase(html, postPath(post)))
+    const punctuated = withPunctuation(article, layout.settings).slice(start.length)
+    return templates.trustHtml(addBasePathToHtml(web.links.basePath, punctuated))
+  }
+  const { image, remainingHtml } = splitFeaturedImage(rendered?.html ?? '')
+  // Most lists show no bodies, so these are prepared when a template first reads them.
+  let html: unknown
+  let htmlWithoutImage: unknown
+  return {
+    ...{ id, title, slug, summary, author, publishedAt, updatedAt, kind, tags, type, url },
+    data: omitUnfitting(publicData, contentType),
+    tagNames: tagDisplayNames(post),
+    authors: listAuthorLinks(web.links, post),
+    language: post.language ?? '',
+    canonicalUrl: post.canonicalUrl ?? '',
+    pinned: post.pinned === true,
+    get html() {
+      return (html ??= toHtml(rendered?.html))
+    },
+    get htmlWithoutImage() {
+      return (htmlWithoutImage ??= toHtml(remainingHtml))
+    },
+    get featuredImage() {
+      return (
+        image && {
+          url: resolveImageUrl(image, url),
+          alt: image.alt,
+          caption: toHtml(image.caption),
+          html: toHtml(image.html),
+        }
+      )
+    },
+    excerpt: rendered ? localiseDescription(layout.locale, rendered) : summary,
+    cover: (rendered && findCoverUrl(rendered, url)) ?? null,
+    minutes: rendered?.minutes,
+    commentCount,
+    snippet: snippet && templates.trustHtml(snippet),
+  }
+}
+
+export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValues {
+  const { links } = site.web
+  const { basePath } = links
+  const toLink = (url = ''): string | undefined => {
+    const link = normaliseUrlOrPath(url)
+    return link && addBasePath(basePath, link)
+  }
+  const { title, tagline, language, timeZone, look } = site.layout.settings
+  const menu = site.layout.menu.map(({ name, url }) => ({ name, url: toLink(url) }))
+  const { post, posts, pagination, previous, next, signup, path, ...page } = facts
+  const values = {
+    site: { title, tagline, language, timeZone, menu, look: { logo: toLink(look.logo) } },
+    page: {
+      kind: post?.post.kind ?? 'other',
+      ...page,
+      basePath,
+      path: path && basePath + path,
+      url: path && links.absolute(path),
+    },
+    post: post && toTemplatePost(site, post, true),
+    posts: posts?.map((each) => toTemplatePost(site, each)),
+    previous: previous && toTemplatePost(site, previous),
+    next: next && toTemplatePost(site, next),
+    pagination: pagination && toTemplatePagination(basePath, pagination),
+    signup: site.templates.trustHtml(signup),
+  }
+  return values
+}

@@ -1,0 +1,69 @@
+/** Liquid with Ringpost's escaping, dates and limits. It reads only the given sources, and must render synchronously. */
+
+import { posix } from 'node:path'
+import { Liquid, toValueSync, type FS, type Template } from 'liquidjs'
+
+import { registerDates } from './template-dates.ts'
+import { escapeOutput, registerEscaping } from './template-escaping.ts'
+
+/** Rendering blocks the server. An ordinary template takes under a millisecond. */
+const renderMsMax = 500
+/** The characters and list items that filters and ranges may allocate: many passes over the longest post. */
+const allocationsMax = 20_000_000
+
+/** Resolves relative names, and names with or without their extension. */
+function createMemoryFs(sources: Readonly<Record<string, string>>): FS {
+  const existsSync = (path: string): boolean => Object.hasOwn(sources, path)
+  const readFileSync = (path: string): string => sources[path] ?? ''
+  return {
+    sep: '/',
+    dirname: (path) => posix.dirname(path),
+    resolve(folder, name, extension) {
+      const path = posix.join(folder, name)
+      return existsSync(path + extension) ? path + extension : path
+    },
+    existsSync,
+    readFileSync,
+    exists: (path) => Promise.resolve(existsSync(path)),
+    readFile: (path) => Promise.resolve(readFileSync(path)),
+  }
+}
+
+/** @param sources - by path in the folder. */
+export function createEngine(sources: Readonly<Record<string, string>>): Liquid {
+  const liquid = new Liquid({
+    // `render`, `include` and `layout` look here instead of on the disk.
+    // defence: template-folder
+    fs: createMemoryFs(sources),
+    extname: '.liquid',
+    cache: true,
+    strictFilters: true,
+    renderLimit: renderMsMax,
+    memoryLimit: allocationsMax,
+    outputEscape: escapeOutput,
+  })
+  registerDates(liquid)
+  registerEscaping(liquid)
+  return liquid
+}
+
+/** @returns the templates inside a tag, and those of the partial that it names literally. */
+function readChildren(template: Template): readonly Template[] {
+  try {
+    return toValueSync(template.children?.(true, true) ?? [])
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause
+    const { token } = template
+    const place = `${token.file}, line ${token.getPosition()[0]}`
+    throw new Error(`${place}: ${token.getText()} names a file that is not in the folder.`, {
+      cause,
+    })
+  }
+}
+
+/** @throws if one of these templates, or a partial that it renders, names a missing or invalid partial. */
+export function checkPartials(templates: readonly Template[]): void {
+  // The loop also visits what it adds. Liquid caches parsed partials, so recursion adds nothing new.
+  const reached = new Set(templates)
+  for (const template of reached) for (const child of readChildren(template)) reached.add(child)
+}

@@ -1,0 +1,211 @@
+/** Cached pages keep their guarantees when a template's query puts other posts on them. */
+
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+
+import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
+import { ServerGroup } from '../../../../support/server-group.ts'
+import { loadTestTemplates, type TemplateFiles } from '../../../../support/template-folder.ts'
+
+let group: ServerGroup
+let writer: Blog
+let secretId: string
+
+const titles = (query: string): string =>
+  `[{% query found = '${query}' %}({{ found.posts | map: 'title' | join: ',' }}){% endquery %}]`
+
+async function publish(input: PostInput): Promise<string> {
+  const { post } = await group.run(
+    writer.posts.create({ status: 'published', ...input }, { by: 'ann' }),
+  )
+  await group.run(writer.settle())
+  return post.id
+}
+
+/** Starts a server on which no write is recent. */
+async function start(files: TemplateFiles, blog?: Blog) {
+  const templates = loadTestTemplates(files)
+  const render = vi.spyOn(templates, 'render')
+  const server = await group.start({ templates, ...(blog && { blog }) })
+  const get = (path = '/posts/boats') => group.run(Promise.resolve(server.app.request(path)))
+  const read = async (path?: string) => (await get(path)).text()
+  for (const _round of [1, 2]) {
+    await read('/tags')
+    await group.advance(3_000, 1_000)
+  }
+  return { ...server, get, read, render }
+}
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  writer = await group.openBlog()
+  const properties = {
+    starts: { type: 'string', format: 'date-time' },
+    day: { type: 'string', format: 'date' },
+  } as const
+  const kinds = [{ name: 'event', schema: { type: 'object', title: 'Event', properties } }] as const
+  await group.run(writer.changeSettings({ kinds, timeZone: 'Asia/Tokyo' }, 'ann'))
+  // Neither is a neighbour of the other.
+  for (const [at, title] of ['Ships', 'Boats', 'Rafts', 'Secret', 'Last'].entries()) {
+    const tags = [title === 'Secret' ? 'news' : 'sea']
+    const id = await publish({ title, tags, publishedAt: `2020-0${at + 1}-01T00:00:00Z` })
+    if (title === 'Secret') secretId = id
+  }
+  await group.advance(400_000, 400_000)
+})
+
+describe('an unpublished post leaves a query’s pages', () => {
+  const files = { 'footer.liquid': titles('tag=news&view=summary') }
+
+  test('immediately on the same server', async () => {
+    const { read } = await start(files, writer)
+    for (const path of ['/posts/boats', '/nothing'])
+      expect(await read(path)).toContain('[(Secret)]')
+    await group.save(writer, secretId, { status: 'draft' })
+    for (const path of ['/posts/boats', '/nothing']) expect(await read(path)).toContain('[()]')
+  })
+
+  test('on another server when it leaves its own', async () => {
+    const { get, read } = await start(files)
+    expect(await read()).toContain('[(Secret)]')
+    await get('/posts/secret')
+    await group.save(writer, secretId, { status: 'draft' })
+    let waitedMs = 0
+    for (; (await get('/posts/secret')).status === 200; waitedMs += 250) await group.advance(250)
+    expect(await read()).toContain('[()]')
+    expect(waitedMs).toBeLessThan(2_000)
+  })
+})
+
+test('a publication renders only the pages whose content it changes', async () => {
+  const files = {
+    'theme.json': '{}',
+    'list.liquid': '{{ default }}',
+    'footer.liquid': titles('tag=news'),
+  }
+  const { read, render } = await start(files, writer)
+  const readAll = async () => [await read(), await read('/archive/2020/01')].join()
+  await readAll()
+  render.mockClear()
+  await publish({ title: 'Sails', tags: ['sea'] })
+  await readAll()
+  expect(render).not.toHaveBeenCalled()
+  await group.advance(3_000, 1_000)
+  await readAll()
+  await publish({ title: 'Fresh', tags: ['news'] })
+  expect((await readAll()).split('[(Fresh,Secret)]')).toHaveLength(3)
+})
+
+// The clock starts at 21:00 in Tokyo.
+const [soon, midnight] = ['2026-11-23T12:30:00.000Z', '2026-11-23T15:00:00.000Z']
+const page = { kind: 'page', type: 'event' } as const
+
+test.each<[string, PostInput, string, 'appears' | 'leaves']>([
+  ['tag=fair', { tags: ['fair'], publishedAt: soon }, soon, 'appears'],
+  ['slug=fair', { kind: 'page', publishedAt: soon }, soon, 'appears'],
+  ['kind=page', { kind: 'page', publishedAt: soon }, soon, 'appears'],
+  ['type=event', { ...page, publishedAt: soon }, soon, 'appears'],
+  ['type=event&data.starts[gt]=now', { ...page, data: { starts: soon } }, soon, 'leaves'],
+  ['type=event&data[starts][lte]=now', { ...page, data: { starts: soon } }, soon, 'appears'],
+  ['type=event&data.day[gte]=today', { ...page, data: { day: '2026-11-23' } }, midnight, 'leaves'],
+])('a page with %s is cached until it changes', async (query, input, time, change) => {
+  await publish({ title: 'Fair', ...input })
+  const { get, read, render } = await start({ 'footer.liquid': titles(query) })
+  const [before, after] = change === 'appears' ? ['[()]', '[(Fair)]'] : ['[(Fair)]', '[()]']
+  group.clock.jump(Date.parse(time) - group.clock.nowMs() - 4_000)
+  expect(await read()).toContain(before)
+  render.mockClear()
+  group.clock.jump(3_000)
+  const cached = await get()
+  expect(await cached.text()).toContain(before)
+  expect(cached.headers.get('cache-control')).toContain('stale-while-revalidate=0')
+  expect(render).not.toHaveBeenCalled()
+  group.clock.jump(Date.parse(time) - group.clock.nowMs())
+  expect(await read()).toContain(after)
+})
+
+describe('in an outage', () => {
+  async function readAfterEdit(files: TemplateFiles): Promise<Response> {
+    const { get, read } = await start(files, writer)
+    expect(await read()).toContain('Secret')
+    await group.save(writer, secretId, { status: 'draft' })
+    group.outage = 'all'
+    return get()
+  }
+
+  test('a cached page lacks only the blocks whose posts have changed', async () => {
+    const nested = `{% query all = 'limit=1' %}<{{ all.posts.first.title }}${titles('slug=secret')}>{% endquery %}`
+    const response = await readAfterEdit({
+      'theme.json': '{}',
+      'head.liquid': `<meta name="é" content="${titles('tag=news')}">`,
+      'layout.liquid': '{{ content }}{{ footer }}',
+      'footer.liquid': `${nested}{% query news = 'tag=news' %}{% assign item = news.posts.first %}{{ item.title }}{% endquery %}{% assign item = '!' %}{{ item }}`,
+    })
+    const html = await response.text()
+    expect([response.status, response.headers.get('ringpost-stale')]).toEqual([200, '1'])
+    expect(html).toMatch(/content="\[\]">.*notice away.*<Last\[\]>!/s)
+    expect(html).not.toMatch(/Secret|<!--\/?query/)
+  })
+
+  test.each<[string, TemplateFiles]>([
+    [
+      'assign',
+      {
+        'footer.liquid': `{% query news = 'tag=news' %}{% assign item = news.posts.first %}{% endquery %}{{ item.title }}`,
+      },
+    ],
+    [
+      'capture',
+      {
+        'footer.liquid': `{% capture news %}${titles('tag=news')}{% endcapture %}{{ news }}{{ news | upcase }}`,
+      },
+    ],
+    [
+      'a filter in the layout',
+      {
+        'theme.json': '{}',
+        'footer.liquid': titles('tag=news'),
+        'layout.liquid': '{{ default }}{{ footer | strip_html }}',
+      },
+    ],
+  ])('a page is not served if %s took a changed post out of its block', async (_name, files) => {
+    const response = await readAfterEdit(files)
+    expect([response.status, await response.text()]).toEqual([
+      503,
+      expect.not.stringMatching(/secret/i),
+    ])
+  })
+
+  test('a block is omitted even if its post changes after the first stale response', async () => {
+    const { blog, read } = await start({ 'footer.liquid': titles('tag=news') })
+    await read()
+    group.outage = 'all'
+    await group.advance(130_000, 10_000)
+    expect(await read()).toMatch(/notice away.*\[\(Secret\)\]/s)
+    blog.events.emit({
+      kind: 'crosspost',
+      change: { kind: 'post', id: secretId, slugs: [], listings: [] },
+    })
+    expect(await read()).toMatch(/notice away.*\[\]/s)
+  })
+
+  test('a page that reads nothing else keeps its blocks', async () => {
+    const { blog, read } = await start({ 'footer.liquid': titles('tag=news') })
+    await read('/subscribe')
+    group.outage = 'all'
+    vi.spyOn(blog, 'health').mockResolvedValue({ isResponding: false, isSettled: false })
+    await group.advance(130_000, 10_000)
+    expect(await read('/subscribe')).toMatch(/notice away.*\[\(Secret\)\]/s)
+  })
+})
+
+test('a failed query omits its block, and the page lives one second', async () => {
+  await publish({ title: 'Fair', kind: 'page' })
+  const { get, read } = await start({ 'footer.liquid': titles('kind=page') + titles('tag=news') })
+  group.outage = 'queries'
+  const response = await get()
+  expect(await response.text()).toContain('[][(Secret)]')
+  expect(response.headers.get('cache-control')).toContain('max-age=1,')
+  group.outage = 'none'
+  await group.advance(1_000)
+  expect(await read()).toContain('[(Fair)][(Secret)]')
+})
