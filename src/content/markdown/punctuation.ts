@@ -175,6 +175,17 @@ function findMatchEnd(pattern: RegExp, text: string, from: number): number {
   return pattern.test(text) ? pattern.lastIndex : -1
 }
 
+/** As `withPunctuation`, which converts only inside an article, for any part of one. */
+export function punctuateFragment(
+  html: string,
+  language: string | undefined,
+  site: Parameters<typeof withPunctuation>[1],
+): string {
+  const start = `<article class="post" lang="${language ?? site.language}">`
+  const end = '</article>'
+  return withPunctuation(start + html + end, site).slice(start.length, -end.length)
+}
+
 /**
  * Uses a loop instead of `replace`, because a long post has 20,000 tags, few matches, and blocks the event loop.
  *

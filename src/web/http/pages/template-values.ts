@@ -6,7 +6,7 @@ import type { PostFields } from '../../../../buckets/posts/fields/post-fields.ts
 import { addBasePath, addBasePathToHtml } from '../../../common/blog/base-path.ts'
 import { normaliseUrlOrPath } from '../../../common/encoding/text.ts'
 import { rebase } from '../../../content/markdown/html-fragments.ts'
-import { withPunctuation } from '../../../content/markdown/punctuation.ts'
+import { punctuateFragment } from '../../../content/markdown/punctuation.ts'
 import type { PostEntry } from '../../../store/blog/blog.ts'
 import { omitUnfitting } from '../../../store/blog/input/custom-fields.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -91,11 +91,8 @@ function toTemplatePost(
   const contentType = layout.settings.kinds.find(({ name }) => name === type)
   const url = web.links.absolute(postPath(post))
   const toHtml = (html = ''): unknown => {
-    // Punctuation is converted only inside an article.
-    const start = `<article class="post" lang="${getPostLanguage(post) ?? layout.settings.language}">`
-    const article =
-      start + localiseHtml(layout.locale, isOnOwnPage ? html : rebase(html, postPath(post)))
-    const punctuated = withPunctuation(article, layout.settings).slice(start.length)
+    const localised = localiseHtml(layout.locale, isOnOwnPage ? html : rebase(html, postPath(post)))
+    const punctuated = punctuateFragment(localised, getPostLanguage(post), layout.settings)
     return templates.trustHtml(addBasePathToHtml(web.links.basePath, punctuated))
   }
   const { image, remainingHtml } = splitFeaturedImage(rendered?.html ?? '')
@@ -128,7 +125,7 @@ function toTemplatePost(
     },
     excerpt: rendered ? localiseDescription(layout.locale, rendered) : summary,
     cover: (rendered && findCoverUrl(rendered, url)) ?? null,
-    minutes: rendered?.minutes,
+    minutes: Math.max(1, rendered?.minutes ?? 1),
     commentCount,
     snippet: snippet && templates.trustHtml(snippet),
   }
@@ -144,8 +141,10 @@ export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValue
   const { title, tagline, language, timeZone, look } = site.layout.settings
   const menu = site.layout.menu.map(({ name, url }) => ({ name, url: toLink(url) }))
   const { post, posts, pagination, previous, next, signup, path, ...page } = facts
+  const [logo, { punctuation }] = [toLink(look.logo), look]
+  const shownLook = { ...(logo && { logo }), ...(punctuation && { punctuation }) }
   const values = {
-    site: { title, tagline, language, timeZone, menu, look: { logo: toLink(look.logo) } },
+    site: { title, tagline, language, timeZone, menu, look: shownLook },
     page: {
       kind: post?.post.kind ?? 'other',
       ...page,

@@ -61,9 +61,13 @@ function readChildren(template: Template): readonly Template[] {
   }
 }
 
-/** @throws if one of these templates, or a partial that it renders, names a missing or invalid partial. */
-export function checkPartials(templates: readonly Template[]): void {
+/**
+ * @returns these templates, with everything inside them and inside the partials that they name.
+ * @throws if such a partial is missing or invalid.
+ */
+export function checkPartials(templates: readonly Template[]): ReadonlySet<Template> {
   // The loop also visits what it adds. Liquid caches parsed partials, so recursion adds nothing new.
   const reached = new Set(templates)
   for (const template of reached) for (const child of readChildren(template)) reached.add(child)
+  return reached
 }

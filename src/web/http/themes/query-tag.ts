@@ -98,6 +98,10 @@ export function registerQueries(
 
     #checkLiterals(): void {
       if (!TypeGuards.isQuotedToken(this.#query)) return
+      if (this.#query.content.includes('{{'))
+        throw new Error(
+          `pass a value after the string, as {% query same = 'limit=3', tag: post.tags %}`,
+        )
       const query = new URLSearchParams(this.#query.content)
       const computed: string[] = []
       for (const [name, value] of this.#parameters) {

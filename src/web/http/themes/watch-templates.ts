@@ -30,6 +30,12 @@ export function watchTemplates(
   clock: Clock,
   report: (message: string) => void,
 ): Templates {
+  function reportUnused({ unused }: Templates): void {
+    if (unused.length === 0) return
+    report(
+      `Not used: ${unused.join(', ')}. The parts are head, header, footer and post, and with theme.json also layout, list, related and error.`,
+    )
+  }
   const listeners: (() => void)[] = []
   let seen = describeFolder(folder)
   const templates = { ...load(), onReload: (listener: () => void) => void listeners.push(listener) }
@@ -42,10 +48,12 @@ export function watchTemplates(
       Object.assign(templates, load())
       for (const listener of listeners) listener()
       report('Reloaded the templates.')
+      reportUnused(templates)
     } catch (error) {
       report(`The templates were not reloaded: ${errorMessage(error)}`)
     }
   }
+  reportUnused(templates)
   clock.after(pollMs, poll)
   return templates
 }

@@ -76,11 +76,31 @@ describe('template output', () => {
     expect(await read()).toContain(`${own}<p>„Tee“</p>`)
   })
 
+  test('has typographic punctuation in a title only after smartify, and if the site wants it', async () => {
+    const files = { 'post.liquid': '[{{ post.title | smartify: post.language }}|{{ post.title }}]' }
+    const { app, read } = await openBlog(files, { title: '"<b>" & co', language: 'de' })
+    expect(await read()).toContain('[„&lt;b&gt;“ &amp; co|&#34;&lt;b&gt;&#34; &amp; co]')
+    await app.blog.changeSettings({ look: { punctuation: 'typed' } }, 'ann')
+    expect(await read()).toContain('[&#34;&lt;b&gt;&#34; &amp; co|')
+  })
+
   test('has dates in the site’s time zone and language', async () => {
     const files = { 'post.liquid': `[{{ post.publishedAt | date: '%-d %B %H:%M' }}]` }
     const { app, read } = await openBlog(files, { publishedAt: '2020-02-29T20:00:00Z' })
     await app.blog.changeSettings({ timeZone: 'Asia/Tokyo', language: 'de' }, 'ann')
     expect(await read()).toContain('[1 März 05:00]')
+  })
+
+  test.each(['/', '/posts/tea', '/tags/hot'])('of %s follows the current time', async (path) => {
+    const { app, read } = await openBlog(
+      { 'footer.liquid': `[{{ 'now' | date: '%Y' }}]` },
+      { tags: ['hot'] },
+    )
+    const now = vi.spyOn(Date, 'now').mockImplementation(() => app.clock.nowMs())
+    onTestFinished(() => now.mockRestore())
+    expect(await read(path)).toContain('[2026]')
+    app.clock.advance(60 * 86_400_000)
+    expect(await read(path)).toContain('[2027]')
   })
 
   test('appears in a preview', async () => {
@@ -97,7 +117,7 @@ describe('template values', () => {
     const fields = { body: '![A cup](/media/cup.png)', tags: ['CI/CD'], summary: 'Short.' }
     const posts = await openBlog(printJson('post'), fields)
     const { htmlWithoutImage, minutes, ...post } = await posts.readJson()
-    expect([htmlWithoutImage, minutes]).toEqual(['', expect.any(Number)])
+    expect([htmlWithoutImage, minutes]).toEqual(['', 1])
     expect(Object.keys(post).sort().join(' ')).toBe(
       'author authors canonicalUrl cover data excerpt featuredImage html id kind language pinned publishedAt slug summary tagNames tags title type updatedAt url',
     )
@@ -160,6 +180,16 @@ describe('loading templates', () => {
     ['an unclosed tag', { 'header.liquid': '\n{% if a %}' }, /file:header\.liquid, line:2/],
     ['an unknown filter', { 'parts/a.liquid': '\n\n{{ a | b }}' }, /file:parts\/a\.liquid, line:3/],
     ['a missing partial', { 'post.liquid': "\n{% render 'nothing' %}" }, /post\.liquid, line 2/],
+    [
+      'a missing asset',
+      { 'head.liquid': "\n{{ 'a.css' | asset_url }}" },
+      /head\.liquid, line 2: assets\/a\.css/,
+    ],
+    [
+      'an image width',
+      { 'post.liquid': '{% assign url = post.cover | image_url: 600 %}' },
+      /line 1: .* 480, 800/,
+    ],
     ['an unknown option', { 'theme.json': '{ "perPage": 3 }' }, /theme\.json .*"perPage"/],
     ['invalid JSON', { 'theme.json': '{ "postsPerPage": 3, }' }, /theme\.json .*position 21/],
     ['an unclosed output', { 'head.liquid': '\n{{ a' }, /file:head\.liquid, line:2/],
@@ -201,7 +231,8 @@ describe('loading templates', () => {
 describe('a failing template', () => {
   test.each([
     ['a missing partial', '{% render page.kind %}', 'ENOENT'],
-    ['a missing asset', "{{ 'a.css' | asset_url }}", 'assets/a.css is missing'],
+    ['a missing asset', '{{ page.kind | asset_url }}', 'assets/home is missing'],
+    ['an object as a URL', '{{ site | image_url: 800 }}', 'image_url needs text'],
     ['endless recursion', "{% render 'footer' %}", ''],
     ['a huge range', '{% for n in (1..1000000000) %}{% endfor %}', 'memory alloc limit'],
     ['too much output', `{% for n in (1..200) %}${'x'.repeat(10_000)}{% endfor %}`, 'output limit'],

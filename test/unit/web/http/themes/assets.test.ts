@@ -89,12 +89,30 @@ test('assets may be a link within the folder, but not out of it', () => {
     symlinkSync(target, join(folder, 'assets'))
     return loadTestTemplates(folder).assets.files.size
   }
-  expect([count('..data/assets'), count(writeTemplates({ 'site.css': '' }))]).toEqual([1, 0])
+  expect(count('..data/assets')).toBe(1)
+  expect(() => count(writeTemplates({ 'site.css': '' }))).toThrow('a link out of')
 })
 
 test('assets are not served unless a template links to one', async () => {
   const { get } = await openTemplatedBlog({ ...files, 'footer.liquid': 'Acme' })
   expect((await get('/assets/theme/any/site.css')).status).toBe(404)
+})
+
+test('watching names the top-level files that nothing uses', () => {
+  const folder = writeTemplates({
+    'header.liquid': "{% render 'logo' %}",
+    'logo.liquid': 'A',
+    'list.liquid': 'B',
+    'old/a.liquid': 'C',
+  })
+  const reports: string[] = []
+  watchTemplates(
+    folder,
+    () => loadTestTemplates(folder),
+    fakeClock(),
+    (text) => reports.push(text),
+  )
+  expect(reports).toEqual([expect.stringMatching(/^Not used: list\.liquid\. .*theme\.json/)])
 })
 
 test('watched templates are reloaded, and outlast a syntax error', async () => {

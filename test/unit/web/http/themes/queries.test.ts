@@ -18,6 +18,7 @@ test.each([
   [`'data.city=Ely'`, /requires type/],
   [`'type=event&data.price[ne]=1'`, /operators/],
   [`'slug=tea&page=2'`, /page needs/],
+  [`'tag={{ post.tags }}'`, /pass a value after the string/],
   [`'tag=a' limit 3`, /write a query as/],
 ])('the query %s stops startup, with its file and line', (query, message) => {
   const load = () => loadTestTemplates(block(query))

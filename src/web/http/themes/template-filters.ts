@@ -1,0 +1,58 @@
+/** Ringpost's own Liquid filters. */
+
+import { TypeGuards, Value, type Context, type Liquid, type Template } from 'liquidjs'
+
+import { addBasePath } from '../../../common/blog/base-path.ts'
+import { escapeHtml, unescapeHtml } from '../../../common/encoding/text.ts'
+import { errorMessage } from '../../../common/errors.ts'
+import { punctuateFragment } from '../../../content/markdown/punctuation.ts'
+import { toResizedUrl } from '../rendering/image-srcset.ts'
+import { tagPath } from '../urls/links.ts'
+import { templateAssetPath, type TemplateAssets } from './template-assets.ts'
+import { toText } from './template-escaping.ts'
+import type { TemplateValues } from './templates.ts'
+
+export function registerFilters(liquid: Liquid, assets: TemplateAssets): void {
+  const register = (
+    name: string,
+    convert: (text: string, values: TemplateValues, argument: unknown) => string,
+  ): void =>
+    liquid.registerFilter(name, function (this: { context: Context }, value: unknown, argument) {
+      const text = toText(value)
+      if (typeof text === 'string')
+        return convert(text, this.context.globals as TemplateValues, argument)
+      if (value === undefined || value === null) return undefined
+      throw new Error(`${name} needs text, such as post.cover or post.tags.first`)
+    })
+  register('asset_url', (name, { page }) => page.basePath + templateAssetPath(assets, name))
+  register('tag_url', (tag, { page }) => page.basePath + tagPath(tag))
+  register('image_url', (url, { page }, width) =>
+    addBasePath(page.basePath, toResizedUrl(url, Number(width))),
+  )
+  register('smartify', (text, { site }, language) => {
+    const own = typeof language === 'string' && language !== '' ? escapeHtml(language) : undefined
+    return unescapeHtml(punctuateFragment(escapeHtml(text), own, site))
+  })
+}
+
+/** @throws if a template names a missing asset or an invalid image width literally. */
+export function checkFilters(templates: Iterable<Template>, assets: TemplateAssets): void {
+  for (const template of templates)
+    for (const value of template.arguments?.() ?? []) {
+      try {
+        if (value instanceof Value) checkLiterals(value, assets)
+      } catch (cause) {
+        const { token } = template
+        const place = `${token.file}, line ${token.getPosition()[0]}`
+        throw new Error(`${place}: ${errorMessage(cause)}.`, { cause })
+      }
+    }
+}
+
+function checkLiterals({ initial, filters }: Value, assets: TemplateAssets): void {
+  const [input] = initial.postfix
+  if (filters[0]?.name === 'asset_url' && TypeGuards.isQuotedToken(input))
+    templateAssetPath(assets, input.content)
+  for (const { name, args } of filters)
+    if (name === 'image_url' && TypeGuards.isNumberToken(args[0])) toResizedUrl('', args[0].content)
+}
