@@ -1,5 +1,6 @@
 # A production-like setup on one machine: five OpenRiak KV nodes and a blog.
 #
+#   printf '\nRIAK_COOKIE=%s\n' "$(openssl rand -hex 32)" >> .env                  # once
 #   docker compose up -d --build                      # takes a few minutes, then open http://127.0.0.1:3000
 #   docker compose exec blog node bin/ringpost.js author add ada --role admin      # asks for a password
 #   docker compose stop riak2                         # readers and writers notice nothing
@@ -7,7 +8,7 @@
 #
 # Ringpost does not require this setup (`npm start` runs an embedded node). All five nodes share one
 # disk, so this demonstrates failover but does not protect data. docs/compose.md explains
-# how to scale, back up and upgrade it.
+# how to scale, back up and upgrade it. It needs Docker Engine 28 or later.
 #
 # The image is TI Tokyo's build of OpenRiak for amd64 and arm64 (OpenRiak publishes none). RIAK_IMAGE selects
 # another image of 3.2.4 or later that supports the same variables.
@@ -32,8 +33,10 @@ x-riak: &riak
 
 x-riak-environment: &riak-environment
   OPENRIAK_CLUSTER_MODE: cluster
-  # Anyone with the cookie can run code on the nodes, which are reachable only within this network.
-  RIAK_DISTRIBUTED_COOKIE: ${RIAK_COOKIE:-ringpost}
+  # Anyone who has the cookie and reaches a node can run code on it. A node stores it on its first start.
+  RIAK_DISTRIBUTED_COOKIE: >-
+    ${RIAK_COOKIE:?to upgrade a cluster, follow docs/compose.md#upgrade. For a new one, run:
+    printf '\nRIAK_COOKIE=%s\n' "$$(openssl rand -hex 32)" >> .env}
   # Fixed once the cluster has data. 64 is Riak's own default; the image's is 8.
   RIAK_RING_SIZE: ${RIAK_RING_SIZE:-64}
   RIAK_NOFILE_LIMIT: *nofile
@@ -69,41 +72,36 @@ services:
   riak1:
     <<: *riak
     hostname: riak1.internal
-    networks: { default: { aliases: [riak1.internal] } }
+    networks: { riak: { aliases: [riak1.internal] } }
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak1.internal, role: coordinator }
-    ports: ['127.0.0.1:10017:8087', '127.0.0.1:10018:8098']
     volumes: ['riak1:/var/lib/riak', 'riak1-etc:/etc/riak:nocopy', *control, *limits]
   riak2:
     <<: *riak
     hostname: riak2.internal
-    networks: { default: { aliases: [riak2.internal] } }
+    networks: { riak: { aliases: [riak2.internal] } }
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak2.internal }
-    ports: ['127.0.0.1:10027:8087', '127.0.0.1:10028:8098']
     volumes: ['riak2:/var/lib/riak', 'riak2-etc:/etc/riak:nocopy', *control, *limits]
   riak3:
     <<: *riak
     hostname: riak3.internal
-    networks: { default: { aliases: [riak3.internal] } }
+    networks: { riak: { aliases: [riak3.internal] } }
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak3.internal }
-    ports: ['127.0.0.1:10037:8087', '127.0.0.1:10038:8098']
     volumes: ['riak3:/var/lib/riak', 'riak3-etc:/etc/riak:nocopy', *control, *limits]
   riak4:
     <<: *riak
     hostname: riak4.internal
-    networks: { default: { aliases: [riak4.internal] } }
+    networks: { riak: { aliases: [riak4.internal] } }
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak4.internal }
-    ports: ['127.0.0.1:10047:8087', '127.0.0.1:10048:8098']
     volumes: ['riak4:/var/lib/riak', 'riak4-etc:/etc/riak:nocopy', *control, *limits]
   riak5:
     <<: *riak
     hostname: riak5.internal
-    networks: { default: { aliases: [riak5.internal] } }
+    networks: { riak: { aliases: [riak5.internal] } }
     depends_on: [riak1]
     environment: { <<: *riak-environment, RIAK_NODE_HOST: riak5.internal }
-    ports: ['127.0.0.1:10057:8087', '127.0.0.1:10058:8098']
     volumes: ['riak5:/var/lib/riak', 'riak5-etc:/etc/riak:nocopy', *control, *limits]
 
   # Writes the bucket type definitions for `setup`, and the session secret used if SESSION_SECRET is not set.
@@ -111,6 +109,7 @@ services:
   prepare:
     build: .
     image: ringpost
+    network_mode: none
     entrypoint: [sh, -euc]
     command:
       - |
@@ -128,9 +127,10 @@ services:
       # With service_healthy, a failing riak1 would abort `up` before the blog starts.
       riak1: { condition: service_started }
       prepare: { condition: service_completed_successfully }
-    # `riak admin` finds the node's name and cookie in these volumes. Do not share its network too: riak1 restarts
-    # after a rejected plan, which would leave this container disconnected.
+    # `riak admin` finds the node's name and cookie in these volumes. Do not use `network_mode: service:riak1`: riak1
+    # restarts after a rejected plan, which would leave this container disconnected.
     volumes_from: [riak1]
+    networks: [riak]
     volumes: ['./cluster:/ringpost/cluster:ro', './mapreduce:/ringpost/mapreduce:ro', 'blog:/data']
     working_dir: /ringpost/cluster
     environment:
@@ -154,6 +154,7 @@ services:
     image: ringpost
     pull_policy: never
     init: true
+    network_mode: none
     depends_on:
       prepare: { condition: service_completed_successfully }
     entrypoint: [sh, -euc]
@@ -171,31 +172,45 @@ services:
     init: true
     depends_on:
       wait-for-setup: { condition: service_completed_successfully }
+    networks: [default, riak, search]
+    # See docs/configuration.md. An empty variable counts as unset. `env_file` would also pass the cookie, HOST and PORT.
     environment: &blog-environment
       RIAK_NODES: *nodes
+      # Only printed, in the fixes that `doctor` suggests.
+      RIAK_ADMIN: docker compose exec -T riak1 riak admin
       SESSION_SECRET: ${SESSION_SECRET:-}
       SESSION_SECRET_FILE: /data/session-secret
       RINGPOST_URL: ${RINGPOST_URL:-http://127.0.0.1:3000}
-      RINGPOST_SITE: ${RINGPOST_SITE:-blog}
+      RINGPOST_SITE: ${RINGPOST_SITE:-}
       # Without a proxy that forwards client IP addresses, all visitors share Docker's address and one rate limit.
       TRUST_PROXY: ${TRUST_PROXY:-}
-      # Without a key every comment waits for a moderator (http://127.0.0.1:3000/admin/comments).
-      AKISMET_KEY: ${AKISMET_KEY:-}
-      AKISMET_MODE: ${AKISMET_MODE:-act}
-      # Private hosts that may receive webhooks.
+      RINGPOST_TEMPLATES: ${RINGPOST_TEMPLATES:+/templates}
+      RINGPOST_SHARED_CACHE_SECONDS: ${RINGPOST_SHARED_CACHE_SECONDS:-}
+      RINGPOST_MEMORY_MB: ${RINGPOST_MEMORY_MB:-}
+      RINGPOST_SEARCH_URL: ${RINGPOST_SEARCH_URL:-}
+      RINGPOST_SEARCH_PREFIX: ${RINGPOST_SEARCH_PREFIX:-}
+      RINGPOST_CENTRE: ${RINGPOST_CENTRE:-}
+      RINGPOST_SENDING_CENTRE: ${RINGPOST_SENDING_CENTRE:-}
+      RINGPOST_METRICS_TOKEN: ${RINGPOST_METRICS_TOKEN:-}
       RINGPOST_WEBHOOK_HOSTS: ${RINGPOST_WEBHOOK_HOSTS:-}
-      # Email notifications to moderators about new comments.
+      AKISMET_KEY: ${AKISMET_KEY:-}
+      AKISMET_MODE: ${AKISMET_MODE:-}
+      AKISMET_URL: ${AKISMET_URL:-}
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_RATE: ${MAIL_RATE:-}
-      # http://opensearch:9200 with the `search` profile. Empty selects the built-in search.
-      RINGPOST_SEARCH_URL: ${RINGPOST_SEARCH_URL:-}
-      # The bearer token for /metrics, which is off without one.
-      RINGPOST_METRICS_TOKEN: ${RINGPOST_METRICS_TOKEN:-}
       LOG_LEVEL: ${LOG_LEVEL:-}
     ports: ['127.0.0.1:3000:3000']
-    # Holds the search index and the pages cached for store outages. Both are rebuilt if lost.
-    volumes: ['blog:/data']
+    volumes:
+      # Holds the search index and the pages cached for store outages. Both are rebuilt if lost.
+      - blog:/data
+      # A mount cannot be conditional. Without RINGPOST_TEMPLATES, the example is mounted but not read.
+      - &templates
+        type: bind
+        source: ${RINGPOST_TEMPLATES:-./examples/theme}
+        target: /templates
+        read_only: true
+        bind: { create_host_path: false }
     restart: unless-stopped
 
   # A second blog server, on http://127.0.0.1:3001: docker compose --profile failover up -d
@@ -204,21 +219,31 @@ services:
     profiles: [failover]
     environment: { <<: *blog-environment, SESSION_SECRET_FILE: /first/session-secret }
     ports: ['127.0.0.1:3001:3000']
-    volumes: ['blog2:/data', 'blog:/first:ro']
+    volumes: ['blog2:/data', 'blog:/first:ro', *templates]
 
-  # Search for large blogs: RINGPOST_SEARCH_URL=http://opensearch:9200 docker compose --profile search up -d
+  # Search for large blogs: see docs/opensearch.md.
   opensearch:
     image: ${OPENSEARCH_IMAGE:-opensearchproject/opensearch:3.5.0}
     profiles: [search]
+    networks: [search]
     environment:
       discovery.type: single-node
       OPENSEARCH_JAVA_OPTS: -Xms1g -Xmx1g
-      # It has no password, and is reachable only within this network.
+      # It has no password, so only the blog servers share its network.
       DISABLE_SECURITY_PLUGIN: 'true'
       DISABLE_INSTALL_DEMO_CONFIG: 'true'
     ulimits: { nofile: { soft: 65536, hard: 65536 } }
     volumes: ['opensearch:/usr/share/opensearch/data']
     restart: unless-stopped
+
+# The blog servers reach the outside and publish their ports through `default`, which services that you add also join.
+networks:
+  # `internal` removes the route to the outside. `isolated` also leaves the host without an address in the network, from
+  # which any local user could reach every port, published or not.
+  riak: &isolated
+    internal: true
+    driver_opts: { com.docker.network.bridge.gateway_mode_ipv4: isolated }
+  search: *isolated
 
 volumes:
   blog:

@@ -40,4 +40,6 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      - name: Validate the profiles and the override for tests
+        run: RIAK_COOKIE=$(openssl rand -hex 32) docker compose -f docker-compose.yml -f cluster/compose-ports.yml --profile '*' config --quiet
       - run: bash .ci/smoke-test compose

@@ -2,6 +2,7 @@
  * Runs real Riak in a container. RIAK_IMAGE names an image that accepts the variables of `tiotjp/openriak-kv`, as in
  * docker-compose.yml. If it is unset, the tests use an embedded node.
  */
+import { randomUUID } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 import type { GenericContainer, StartedTestContainer } from 'testcontainers'
 
@@ -24,7 +25,7 @@ export async function startRealRiak(
   return container
     .withEnvironment({
       RIAK_NODE_HOST: '127.0.0.1',
-      RIAK_DISTRIBUTED_COOKIE: 'ringpost',
+      RIAK_DISTRIBUTED_COOKIE: randomUUID(),
       RIAK_RING_SIZE: '8',
       RIAK_STORAGE_BACKEND: 'leveled',
       RIAK_PB_LISTENER: '0.0.0.0:8087',
