@@ -16,6 +16,7 @@ set -eu
 open_files_min=${RIAK_OPEN_FILES:-65536}
 only_help "$@"
 
+# The public cookies are Riak's default, that of docker-compose.yml up to 0.6.0, and the placeholder in riak.conf.
 machines_expression='
 begin
   {ok, Ring} = riak_core_ring_manager:get_my_ring(),
@@ -32,7 +33,8 @@ begin
     Say("files", Find(Read("/proc/self/limits"), "Max open files +([0-9]+|unlimited)")),
     Say("swap", integer_to_list(length(Swaps))),
     Say("pages", Find(Read("/sys/kernel/mm/transparent_hugepage/enabled"), "\\[([a-z]+)\\]")),
-    Say("cookie", case Call(erlang, get_cookie, []) of riak -> known; _ -> own end),
+    IsPublic = lists:member(atom_to_list(Call(erlang, get_cookie, [])), ["riak", "ringpost", "change-me"]),
+    Say("cookie", case IsPublic of true -> known; false -> own end),
     Say("range", io_lib:format("~p-~p", [Env(kernel, inet_dist_listen_min), Env(kernel, inet_dist_listen_max)])),
     Say("handoff", io_lib:format("~p", [Env(riak_core, handoff_port)])),
     Say("clients", Listen(Env(riak_api, pb)))
@@ -75,7 +77,7 @@ for node in $nodes; do check_machine "$node"; done
 found "$few_files" 'the open file limit is too low, and Riak stops when it is reached. Set LimitNOFILE=524288 in [Service] (systemctl edit riak)'
 found "$swapping" 'swap is enabled, so a node slows down instead of failing. Run swapoff -a and remove swap from /etc/fstab'
 found "$huge_pages" 'transparent huge pages cause intermittent pauses. Run echo madvise > /sys/kernel/mm/transparent_hugepage/enabled, at each boot'
-found "$known_cookie" 'the default cookie "riak" lets anyone run code on the node. Set the same secret distributed_cookie in riak.conf on all nodes'
+found "$known_cookie" 'the Erlang cookie is a published default, which lets anyone run code on the node. Stop all nodes, and set the same secret distributed_cookie (openssl rand -hex 32) in riak.conf on each'
 found "$any_port" 'Erlang distribution uses arbitrary ports, which prevents firewall rules. Set erlang.distribution.port_range.minimum and maximum in riak.conf'
 
 if [ "$findings" -gt 0 ]; then

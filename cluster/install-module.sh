@@ -7,7 +7,7 @@
 # The source is sent through `riak eval`. Each member compiles it, prepends it to the code path, loads it and runs it
 # once, without interrupting running jobs. The module survives a restart if its folder is in add_paths in
 # advanced.config, or (with security disabled) in -pa in ERL_FLAGS. Otherwise the required configuration is printed.
-# --check changes nothing, and exits with 1 if a node lacks this version or would lose it on restart.
+# --check changes nothing, and exits with 1 if a node lacks this version, would lose it on restart, or is down.
 #
 # Riak 2.x runs the jobs in JavaScript, and embedded nodes have the module built in.
 #
@@ -204,7 +204,7 @@ EOF
   fi
 }
 
-# install_on NODE: reports the result and counts problems in $failures.
+# install_on NODE: reports the result. Counts a node without the module in $failures, or adds it to $unconfirmed.
 install_on() {
   output=$(eval_on_node "$1")
   state=$(value "$output" "state $1")
@@ -231,7 +231,7 @@ install_on() {
       echo "$1: jobs with an older version have run for 10 s: run this again when they are done" >&2
       return 0
       ;;
-    *) failures=$((failures + 1)) && echo "$1: ${state:-$output}" >&2 && return 0 ;;
+    *) unconfirmed="$unconfirmed $1" && echo "$1: ${state:-$output}" >&2 && return 0 ;;
   esac
   advise "$1"
 }
@@ -265,10 +265,11 @@ nodes=$(printf '%s\n' "$members" | sed -n 's/^member //p')
 [ -n "$nodes" ] || fail "'$riak_command eval' returned: $members"
 
 failures=0
+unconfirmed=
 lost=0
 while read -r node status reached; do
   if [ "$reached" = down ]; then
-    failures=$((failures + 1))
+    unconfirmed="$unconfirmed $node"
     echo "$node ($status): is not responding; run this again when it is back, or when it has left" >&2
   else
     install_on "$node"
@@ -278,6 +279,7 @@ $nodes
 EOF
 
 [ "$failures" -eq 0 ] || fail "$failures of the members lack this module; jobs fail on them, and Ringpost reads without MapReduce until it is installed"
+[ -z "$unconfirmed" ] || fail "could not confirm the module on$unconfirmed, so the test job was skipped"
 job=$(value "$(riak_eval "$job_expression")" job)
 [ "$job" = '256 rows' ] || fail "the test job over 256 keys failed: ${job:-no response}"
 echo 'A test job succeeded across the cluster.'

@@ -110,6 +110,7 @@ fill() {
     io:format(\"refill ~0P~n\", [lists:usort(Refused), 20])") || exit 1
   case $repair_errors in
     '[]') ;;
+    *badrpc*) fail "$node is not responding: start it, and run this again ($repair_errors)" ;;
     *down*) fail "a neighbour of $node is down, and holds required replicas: start it, and run this again ($repair_errors)" ;;
     *) fail "partitions are moving: wait (cluster/wait-settled.sh), and run this again ($repair_errors)" ;;
   esac

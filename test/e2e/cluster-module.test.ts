@@ -1,4 +1,4 @@
-/** Tests `cluster/install-module.sh` on a real Erlang VM and against scripted node output. */
+/** Tests `cluster/install-module.sh` and the cookie check on a real Erlang VM, and the former against scripted node output. */
 
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -25,7 +25,7 @@ afterEach(() => {
   folder.remove()
 })
 
-describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', () => {
+describe.skipIf(whyNoErlang !== undefined)('cluster scripts on an Erlang VM', () => {
   const data = (): string => join(folder.path, 'node/data')
   const config = (): string => join(folder.path, 'node/etc/advanced.config')
 
@@ -134,6 +134,36 @@ describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', 
     expect(stdout).toContain('nonode@nohost: installed')
     expect(stderr).toContain('dev2@127.0.0.1 (valid): is not responding; run this again')
   })
+
+  test('does not claim that a member that is down lacks the module', () => {
+    const down = { MEMBERS: 'dev2@127.0.0.1' }
+    expect(install(down, '--check').stderr).toContain('1 of the members lack this module')
+    install()
+    const { code, stderr } = install(down, '--check')
+    expect(code).toBe(1)
+    expect(stderr).toContain('could not confirm the module on dev2@127.0.0.1')
+    expect(stderr).not.toMatch(/lack|without MapReduce/)
+  })
+
+  const suggested = /^distributed_cookie = (.+)$/m.exec(
+    readFileSync(join(clusterFolder, 'riak.conf'), 'utf8'),
+  )?.[1]
+  test.each([
+    ['riak', true],
+    ['ringpost', true],
+    [suggested, true],
+    ['ringpost-5f0c9a7e41d2', false],
+  ])('check-machines.sh rates the cookie %s as public: %s', (cookie, isPublic) => {
+    // A node has a cookie only if it has a name. This one opens no port.
+    const node = '-sname n@localhost -dist_listen false -start_epmd false'
+    const { stdout } = commands.run('check-machines', {
+      RIAK_ADMIN: 'riak admin',
+      ERL_AFLAGS: `${node} -setcookie ${cookie} -eval application:set_env(riak_api,pb,[])`,
+    })
+    expect(stdout).toContain('open files')
+    expect(stdout.includes('distributed_cookie')).toBe(isPublic)
+    expect(stdout).not.toContain('5f0c9a7e41d2')
+  })
 })
 
 describe('install-module.sh with scripted node output', () => {
@@ -172,6 +202,12 @@ describe('install-module.sh with scripted node output', () => {
   ])('explains the state %s and exits with 1', (state, message) => {
     const { code, stderr } = runWithState(state, persistent)
     expect([code, stderr]).toEqual([1, expect.stringContaining(message)])
+  })
+
+  test.each(['nodedown', 'timeout'])('does not take %s for a missing module', (state) => {
+    const { code, stderr } = runWithState(state, persistent)
+    expect([code, stderr]).toEqual([1, expect.stringContaining('not confirm the module on n@h')])
+    expect(stderr).not.toMatch(/lack|without MapReduce/)
   })
 
   test('exits with 1 and prints the error when the test job fails', () => {

@@ -73,6 +73,8 @@ describe('refill-node.sh', () => {
 
   test.each([
     ['a neighbour that is down', 'refill [{down,[{0,riak2}]}]', 'is down'],
+    ['a crash of the node', 'refill [{badrpc,nodedown}]', 'is not responding'],
+    ['a timeout of the node', 'refill [{badrpc,timeout}]', 'is not responding'],
     ['an ownership change', 'refill [ownership_change_in_progress]', 'partitions are moving'],
   ])('fails and restores coverage after %s', (_, repairOutput, message) => {
     const overridden = { ...outputs, 'riak_kv_vnode, repair,': repairOutput }
