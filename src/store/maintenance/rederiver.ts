@@ -4,7 +4,7 @@ import { limits } from '../../common/limits.ts'
 import type { Clock, Log } from '../../common/ports.ts'
 import { logStoreError } from '../../common/errors.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
-import type { PostDeriver } from '../posts/deriver.ts'
+import type { PostDeriver, RederiveResult } from '../posts/deriver.ts'
 import { mapConcurrent, sleep } from '../../common/concurrency/async.ts'
 
 export type SourceType = 'posts' | 'comments'
@@ -13,6 +13,7 @@ export interface Rederived {
   readonly key: string
   /** Whether anything was written. Undefined if the source was not found or an error occurred. */
   readonly isWritten: boolean | undefined
+  readonly isImported?: boolean | undefined
   readonly error?: unknown
 }
 
@@ -38,8 +39,10 @@ export function openRederiver(options: {
 
   const rederiveOne = async (type: SourceType, key: string): Promise<Rederived> => {
     try {
-      const result = await (type === 'posts' ? posts.rederive(key) : comments.rederive(key))
-      return { key, isWritten: result?.isWritten }
+      const result: RederiveResult | undefined = await (type === 'posts'
+        ? posts.rederive(key)
+        : comments.rederive(key))
+      return { key, isWritten: result?.isWritten, isImported: result?.isImported }
     } catch (error) {
       logStoreError(log, 'warn', 'failed to rederive a post or comment', error, { type, key })
       return { key, isWritten: undefined, error }

@@ -51,6 +51,11 @@ export interface DeriveResult {
   readonly isWritten: boolean
 }
 
+export interface RederiveResult extends Pick<DeriveResult, 'isWritten'> {
+  /** The post is as an import stored it. */
+  readonly isImported?: boolean
+}
+
 interface SlugOptions extends Partial<Pick<ClaimOptions, 'isSlugImplicit'>> {
   /** The slug to try again, because the post is being published with a numbered one. */
   readonly requestedSlug?: string | undefined
@@ -70,6 +75,9 @@ const slugRetriesMax = 5
 
 /** How often a claim to one slug is retried after it collides with a concurrent claim. */
 const collisionRetriesMax = 5
+
+/** An import renames a post whose slug is taken. */
+const importActors: ReadonlySet<string> = new Set([systemActors.importer, systemActors.slugs])
 
 /** The options for claiming a slug that the store chose. */
 const automaticClaim: ClaimOptions = { isBlind: false, isSave: true, isSlugImplicit: true }
@@ -150,15 +158,15 @@ export class PostDeriver {
   }
 
   /** Reads and merges the post, writes it back if needed, and rederives everything. */
-  async rederive(
-    id: string,
-    mode: WriteMode = 'fresh',
-  ): Promise<Pick<DeriveResult, 'isWritten'> | undefined> {
+  async rederive(id: string, mode: WriteMode = 'fresh'): Promise<RederiveResult | undefined> {
     const written = await this.#writer.reconcile(id)
     if (written === undefined || 'isErased' in written) return written
     if (written.changed) this.#events.emit(postChange(written.merged))
     const derived = await this.derive(written.merged, false, mode)
-    return { ...derived, isWritten: derived.isWritten || written.changed }
+    const isImported =
+      !written.changed &&
+      written.merged.value.heads.every((head) => 'author' in head && importActors.has(head.author))
+    return { ...derived, isWritten: derived.isWritten || written.changed, isImported }
   }
 
   /** Like `derive`, but defers listing writes to the next `flush`. */

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import type { CausalContext } from '../../../src/riak/riak-kv.ts'
+import { systemActors } from '../../../src/common/blog/reserved-names.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Location } from '../../../src/common/cluster/location.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -288,6 +289,36 @@ describe('the sweeper', () => {
     // Only the sweep watermark may be written.
     expect(riak.counts()['put']! - before!).toBeLessThanOrEqual(1)
   })
+
+  test('counts only the posts that it repaired, not all that share their listings', async () => {
+    const riak = memoryRiak()
+    const [blog, batching, server] = [await blogOn(riak), await blogOn(riak), await blogOn(riak)]
+    const post = { status: 'published', tags: ['x'] } as const
+    for (const title of ['A', 'B', 'C']) await blog.posts.create({ ...post, title }, { by: 'ann' })
+    await batching.posts.create({ ...post, title: 'Unlisted' }, { by: 'ann', isOneOfMany: true })
+    await blog.settle()
+    expect(await server.sweeper.sweepOnce(0)).toEqual({ seen: 4, healed: 1 })
+  })
+
+  test.each([
+    { ageMs: 0, healed: 0 },
+    { ageMs: limits.sweepOverlapMs + 1_000, healed: 1 },
+  ])(
+    'lists a post that an import stored $ageMs ms ago, and counts $healed repairs',
+    async ({ ageMs, healed }) => {
+      const { clock, open } = await setUp()
+      const [importing, server] = [await open(), await open()]
+      await importing.posts.create(
+        { title: 'Imported', status: 'published', tags: ['x'] },
+        { by: systemActors.importer, isOneOfMany: true },
+      )
+      clock.advance(ageMs)
+      const swept = server.sweeper.sweepOnce(0)
+      await advance(clock, 5_000)
+      expect(await swept).toEqual({ seen: 1, healed })
+      expect(await server.listings.tags()).toMatchObject([{ tag: 'x', count: 1 }])
+    },
+  )
 
   test('merges siblings after a partition heals and updates derived objects', async () => {
     const riak = memoryRiak()
