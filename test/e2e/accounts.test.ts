@@ -104,7 +104,7 @@ describe('accounts', () => {
     const { output } = await author(['close', 'ana'])
     expect(output).toContain('deploy\tstopped with the access of ana')
     expect(output).toContain('No administrator is left')
-    expect(output).not.toContain('A node is down')
+    expect(output).not.toMatch(/may (not )?be (visible|missing)/)
     expect((await author(['list'])).stdout).toMatch(/^ana\tclosed\t\d{4}-\d\d-\d\d\tAna Lind\n$/)
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(401)
 

@@ -19,6 +19,7 @@ import type { Terminal } from '../../common/terminal/terminal.ts'
 import { reportStoppedTokens } from './token.ts'
 import { reportUnread } from './report-unread.ts'
 import { warnOfDataLoss } from './report-data-loss.ts'
+import { explainUnsettled } from './unsettled.ts'
 
 const confirmationWord = 'erase'
 
@@ -177,10 +178,10 @@ function formatKeptPosts({ postsKept }: ErasurePreview): readonly string[] {
 
 async function warnIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {
   await warnOfDataLoss(blog, terminal)
-  const { isSettled } = await blog.health()
-  if (isSettled) return
+  const reason = explainUnsettled(blog)
+  if (reason === undefined) return
   terminal.printStderr(
-    'A node is down or recovering: run `ringpost erase again` when all nodes are up.',
+    `Data may have been missed: ${reason}. Run \`ringpost erase again\` once it has settled.`,
   )
 }
 

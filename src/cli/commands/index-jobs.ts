@@ -4,6 +4,7 @@ import { pluralise } from '../../common/encoding/text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { rebuildSearchIndex } from './rebuild-search.ts'
+import { explainUnsettled } from './unsettled.ts'
 import { showProgress, type Progress } from '../../common/terminal/progress.ts'
 
 export async function rebuildIndexes(command: BlogCommand): Promise<void> {
@@ -21,7 +22,7 @@ export async function rebuildIndexes(command: BlogCommand): Promise<void> {
 export async function verifyIndexes(command: BlogCommand): Promise<void> {
   const { blog, terminal } = command
   const differences = await runJob(command, (onProgress) => blog.jobs.verify(onProgress))
-  const { isSettled } = await blog.health()
+  const reason = explainUnsettled(blog)
   for (const { kind, object, id, detail } of differences) {
     terminal.print(`${kind}  ${object}  ${id}  ${detail}`)
   }
@@ -29,10 +30,10 @@ export async function verifyIndexes(command: BlogCommand): Promise<void> {
     terminal.print('no differences')
     return
   }
-  if (!isSettled) {
+  if (reason !== undefined) {
     throw new CommandError(
-      `${pluralise(differences.length, 'difference')}, but a node is down, recovering or rebalancing, so its data may not be visible yet: ` +
-        'verify again five minutes after it recovers, and rebuild only if differences remain',
+      `${pluralise(differences.length, 'difference')}, but some data may not be visible yet: ${reason}. ` +
+        'Verify again once it has settled, and rebuild only if differences remain',
     )
   }
   throw new CommandError(

@@ -57,6 +57,14 @@ export function hasFault(snapshot: ClusterSnapshot): boolean {
   return ring === 'unknown' || measureFailureAge(snapshot) < snapshot.unsettledMs
 }
 
+/** The time until a fault ends. Undefined if there is none, or the last probe had no response from some node. */
+export function measureSettleWait(snapshot: ClusterSnapshot): number | undefined {
+  const { isResponsive, downSinceMs } = snapshot.history
+  const isAllUp = isResponsive && downSinceMs.size === 0 && !isDisconnected(snapshot)
+  if (!isAllUp || !hasFault(snapshot)) return undefined
+  return snapshot.unsettledMs - measureFailureAge(snapshot)
+}
+
 /** @returns `all` after a failure that no probe has traced to a node. */
 export function findUntrusted(snapshot: ClusterSnapshot): readonly string[] | 'all' {
   const { nowMs, history } = snapshot

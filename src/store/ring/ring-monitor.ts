@@ -33,7 +33,7 @@ import { FaultLog } from './fault-log.ts'
 import { HandoffCheck, type HandoffCheckOptions } from './handoff-check.ts'
 import { RingView, type OwnerChange } from './ring-view.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
-import type { KeyOwners } from '../objects/cluster-trust.ts'
+import { measureSettleWait, type KeyOwners } from '../objects/cluster-trust.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** How long a read that finds nothing waits for a new probe. Without one, "not found" is unreliable. */
@@ -149,6 +149,8 @@ export class RingMonitor implements Ring {
       ageMs: clock.monotonicMs() - atMs,
     }))
     const age = cluster.failureAgeMs()
+    const downNodes = cluster.listDownNodes()
+    const settlesInMs = this.#view.fallbacks > 0 ? undefined : measureSettleWait(cluster.snapshot())
     const incompleteNodes = cluster.listIncompleteNodes()
     const otherCentres = centres.others()
     const lateSinceMs = centres.lateSinceMs()
@@ -160,6 +162,8 @@ export class RingMonitor implements Ring {
       ...(this.#denial === undefined ? {} : { denial: this.#denial }),
       ...(moves.length === 0 ? {} : { moves }),
       ...(age === undefined ? {} : { troubleAgeMs: age }),
+      ...(downNodes.length === 0 ? {} : { downNodes }),
+      ...(settlesInMs === undefined ? {} : { settlesInMs }),
       ...(incompleteNodes.length === 0 ? {} : { incompleteNodes }),
       ...(centres.own === undefined ? {} : { centre: centres.own }),
       ...(otherCentres.length === 0 ? {} : { otherCentres }),

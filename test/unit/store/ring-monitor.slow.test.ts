@@ -7,6 +7,7 @@ import {
   QuorumUnmetError,
 } from '../../../src/common/errors.ts'
 import { assessSettled } from '../../../src/cli/commands/checks/ring.ts'
+import { explainUnsettled } from '../../../src/cli/commands/unsettled.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Clock } from '../../../src/common/ports.ts'
 import { ringWaitMs, ringFirstWaitMs } from '../../../src/store/ring/ring-monitor.ts'
@@ -113,6 +114,35 @@ describe('RingMonitor connected to one node of a cluster', () => {
     expect(isSettled()).toBe(true)
     await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
     expect(events().filter((event) => /Riak node/.test(event))).toHaveLength(2)
+  })
+
+  test('tells a node that is down from a recovery, and predicts when the cluster settles', async () => {
+    const { ring, open, advance } = setUp()
+    const { blog } = await open()
+    ring.down.add('n3')
+    await advance(minuteMs)
+    expect(explainUnsettled(blog)).toMatch(/^n3 is down.* five minutes after it returns$/)
+    expect(explainUnsettled(blog, 10_000)).toContain('10 seconds after')
+    ring.down.delete('n3')
+    await advance(minuteMs)
+    const [, seconds] = /^all nodes are up.* in (\d+) seconds$/.exec(explainUnsettled(blog)!)!
+    await advance((Number(seconds) - 1) * 1_000)
+    expect(explainUnsettled(blog)).toMatch(/in 1 second$/)
+    await advance(1_000)
+    expect(explainUnsettled(blog)).toBeUndefined()
+  })
+
+  test('does not report all nodes as up while probes time out after a failure', async () => {
+    const { ring, riak, open, advance } = setUp()
+    const { blog } = await open()
+    ring.down.add('n3')
+    await advance(minuteMs)
+    ring.down.delete('n3')
+    await advance(minuteMs)
+    const error = new OperationError('BLOG_TIMEOUT', 'timeout')
+    riak.faults.inject({ call: 'get', type: 'default', times: Infinity }, { kind: 'fail', error })
+    await advance(2 * limits.ringPollMs)
+    expect(explainUnsettled(blog)).toBe('requests to the cluster are timing out')
   })
 
   test('confirms "not found" with the primaries of the key, without probing the ring', async () => {
@@ -656,13 +686,14 @@ describe('pending handoff', () => {
 
 test('a new server knows that the cluster is rebalancing, also while transfers are stalled', async () => {
   const { ring, open, advance } = setUp()
-  const { events } = await open({ isHandoffPending: () => Promise.resolve(true) })
+  const { blog, events } = await open({ isHandoffPending: () => Promise.resolve(true) })
   ring.owners.fill('n4', 0, 16)
   for (const minutes of [1, 8]) {
     await advance(minutes * minuteMs)
     expect((await open()).blog.monitoring.status().state).toBe('rebalancing')
   }
   expect(events()).toEqual([expect.stringContaining('is rebalancing')])
+  expect(explainUnsettled(blog)).toMatch(/rebalancing.* after the last transfer$/)
 })
 
 test('sweeps reread tokens and accounts during a recovery, so that read repair restores them without handoff', async () => {
@@ -710,7 +741,8 @@ describe('with Riak security enabled', () => {
         { kind: 'fail', error: denial },
       )
       const { blog, events } = await open()
-      const diagnose = () => assessSettled({ isResponding: true, ...blog.ring.state() })
+      const diagnose = () =>
+        assessSettled({ isResponding: true, ...blog.ring.state(), reason: explainUnsettled(blog) })
       await advance(minuteMs)
       expect(events().filter((event) => /denies|preflists/.test(event))).toEqual([
         'Riak denies the ring probes',

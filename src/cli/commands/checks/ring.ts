@@ -1,6 +1,6 @@
 /** Checks based on the ring monitor (`src/store/ring`). */
 
-import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
+import { explainUnsettled } from '../unsettled.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import { formatRefillCommand } from '../../../store/blog/actions/data-loss.ts'
@@ -15,13 +15,9 @@ import {
 } from './finding.ts'
 
 export async function checkSettled({ blog, riak }: CheckContext): Promise<Findings> {
-  return assessSettled({
-    ...(await blog.health()),
-    troubleAgeMs: blog.ring.state().troubleAgeMs,
-    denial: blog.ring.state().denial,
-    isRebalancing: blog.monitoring.status().state === 'rebalancing',
-    testSettleMs: riak.testSettleMs,
-  })
+  const { isResponding } = await blog.health()
+  const { denial } = blog.ring.state()
+  return assessSettled({ isResponding, denial, reason: explainUnsettled(blog, riak.testSettleMs) })
 }
 
 export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
@@ -30,12 +26,9 @@ export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
 
 interface SettledFacts {
   readonly isResponding: boolean
-  readonly isSettled: boolean
   readonly denial?: string | undefined
-  readonly isRebalancing?: boolean
-  /** The time since any server saw a node fail or recover, if one has. */
-  readonly troubleAgeMs?: number | undefined
-  readonly testSettleMs?: number | undefined
+  /** Why the cluster is unsettled, if it is. */
+  readonly reason?: string | undefined
 }
 
 /** Whether a node is down, or was in the last minutes. */
@@ -45,23 +38,11 @@ export function assessSettled(facts: SettledFacts): Findings {
     const advice = 'run: npx ringpost riak bucket-types | cluster/grants.sh USER --apply'
     return [wrong(`Riak denies the ring probes: ${facts.denial}`, advice)]
   }
-  if (facts.isSettled) return [ok('the store is reachable, and no node has been down recently')]
-  const { troubleAgeMs: ageMs } = facts
-  const age = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
-  const wait = formatSettleTime(facts.testSettleMs)
-  if (facts.isRebalancing === true) {
-    const advice = `this clears automatically ${wait} after the last transfer`
-    return [note('the cluster is rebalancing: missing pages may return 503 instead of 404', advice)]
-  }
-  return [
-    withOutageRole(
-      'effect',
-      note(
-        `the store is reachable, but a node is down or recovering${age}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
-        `this clears automatically ${wait} after the node recovers, or later while RIAK_TRANSFERS_COMMAND shows pending handoff`,
-      ),
-    ),
-  ]
+  if (facts.reason === undefined)
+    return [ok('the store is reachable, and no node has been down recently')]
+  const advice =
+    'until it has settled, missing pages may return 503 instead of 404; that takes longer while RIAK_TRANSFERS_COMMAND shows pending handoff'
+  return [withOutageRole('effect', note(facts.reason, advice))]
 }
 
 /** @param nodes - nodes that lost data because their disk was restored or replaced. */

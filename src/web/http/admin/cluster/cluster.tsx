@@ -169,14 +169,14 @@ function describeRingState(
   report: ClusterReport | undefined,
 ): string {
   const messages = locale.admin.cluster
-  const { isSettled, troubleAgeMs } = state
+  const { isSettled, troubleAgeMs, settlesInMs } = state
   if (isSettled) return report?.isEmbedded === true ? messages.healthySingleNode : messages.healthy
   const why =
     troubleAgeMs === undefined
       ? messages.nodesNotReached
-      : troubleAgeMs < 60_000
+      : troubleAgeMs < 60_000 && settlesInMs === undefined
         ? messages.nodeDown
-        : formatPlural(locale, messages.nodeWasDown, Math.round(troubleAgeMs / 60_000))
+        : formatPlural(locale, messages.nodeWasDown, Math.max(1, Math.round(troubleAgeMs / 60_000)))
   return fill(messages.degraded, { why })
 }
 

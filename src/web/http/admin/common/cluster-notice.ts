@@ -19,10 +19,11 @@ export function explainDataLoss({ web, locale }: AdminContext): string | undefin
   )
 }
 
-/** @param outageMessage - the page's own message for nodes that are down or recovering. */
+/** @param outageMessage - the page's own message for when nodes are down, or the cause is unknown. */
 export function explainUnsettled({ web, locale }: AdminContext, outageMessage: string): string {
-  if (web.blog.ring.state().incompleteNodes !== undefined)
-    return locale.admin.cluster.dataLossNotice
-  const isRebalancing = web.blog.monitoring.status().state === 'rebalancing'
-  return isRebalancing ? locale.admin.cluster.rebalancingNotice : outageMessage
+  const messages = locale.admin.cluster
+  const { incompleteNodes, settlesInMs } = web.blog.ring.state()
+  if (incompleteNodes !== undefined) return messages.dataLossNotice
+  if (web.blog.monitoring.status().state === 'rebalancing') return messages.rebalancingNotice
+  return settlesInMs === undefined ? outageMessage : messages.recoveringNotice
 }

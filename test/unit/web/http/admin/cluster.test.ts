@@ -122,6 +122,19 @@ test('the cluster page presents an ownership change as a transfer, not as a fail
   expect(html).not.toContain('notice bad')
 })
 
+test.each([
+  [{}, 'a node is not responding', 'nodes are not responding'],
+  [{ settlesInMs: 280_000 }, 'a node was down 1 minute ago', 'is recovering from a failure'],
+])('the admin tells an outage from a recovery (%j)', async (state, cause, notice) => {
+  const app = openTestApp({ cluster: () => Promise.resolve({ ...report, nodes: [up] }) })
+  app.blog.ring.state = () => ({ isSettled: false, troubleAgeMs: 20_000, ...state })
+  app.blog.ring.isSteady = () => false
+  app.blog.addAccount('ann', 'admin')
+  const session = await app.blog.signIn('ann')
+  expect(await (await app.get('/admin/cluster', session)).text()).toContain(cause)
+  expect(await (await app.get('/admin/posts', session)).text()).toContain(notice)
+})
+
 test.each([false, true])(
   'the cluster page compares the versions of running servers (overdue: %s)',
   async (isOverdue) => {
