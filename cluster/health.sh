@@ -214,6 +214,9 @@ check_node() {
   clock=$(node_value "$node" clock)
   aae=$(node_value "$node" aae)
   echo "$node: $(node_value "$node" version), ${backend#riak_kv_}, disk ${disk:-?} % full, siblings at most ${siblings:-?} in a minute${aae:+, anti-entropy $aae}${clock:+, clock $clock ms from the queried node}"
+  case $(node_value "$node" version) in
+    3.2.3 | 3.2.3[!0-9]*) found "$node runs Riak 3.2.3, where a bug in leveled restarts vnodes under load: upgrade to 3.2.4 or later, one node at a time (cluster/README.md)" ;;
+  esac
   case $(node_value "$node" services) in
     *riak_kv*) ;;
     *) found "$node is not running riak_kv: wait for it to start, or check its log (riak admin wait-for-service riak_kv)" ;;

@@ -428,6 +428,7 @@ describe('health.sh and wait-settled.sh', () => {
     const found = stdout.split('\n').filter((line) => line.startsWith('! '))
     expect(stdout).toContain('replicas: 50 % of all keys')
     expect(found).toEqual([
+      expect.stringMatching('dev1@h runs Riak 3.2.3.*upgrade'),
       expect.stringMatching('dev1@h is excluded from index queries.*refill-node.sh --apply dev1@h'),
       expect.stringMatching('dev1@h has anti-entropy suspended.*refill-node.sh --apply dev1@h'),
       expect.stringContaining('dev2@h is not running riak_kv'),
@@ -442,6 +443,16 @@ describe('health.sh and wait-settled.sh', () => {
       expect.stringContaining('dev3@h could not be queried: timeout'),
       expect.stringContaining('different versions'),
     ])
+  })
+
+  test.each([
+    ['3.2.3+build.7', 1],
+    ['3.2.4', 0],
+    ['3.2.30', 0],
+    ['Ringpost, embedded node, as Riak 3.2.3', 0],
+  ])('the version %s exits with %i', (version, code) => {
+    const evaluate = `printf 'node dev1@h %s\\n' 'version ${version}' 'services [riak_kv]'`
+    expect(runHealth({}, 'riak admin', evaluate).code).toBe(code)
   })
 
   test('unrecognised output is reported as a problem', () => {

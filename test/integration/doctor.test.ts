@@ -19,7 +19,13 @@ import { freePort, until } from '../support/program.ts'
 import { fakeRing, onRing, threeNodeOwners } from '../support/fake-ring.ts'
 import { fakeClock } from '../support/fake-clock.ts'
 import { connect, stub, timed } from '../support/riak-client.ts'
-import { bitcask, openRiak, openRiakLike, securityOn } from '../support/stub-riak-versions.ts'
+import {
+  bitcask,
+  openRiak,
+  openRiakLike,
+  securityOn,
+  withVersion,
+} from '../support/stub-riak-versions.ts'
 import type { CheckName, NamedFinding } from '../../src/cli/commands/checks/finding.ts'
 import { interceptRiak } from '../support/intercept-riak.ts'
 
@@ -72,6 +78,18 @@ const post = (title: string) => ({
 })
 
 describe('doctor', () => {
+  // The next test covers embedded nodes, which also report 3.2.3.
+  test.each([
+    ['3.2.3', 'wrong'],
+    ['3.2.3+build.7', 'wrong'],
+    ['3.2.4', 'ok'],
+    ['3.2.30', 'ok'],
+  ])('rates a real Riak %s as %s', async (version, state) => {
+    const { address } = await openRiakLike(withVersion(version))
+    const findings = await runChecks(await open([address]), 'quick')
+    expect(filterByCheck(findings, 'versions')).toMatchObject([{ state }])
+  })
+
   test('passes every check on a healthy store and deletes its probe objects', async () => {
     const store = await open([await openClusterNode()])
     await store.blog.posts.create(post('One'), { by: 'ana' })

@@ -82,16 +82,21 @@ export const openRiak: Persona = (request) => {
   return true
 }
 
-/** Basho Riak 2.2.3 without our module. The embedded node runs the JavaScript. */
-export const basho223: Persona = (request) => {
-  if (request.name === 'RpbGetServerInfoReq') {
-    const bytes = (text: string): Buffer => Buffer.from(text)
+/** A node that reports this version of Riak. */
+export function withVersion(version: string): Persona {
+  return (request) => {
+    if (request.name !== 'RpbGetServerInfoReq') return false
     request.reply('RpbGetServerInfoResp', {
-      node: bytes('riak@127.0.0.1'),
-      server_version: bytes('2.2.3'),
+      node: Buffer.from('riak@127.0.0.1'),
+      server_version: Buffer.from(version),
     })
     return true
   }
+}
+
+/** Basho Riak 2.2.3 without our module. The embedded node runs the JavaScript. */
+export const basho223: Persona = (request, forward) => {
+  if (withVersion('2.2.3')(request, forward)) return true
   const isErlang = request.name === 'RpbMapRedReq' && phaseLanguage(request, 'map') === 'erlang'
   if (isErlang) request.error(texts.noModule)
   return isErlang
@@ -221,7 +226,7 @@ export async function openRiakLike(
   })
   const node = await stub()
   const forward = relayTo(port)
-  let personas: readonly Persona[] = [persona]
+  let personas: readonly Persona[] = [persona, withVersion('3.2.4')]
   for (const name of Object.keys(messageCodes) as MessageName[]) {
     if (!name.endsWith('Req')) continue
     node.on(name, (request) => {

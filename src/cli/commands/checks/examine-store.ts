@@ -2,10 +2,10 @@
 
 import { throwLater, waitAtMost } from '../../../common/concurrency/async.ts'
 import { StoreError, type StoreErrorCode } from '../../../common/errors.ts'
-import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
 import type { Environment } from '../../../assembly/startup/environment.ts'
 import type { Machine } from '../../../assembly/startup/machine.ts'
+import { explainUnsettled } from '../unsettled.ts'
 import {
   checkAdministrators,
   checkAccounts,
@@ -22,7 +22,7 @@ import { checkCluster } from './cluster.ts'
 import { checkHandoff } from './handoff.ts'
 import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
-import { assessNodes, assessVersions, isRiak2 } from './nodes.ts'
+import { assessNodes, checkVersions, isRiak2 } from './nodes.ts'
 import { checkIndexes } from './secondary-indexes.ts'
 import { checkSendingCentre } from './sending-centre.ts'
 import { checkStored } from './scan-store.ts'
@@ -52,11 +52,7 @@ export const checkStaggerMs = 500
 const nodeChecks: readonly Check[] = [
   { name: 'nodes', isQuick: true, run: (context) => assessNodes(context.nodes, context) },
   { name: 'cluster', isQuick: true, run: checkCluster },
-  {
-    name: 'versions',
-    isQuick: true,
-    run: (context) => (context.isEmbedded ? [] : assessVersions(context.reachable)),
-  },
+  { name: 'versions', isQuick: true, run: checkVersions },
   { name: 'clocks', isQuick: true, run: checkClocks },
 ]
 const storeChecks: readonly Check[] = [
@@ -226,13 +222,14 @@ function reportTimeout({ name }: Check): Finding {
 }
 
 /** @throws `error` unless it is a StoreError. */
-function reportFailure({ name }: Check, { riak }: CheckContext, error: unknown): Findings {
+function reportFailure({ name }: Check, { blog, riak }: CheckContext, error: unknown): Findings {
   if (!(error instanceof StoreError)) throw error
   // `checkBucketTypes` reports this.
   if (error.code === 'BLOG_NO_BUCKET_TYPE') return []
   if (error.code === 'BLOG_UNSETTLED') {
     const message = `${name}: cannot be checked now, because too few replicas are reliable`
-    const advice = `a node is down, recovering or rebalancing (try again in ${formatSettleTime(riak.testSettleMs)}), or the cluster is responding slowly`
+    const advice =
+      explainUnsettled(blog, riak.testSettleMs) ?? 'try again, or see the other findings'
     return [withOutageRole('unchecked', note(message, advice))]
   }
   if (error.code === 'BLOG_NO_INDEXES') {

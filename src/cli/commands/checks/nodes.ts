@@ -2,7 +2,7 @@
 
 import { formatMs } from '../../../common/encoding/text.ts'
 import type { StoreError } from '../../../common/errors.ts'
-import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
+import { isRealRiak, type NodeFacts, type ReachableNode } from './probe-nodes.ts'
 import type { CheckContext } from './check.ts'
 import {
   ok,
@@ -134,8 +134,24 @@ function parseVersion(version: string): readonly [number, number] | undefined {
   return found === null ? undefined : [Number(found[1]), Number(found[2])]
 }
 
+/** 3.2.3 introduced the bug, and 3.2.4 fixes it. */
+const versionWithLeveledBug = /^\D*3\.2\.3(?!\d)/
+
+export async function checkVersions(context: CheckContext): Promise<Findings> {
+  if (context.isEmbedded) return []
+  // Embedded nodes report that version too, but have no leveled.
+  const nodes = context.reachable.map(async (node) => ({
+    ...node,
+    hasLeveledBug:
+      versionWithLeveledBug.test(node.version) && (await isRealRiak(node.address, context)),
+  }))
+  return assessVersions(await Promise.all(nodes))
+}
+
 export function assessVersions(
-  nodes: readonly Pick<ReachableNode, 'node' | 'version'>[],
+  nodes: readonly (Pick<ReachableNode, 'node' | 'version'> & {
+    readonly hasLeveledBug?: boolean
+  })[],
 ): Findings {
   const findings: Finding[] = []
   const byVersion = [...Map.groupBy(nodes, ({ version }) => version)]
@@ -147,7 +163,14 @@ export function assessVersions(
       findings.push(
         wrong(
           `${formatNodes(group)}: Riak ${version} lacks required features (preflists, index pagination)`,
-          'upgrade it, one node at a time: OpenRiak KV 3.2 or 3.4 (2.2.3 works)',
+          'upgrade it, one node at a time: OpenRiak KV 3.2.4 or later (2.2.3 works)',
+        ),
+      )
+    } else if (group.some(({ hasLeveledBug }) => hasLeveledBug)) {
+      findings.push(
+        wrong(
+          `${formatNodes(group)}: Riak ${version} has a bug in leveled that restarts vnodes under load`,
+          'upgrade to 3.2.4 or later ("Upgrade, one node at a time" in cluster/README.md)',
         ),
       )
     } else if (parsed[0] > 3) {

@@ -81,3 +81,19 @@ async function probeNode(
     return { kind: 'silent', address, error }
   }
 }
+
+/** Whether the node rejects the ping that only embedded nodes accept. */
+export async function isRealRiak(
+  address: string,
+  { clock, random, login, findEndpoint }: ProbeOptions,
+): Promise<boolean> {
+  try {
+    const options = { clock, random, log: quietLog, login, findEndpoint }
+    const riak = await connectRiak({ ...options, nodes: [address], requiresEmbedded: true })
+    await riak.stop()
+    return false
+  } catch (error) {
+    if (!(error instanceof StoreError)) throw error
+    return error.subcode === 'not-embedded'
+  }
+}

@@ -279,16 +279,16 @@ describe('assessVersions', () => {
   const nodes = (...versions: string[]) =>
     versions.map((version, at) => ({ node: `n${at}`, version }))
 
-  test.each(['2.2.3', '3.2.3', '3.4.0', '3.2.3+build.7'])('accepts Riak %s', (version) => {
+  test.each(['2.2.3', '3.2.4', '3.4.0', '3.2.4+build.7'])('accepts Riak %s', (version) => {
     const what = `Riak ${version} on all nodes`
     expect(assessVersions(nodes(version, version))).toMatchObject([{ state: 'ok', what }])
   })
 
   test('notes mixed or unknown versions and fails unsupported ones', () => {
-    expect(assessVersions(nodes('3.2.3', '3.4.0'))).toMatchObject([
+    expect(assessVersions(nodes('3.2.4', '3.4.0'))).toMatchObject([
       {
         state: 'note',
-        what: 'the nodes run different versions: 3.2.3 on n0; 3.4.0 on n1',
+        what: 'the nodes run different versions: 3.2.4 on n0; 3.4.0 on n1',
         advice: expect.stringContaining('one node at a time') as string,
       },
     ])

@@ -23,7 +23,8 @@ const hanging = check('jobs', () => new Promise(() => undefined))
 
 describe('doctor check runner', () => {
   const clock = fakeClock()
-  const subject = { clock, isFullScan: false, riak: {} } as unknown as CheckContext
+  const blog = { ring: { state: () => ({ isSettled: true }) } }
+  const subject = { clock, isFullScan: false, riak: {}, blog } as unknown as CheckContext
 
   test('reports a failed or hanging check and still runs the others', async () => {
     const broken = check('clocks', () =>
