@@ -153,11 +153,16 @@ export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValue
       url: path && links.absolute(path),
     },
     post: post && toTemplatePost(site, post, true),
-    posts: posts?.map((each) => toTemplatePost(site, each)),
+  }
+  // Without `theme.json`, the remaining names are free for the parameters of partials.
+  if (site.templates.options === undefined) return values
+  const hasPosts = site.templates.has(post ? 'related' : 'list')
+  const themeValues = {
+    posts: hasPosts ? posts?.map((each) => toTemplatePost(site, each)) : undefined,
     previous: previous && toTemplatePost(site, previous),
     next: next && toTemplatePost(site, next),
     pagination: pagination && toTemplatePagination(basePath, pagination),
-    signup: site.templates.trustHtml(signup),
+    signup: signup === '' ? undefined : site.templates.trustHtml(signup),
   }
-  return values
+  return { ...values, ...themeValues }
 }

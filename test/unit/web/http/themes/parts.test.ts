@@ -55,6 +55,22 @@ test('without theme.json, the four parts are only partials', async () => {
     expect((await read(path)).match(/\[(?:layout|list|related|error)\]/g)).toEqual(['[list]'])
 })
 
+test.each([
+  ['without theme.json', {}, 'posts previous next pagination signup'],
+  ['without their parts or a newsletter', theme({}), 'posts previous next signup'],
+])('the values of a theme are nil %s', async (_name, files, names) => {
+  const footer = names.replace(/\w+/g, '{% if $& %}$&{% endif %}').replaceAll('} {', '}{')
+  const { read } = await openBlog({ ...files, 'footer.liquid': `[${footer}]` })
+  for (const path of paths) expect(await read(path), path).toContain('</template>[]')
+})
+
+test('signup is the newsletter form', async () => {
+  const files = theme({ 'footer.liquid': '[{{ signup }}]' })
+  const { app, read } = await openTemplatedBlog(files, {}, '/blog', { sendsMail: true })
+  await app.blog.newsletter.setEnabled(true, 'ann')
+  expect(await read()).toMatch(/\[<form [^>]*action="\/blog\/subscribe"/)
+})
+
 test('parts that print their default change no page', async () => {
   const files = Object.fromEntries(partNames.map((name) => [`${name}.liquid`, '{{ default }}']))
   const [themed, plain] = [await openBlog(theme(files)), await openBlog({})]
