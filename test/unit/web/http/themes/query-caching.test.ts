@@ -188,6 +188,23 @@ describe('in an outage', () => {
     expect(await read()).toMatch(/notice away.*\[\]/s)
   })
 
+  test('pages remain even if one round of revalidation cannot render them all', async () => {
+    const tags = Array.from({ length: 105 }, (_, at) => `tag${at}`)
+    for (let at = 0; at < tags.length; at += 15)
+      await publish({ title: 'Old', tags: tags.slice(at, at + 15) })
+    const { app } = await start({ 'footer.liquid': titles('tag=news') }, writer)
+    const readAll = async () => {
+      const statuses = new Set<number>()
+      for (const tag of tags) statuses.add((await app.request(`/tags/${tag}`)).status)
+      return [...statuses]
+    }
+    await readAll()
+    await group.save(writer, secretId, { title: 'Renamed' })
+    await group.runWorkers(15_000)
+    group.outage = 'all'
+    expect(await group.run(readAll())).toEqual([200])
+  })
+
   test('a page that reads nothing else keeps its blocks', async () => {
     const { blog, read } = await start({ 'footer.liquid': titles('tag=news') })
     await read('/subscribe')
