@@ -13,7 +13,13 @@ import {
   waitForSaveStatus,
   type BlogFixture,
 } from './blog-fixture.ts'
-import { placeCaretAfter, readBody, selectText, switchMode } from './editor-body.ts'
+import {
+  evaluateInEditor,
+  placeCaretAfter,
+  readBody,
+  selectText,
+  switchMode,
+} from './editor-body.ts'
 
 const text = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 const pollOptions = { timeout: 30_000 }
@@ -284,8 +290,9 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
       const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n\n`).join('')
       const [annPage, benPage] = await openBothEditors(long)
       await placeCaretAfter(annPage, 'Line 70.')
-      await annPage.keyboard.press('ArrowLeft')
-      await annPage.waitForFunction(() => scrollY > 1000)
+      // An arrow key would scroll twice: the browser reveals the caret, and the editor adds its margin later.
+      await evaluateInEditor(annPage, 'view.scrollToCaret()')
+      expect(await annPage.evaluate('scrollY')).toBeGreaterThan(1000)
       if (focus === 'unfocused') await annPage.locator('#body').blur()
       const readTop = async () =>
         (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
