@@ -74,14 +74,15 @@ async function findPublicOwner(
     const claimant = await readClaimant(source, claim.postId)
     if (claimant === undefined || !mayHaveBeenPublic(claimant.post, nowMs)) continue
     const { post, value } = claimant
+    const periods = value.slugs.filter((held) => held.slug === slug)
     // A claim records only the latest period, so a rejected one can hide an earlier period of ownership.
-    const owned =
-      claim.untilMs === 0
-        ? value.slugs.findLast((held) => held.slug === slug && (held.untilMs ?? 0) > 0)
-        : claim
+    const owned = claim.untilMs === 0 ? periods.findLast(({ untilMs = 0 }) => untilMs > 0) : claim
     if (owned === undefined) continue
-    // A rejected claim may be stored like a former slug.
-    const wasRejected = owned.sinceMs > sinceMs && post.slug.replace(/-\d{1,2}$/, '') === slug
+    // A rejected claim may be stored like a former slug, unless the post records its rejection separately.
+    const wasRejected =
+      !periods.some(({ untilMs }) => untilMs === 0) &&
+      owned.sinceMs > sinceMs &&
+      post.slug.replace(/-\d{1,2}$/, '') === slug
     if (!wasRejected) return post
   }
   return undefined

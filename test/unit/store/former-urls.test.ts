@@ -68,6 +68,21 @@ describe('the former slug of a public post', () => {
     },
   )
 
+  test.each([60_000, -60_000])(
+    'stays with a post whose creation was retried beside a draft, on a clock %i ms ahead',
+    async (skewMs) => {
+      const { a, b, heal } = await partitionedBlogs(skewMs)
+      const id = '0'.repeat(26)
+      const create = async (on: Blog): Promise<string> =>
+        (await on.posts.create({ title: 'Post', status: 'published' }, { by: 'ben', id })).post.slug
+      await createPost(b, { status: 'draft' })
+      expect([await create(a), await create(b)]).toEqual(['post', 'post-2'])
+      await heal()
+      expect(await a.posts.findOwnerId({ slug: 'post' })).toBe(id)
+      expect((await a.posts.bySlug('post')).kind).toMatch(/^(?:moved|post)$/)
+    },
+  )
+
   test('redirects after a partition in which a retry of its creation lost the slug to a draft', async () => {
     const { a, b, heal } = await partitionedBlogs(60_000)
     const create = (on: Blog): Promise<PostView> =>
