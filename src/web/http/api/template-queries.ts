@@ -60,7 +60,7 @@ const sampleValues = new URLSearchParams(
   'limit=1&page=1&from=now&before=now&order=newest&kind=post&view=whole&fields=id&include=id&total=true&urls=absolute&featuredImage=inline',
 )
 
-/** A `CheckQuery`. */
+/** Validates a query at startup. `computed` names the parameters whose values are not known yet. */
 export function checkTemplateQuery(text: string, computed: readonly string[]): void {
   const query = new URLSearchParams(text)
   for (const name of computed) query.set(name, sampleValues.get(name) ?? 'text')
@@ -118,9 +118,10 @@ function listDependencies(posts: readonly Partial<PostJson>[]): readonly string[
 
 interface Shared {
   readonly loading: Promise<QueryResult>
-  result?: QueryResult
+  /** Undefined while it is loading. */
+  readonly result?: QueryResult
   /** Monotonic. */
-  untilMs: number
+  readonly untilMs: number
 }
 
 export class TemplateQueries implements QuerySource {

@@ -47,17 +47,17 @@ export function createEngine(sources: Readonly<Record<string, string>>): Liquid 
   return liquid
 }
 
+export const locate = ({ token }: Template): string =>
+  `${token.file}, line ${token.getPosition()[0]}`
+
 /** @returns the templates inside a tag, and those of the partial that it names literally. */
 function readChildren(template: Template): readonly Template[] {
   try {
     return toValueSync(template.children?.(true, true) ?? [])
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause
-    const { token } = template
-    const place = `${token.file}, line ${token.getPosition()[0]}`
-    throw new Error(`${place}: ${token.getText()} names a file that is not in the folder.`, {
-      cause,
-    })
+    const problem = `${template.token.getText()} names a file that is not in the folder`
+    throw new Error(`${locate(template)}: ${problem}.`, { cause })
   }
 }
 

@@ -8,6 +8,7 @@ import { errorMessage } from '../../../common/errors.ts'
 import { punctuateFragment } from '../../../content/markdown/punctuation.ts'
 import { toResizedUrl } from '../rendering/image-srcset.ts'
 import { tagPath } from '../urls/links.ts'
+import { locate } from './liquid-engine.ts'
 import { templateAssetPath, type TemplateAssets } from './template-assets.ts'
 import { toText } from './template-escaping.ts'
 import type { TemplateValues } from './templates.ts'
@@ -42,9 +43,7 @@ export function checkFilters(templates: Iterable<Template>, assets: TemplateAsse
       try {
         if (value instanceof Value) checkLiterals(value, assets)
       } catch (cause) {
-        const { token } = template
-        const place = `${token.file}, line ${token.getPosition()[0]}`
-        throw new Error(`${place}: ${errorMessage(cause)}.`, { cause })
+        throw new Error(`${locate(template)}: ${errorMessage(cause)}.`, { cause })
       }
     }
 }
