@@ -19,7 +19,7 @@ import type { Terminal } from '../../common/terminal/terminal.ts'
 import { reportStoppedTokens } from './token.ts'
 import { reportUnread } from './report-unread.ts'
 import { warnOfDataLoss } from './report-data-loss.ts'
-import { explainUnsettled } from './unsettled.ts'
+import { explainUnsettled } from './checks/unsettled.ts'
 
 const confirmationWord = 'erase'
 

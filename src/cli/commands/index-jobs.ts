@@ -4,7 +4,7 @@ import { pluralise } from '../../common/encoding/text.ts'
 import { CommandError } from '../../common/terminal/command-error.ts'
 import type { BlogCommand } from '../../assembly/store/open-store.ts'
 import { rebuildSearchIndex } from './rebuild-search.ts'
-import { explainUnsettled } from './unsettled.ts'
+import { explainUnsettled } from './checks/unsettled.ts'
 import { showProgress, type Progress } from '../../common/terminal/progress.ts'
 
 export async function rebuildIndexes(command: BlogCommand): Promise<void> {

@@ -7,7 +7,7 @@ import {
   QuorumUnmetError,
 } from '../../../src/common/errors.ts'
 import { assessSettled } from '../../../src/cli/commands/checks/ring.ts'
-import { explainUnsettled } from '../../../src/cli/commands/unsettled.ts'
+import { explainUnsettled } from '../../../src/cli/commands/checks/unsettled.ts'
 import { limits } from '../../../src/common/limits.ts'
 import type { Clock } from '../../../src/common/ports.ts'
 import { ringWaitMs, ringFirstWaitMs } from '../../../src/store/ring/ring-monitor.ts'

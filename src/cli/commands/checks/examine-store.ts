@@ -5,7 +5,7 @@ import { StoreError, type StoreErrorCode } from '../../../common/errors.ts'
 import { enablingSetting } from '../../../riak/to-store-error.ts'
 import type { Environment } from '../../../assembly/startup/environment.ts'
 import type { Machine } from '../../../assembly/startup/machine.ts'
-import { explainUnsettled } from '../unsettled.ts'
+import { explainUnsettled } from './unsettled.ts'
 import {
   checkAdministrators,
   checkAccounts,

@@ -1,6 +1,6 @@
 /** Checks based on the ring monitor (`src/store/ring`). */
 
-import { explainUnsettled } from '../unsettled.ts'
+import { explainUnsettled } from './unsettled.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import { formatRefillCommand } from '../../../store/blog/actions/data-loss.ts'

@@ -6,7 +6,8 @@ import { raw } from 'hono/html'
 import { noticeSlot } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { PageQueries } from '../themes/page-queries.ts'
-import type { PartName, Templates, TemplateValues } from '../themes/templates.ts'
+import type { TemplateValues } from '../themes/template-filters.ts'
+import type { PartName, Templates } from '../themes/templates.ts'
 
 /** `layout.liquid` gets these as values. They have no template of their own. */
 const slotNames = ['content', 'toc', 'sidebar'] as const

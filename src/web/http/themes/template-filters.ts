@@ -2,6 +2,7 @@
 
 import { TypeGuards, Value, type Context, type Liquid, type Template } from 'liquidjs'
 
+import type { ThemeSettings } from '../../../../buckets/sites/theme.ts'
 import { addBasePath } from '../../../common/blog/base-path.ts'
 import { escapeHtml, unescapeHtml } from '../../../common/encoding/text.ts'
 import { errorMessage } from '../../../common/errors.ts'
@@ -11,7 +12,16 @@ import { tagPath } from '../urls/links.ts'
 import { locate } from './liquid-engine.ts'
 import { templateAssetPath, type TemplateAssets } from './template-assets.ts'
 import { toText } from './template-escaping.ts'
-import type { TemplateValues } from './templates.ts'
+
+/** Those of a template's values that filters use. */
+export interface TemplateValues {
+  readonly site: {
+    readonly language: string
+    readonly timeZone: string
+    readonly look: ThemeSettings
+  }
+  readonly page: { readonly basePath: string }
+}
 
 export function registerFilters(liquid: Liquid, assets: TemplateAssets): void {
   const register = (

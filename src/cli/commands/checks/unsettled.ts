@@ -1,8 +1,8 @@
 /** Tells the operator why the cluster is unsettled, and for how long. */
 
-import { formatSettleTime } from '../../common/cluster/unsettled.ts'
-import { joinWithAnd, pluralise } from '../../common/encoding/text.ts'
-import type { Blog } from '../../store/blog/blog.ts'
+import { formatSettleTime } from '../../../common/cluster/unsettled.ts'
+import { joinWithAnd, pluralise } from '../../../common/encoding/text.ts'
+import type { Blog } from '../../../store/blog/blog.ts'
 
 /** @returns a clause, or undefined if the cluster is settled. */
 export function explainUnsettled(
