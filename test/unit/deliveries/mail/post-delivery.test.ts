@@ -85,6 +85,21 @@ describe('a post that was announced on the other side of a partition', () => {
     },
   )
 
+  test.each([
+    [4, 3],
+    [6, 0],
+  ])(
+    'is sent %i days later to %i subscribers if a backup of that partition is restored',
+    async (days, count) => {
+      const heal = await overtake()
+      lab.clock.advance(days * day)
+      await heal()
+      await lab.blog.localState.reset()
+      await lab.run(3)
+      expect(recipients()).toHaveLength(count)
+    },
+  )
+
   test('is not sent again to subscribers who got it on that side', async () => {
     const heal = await overtake(async () => {
       const spies = [lab.blog, lab.other].map(({ newsletter }) =>
