@@ -404,7 +404,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Path traversal through an asset URL',
     by: 'assets come from a table built at startup',
     without:
-      "find: (path) => byPath.get(path) ?? asset('x', 'txt', 'text/plain', read(decodeURIComponent(path.replace(/^.assets./, ''))))",
+      "find: (path) => byPath.get(path) ?? createAsset('x', 'txt', 'text/plain', read(decodeURIComponent(path.replace(/^.assets./, ''))))",
     test: 'test/unit/web/http/security/requests.test.ts',
   },
   'import-path-traversal': {
