@@ -25,146 +25,155 @@ afterEach(() => {
   folder.remove()
 })
 
-describe.skipIf(whyNoErlang !== undefined)('cluster scripts on an Erlang VM', () => {
-  const data = (): string => join(folder.path, 'node/data')
-  const config = (): string => join(folder.path, 'node/etc/advanced.config')
+describe.skipIf(whyNoErlang !== undefined)(
+  `cluster scripts on an Erlang VM${whyNoErlang === undefined ? '' : ` (skipped: ${whyNoErlang})`}`,
+  () => {
+    const data = (): string => join(folder.path, 'node/data')
+    const config = (): string => join(folder.path, 'node/etc/advanced.config')
 
-  let code: string
+    let code: string
 
-  beforeAll(() => {
-    const compiled = freshFolder('fake-riak')
-    code = compiled.path
-    const fake = fileURLToPath(new URL('../support/erlang/fake_riak.erl', import.meta.url))
-    const sources = [fake]
-    // Generate thin wrappers with Riak's module names, so that the fake can be a single file.
-    for (const [name, calls] of [
-      ['riak_core_ring_manager', ['get_my_ring/0']],
-      ['riak_core_ring', ['all_member_status/1']],
-      ['riak_kv_mrc_pipe', ['mapred/3']],
-    ] as const) {
-      const text = calls.map((call) => {
-        const [fun = '', arity = ''] = call.split('/')
-        const args = ['A', 'B', 'C'].slice(0, Number(arity)).join(', ')
-        return `${fun}(${args}) -> fake_riak:${fun}(${args}).\n`
+    beforeAll(() => {
+      const compiled = freshFolder('fake-riak')
+      code = compiled.path
+      const fake = fileURLToPath(new URL('../support/erlang/fake_riak.erl', import.meta.url))
+      const sources = [fake]
+      // Generate thin wrappers with Riak's module names, so that the fake can be a single file.
+      for (const [name, calls] of [
+        ['riak_core_ring_manager', ['get_my_ring/0']],
+        ['riak_core_ring', ['all_member_status/1']],
+        ['riak_kv_mrc_pipe', ['mapred/3']],
+      ] as const) {
+        const text = calls.map((call) => {
+          const [fun = '', arity = ''] = call.split('/')
+          const args = ['A', 'B', 'C'].slice(0, Number(arity)).join(', ')
+          return `${fun}(${args}) -> fake_riak:${fun}(${args}).\n`
+        })
+        const source = join(code, `${name}.erl`)
+        writeFileSync(
+          source,
+          `-module(${name}).\n-export([${calls.join(', ')}]).\n${text.join('')}`,
+        )
+        sources.push(source)
+      }
+      execFileSync('erlc', ['-o', code, ...sources])
+      return compiled.remove
+    })
+
+    beforeEach(() => {
+      for (const path of [data(), join(folder.path, 'node/etc')])
+        mkdirSync(path, { recursive: true })
+      const evaluate =
+        `EXPRESSION="$2" NODE_FOLDER='${join(folder.path, 'node')}' ` +
+        `exec erl -noshell -noinput -pa '${code}' -run fake_riak main`
+      addFakeAdmin(commands, { ...listed, ...otp25 }, evaluate)
+    })
+
+    const install = (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>
+      commands.run('install-module', { RIAK_ADMIN: 'ssh riak1 riak admin', ...env }, { args })
+
+    test('compiles, loads and runs the module, and prints the config that makes it persistent', () => {
+      expect(install({}, '--check')).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining(
+          'nonode@nohost: has no module ringpost_mapreduce',
+        ) as string,
       })
-      const source = join(code, `${name}.erl`)
-      writeFileSync(source, `-module(${name}).\n-export([${calls.join(', ')}]).\n${text.join('')}`)
-      sources.push(source)
-    }
-    execFileSync('erlc', ['-o', code, ...sources])
-    return compiled.remove
-  })
+      expect(existsSync(join(data(), 'ringpost'))).toBe(false)
 
-  beforeEach(() => {
-    for (const path of [data(), join(folder.path, 'node/etc')]) mkdirSync(path, { recursive: true })
-    const evaluate =
-      `EXPRESSION="$2" NODE_FOLDER='${join(folder.path, 'node')}' ` +
-      `exec erl -noshell -noinput -pa '${code}' -run fake_riak main`
-    addFakeAdmin(commands, { ...listed, ...otp25 }, evaluate)
-  })
+      const first = install()
+      expect(first.code, first.stderr).toBe(0)
+      expect(first.stdout).toMatch(
+        /^nonode@nohost: installed \(module [0-9a-f]{12} in .*, OTP \d+\)$/m,
+      )
+      expect(first.stdout).toContain('A test job succeeded across the cluster.')
+      expect(existsSync(join(data(), 'ringpost/ringpost_mapreduce.beam'))).toBe(true)
+      expect(first.stderr).toContain(`a restart would lose the module. In ${config()}`)
 
-  const install = (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>
-    commands.run('install-module', { RIAK_ADMIN: 'ssh riak1 riak admin', ...env }, { args })
-
-  test('compiles, loads and runs the module, and prints the config that makes it persistent', () => {
-    expect(install({}, '--check')).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('nonode@nohost: has no module ringpost_mapreduce') as string,
+      const suggestedConfig = /\{riak_kv, .*\}/.exec(first.stderr)?.[0] ?? ''
+      writeFileSync(config(), `[${suggestedConfig}].\n`)
+      const checked = install({}, '--check')
+      expect(checked.stderr).toBe('')
+      expect(checked.stdout).toContain('nonode@nohost: up to date')
+      expect(checked.code).toBe(0)
     })
-    expect(existsSync(join(data(), 'ringpost'))).toBe(false)
 
-    const first = install()
-    expect(first.code, first.stderr).toBe(0)
-    expect(first.stdout).toMatch(
-      /^nonode@nohost: installed \(module [0-9a-f]{12} in .*, OTP \d+\)$/m,
-    )
-    expect(first.stdout).toContain('A test job succeeded across the cluster.')
-    expect(existsSync(join(data(), 'ringpost/ringpost_mapreduce.beam'))).toBe(true)
-    expect(first.stderr).toContain(`a restart would lose the module. In ${config()}`)
-
-    const suggestedConfig = /\{riak_kv, .*\}/.exec(first.stderr)?.[0] ?? ''
-    writeFileSync(config(), `[${suggestedConfig}].\n`)
-    const checked = install({}, '--check')
-    expect(checked.stderr).toBe('')
-    expect(checked.stdout).toContain('nonode@nohost: up to date')
-    expect(checked.code).toBe(0)
-  })
-
-  test('accepts a code path in ERL_FLAGS as persistent', () => {
-    const moduleFolder = join(folder.path, 'kept/ringpost')
-    const started = { ERL_FLAGS: `-pa ${moduleFolder}` }
-    const { code, stdout, stderr } = install(started)
-    expect([code, stderr]).toEqual([0, ''])
-    expect(stdout).toContain(`in ${moduleFolder}, OTP`)
-    expect(install(started, '--check').code).toBe(0)
-  })
-
-  test('reports a different version with --check and replaces it otherwise', () => {
-    const moduleFolder = join(folder.path, 'modules')
-    writeFileSync(config(), `[{riak_kv, [{add_paths, ["${moduleFolder}"]}]}].\n`)
-    const other = join(folder.path, 'other.erl')
-    const source = join(clusterFolder, '../mapreduce/ringpost_mapreduce.erl')
-    writeFileSync(other, `${readFileSync(source, 'utf8')}\n%% older\n`)
-    expect(install({ RINGPOST_MODULE: other }).stdout).toContain(`in ${moduleFolder}, OTP`)
-    const checked = install({}, '--check')
-    expect([checked.code, checked.stdout]).toEqual([1, ''])
-    expect(checked.stderr).toContain('has another version')
-    expect(install().stdout).toContain('another version was replaced')
-    expect(install({}, '--check').code).toBe(0)
-  })
-
-  test("fails with the compiler's error if the source does not compile", () => {
-    const broken = join(folder.path, 'broken.erl')
-    writeFileSync(broken, '-module(ringpost_mapreduce).\n-export([x/0]).\n')
-    const { code, stderr } = install({ RINGPOST_MODULE: broken })
-    expect([code, stderr]).toEqual([1, expect.stringMatching(/compile.*undefined_function/)])
-  })
-
-  test('reports a folder that cannot be created', () => {
-    writeFileSync(join(folder.path, 'file'), '')
-    const path = join(folder.path, 'file/ringpost')
-    const { code, stderr } = install({ RINGPOST_MODULE_DIR: path })
-    expect(code).toBe(1)
-    expect(stderr).toContain(`{make_folder,"${path}"}`)
-  })
-
-  test('installs on reachable members and exits with 1 if one is down', () => {
-    const { code, stdout, stderr } = install({ MEMBERS: 'dev2@127.0.0.1' })
-    expect(code).toBe(1)
-    expect(stdout).toContain('nonode@nohost: installed')
-    expect(stderr).toContain('dev2@127.0.0.1 (valid): is not responding; run this again')
-  })
-
-  test('does not claim that a member that is down lacks the module', () => {
-    const down = { MEMBERS: 'dev2@127.0.0.1' }
-    expect(install(down, '--check').stderr).toContain('1 of the members lack this module')
-    install()
-    const { code, stderr } = install(down, '--check')
-    expect(code).toBe(1)
-    expect(stderr).toContain('could not confirm the module on dev2@127.0.0.1')
-    expect(stderr).not.toMatch(/lack|without MapReduce/)
-  })
-
-  const suggested = /^distributed_cookie = (.+)$/m.exec(
-    readFileSync(join(clusterFolder, 'riak.conf'), 'utf8'),
-  )?.[1]
-  test.each([
-    ['riak', true],
-    ['ringpost', true],
-    [suggested, true],
-    ['ringpost-5f0c9a7e41d2', false],
-  ])('check-machines.sh rates the cookie %s as public: %s', (cookie, isPublic) => {
-    // A node has a cookie only if it has a name. This one opens no port.
-    const node = '-sname n@localhost -dist_listen false -start_epmd false'
-    const { stdout } = commands.run('check-machines', {
-      RIAK_ADMIN: 'riak admin',
-      ERL_AFLAGS: `${node} -setcookie ${cookie} -eval application:set_env(riak_api,pb,[])`,
+    test('accepts a code path in ERL_FLAGS as persistent', () => {
+      const moduleFolder = join(folder.path, 'kept/ringpost')
+      const started = { ERL_FLAGS: `-pa ${moduleFolder}` }
+      const { code, stdout, stderr } = install(started)
+      expect([code, stderr]).toEqual([0, ''])
+      expect(stdout).toContain(`in ${moduleFolder}, OTP`)
+      expect(install(started, '--check').code).toBe(0)
     })
-    expect(stdout).toContain('open files')
-    expect(stdout.includes('distributed_cookie')).toBe(isPublic)
-    expect(stdout).not.toContain('5f0c9a7e41d2')
-  })
-})
+
+    test('reports a different version with --check and replaces it otherwise', () => {
+      const moduleFolder = join(folder.path, 'modules')
+      writeFileSync(config(), `[{riak_kv, [{add_paths, ["${moduleFolder}"]}]}].\n`)
+      const other = join(folder.path, 'other.erl')
+      const source = join(clusterFolder, '../mapreduce/ringpost_mapreduce.erl')
+      writeFileSync(other, `${readFileSync(source, 'utf8')}\n%% older\n`)
+      expect(install({ RINGPOST_MODULE: other }).stdout).toContain(`in ${moduleFolder}, OTP`)
+      const checked = install({}, '--check')
+      expect([checked.code, checked.stdout]).toEqual([1, ''])
+      expect(checked.stderr).toContain('has another version')
+      expect(install().stdout).toContain('another version was replaced')
+      expect(install({}, '--check').code).toBe(0)
+    })
+
+    test("fails with the compiler's error if the source does not compile", () => {
+      const broken = join(folder.path, 'broken.erl')
+      writeFileSync(broken, '-module(ringpost_mapreduce).\n-export([x/0]).\n')
+      const { code, stderr } = install({ RINGPOST_MODULE: broken })
+      expect([code, stderr]).toEqual([1, expect.stringMatching(/compile.*undefined_function/)])
+    })
+
+    test('reports a folder that cannot be created', () => {
+      writeFileSync(join(folder.path, 'file'), '')
+      const path = join(folder.path, 'file/ringpost')
+      const { code, stderr } = install({ RINGPOST_MODULE_DIR: path })
+      expect(code).toBe(1)
+      expect(stderr).toContain(`{make_folder,"${path}"}`)
+    })
+
+    test('installs on reachable members and exits with 1 if one is down', () => {
+      const { code, stdout, stderr } = install({ MEMBERS: 'dev2@127.0.0.1' })
+      expect(code).toBe(1)
+      expect(stdout).toContain('nonode@nohost: installed')
+      expect(stderr).toContain('dev2@127.0.0.1 (valid): is not responding; run this again')
+    })
+
+    test('install-module.sh does not report a node that is down as lacking the module', () => {
+      const down = { MEMBERS: 'dev2@127.0.0.1' }
+      expect(install(down, '--check').stderr).toContain('1 of the members lack this module')
+      install()
+      const { code, stderr } = install(down, '--check')
+      expect(code).toBe(1)
+      expect(stderr).toContain('could not confirm the module on dev2@127.0.0.1')
+      expect(stderr).not.toMatch(/lack|without MapReduce/)
+    })
+
+    const suggested = /^distributed_cookie = (.+)$/m.exec(
+      readFileSync(join(clusterFolder, 'riak.conf'), 'utf8'),
+    )?.[1]
+    test.each([
+      ['riak', true],
+      ['ringpost', true],
+      [suggested, true],
+      ['ringpost-5f0c9a7e41d2', false],
+    ])('check-machines.sh rates the cookie %s as public: %s', (cookie, isPublic) => {
+      // A node has a cookie only if it has a name. This one opens no port.
+      const node = '-sname n@localhost -dist_listen false -start_epmd false'
+      const { stdout } = commands.run('check-machines', {
+        RIAK_ADMIN: 'riak admin',
+        ERL_AFLAGS: `${node} -setcookie ${cookie} -eval application:set_env(riak_api,pb,[])`,
+      })
+      expect(stdout).toContain('open files')
+      expect(stdout.includes('distributed_cookie')).toBe(isPublic)
+      expect(stdout).not.toContain('5f0c9a7e41d2')
+    })
+  },
+)
 
 describe('install-module.sh with scripted node output', () => {
   /** @param state - the installation state that node `n@h` reports. */

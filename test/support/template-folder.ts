@@ -27,7 +27,7 @@ export function writeTemplates(files: TemplateFiles): string {
   return folder
 }
 
-/** @param files - or their folder. */
+/** @param files - the contents by file name, or the path of an existing folder. */
 export function loadTestTemplates(
   files: TemplateFiles | string,
   log: Log = recordingLog(),

@@ -5,7 +5,7 @@
 
 import { LRUCache } from 'lru-cache'
 
-import { PromiseCache } from '../../../common/concurrency/promise-cache.ts'
+import { createLruCache, PromiseCache } from '../../../common/concurrency/promise-cache.ts'
 import { shortHash } from '../../../common/encoding/ids.ts'
 import { limits } from '../../../common/limits.ts'
 import { localTimeToMs, toLocalTime } from '../../../common/time/time-zone.ts'
@@ -129,7 +129,7 @@ export class TemplateQueries implements QuerySource {
   readonly #shared = new LRUCache<string, Shared>({ maxSize: sharedCharsMax })
   readonly #scheduled: PromiseCache<number>
   /** The rejections that have been logged. */
-  readonly #rejections = new LRUCache<string, true>({ max: 100 })
+  readonly #rejections = createLruCache<true>(100)
   /** Until then, listings may lack the last change. Epoch ms. */
   #lagEndMs = -Infinity
 

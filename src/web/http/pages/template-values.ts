@@ -142,7 +142,8 @@ export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValue
   const { title, tagline, language, timeZone, look } = site.layout.settings
   const menu = site.layout.menu.map(({ name, url }) => ({ name, url: toLink(url) }))
   const { post, posts, pagination, previous, next, signup, path, ...page } = facts
-  const [logo, { punctuation }] = [toLink(look.logo), look]
+  const logo = toLink(look.logo)
+  const { punctuation } = look
   const shownLook = { ...(logo && { logo }), ...(punctuation && { punctuation }) }
   const values = {
     site: { title, tagline, language, timeZone, menu, look: shownLook },
@@ -155,7 +156,7 @@ export function buildTemplateValues(site: Site, facts: PageFacts): TemplateValue
     },
     post: post && toTemplatePost(site, post, true),
   }
-  // Without `theme.json`, the remaining names are free for the parameters of partials.
+  // Only themes get the values below. Other templates may use these names for optional parameters of their partials.
   if (site.templates.options === undefined) return values
   const hasPosts = site.templates.has(post ? 'related' : 'list')
   const themeValues = {

@@ -13,7 +13,7 @@ import { locate } from './liquid-engine.ts'
 import { templateAssetPath, type TemplateAssets } from './template-assets.ts'
 import { toText } from './template-escaping.ts'
 
-/** Those of a template's values that filters use. */
+/** The values that a template gets. This type lists only those that filters read. */
 export interface TemplateValues {
   readonly site: {
     readonly language: string
@@ -46,7 +46,7 @@ export function registerFilters(liquid: Liquid, assets: TemplateAssets): void {
   })
 }
 
-/** @throws if a template names a missing asset or an invalid image width literally. */
+/** @throws if `asset_url` gets a quoted name that is not in the folder, or `image_url` a number that is not a valid width. */
 export function checkFilters(templates: Iterable<Template>, assets: TemplateAssets): void {
   for (const template of templates)
     for (const value of template.arguments?.() ?? []) {

@@ -311,7 +311,7 @@ describe('the Compose cookie', () => {
     return stdout
   }
 
-  test('is replaced on every node and in the control volume while all are stopped', async () => {
+  test('the upgrade replaces the cookie on every node and in the control volume while all nodes are stopped', async () => {
     const cwd = createFolder()
     const config = (cookie: string) =>
       `## Default: riak\ndistributed_cookie = ${cookie}\nring_size = 64\n`

@@ -125,7 +125,7 @@ test('watched templates are reloaded, and outlast a syntax error', async () => {
     (text) => reports.push(text),
   )
   const { get, read } = await openTemplatedBlog({}, {}, '', { templates })
-  /** File times are coarse, so this saves until the change is reported. */
+  /** Two quick writes can get the same file time, so this repeats the write until the watcher reports it. */
   async function save(name: string, text: string): Promise<string | undefined> {
     reports.length = 0
     await expect

@@ -64,7 +64,7 @@ test.each([
   for (const path of paths) expect(await read(path), path).toContain('</template>[]')
 })
 
-test('signup is the newsletter form', async () => {
+test('a theme’s signup value prints the newsletter form with the base path', async () => {
   const files = theme({ 'footer.liquid': '[{{ signup }}]' })
   const { app, read } = await openTemplatedBlog(files, {}, '/blog', { sendsMail: true })
   await app.blog.newsletter.setEnabled(true, 'ann')

@@ -64,7 +64,7 @@ test('a computed status shows nothing', async () => {
   expect(await read('/')).toContain('[]')
 })
 
-test('parameters are encoded, and an empty one matches nothing', async () => {
+test('a template query encodes its parameters, and an empty one matches no post', async () => {
   const { publish, read } = await openTemplatedBlog(block(`'order=oldest', tag: post.tags`), {
     tags: ['a&limit=1'],
   })
