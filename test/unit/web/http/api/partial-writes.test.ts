@@ -159,6 +159,13 @@ describe('PUT of a post', () => {
     })
   })
 
+  test('keeps an omitted title and body, but rejects an empty title', async () => {
+    const { post, request, save } = await openEvent()
+    const { title, body } = post
+    expect(await save('PUT', { summary: 'Now' })).toMatchObject({ title, body, summary: 'Now' })
+    expect((await request('PUT', { title: '' })).status).toBe(422)
+  })
+
   test('validates data against the type of the post, and replaces it', async () => {
     const { request, save } = await openEvent()
     expect((await request('PUT', { ...text, data: { seats: 'few' } })).status).toBe(422)
