@@ -93,7 +93,9 @@ function moveLink(
   const inner = withoutBasePath(path, urls.site.basePath)
   const [, query = '', fragment = ''] = /^[^?#]*([^#]*)(.*)$/s.exec(local) ?? []
   const id = extractIdQuery(local)
-  if (inner === '' && id === undefined) return `/${query}${fragment}`
+  // A post may use a placeholder as an example, so only a known URL on it is the old site's.
+  const isExample = urls.site.placeholders.has(normalizeHost(parseUrl(target)?.host ?? ''))
+  if (inner === '' && id === undefined && !isExample) return `/${query}${fragment}`
   // Outside the path, an id is that of another WordPress site, unless the host is a former one of this site.
   const isOwnId = inner !== undefined || isOnFormerHost(target, urls.site)
   const found = id !== undefined && !isOwnId ? undefined : urls.find(toAlias(local))
@@ -105,7 +107,7 @@ function moveLink(
     // WordPress's "more" anchors do not exist here.
     return /^#more-\d+$/.test(fragment) ? found : found + fragment
   }
-  if (contentTypeFromName(path) !== undefined) return undefined
+  if (isExample || contentTypeFromName(path) !== undefined) return undefined
   // `index.php?…` may be any page of a CMS.
   const isItem = id !== undefined || (query !== '' && path.endsWith('index.php'))
   const listing = inner === undefined || isItem ? undefined : findListing(inner, urls)

@@ -8,6 +8,8 @@ export interface OldSiteUrl {
   readonly origin: string | undefined
   /** Without `www.`. */
   readonly hosts: ReadonlySet<string>
+  /** The hosts that are only a configuration's placeholder. */
+  readonly placeholders: ReadonlySet<string>
   /** The path of a site in a subdirectory, without a slash at either end. */
   readonly basePath: string
 }
@@ -30,9 +32,12 @@ export function parseOldSiteUrl(
     .filter((url) => /^(?:https?:)?\//i.test(url))
     // A feed may name its home page's file, or itself, as its site.
     .map((url) => extractPath(withScheme(url)).replace(/(?:^|\/)[^/]*\.(?:html?|php|xml)$/, ''))
+  const toHosts = (list: readonly string[]): ReadonlySet<string> =>
+    new Set(list.flatMap((url) => parse(url)?.host ?? []).map(normalizeHost))
   return {
     origin: urls.filter(isReal).flatMap((url) => parse(url)?.origin ?? [])[0],
-    hosts: new Set(urls.flatMap((url) => parse(url)?.host ?? []).map(normalizeHost)),
+    hosts: toHosts(urls),
+    placeholders: toHosts(urls).difference(toHosts(urls.filter(isReal))),
     basePath: paths.find((path) => path !== '') ?? '',
   }
 }

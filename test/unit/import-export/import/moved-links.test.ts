@@ -228,3 +228,17 @@ test('at the root, only links to listings, feeds and imported items change', asy
     ),
   })
 })
+
+test.each(['https://example.com', 'http://localhost:4000'])(
+  'links to the placeholder %s in a configuration stay, unless they name a post',
+  async (url) => {
+    const links: Links = [
+      [url, url],
+      [`${url}/tag/ferry/`, `${url}/tag/ferry/`],
+      [`${url}/2020/01/03/news.html`, '/posts/news'],
+      ['/tag/ferry/', '/tags/ferry'],
+    ]
+    const { targets } = await move(jekyll(`url: ${url}`, `${markdown(links)}\n\n<${url}/>`))
+    expect(targets).toEqual(moved(links))
+  },
+)
