@@ -42,6 +42,14 @@ test('a zip with an export and its uploads is imported with its images', async (
   expect((await postAt(blog, 'tea')).body).toContain('/media/')
 })
 
+test('a zip of a site with HTML posts, a feed and uploads is not an export', async () => {
+  const site = { '_posts/2020-01-31-tea.html': '---\n---\nHot.', 'atom.xml': '<feed/>' }
+  const files = Object.entries({ ...site, 'README.md': 'A blog.', 'uploads/cup.png': png })
+  writeInto(root, { 'a.zip': craftedZip(files.map(([name, bytes]) => ({ name, bytes }))) })
+  await importInto(blog, join(root, 'a.zip'))
+  expect((await postAt(blog, 'tea')).body).toContain('Hot.')
+})
+
 test('the error for a folder with several exports names them', async () => {
   writeInto(root, { 'a.xml': wxr, 'b.txt': movableType, ...media })
   await expect(importInto(blog, root)).rejects.toThrow('several exports (a.xml, b.txt)')
