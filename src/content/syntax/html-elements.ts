@@ -45,7 +45,7 @@ export const knownTags: ReadonlySet<string> = new Set([
 ])
 
 export const voidNames: ReadonlySet<string> = new Set(
-  'br hr img wbr col source track input embed area'.split(' '),
+  'br hr img wbr col source track input embed area meta link base param'.split(' '),
 )
 
 /** An unclosed one would swallow the rest of the document. */

@@ -41,6 +41,8 @@ describe('hidden parts leave the Markdown, the page and the search text', () => 
     ['## A <span hidden>SECRET</span>', '## A'],
     ['<ul><li hidden>SECRET<ul><li>SECRET</ul><li>A</ul>', '<ul><li>A</ul>'],
     ['A <img hidden src="/SECRET.png">', 'A'],
+    ['<meta style="display: none" content="SECRET">\n\nA', 'A'],
+    ['<link hidden href="/SECRET">\n\nA', 'A'],
     ['<iframe hidden src="/SECRET"><a href="/SECRET">SECRET</a></iframe>\n\nA', 'A'],
     ['A\n\n<Note hidden>\n\nSECRET\n\n</Note>\n\nB', 'A\n\nB'],
     ['<script>\n"<!--"\n\nSECRET\n</script>\n\nA <template>SECRET</template>', 'A'],
