@@ -53,6 +53,16 @@ export function createFootnotes(): Footnotes {
   const definitions = new Set<string>()
   let isInFootnote = false
   const extension: MarkedExtension = {
+    renderer: {
+      // An attribute cannot hold a reference, so it follows the image.
+      image(image) {
+        const references = image.tokens.filter(({ type }) => type === 'footnoteReference')
+        const tokens = image.tokens.filter((token) => !references.includes(token))
+        return (
+          references.length > 0 && this.parser.parseInline([{ ...image, tokens }, ...references])
+        )
+      },
+    },
     extensions: [
       {
         name: 'footnote',

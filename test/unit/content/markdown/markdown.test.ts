@@ -335,6 +335,11 @@ describe('renderPostMarkdown', () => {
     expect(html).toContain('<li id="fn-2">A ')
     expect(html).toContain('none[^none]')
   })
+
+  test('shows a footnote whose reference is in an image’s description', () => {
+    const html = renderPostMarkdown('![Boats[^a]](1.png) at sea\n\n[^a]: A credit')
+    expect(html).toMatch(/alt="Boats"[^>]*><sup class="fn"><a href="#fn-1".*A credit/s)
+  })
 })
 
 test.each([
