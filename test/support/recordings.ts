@@ -13,7 +13,7 @@ const u32Little = (value: number): Buffer => {
   return bytes
 }
 
-export function m4aRecording(): Buffer {
+export function m4aRecording(isTruncated = false): Buffer {
   const version = Buffer.alloc(4)
   const data = (text: string) => box('data', latin1(`\0\0\0\x01\0\0\0\0${text}`))
   const tags = box(
@@ -24,10 +24,12 @@ export function m4aRecording(): Buffer {
     box('----', box('name', version, latin1('GPSCoordinates')), data(position)),
   )
   const userData = box('udta', box('loci', latin1(position)), box('meta', version, tags))
+  const movie = box('moov', userData, box('meta', latin1(position)))
   return Buffer.concat([
     box('ftyp', latin1('M4A \0\0\0\0isommp42')),
-    box('mdat', latin1(samples)),
-    box('moov', userData, box('meta', latin1(position))),
+    ...(isTruncated
+      ? [movie, box('mdat', latin1(`${samples}end`)).subarray(0, -3)]
+      : [box('mdat', latin1(samples)), movie]),
   ])
 }
 

@@ -49,7 +49,12 @@ function stripBox({ name, at, body, end }: Box): readonly Patch[] {
 
 /** @throws Error if the metadata cannot be located. */
 export async function* isoPatches(file: FileWindow, isAudio: boolean): AsyncGenerator<Patch> {
+  let hasMovie = false
   for await (const box of readBoxes(file, 0, file.byteLength)) {
+    hasMovie ||= box.name === 'moov'
+    // A recording that is truncated within its samples still plays.
+    const isLast = isAudio && hasMovie && box.end === file.byteLength
+    if (isLast && (await file.read(box.at + 4, 4)).toString() === 'mdat') return
     if (strippedBoxes.has(box.name)) yield* stripBox(box)
     else if (box.name === 'meta') yield* itemPatches(file, box)
     else if (box.name === 'moov') yield* moviePatches(file, box, isAudio)

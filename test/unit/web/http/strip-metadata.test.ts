@@ -134,6 +134,7 @@ describe('a served recording', () => {
 
   test.each([
     ['M4A', m4aRecording()],
+    ['truncated M4A', m4aRecording(true)],
     ['MP3 with ID3v2.2', mp3Recording(2)],
     ['MP3 with ID3v2.3', mp3Recording(3)],
     ['MP3 with ID3v2.4', mp3Recording(4)],
