@@ -112,7 +112,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
         }
         const message = 'is unknown; send only the file, with any other name in ?name='
         rejectUnknownFields(fieldNames.map((name) => ({ path: [name], message })))
-        const named = { ...upload, ...query }
+        const named = { ...upload, name: query.name || upload.name }
         const { file, isNew } = await storeUpload(web.blog.media, named, caller.name, {
           ...idempotencyKey(c.req.raw.headers),
           isByToken: true,

@@ -88,6 +88,27 @@ test('a moderation decision cannot edit the comment', async () => {
   expect((await send('PATCH', url, decision)).status).toBe(200)
 })
 
+test('a comment from a post’s list can be sent back with a decision', async () => {
+  const { send, path } = await openApp()
+  await send('POST', `${path}/comments`, { author: 'Bo', body: 'Hi', email: 'bo@example.org' })
+  const [listed] = Reflect.get(await send('GET', `${path}/comments`), 'comments') as [
+    { id: string },
+  ]
+  const decide = (change: object) =>
+    send('PATCH', `/comments/${listed.id}`, { ...listed, status: 'spam', ...change })
+  expect(await decide({ email: 'cy@example.org' })).toMatchObject(rejection('email'))
+  expect(await decide({})).toMatchObject({ status: 200, email: 'bo@example.org' })
+})
+
+test('an upload with an empty ?name= keeps the name in its form', async () => {
+  const { app } = await openApp()
+  const body = new FormData()
+  body.set('file', new File(['%PDF-1.4\n'], 'a.pdf'))
+  const request = { method: 'POST', headers: { authorization: 'Bearer W' }, body }
+  const response = await app.fetch(new Request('https://blog.example/api/media?name=', request))
+  expect(await response.json()).toMatchObject({ name: 'a.pdf' })
+})
+
 test('an upload applies ?name=, and rejects other fields', async () => {
   const { app } = await openApp()
   const body = new FormData()
