@@ -118,6 +118,17 @@ test('a token does not share the autosaves of the user whose name it has', async
   expect(stored).not.toContain('By the token.')
 })
 
+test('a token can request its autosaves by the author that they name', async () => {
+  const { server, owner, create } = await openAccountsSite()
+  const route = `/api/posts/${await create({}, 'sam')}/draft`
+  const token = await createToken(owner, 'sam', 'write')
+  const saved = await callApi(server, token, `PUT ${route}`, { fields: { body: 'By the token.' } })
+  const { author } = (await saved.json()) as { author: string }
+  expect((await callApi(server, token, `GET ${route}?author=${author}`)).status).toBe(200)
+  const other = await createToken(owner, 'other', 'write')
+  expect((await callApi(server, other, `GET ${route}?author=${author}`)).status).toBe(403)
+})
+
 test('a contributor lists only their own uploads, not those of a token with their name', async () => {
   const { blog, server, owner } = await openAccountsSite()
   const cleo = await writerAt(server, blog, 'cleo', 'contributor')
