@@ -316,16 +316,7 @@ function describeType(schema: JsonSchema): readonly TypePart[] {
     return joinAlternatives(type.map((each) => describeType({ ...schema, type: each })))
   if (type === 'array') return ['array of ', ...describeType((items ?? {}) as JsonSchema)]
   if (format === 'date-time' && type === 'string') return ['date-time']
-  return [typeLabels[String(type)] ?? 'anything', ...describeConstraints(schema)]
-}
-
-const typeLabels: Readonly<Record<string, string>> = {
-  string: 'string',
-  integer: 'integer',
-  number: 'number',
-  boolean: 'boolean',
-  object: 'object',
-  null: 'null',
+  return [typeof type === 'string' ? type : 'anything', ...describeConstraints(schema)]
 }
 
 function describeConstraints({ maxLength, default: defaultValue }: JsonSchema): readonly string[] {

@@ -41,6 +41,8 @@ const graphSchema = defineResponse('Graph', 'A graph of posts and related items.
     ),
 })
 
+const fromError = 'from must be a node, such as post:ID or tag:riak.'
+
 export const graphEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'walkGraph',
@@ -51,8 +53,8 @@ export const graphEndpoints: readonly Endpoint[] = [
     scope: 'none',
     query: z.object({
       from: z
-        .string({ error: 'from must be a node, such as post:ID or tag:riak.' })
-        .min(1, { error: 'from must be a node, such as post:ID or tag:riak.' })
+        .string({ error: fromError })
+        .min(1, { error: fromError })
         .max(limits.urlCharsMax, { error: `from: at most ${limits.urlCharsMax} characters.` })
         .describe('The start node: `post:ID`, `post:SLUG`, `tag:KEY` or a URL.'),
       follow: z

@@ -28,17 +28,17 @@ export type ContentDocument = Readonly<Record<string, { readonly schema: JsonSch
 export interface ResponseDocument {
   readonly description: string
   readonly headers?: Readonly<Record<string, JsonSchema>>
-  readonly content?: ContentDocument
+  readonly content: ContentDocument | undefined
 }
 
 export interface OperationDocument {
   readonly operationId: string
   readonly tags: readonly string[]
   readonly summary: string
-  readonly description?: string
+  readonly description: string | undefined
   readonly security: readonly Readonly<Record<string, readonly string[]>>[]
   readonly parameters?: readonly Parameter[]
-  readonly requestBody?: { readonly required: true; readonly content: ContentDocument }
+  readonly requestBody: { readonly required: true; readonly content: ContentDocument } | undefined
   readonly responses: Readonly<Record<string, ResponseDocument>>
 }
 
@@ -192,10 +192,10 @@ function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument 
     operationId: id,
     tags: [group],
     summary,
-    ...(details === undefined ? {} : { description: details }),
+    description: details,
     security: scope === 'none' ? [{}, { token: [] }] : [{ token: [scope] }],
     parameters,
-    ...(content === undefined ? {} : { requestBody: { required: true, content } }),
+    requestBody: content && { required: true, content },
     responses: describeResponses(endpoint),
   }
 }
@@ -221,11 +221,7 @@ function describeResponses(endpoint: Endpoint): Readonly<Record<string, Response
     const headers = Object.fromEntries(
       responseHeaders.map((name) => [name, { required: true, ...responseHeaderSchemas[name] }]),
     )
-    responses[status] = {
-      description,
-      headers,
-      ...(content === undefined ? {} : { content }),
-    }
+    responses[status] = { description, headers, content }
   }
   const problem = jsonContent(problemSchema, responseSchemas, 'application/problem+json')
   for (const [status, codes] of groupErrorsByStatus(endpoint)) {
@@ -236,7 +232,7 @@ function describeResponses(endpoint: Endpoint): Readonly<Record<string, Response
     responses[status] = {
       description,
       ...(status === 503 || status === 429 ? { headers: retry } : {}),
-      ...(problem === undefined ? {} : { content: problem }),
+      content: problem,
     }
   }
   return responses
