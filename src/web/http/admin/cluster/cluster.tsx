@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError } from '../../../../common/errors.ts'
-import { formatMs, compareText } from '../../../../common/encoding/text.ts'
+import { formatMs, sortedEntries } from '../../../../common/encoding/text.ts'
 import type { RingState } from '../../../../store/blog/blog.ts'
 import type { ResponseTimes, ClusterReport, ReportedNode } from '../../context/app-context.ts'
 import { useAdminMessages, formatPlural, useLocale, type Locale } from '../../i18n/locale.ts'
@@ -14,6 +14,7 @@ import { BackgroundJobs, ClockWarning, FailedItemAlerts } from './background-job
 import { IndexJobs, buildRefreshHeader } from './index-jobs.tsx'
 import { OwnershipChanges, Servers } from './scale-out.tsx'
 import { explainDataLoss } from '../common/cluster-notice.ts'
+import { Table } from './table.tsx'
 
 interface RingShare {
   readonly node: string
@@ -29,9 +30,9 @@ const hues = 8
 /** Sorted by name, so that nodes keep their colours. */
 function computeShares(owners: Owners): readonly RingShare[] {
   const known = owners.filter((owner) => owner !== undefined)
-  return [...Map.groupBy(known, (owner) => owner)]
-    .sort(([a], [b]) => compareText(a, b))
-    .map(([node, { length: count }], index) => ({ node, count, hue: `var(--hue-${index % hues})` }))
+  return sortedEntries(Map.groupBy(known, (owner) => owner)).map(
+    ([node, { length: count }], index) => ({ node, count, hue: `var(--hue-${index % hues})` }),
+  )
 }
 
 const centre = 100
@@ -219,38 +220,29 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
   const messages = useAdminMessages().cluster
 
   return (
-    <section class="wide" tabindex={0} aria-label={messages.nodes}>
-      <table class="figures">
-        <thead>
-          <tr>
-            {(['node', 'riak', 'ping', 'reads', 'writes', 'lastMinute'] as const).map((column) => (
-              <th scope="col">{messages.columns[column]}</th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {nodes.map((node) => (
-            <tr>
-              <th scope="row">
-                {node.name ?? node.address}
-                {node.name === undefined ? (
-                  <strong class="error"> {messages.nodeNotResponding}</strong>
-                ) : null}
-                {node.isForeignNode === true ? (
-                  <strong class="error"> {messages.noRequests}</strong>
-                ) : null}{' '}
-                {node.name === undefined ? null : <small>{node.address}</small>}
-              </th>
-              <td>{node.version}</td>
-              <td>{node.name === undefined ? '' : formatMs(node.roundTripMs)}</td>
-              <td>{formatLatencies(node.reads, messages)}</td>
-              <td>{formatLatencies(node.writes, messages)}</td>
-              <td>{formatCounters(node, messages)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+    <Table
+      label={messages.nodes}
+      columns={(['node', 'riak', 'ping', 'reads', 'writes', 'lastMinute'] as const).map(
+        (column) => messages.columns[column],
+      )}
+      rows={nodes.map((node) => [
+        <>
+          {node.name ?? node.address}
+          {node.name === undefined ? (
+            <strong class="error"> {messages.nodeNotResponding}</strong>
+          ) : null}
+          {node.isForeignNode === true ? (
+            <strong class="error"> {messages.noRequests}</strong>
+          ) : null}{' '}
+          {node.name === undefined ? null : <small>{node.address}</small>}
+        </>,
+        node.version,
+        node.name === undefined ? '' : formatMs(node.roundTripMs),
+        formatLatencies(node.reads, messages),
+        formatLatencies(node.writes, messages),
+        formatCounters(node, messages),
+      ])}
+    />
   )
 }
 

@@ -19,13 +19,7 @@ import {
 import { limits } from '../../../../common/limits.ts'
 import { derivedId } from '../../../../common/encoding/ids.ts'
 import type { Blog, OtherSite, PostInput, PostView } from '../../../../store/blog/blog.ts'
-import {
-  isoSeconds,
-  useDates,
-  useAdminMessages,
-  formatPlural,
-  useLocale,
-} from '../../i18n/locale.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
 import { excerpt } from '../../../../content/markdown/html-fragments.ts'
 import { WebError, requireFound } from '../../request/problem.ts'
@@ -33,7 +27,7 @@ import { fill, fillWith } from '../../i18n/messages.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm, formatValidationError } from '../common/field.tsx'
-import { Pagination, Notice, linkTo } from '../common/components.tsx'
+import { linkTo, Notice, Pagination, SavedAt } from '../common/components.tsx'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import {
@@ -160,7 +154,6 @@ function PostList({
   offers: readonly ListedPost[]
   only: string | undefined
 }): Child {
-  const dates = useDates()
   const messages = useAdminMessages().library
   return (
     <ul class="sessions">
@@ -171,10 +164,7 @@ function PostList({
               <a href={site.url + postPath(post)}>{post.title}</a>
             </strong>{' '}
             <small>
-              {getHost(site)} ·{' '}
-              <time datetime={isoSeconds(post.publishedAt)}>
-                {dates.exactDate(post.publishedAt)}
-              </time>
+              {getHost(site)} · <SavedAt at={post.publishedAt} />
             </small>
             {post.summary === '' ? null : <small dir="auto">{excerpt(post.summary, 160)}</small>}
           </p>

@@ -1,6 +1,6 @@
 /** Derives a label for a session or passkey from its user agent. */
 
-import { english, fill, type AdminMessages } from '../../i18n/messages.ts'
+import { fill, type AdminMessages } from '../../i18n/messages.ts'
 
 const browsers: readonly (readonly [RegExp, string])[] = [
   [/\bEdg(?:e|A|iOS)?\//, 'Edge'],
@@ -25,10 +25,7 @@ const systems: readonly (readonly [RegExp, string])[] = [
  * @param agent - the `User-Agent` header.
  * @returns a label such as `Firefox on Linux`.
  */
-export function browserName(
-  agent: string,
-  messages: AdminMessages['account'] = english.admin.account,
-): string {
+export function browserName(agent: string, messages: AdminMessages['account']): string {
   const browser = browsers.find(([pattern]) => pattern.test(agent))?.[1]
   const system = systems.find(([pattern]) => pattern.test(agent))?.[1]
   if (browser === undefined && system === undefined) return messages.unknownBrowser

@@ -32,7 +32,7 @@ import {
   type QueueSelection,
 } from './moderation-form.ts'
 import { isRepliable, QueueEntry } from './queued-comment.tsx'
-import { ReplyForm } from './reply.tsx'
+import { ReplyForm, ViewFields } from './reply.tsx'
 import type { Child } from 'hono/jsx'
 import {
   countAll,
@@ -45,7 +45,7 @@ import {
   Notice,
   UnreadableNotice,
 } from '../common/components.tsx'
-import { Button, Hidden } from '../common/field.tsx'
+import { Button } from '../common/field.tsx'
 import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { Form } from '../../pages/form.tsx'
@@ -246,11 +246,6 @@ function ModerationPage(props: ModerationPageProps): Child {
       />
     </>
   )
-}
-
-/** Hidden fields that lead back to the same part of the queue. */
-function ViewFields({ view }: { view: QueueView }): Child {
-  return <Hidden status={view.status} find={view.find || undefined} cursor={view.cursor} />
 }
 
 /** One sentence for each kind of result. */

@@ -5,7 +5,6 @@ import type { Child } from 'hono/jsx'
 import { hasRole } from '../../../../common/blog/roles.ts'
 import type { CommentStatus, QueuedComment, QueuedPost } from '../../../../store/blog/blog.ts'
 import {
-  isoSeconds,
   useDates,
   useAdminMessages,
   formatPlural,
@@ -25,6 +24,7 @@ import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { Prose } from '../../pages/entry.tsx'
 import { systemActors } from '../../../../common/blog/reserved-names.ts'
 import { Button } from '../common/field.tsx'
+import { SavedAt } from '../common/components.tsx'
 
 /** Comments that exceed either limit are collapsed to an excerpt. */
 const queueTextChars = 2_000
@@ -80,11 +80,7 @@ export function QueueEntry(props: EntryProps): Child {
           <p class="about">
             {fillWith(messages.on, {
               post: <PostLink post={comment.post} />,
-              time: (
-                <time datetime={isoSeconds(comment.createdAt)}>
-                  {useDates().exactDate(comment.createdAt)}
-                </time>
-              ),
+              time: <SavedAt at={comment.createdAt} />,
             })}
           </p>
         </header>

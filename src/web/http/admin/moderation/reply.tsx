@@ -53,17 +53,18 @@ export function ReplyControls(props: { label: string; view: QueueView; anchor: s
   )
 }
 
+/** Hidden fields that lead back to the same part of the queue. */
+export function ViewFields({ view }: { view: QueueView }): Child {
+  return <Hidden status={view.status} find={view.find || undefined} cursor={view.cursor} />
+}
+
 /** @param parent - the comment as the moderator saw it, from `encodeSelection`. */
 export function ReplyForm(props: { parent: string; view: QueueView; children?: Child }): Child {
   const { parent, view, children } = props
   return (
     <Form id={formId} action={replyFormPath} autocomplete="on">
-      <Hidden
-        parent={parent}
-        status={view.status}
-        find={view.find || undefined}
-        cursor={view.cursor}
-      />
+      <Hidden parent={parent} />
+      <ViewFields view={view} />
       {children}
     </Form>
   )

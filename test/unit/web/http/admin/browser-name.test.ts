@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { browserName } from '../../../../../src/web/http/admin/login/browser-name.ts'
+import { english } from '../../../../../src/web/http/i18n/messages.ts'
 
 test.each([
   ['Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0', 'Firefox on Linux'],
@@ -25,5 +26,5 @@ test.each([
   ['', 'Unknown browser'],
   ['<script>alert(1)</script>', 'Unknown browser'],
 ])('browserName labels the user agent %s', (agent, name) => {
-  expect(browserName(agent)).toBe(name)
+  expect(browserName(agent, english.admin.account)).toBe(name)
 })
