@@ -12,13 +12,13 @@ export function jsonFeed(web: AppContext, feed: Feed): Page {
     title: feed.title,
     home_page_url: feed.url,
     feed_url: feed.selfUrl,
-    ...(feed.subtitle === '' ? {} : { description: feed.subtitle }),
+    description: feed.subtitle || undefined,
     icon: web.links.absolute(web.assets.icon.path),
     language: feed.language,
     items: feed.entries.map((entry) => ({
       id: entry.id,
       url: entry.url,
-      ...(entry.home === undefined ? {} : { external_url: entry.home.url }),
+      external_url: entry.home?.url,
       title: entry.title,
       ...(entry.html === undefined
         ? { content_text: entry.summary }

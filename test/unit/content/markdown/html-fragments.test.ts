@@ -58,7 +58,7 @@ describe('rebase of headings', () => {
 
 describe('headings and excerpts', () => {
   test('deepened headings stop at h6', () => {
-    expect(deepenHeadings('<h2>a</h2><h6>b</h6>', 1)).toBe('<h3>a</h3><h6>b</h6>')
+    expect(deepenHeadings('<h2>a</h2><h6>b</h6>')).toBe('<h3>a</h3><h6>b</h6>')
   })
 
   test('leadText uses the first paragraphs and skips headings and code', () => {
