@@ -5,8 +5,14 @@
 
 import { unescapeHtml } from '../../common/encoding/text.ts'
 import { applyEdits, type Edit } from './fences.ts'
-import { blocks, createProseTagTest, knownTags, nonTextTags } from './html-elements.ts'
-import { replacementTags, voidNames } from './html-elements.ts'
+import {
+  blocks,
+  createProseTagTest,
+  knownTags,
+  nonTextTags,
+  replacementTags,
+  voidNames,
+} from './html-elements.ts'
 
 export type Attributes = Readonly<Record<string, string>>
 

@@ -10,11 +10,9 @@ import {
 import { looseTagSource } from '../../content/syntax/hidden-html.ts'
 import {
   containerPrefix as prefix,
+  linkDefinition,
   linkGap as gap,
   linkTitle as title,
-} from '../../content/syntax/hidden-parts.ts'
-import {
-  linkDefinition,
   normaliseLabel,
   removeHiddenParts,
 } from '../../content/syntax/hidden-parts.ts'
