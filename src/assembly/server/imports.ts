@@ -32,7 +32,7 @@ const importLinesMax = limits.importNotesMax + 10_000
 const importLineCharsMax = 1_000
 const importNameCharsMax = 80
 
-export interface RunningImports extends Imports {
+interface RunningImports extends Imports {
   /** Stops the running import. */
   stop(): Promise<void>
 }

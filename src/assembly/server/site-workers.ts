@@ -42,7 +42,7 @@ import { createReportWorker } from '../../web/spam/report-worker.ts'
 import { unsetCheck, type SpamCheck } from '../../web/spam/spam-check.ts'
 import { createBacklogSampler } from './backlog-sampler.ts'
 
-export interface WorkerSite {
+interface WorkerSite {
   readonly blog: Blog
   /** The blog's public URL. */
   readonly url: string
@@ -55,7 +55,7 @@ export interface WorkerSite {
 }
 
 /** The services that the workers call. The simulator supplies its own. */
-export interface WorkerPorts extends Pick<Machine, 'clock' | 'log' | 'downloads'> {
+interface WorkerPorts extends Pick<Machine, 'clock' | 'log' | 'downloads'> {
   /** Whether this data centre sends email, webmentions and webhooks. */
   readonly isSender: boolean
   readonly mail: MailPorts | undefined

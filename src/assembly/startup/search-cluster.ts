@@ -12,7 +12,7 @@ import type { EraseFromSearch } from '../../store/blog/erasure-operations.ts'
 import type { Environment } from './environment.ts'
 import type { Machine } from './machine.ts'
 
-export interface SearchCluster {
+interface SearchCluster {
   readonly connection: OpenSearchConnection
   readonly alias: string
 }

@@ -36,7 +36,7 @@ const serverWaitMs = 10_000
  */
 const serialise = limitConcurrency(1)
 
-export interface FolderRequest {
+interface FolderRequest {
   readonly environment: Pick<Environment, 'dataFolder'>
   readonly machine: Machine
   readonly terminal: Pick<Terminal, 'printStderr'>

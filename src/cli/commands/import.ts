@@ -42,7 +42,7 @@ import {
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 import { limits } from '../../common/limits.ts'
 
-export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
+interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
   readonly format?: ImportFormat | 'json'
   readonly dryRun?: boolean
   readonly onCollision?: CollisionAction

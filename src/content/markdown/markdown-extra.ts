@@ -137,7 +137,7 @@ function noteHtml(tokens: Token[], parser: Parser, backlink: string): string {
 }
 
 /** Renders block content, without the `<p>` wrapper if it is a single paragraph. */
-export function renderBlockContent(tokens: Token[], parser: Parser): string {
+function renderBlockContent(tokens: Token[], parser: Parser): string {
   const [first] = tokens
   return isParagraph(tokens) && first !== undefined
     ? parser.parseInline((first as Tokens.Paragraph).tokens)

@@ -162,7 +162,7 @@ export function commentRules(comment: string): readonly MarkedExtension[] {
  *     [![B](b.jpg)](b-large.jpg)   ──▶  │ A  │ │ B  │
  *                                       └One─┘ └────┘
  */
-export function renderGallery(images: readonly LinkedImage[]): string {
+function renderGallery(images: readonly LinkedImage[]): string {
   return `<div class="gallery">\n${images.map(renderFigure).join('\n')}\n</div>\n`
 }
 

@@ -30,7 +30,7 @@ export function isHiddenElement(name: string, { hidden, style = '' }: Attributes
 /** KaTeX's HTML output duplicates its MathML. */
 export const katexHtmlClass: RegExp = /(?:^|\s)katex-html(?:\s|$)/
 
-export interface HiddenHtml {
+interface HiddenHtml {
   /**
    * - `hidden`: `isHiddenElement` matches it, or it is KaTeX's HTML.
    * - `dropped`: pages drop the content of every such element.

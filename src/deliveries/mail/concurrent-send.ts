@@ -8,7 +8,7 @@ const slowEmailMs = 3_000
 /** The hard limit, including slow emails. Postfix allows 50 connections per client. */
 export const connectionsMax = 20
 
-export interface ConcurrentSendOptions {
+interface ConcurrentSendOptions {
   readonly clock: Clock
   /** How many emails are sent concurrently. */
   readonly concurrency: () => number

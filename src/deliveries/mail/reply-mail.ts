@@ -37,7 +37,7 @@ const trackedRecipientsMax = 2_000
 export const replyEmailsPerHour = 10
 export const replyRateWindowMs = 3_600_000
 
-export interface ReplyMailOptions {
+interface ReplyMailOptions {
   readonly clock: Clock
   readonly log: Log
   readonly jobRunner: JobRunner
@@ -57,7 +57,7 @@ export function needsConfirmation(
 }
 
 /** Whether to notify the parent comment's author of a reply. */
-export function shouldNotify(
+function shouldNotify(
   { comment, answered }: Pick<PublishedComment, 'comment' | 'answered'>,
   { wants, stopped }: ReaderChoices,
 ): boolean {

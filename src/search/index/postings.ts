@@ -22,7 +22,7 @@ export const inText = 4
 export const titleStart = 16_000_000
 
 /** One term in one document. */
-export interface Posting {
+interface Posting {
   readonly fields: number
   /** The term frequency in the body. */
   readonly times: number

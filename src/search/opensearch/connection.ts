@@ -32,7 +32,7 @@ export const isMissingIndex = (error: unknown): boolean =>
 export const isRejection = (error: unknown): error is OpenSearchError =>
   error instanceof OpenSearchError && (error.status === 400 || error.status === 403)
 
-export interface OpenSearchRequest<Response> {
+interface OpenSearchRequest<Response> {
   readonly method: 'GET' | 'PUT' | 'POST'
   readonly path: string
   readonly query?: Readonly<Record<string, string>>
@@ -45,7 +45,7 @@ export interface OpenSearchRequest<Response> {
 /** @throws OpenSearchError */
 export type Send = <Response>(request: OpenSearchRequest<Response>) => Promise<Response>
 
-export interface RequestLimits {
+interface RequestLimits {
   /** For all requests together if `isTotal`, otherwise for each. */
   readonly timeoutMs: number
   readonly isTotal?: boolean

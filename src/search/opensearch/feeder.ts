@@ -16,7 +16,7 @@ import { copyChanges, type CopyOptions } from './copy-posts.ts'
 import { indexFormat } from './documents.ts'
 import { SiteIndexes, type Progress, type SiteIndex } from './site-indexes.ts'
 
-export interface FeederDeps {
+interface FeederDeps {
   readonly blog: Pick<
     Blog,
     | 'site'

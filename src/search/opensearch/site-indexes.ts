@@ -86,7 +86,7 @@ const languagesMax = 200
 /** An index that has not been up to date for this long has missed two passes. */
 export const lagMsMax = 180_000
 
-export interface SiteName {
+interface SiteName {
   readonly prefix: string
   readonly site: string
   readonly centre: string | undefined

@@ -57,7 +57,7 @@ export interface AkismetCalls {
   stop(): void
 }
 
-export interface AkismetCallsOptions {
+interface AkismetCallsOptions {
   readonly key: string
   /** The URL of the blog's home page. */
   readonly blog: string

@@ -50,7 +50,7 @@ export interface SpamClassifier {
   rejectionReason(): string | undefined
 }
 
-export interface SpamClassifierOptions {
+interface SpamClassifierOptions {
   readonly check: SpamCheck
   /** `log`: check comments, but only store the result. */
   readonly mode: 'act' | 'log'

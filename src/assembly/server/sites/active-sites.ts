@@ -37,7 +37,7 @@ interface ActiveSite {
   usedMs: number
 }
 
-export interface ActiveSitesOptions {
+interface ActiveSitesOptions {
   readonly open: (site: OtherSite) => Promise<OpenSite>
   readonly clock: Clock
   readonly log: Log

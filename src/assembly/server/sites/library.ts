@@ -19,7 +19,7 @@ const rolesCacheSize = 1_000
 /** The post cache is small because each entry can reach the object size limit. */
 const postsCacheSize = 32
 
-export interface LibraryOptions {
+interface LibraryOptions {
   readonly first: OtherSite
   /** Returns undefined until the list has loaded. */
   readonly others: () => readonly OtherSite[] | undefined

@@ -33,7 +33,7 @@ export interface SiteOpener {
   readonly maintain: SiteMaintenanceOptions['maintain']
 }
 
-export interface SitesOptions extends SiteOpener {
+interface SitesOptions extends SiteOpener {
   readonly list: SiteList
   /** The primary site's. */
   readonly jobRunner: JobRunner
@@ -218,7 +218,7 @@ function forwardedHost(header: string, hops: number): string | undefined {
 const schema = z.array(z.object({ name: z.string(), url: z.string() }))
 
 /** Neither method throws. */
-export interface SiteList {
+interface SiteList {
   /** The additional sites, or undefined until the list has loaded. */
   readonly others: () => readonly OtherSite[] | undefined
   /** Reads the list from the store. */

@@ -93,7 +93,7 @@ function formatCount({ count: number, isMore }: BoundedCount, one: string, many:
   return isMore ? `more than ${number} ${many}` : pluralise(number, one, many)
 }
 
-export interface ExportFacts {
+interface ExportFacts {
   readonly nowMs: number
   /** When the last complete export started, on any machine, or undefined if there is none. */
   readonly exportedAtMs: number | undefined

@@ -196,7 +196,7 @@ export function assessSyncOnWrite(
  * Source: basho/riak_kv src/riak_object.erl, `syntactic_merge/2` and `drop_causal_dupes`.
  */
 
-export type DvvFacts =
+type DvvFacts =
   | { readonly type: string; readonly siblings: number }
   /** The test failed. */
   | { readonly type: string; readonly reason: string }

@@ -20,7 +20,7 @@ import {
   truncateFindings,
 } from './finding.ts'
 
-export interface ListingFacts {
+interface ListingFacts {
   /** Number of posts, and how many of the newest were compared. */
   readonly posts: number
   readonly compared: number
@@ -30,7 +30,7 @@ export interface ListingFacts {
   readonly differences: readonly IndexDifference[] | undefined
 }
 
-export interface VerificationFacts {
+interface VerificationFacts {
   readonly nowMs: number
   /** When a server last verified all listings, epoch ms; undefined if that is not known. */
   readonly verifiedAtMs: number | undefined

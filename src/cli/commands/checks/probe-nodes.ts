@@ -18,7 +18,7 @@ export interface ReachableNode {
   readonly roundTripMs: number
 }
 
-export interface UnreachableNode {
+interface UnreachableNode {
   readonly kind: 'silent'
   readonly address: string
   readonly error: StoreError

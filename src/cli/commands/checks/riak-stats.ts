@@ -21,7 +21,7 @@ const statsSchema = z.object({
   ring_ownership: z.string().catch(''),
 })
 
-export interface RiakStats {
+interface RiakStats {
   readonly counters: ReportedNodeStats
   readonly members: readonly ReportedMember[]
 }

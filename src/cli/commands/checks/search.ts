@@ -20,7 +20,7 @@ import { formatAge, note, ok, wrong, type Finding, type Findings } from './findi
 
 const permissionsAdvice = 'give the user the permissions listed in docs/opensearch.md'
 
-export interface SearchIndexFacts {
+interface SearchIndexFacts {
   readonly alias: string
   /** The index that searches use. */
   readonly live: IndexStatus | undefined

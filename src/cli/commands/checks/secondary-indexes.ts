@@ -18,7 +18,7 @@ import {
 } from './check.ts'
 import { formatNames, ok, withOutageRole, wrong, type Findings } from './finding.ts'
 
-export interface IndexFacts {
+interface IndexFacts {
   readonly queriedCount: number
   /** Types whose buckets cannot be queried. */
   readonly failedTypes: readonly string[]

@@ -14,7 +14,7 @@ interface SourceFormula extends TexInput {
   readonly source: string
 }
 
-export interface TexError {
+interface TexError {
   /** The formula as typed, including its delimiters. */
   readonly source: string
   /** The TeX renderer's message, in English. */

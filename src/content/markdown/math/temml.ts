@@ -11,7 +11,7 @@ export interface Token {
   readonly noexpand?: boolean
 }
 
-export interface Expansion {
+interface Expansion {
   /** In reverse order. */
   readonly tokens: readonly Token[]
   readonly numArgs: number

@@ -26,7 +26,7 @@ const linksMax = 100
 /** Retry delays: five minutes, an hour, six hours. */
 const retryDelaysMs = [300_000, 3_600_000, 21_600_000]
 
-export interface MentionOptions {
+interface MentionOptions {
   readonly clock: Clock
   readonly log: Log
   readonly blog: Pick<Blog, 'mentions' | 'follower' | 'jobRunner'>

@@ -25,7 +25,7 @@ export interface Parameter {
 /** Keyed by media type. */
 export type ContentDocument = Readonly<Record<string, { readonly schema: JsonSchema }>>
 
-export interface ResponseDocument {
+interface ResponseDocument {
   readonly description: string
   readonly headers?: Readonly<Record<string, JsonSchema>>
   readonly content: ContentDocument | undefined

@@ -13,7 +13,7 @@ import { WebError } from '../request/problem.ts'
 const cacheBuster = '_'
 const memberPattern = /^(\w+)(?:\.(.+)|\[(.+)\])$/
 
-export interface QueryString<Query> {
+interface QueryString<Query> {
   readonly query: Query
   /** The parameters as they were sent, without the cache buster. */
   readonly parameters: [name: string, value: string][]

@@ -47,7 +47,7 @@ const fileSchema = z.object({
   ),
 })
 
-export interface PageSnapshotsOptions {
+interface PageSnapshotsOptions {
   readonly cache: Pick<
     PageCache,
     'clear' | 'getSnapshot' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'

@@ -18,7 +18,7 @@ export const pagePromotionMs = 5_000
 /** 404 pages have this share of the memory, so that unknown URLs do not evict real pages. */
 export const missingPagesShare: number = 1 / 32
 
-export interface SegmentEntry {
+interface SegmentEntry {
   readonly bytes: number
   /** The monotonic time at which this key entered the cache. */
   readonly sinceMs: number

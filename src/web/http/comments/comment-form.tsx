@@ -36,7 +36,7 @@ export const emptyDraft: CommentDraft = {
 type Errors = ReadonlyMap<string, string>
 const noErrors: Errors = new Map()
 
-export interface CommentFormProps {
+interface CommentFormProps {
   readonly action: string
   /** The signed post id, which allows commenting while the post is unreadable. */
   readonly ticket: string
@@ -235,7 +235,7 @@ export function SubmitButtons({ send }: { send: string }): Child {
 }
 
 /** The first field that has an error, in the order of the form: it gets the focus. */
-export function findFirstInvalidField(errors: ReadonlyMap<string, string>): string | undefined {
+function findFirstInvalidField(errors: ReadonlyMap<string, string>): string | undefined {
   return ['author', 'email', 'url', 'body'].find((name) => errors.has(name))
 }
 

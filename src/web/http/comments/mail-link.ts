@@ -20,7 +20,7 @@ const tagBytes = 16
 export const mailPath = '/mail'
 export const subscriptionPath = '/subscription'
 
-export interface MailLink {
+interface MailLink {
   /** The hash of the email address. */
   readonly reader: string
   /** The comment that the mail was about. */

@@ -27,7 +27,7 @@ const nestedTypes: Readonly<Record<string, readonly [type: string, property: str
 /** Properties that authors enter in minutes. */
 const durations: ReadonlySet<string> = new Set(['cookTime', 'duration', 'prepTime', 'totalTime'])
 
-export interface PostSubject {
+interface PostSubject {
   readonly title: string
   readonly description: string
   /** The rendered body. */

@@ -23,7 +23,7 @@ import { mediaPolicy, playerPolicy } from '../request/security.ts'
 import type { Env } from '../request/env.ts'
 
 /** The part of a file that `Range` asks for (RFC 9110 §14). Video players and resumed downloads send it. */
-export type ByteRange =
+type ByteRange =
   | { readonly kind: 'whole' }
   /** `end` is exclusive. */
   | { readonly kind: 'part'; readonly start: number; readonly end: number }

@@ -15,7 +15,7 @@ const partOverheadBytesMax = partHeaderBytesMax + 256
 const truncated = 'its end is missing'
 const invalidHeaders = 'a part has invalid headers, or the boundary occurs inside a part'
 
-export interface PartInfo {
+interface PartInfo {
   readonly name: string
   /** Unsanitised. Undefined for a text field. */
   readonly fileName: string | undefined

@@ -238,7 +238,7 @@ export function useDates(): SiteDates {
 // Displayed dates use the site's time zone, so pages can be cached. An invalid date is returned unchanged.
 
 /** The examples are English. */
-export interface SiteDates {
+interface SiteDates {
   /** `Tuesday, December 26th, 2017`. */
   longDate(iso: string): string
   /** As `longDate`, for a date without a time zone, such as `2017-12-26`. */

@@ -26,7 +26,7 @@ const mediaPatchesMax = 2_000
 /** The total number of cached patches across all files. */
 const cachedPatchesMax = 50_000
 
-export interface MetadataScanner {
+interface MetadataScanner {
   /**
    * Returns the ranges to overwrite.
    * @throws StoreError if the file is unreadable.

@@ -23,7 +23,7 @@ interface FirstSite extends MeasuredSite {
   readonly waitingCount: () => number
 }
 
-export interface MetricsDeps extends Pick<AppContext, 'blog' | 'clock' | 'search' | 'sites'> {
+interface MetricsDeps extends Pick<AppContext, 'blog' | 'clock' | 'search' | 'sites'> {
   /** The labels of `ringpost_build_info`. */
   readonly buildInfo?: { readonly version: string; readonly build: string }
 }

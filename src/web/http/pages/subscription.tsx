@@ -14,7 +14,7 @@ import { Form } from './form.tsx'
 
 const frequencies = ['each', 'weekly'] as const
 
-export interface SubscribeFormProps {
+interface SubscribeFormProps {
   readonly email?: string
   readonly frequency?: Frequency
   readonly error?: string

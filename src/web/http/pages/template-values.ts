@@ -51,7 +51,7 @@ export interface PageSubject {
   readonly next?: PostContent | undefined
 }
 
-export interface PageFacts extends PageSubject {
+interface PageFacts extends PageSubject {
   readonly title: string | undefined
   readonly path: string | undefined
   readonly status: number

@@ -34,7 +34,7 @@ const graphMs = 3_000
 
 export type Direction = 'in' | 'out' | 'both'
 
-export interface GraphRequest {
+interface GraphRequest {
   /** `post:ID`, `post:SLUG`, `tag:KEY`, or any other relation target. */
   readonly from: string
   /** The relation types to follow. Empty means all except `tagged` and `written-by`, which every post has. */
@@ -55,7 +55,7 @@ export interface GraphNode {
   readonly depth: number
 }
 
-export interface GraphRelation extends Omit<Relation, 'to'> {
+interface GraphRelation extends Omit<Relation, 'to'> {
   readonly from: string
   readonly to: string
 }
@@ -90,7 +90,7 @@ export async function walkGraph(
 }
 
 /** Returns a predicate that recognises this blog's host. */
-export function isOwnHost({ links }: Pick<AppContext, 'links'>): (host: string) => boolean {
+function isOwnHost({ links }: Pick<AppContext, 'links'>): (host: string) => boolean {
   const own = parseLinkHost(links.publicUrl)
   return (host) => host === own
 }

@@ -23,7 +23,7 @@ export interface ImageDimensions {
   readonly height: number
 }
 
-export interface ImageSizer {
+interface ImageSizer {
   /** Adds the known sizes to sanitised HTML. `isComplete` is false if an image could not be read. */
   put(html: string): Promise<{ readonly html: string; readonly isComplete: boolean }>
 }

@@ -9,8 +9,8 @@ import { parseMediaId } from '../../../../buckets/media/urls.ts'
 import { limits } from '../../../common/limits.ts'
 
 /** 240 is for avatars and the media library, 1200 for 3x phone screens, and 1600 for large 2x screens. */
-export const imageWidths = [240, 480, 800, 1_200, 1_600] as const
-export type ImageWidth = (typeof imageWidths)[number]
+const imageWidths = [240, 480, 800, 1_200, 1_600] as const
+type ImageWidth = (typeof imageWidths)[number]
 
 export function isImageWidth(width: number): width is ImageWidth {
   return (imageWidths as readonly number[]).includes(width)

@@ -18,7 +18,7 @@ import type { RenderResult } from './render-worker.ts'
 
 const renderWorkerMsMax = 10_000
 
-export interface RenderWorker {
+interface RenderWorker {
   /** @throws Error on a timeout or a renderer failure. */
   render(source: string, math?: boolean): Promise<Rendering>
   /**

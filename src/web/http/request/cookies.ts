@@ -2,7 +2,7 @@
 
 import { parse, type CookieOptions } from 'hono/utils/cookie'
 
-export interface CookieScope {
+interface CookieScope {
   readonly path: string
   /** The lifetime. 0 deletes the cookie. */
   readonly seconds: number

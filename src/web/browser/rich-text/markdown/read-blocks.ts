@@ -43,7 +43,7 @@ function readTextBlock(
   return type.create(attributes, content)
 }
 
-export function readParagraph(scanner: Scanner, tokens: readonly Token[]): Node {
+function readParagraph(scanner: Scanner, tokens: readonly Token[]): Node {
   return readTextBlock(scanner, nodes.paragraph, null, tokens)
 }
 

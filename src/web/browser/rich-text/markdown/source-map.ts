@@ -82,7 +82,7 @@ export function findRegion({ blocks, text }: SourceMap, first: number, end: numb
 }
 
 /** A region's blocks after a change of its text. */
-export type ParsedRegion = Pick<SourceMap, 'text' | 'pin' | 'blocks'>
+type ParsedRegion = Pick<SourceMap, 'text' | 'pin' | 'blocks'>
 
 export function reparseRange(
   map: SourceMap,

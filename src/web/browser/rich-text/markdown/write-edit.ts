@@ -21,7 +21,7 @@ import {
 } from './source-map.ts'
 import { getUnitEnd, getUnitStart, listUnitPositions, sumSizes, type MappedText } from './units.ts'
 
-export interface DocumentEdit {
+interface DocumentEdit {
   readonly before: Node
   readonly after: Node
   readonly mapping: Mappable

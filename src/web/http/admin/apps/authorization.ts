@@ -22,7 +22,7 @@ const synonyms: ReadonlyMap<string, Grant> = new Map([
 const codeTtlMs = 600_000
 const purpose = 'app code 1'
 
-export interface AuthorizationRequest {
+interface AuthorizationRequest {
   readonly client: string
   readonly redirect: string
   readonly state: string | null
@@ -32,7 +32,7 @@ export interface AuthorizationRequest {
 }
 
 /** Ignores unknown scopes. */
-export function parseGrants(scopes: readonly string[]): readonly Grant[] {
+function parseGrants(scopes: readonly string[]): readonly Grant[] {
   const names = scopes.flatMap((scope) => scope.split(' ')).map((one) => synonyms.get(one) ?? one)
   return allGrants.filter((grant) => names.includes(grant))
 }

@@ -10,13 +10,13 @@ import {
 } from '../../files/multipart.ts'
 import { WebError } from '../../request/problem.ts'
 
-export interface StreamedFile {
+interface StreamedFile {
   /** Empty if no file was selected. */
   readonly name: string
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
-export interface StreamedForm extends StreamedFile {
+interface StreamedForm extends StreamedFile {
   /** The fields before the first file. */
   readonly fields: ReadonlyMap<string, string>
   /** The remaining files. Each becomes available after the previous one has been read. */

@@ -34,7 +34,7 @@ import { SyncNotice, formatFieldList } from '../diff/diff-view.tsx'
 /** Additional edges share the last rail, so that many concurrent saves do not widen the graph. */
 const railsMax = 8
 
-export interface GraphRow {
+interface GraphRow {
   readonly rail: number
   /** Lines from the row above down to the dot's height: [rail above, rail here]. */
   readonly above: readonly (readonly [number, number])[]
@@ -132,7 +132,7 @@ function GraphRail({
   )
 }
 
-export interface HistoryPageProps {
+interface HistoryPageProps {
   readonly post: PostView
   readonly revisions: readonly RevisionSummary[]
   /** The ids of the revisions that make up the current content. */
