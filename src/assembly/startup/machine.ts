@@ -32,7 +32,6 @@ export function systemMachine(logLevel: LogLevel, memoryMb?: number): Machine {
   }
 }
 
-/** The heap limit of the password strength worker. */
 const passwordWorkerHeapMiB = 256
 const passwordCheckTimeoutMs = 30_000
 

@@ -43,7 +43,6 @@ import { checkRestore } from './restore.ts'
 import { findLocalSecret } from '../../../assembly/store/connect.ts'
 import { openStateFile } from '../../../assembly/startup/state-file.ts'
 
-/** The timeout for one check. */
 export const checkTimeoutMs = 10_000
 /** The longest a check waits for the previous one before starting. */
 export const checkStaggerMs = 500

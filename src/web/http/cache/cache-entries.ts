@@ -13,7 +13,6 @@ export const freshOnlyMs = 30_000
 
 /** A page as it is persisted across restarts. */
 export interface PageSnapshot {
-  /** The page cache key. */
   readonly key: string
   readonly headers: Readonly<Record<string, string>>
   readonly dependsOn: readonly string[]

@@ -75,7 +75,6 @@ function fillLine(
   })
 }
 
-/** Escapes Markdown punctuation. */
 function escapeMarkdown(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
 }

@@ -70,7 +70,7 @@ function Themes({ look }: { look: ThemeSettings }): Child {
 }
 
 /**
- * @param props.place - 1-based position. Without JavaScript, an arrow submits the form, which is returned reordered.
+ * @param props.position - 1-based position. Without JavaScript, an arrow submits the form, which is returned reordered.
  */
 function SortableItem(props: {
   readonly id: string

@@ -81,7 +81,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   })
 }
 
-/** @param props.seen - the post as readers see it. */
+/** @param props.resolved - the post as readers see it. */
 function CrosspostStatus({ post, resolved }: Record<'post' | 'resolved', PostView>): Child {
   const messages = useAdminMessages().crosspost
   if (post.status !== 'published' || resolved.home === undefined) {

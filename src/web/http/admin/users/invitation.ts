@@ -18,7 +18,6 @@ import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
 
-/** The lifetime of an invitation. */
 export const invitationMs = 604_800_000
 
 export const joinPath = '/admin/join'
