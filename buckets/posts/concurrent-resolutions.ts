@@ -49,8 +49,7 @@ export function findResolvedLines(
   const resolved = new Map<string, Range[]>()
   for (const { shown, range } of listResolvedByBoth([base], [earlier], [later])) {
     const body = revisions.find(({ id }) => id === shown)?.fields.body
-    if (body !== undefined && range !== undefined)
-      resolved.set(body, [...(resolved.get(body) ?? []), range.shown])
+    if (body !== undefined && range !== undefined) resolved.getOrInsert(body, []).push(range.shown)
   }
   return resolved
 }

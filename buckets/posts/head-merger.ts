@@ -260,13 +260,11 @@ export class HeadMerger {
    */
   planMerge(ids: readonly string[], depth = 0): () => Side {
     const key = `${depth} ${ids.join()}`
-    const known = this.#plans.get(key)
-    if (known !== undefined) return known
-    const merge = this.#planInOrder(ids, depth)
-    let merged: Side | undefined
-    const plan = (): Side => (merged ??= merge())
-    this.#plans.set(key, plan)
-    return plan
+    return this.#plans.getOrInsertComputed(key, () => {
+      const merge = this.#planInOrder(ids, depth)
+      let merged: Side | undefined
+      return () => (merged ??= merge())
+    })
   }
 
   #planInOrder(ids: readonly string[], depth: number): () => Side {

@@ -78,8 +78,8 @@ export function relationSet(relations: readonly Relation[]): readonly Relation[]
   const byKey = new Map<string, Relation>()
   for (const relation of relations) {
     const normalised = normaliseRelation(relation)
-    if (normalised.type !== '' && normalised.to !== '' && !byKey.has(relationKey(normalised)))
-      byKey.set(relationKey(normalised), normalised)
+    if (normalised.type !== '' && normalised.to !== '')
+      byKey.getOrInsert(relationKey(normalised), normalised)
   }
   return sorted(byKey)
 }

@@ -141,32 +141,27 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
   const keepers = new Map<string, LeaseKeeper>()
   const statistics = new Map<JobName, Statistics>()
   const failedByJob = new Map<JobName, FailedItems>()
-  const findKeeper = (rule: LeaseRule): LeaseKeeper => {
-    const keeper =
-      keepers.get(rule.key) ?? new LeaseKeeper(options.openLease(rule), rule, options.clock)
-    keepers.set(rule.key, keeper)
-    return keeper
-  }
+  const findKeeper = (rule: LeaseRule): LeaseKeeper =>
+    keepers.getOrInsertComputed(
+      rule.key,
+      () => new LeaseKeeper(options.openLease(rule), rule, options.clock),
+    )
   return {
     define(name, definition) {
       const lease = definition.skipsLease ? undefined : jobTable[name].lease
-      const shared: Statistics = statistics.get(name) ?? {
+      const shared = statistics.getOrInsert(name, {
         started: 0,
         running: 0,
         waiting: 'idle',
         lastRun: undefined,
         runs: { succeeded: 0, failed: 0, interrupted: 0 },
-      }
-      statistics.set(name, shared)
+      })
       return new ScheduledJob(options, name, definition, shared, lease && findKeeper(lease))
     },
     lease: (name) => findKeeper(jobTable[name].lease).lease,
     chooseLogLevel: (error) => chooseLogLevel(options, error),
-    failedItems(name) {
-      const failed = failedByJob.get(name) ?? new FailedItems(name, options)
-      failedByJob.set(name, failed)
-      return failed
-    },
+    failedItems: (name) =>
+      failedByJob.getOrInsertComputed(name, () => new FailedItems(name, options)),
     statuses: () =>
       (Object.keys(jobTable) as JobName[]).flatMap((name) => {
         const found = statistics.get(name)

@@ -65,7 +65,7 @@ export function readVariables<Variables extends z.ZodRawShape>(
   for (const issue of result.error.issues) {
     const name = String(issue.path[0])
     const value = secrets.has(name) ? 'invalid' : `"${(values[name] ?? '').slice(0, 100)}"`
-    if (!messages.has(name)) messages.set(name, `${name} is ${value}: expected ${issue.message}`)
+    messages.getOrInsert(name, `${name} is ${value}: expected ${issue.message}`)
   }
   throw new CommandError([...messages.values()].join('\n'), 2)
 }

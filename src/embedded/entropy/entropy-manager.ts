@@ -209,8 +209,7 @@ export class EntropyManager {
     const repaired =
       segments.size === 0 ? 0 : await this.#repair(partition, id, other, node, segments)
     const first = { lastMs: undefined, pairs: new Map(), last: 0, most: 0, sum: 0, exchanges: 0 }
-    const stats: ExchangeStats = this.#exchangeStats.get(partition) ?? first
-    this.#exchangeStats.set(partition, stats)
+    const stats = this.#exchangeStats.getOrInsert(partition, first)
     stats.lastMs = clock.nowMs()
     stats.pairs.set(`${id} ${other}`, stats.lastMs)
     stats.last = repaired

@@ -70,7 +70,7 @@ export class PartitionTrees {
     if (built === undefined) return
     const found = this.#locate(at)
     if (found === undefined) return
-    const tree = getOrCreateTree(built.trees, found.id)
+    const tree = built.trees.getOrInsertComputed(found.id, emptyTree)
     if (before !== undefined) toggle(tree, found.location, before.vclock)
     if (after !== undefined) toggle(tree, found.location, after.vclock)
   }
@@ -83,7 +83,7 @@ export class PartitionTrees {
     for await (const { at, object } of this.#objects(partition)) {
       const found = this.#locate(at)
       if (found !== undefined)
-        toggle(getOrCreateTree(built.trees, found.id), found.location, object.vclock)
+        toggle(built.trees.getOrInsertComputed(found.id, emptyTree), found.location, object.vclock)
       if (!shouldContinue()) return
     }
     built.builtMs = clock.nowMs()
@@ -142,14 +142,6 @@ export class PartitionTrees {
       if (object !== undefined) yield { at, object }
     }
   }
-}
-
-function getOrCreateTree(trees: Map<string, HashTree>, id: string): HashTree {
-  const known = trees.get(id)
-  if (known !== undefined) return known
-  const tree = emptyTree()
-  trees.set(id, tree)
-  return tree
 }
 
 /** Big-endian, on every machine. */

@@ -184,9 +184,7 @@ class ThreadPool implements JavascriptEngine {
 
   #jobName(job: object | undefined): string | undefined {
     if (!job) return undefined
-    const name = this.#names.get(job) ?? `job ${++this.#jobCount}`
-    this.#names.set(job, name)
-    return name
+    return this.#names.getOrInsertComputed(job, () => `job ${++this.#jobCount}`)
   }
 
   async #run(slot: WorkerSlot, task: Task): Promise<void> {

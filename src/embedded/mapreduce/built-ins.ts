@@ -125,8 +125,7 @@ const reduceCountInputs: BuiltInReduce = async (list, timeSlicer) => {
 const reduceSetUnion: BuiltInReduce = async (list, timeSlicer) => {
   const set = new Map<string, Term>()
   await timeSlicer.each(list, (term) => {
-    const id = termId(term)
-    if (!set.has(id)) set.set(id, term)
+    set.getOrInsert(termId(term), term)
   })
   return [...set.values()]
 }

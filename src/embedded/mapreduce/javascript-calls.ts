@@ -120,7 +120,7 @@ export async function splitJsonArray(
 /** Several values with the same name become a list. */
 function groupByName(pairs: readonly (readonly [name: string, value: JsonValue])[]): JsonValue {
   const members = new Map<string, JsonValue[]>()
-  for (const [name, value] of pairs) members.set(name, [...(members.get(name) ?? []), value])
+  for (const [name, value] of pairs) members.getOrInsert(name, []).push(value)
   const unwrapSingle = (values: readonly JsonValue[]): JsonValue =>
     values.length === 1 ? (values[0] ?? null) : values
   return Object.fromEntries([...members].map(([name, values]) => [name, unwrapSingle(values)]))

@@ -213,11 +213,7 @@ function createEnvironment(
       ...(engine !== undefined && { javascript: engine }),
     },
     openDisk: async (name) => {
-      if (folder === undefined) {
-        const disk = disks.get(name) ?? new ReopenableDisk()
-        disks.set(name, disk)
-        return disk
-      }
+      if (folder === undefined) return disks.getOrInsertComputed(name, () => new ReopenableDisk())
       const nodeFolder = join(folder, name.replace(/@.*/, ''))
       // Import LevelDB lazily, because most tests run in memory.
       const { openLevelDisk } = await import('../../common/adapters/level-disk.ts')

@@ -186,11 +186,9 @@ export class VnodeActors {
 
   /** Single-flight: concurrent callers share one lease extension. */
   private extend(partition: number): Promise<void> {
-    const pending = this.leasing.get(partition)
-    if (pending !== undefined) return pending
-    const extending = this.writeLease(partition).finally(() => this.leasing.delete(partition))
-    this.leasing.set(partition, extending)
-    return extending
+    return this.leasing.getOrInsertComputed(partition, () =>
+      this.writeLease(partition).finally(() => this.leasing.delete(partition)),
+    )
   }
 
   private async writeLease(partition: number): Promise<void> {

@@ -51,9 +51,7 @@ function listExamples({ kind, examples }: CountedKind): readonly string[] {
   for (const { origin, text } of examples) {
     const line = `    ${origin}: ${text}`
     const key = kind === findings.fields ? text.replace(/ = .*/, '') : isFinding(kind) ? text : line
-    const group = groups.get(key) ?? { line, count: 0 }
-    group.count += 1
-    groups.set(key, group)
+    groups.getOrInsert(key, { line, count: 0 }).count += 1
   }
   return [...groups.values()]
     .sort((a, b) => b.count - a.count)

@@ -184,9 +184,7 @@ class Pass {
   }
 
   #markDirty(site: string): Promise<void> {
-    const saved = this.#dirty.get(site) ?? this.#saveState(site, { isDirty: true })
-    this.#dirty.set(site, saved)
-    return saved
+    return this.#dirty.getOrInsertComputed(site, () => this.#saveState(site, { isDirty: true }))
   }
 
   #saveState(site: string, { isDirty }: Pick<SiteState, 'isDirty'>): Promise<void> {

@@ -58,8 +58,7 @@ export function openModeratorEmails(options: ModeratorEmailOptions): ModeratorEm
       },
     },
     handle({ changes }) {
-      for (const { key, changedMs } of changes)
-        if (!candidates.has(key)) candidates.set(key, changedMs)
+      for (const { key, changedMs } of changes) candidates.getOrInsert(key, changedMs)
       return Promise.resolve(true)
     },
   })

@@ -61,9 +61,7 @@ export function openSpamReports(
       maxResults: batchSize,
     })
     const times = new Map<string, number>()
-    for (const { key, term } of page.entries) {
-      if (!times.has(key)) times.set(key, Number(term))
-    }
+    for (const { key, term } of page.entries) times.getOrInsert(key, Number(term))
     const entries = [...times].map(([key, atMs]) => ({ key, atMs }))
     return { entries, isMore: page.continuation !== undefined }
   }

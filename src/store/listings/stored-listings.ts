@@ -155,7 +155,7 @@ export class StoredListings<D> {
     for (const change of changes) {
       const ref = segmentFor(read.value, change.sort)
       if (ref === undefined) directoryChanges.push(change)
-      else bySegment.set(ref.from, [...(bySegment.get(ref.from) ?? []), change])
+      else bySegment.getOrInsert(ref.from, []).push(change)
     }
     const changed: Entry<D>[] = []
     const segments = await mapConcurrent(

@@ -86,11 +86,10 @@ function planEntries(
       const account = accounts[start <= at && at < end ? at - start : 0]
       if (isUnsaved[at] === 0 || typeof account !== 'string') continue
       const key = `${client} ${account}`
-      const entry = entries.get(key) ?? { client, account, ranges: [] }
+      const entry = entries.getOrInsert(key, { client, account, ranges: [] })
       const last = entry.ranges.at(-1)
       if (last?.[1] === clock) last[1]++
       else entry.ranges.push([clock, clock + 1])
-      entries.set(key, entry)
     }
   }
   // Yjs never forgets a key, so it must not name the account.

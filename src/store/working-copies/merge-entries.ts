@@ -46,14 +46,11 @@ export function mergeEntries(entries: readonly FieldEntry[], from: Base, to: Bas
   const dateZone = groups.get('zone')?.at(-1)?.[1] ?? 'UTC'
   groups.delete('zone')
   const forms = new Map<string, readonly [FieldValues, FieldValues]>()
-  const formatBases = (zone: string): readonly [FieldValues, FieldValues] => {
-    const pair = forms.get(zone) ?? [
+  const formatBases = (zone: string): readonly [FieldValues, FieldValues] =>
+    forms.getOrInsertComputed(zone, () => [
       formatBase(from, zoneName(zone)),
       formatBase(to, zoneName(zone)),
-    ]
-    forms.set(zone, pair)
-    return pair
-  }
+    ])
   const isDataChanged = !isSameJson(from.fields.data, to.fields.data)
 
   /** Merges an entry with the saved changes that its editor had not seen. */

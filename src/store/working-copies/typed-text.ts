@@ -39,10 +39,9 @@ function* listEarlierStates(doc: Y.Doc, name: TextName): Generator<string> {
     for (const [at, [client]] of by.entries()) ends.set(client, since?.[at] ?? 0)
     const typed = runs.filter(([client, clock, text]) => isTyped(client, clock + text.length - 1))
     for (const [client, clock, text] of typed) {
-      const chars = deleted.get(client) ?? []
+      const chars = deleted.getOrInsert(client, [])
       for (let at = 0; at < text.length; at++)
         if (isTyped(client, clock + at)) chars[clock + at] = text.charAt(at)
-      deleted.set(client, chars)
     }
     if (typed.length === 0) continue
     yield items

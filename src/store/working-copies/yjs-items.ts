@@ -141,9 +141,7 @@ export function hasDeletedText(doc: Y.Doc, update: string, vector: Vector): bool
   )) {
     const len = Math.min(length, (vector.get(id.client) ?? 0) - id.clock)
     if (!deleted || len <= 0) continue
-    const ranges = ours.clients.get(id.client) ?? []
-    ranges.push({ clock: id.clock, len })
-    ours.clients.set(id.client, ranges)
+    ours.clients.getOrInsert(id.client, []).push({ clock: id.clock, len })
   }
   const count = ({ clients }: typeof ds): number =>
     [...clients.values()].flat().reduce((sum, { len }) => sum + len, 0)

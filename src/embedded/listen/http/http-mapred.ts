@@ -200,9 +200,7 @@ async function bufferedResponse(run: JobRun): Promise<HttpResponse> {
   for (let results = await run.next(); results !== undefined; results = await run.next()) {
     const rows = presentRows(results.rows, run.hasPhases)
     run.memory.reserve(estimateRowBytes(rows))
-    const known = byPhase.get(results.phase)
-    if (known === undefined) byPhase.set(results.phase, [rows])
-    else known.push(rows)
+    byPhase.getOrInsert(results.phase, []).push(rows)
   }
   const phases = [...byPhase].toSorted(([a], [b]) => a - b).map(([, batches]) => batches)
   // With several `keep` phases, the response has one list per phase that produced results.

@@ -225,7 +225,7 @@ async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem> {
   const others = new Map<string, NodeItem>()
   for await (const post of publishedPosts(source, source.missing)) {
     ids.add(post.id)
-    for (const slug of post.formerSlugs ?? []) if (!bySlug.has(slug)) bySlug.set(slug, post.id)
+    for (const slug of post.formerSlugs ?? []) bySlug.getOrInsert(slug, post.id)
     for (const slug of [post.slug, post.id.toLowerCase()]) bySlug.set(slug, post.id)
     for (const { to } of listRelations(source, post)) {
       if (!others.has(to)) others.set(to, toTargetNode(source, to, post))

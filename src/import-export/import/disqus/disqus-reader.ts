@@ -257,7 +257,7 @@ export async function scanExport(
       const thread = summarizeThread(part)
       // Third-party files refer to a thread by the site's own id.
       const ids = part.identifier === '' ? [part.number] : [part.number, `own:${part.identifier}`]
-      for (const name of ids) if (!threads.has(name)) threads.set(name, thread)
+      for (const name of ids) threads.getOrInsert(name, thread)
     } else if (part.isInTrash === true) {
       listener.noted(commentName(part), deleted)
     } else {

@@ -122,7 +122,7 @@ export function toMetadataTable(value: object): MetadataTable {
   for (const [name, raw] of Object.entries(value)) {
     const key = name.trim().toLowerCase()
     const read = toMetadataValue(raw)
-    if (read !== undefined && !table.has(key)) table.set(key, read)
+    if (read !== undefined) table.getOrInsert(key, read)
   }
   return table
 }

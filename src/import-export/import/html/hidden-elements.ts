@@ -75,8 +75,7 @@ function findElements(text: string, isMarkdown: boolean): readonly ElementRange[
       tags.lastIndex = terminator.exec(text)?.index ?? text.length
       continue
     }
-    const stack = open.get(name) ?? []
-    open.set(name, stack)
+    const stack = open.getOrInsert(name, [])
     const weight = blockNames.has(name) ? 1 : 0
     // A paragraph also ends where the next one starts.
     const closed = slash === '/' || name === 'p' ? stack.pop() : undefined

@@ -59,7 +59,7 @@ export function indexPostUrls(
   }
   for (const url of byPath.values()) {
     const slug = decodeUri(url.replace(/^.*\//, ''))
-    if (!byName.has(slug)) byName.set(slug, url)
+    byName.getOrInsert(slug, url)
   }
   return { byPath, byName, byOldUrl, titles, basePath }
 }

@@ -39,8 +39,7 @@ export function planFeedRedirects(
     const path = toAlias(`${basePath}/${feed.path}`)
     const tag = tagKey(feed.tag ?? '')
     // A tag without posts has no feed.
-    if (!redirects.has(path))
-      redirects.set(path, { path, format, tag: tags.has(tag) ? tag : undefined })
+    redirects.getOrInsert(path, { path, format, tag: tags.has(tag) ? tag : undefined })
   }
   return entries.length === 0 ? [] : [...redirects.values()]
 }

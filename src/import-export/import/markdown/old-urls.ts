@@ -136,12 +136,11 @@ export class OldUrls {
   #markAmbiguous(claims: readonly Claim[]): void {
     const firstPosts = new Map<string, PostWithUrls>()
     for (const { post, alias } of claims) {
-      const first = firstPosts.get(alias) ?? post
-      firstPosts.set(alias, first)
+      const first = firstPosts.getOrInsert(alias, post)
       if (first === post || first.rank !== post.rank || post.status !== 'published') continue
       const path = withBasePath(alias, this.#site.basePath)
       if (builtInPath.test(path) || this.#findTarget(path) !== undefined) continue
-      if (!this.#ambiguous.has(alias)) this.#ambiguous.set(alias, [first, post])
+      this.#ambiguous.getOrInsert(alias, [first, post])
     }
   }
 

@@ -130,9 +130,7 @@ export function removeUnprintedBlocks(text: string, hidingTags: readonly string[
     if (isRaw || tag.isInCode || (name === 'set' && rest.includes('='))) continue
     const opening = open.get(name)?.pop()
     if (opening === undefined) {
-      const stack = open.get(`end${name}`) ?? []
-      stack.push(tag)
-      open.set(`end${name}`, stack)
+      open.getOrInsert(`end${name}`, []).push(tag)
     } else if (isUnprinted(opening, end)) {
       while ((removed.at(-1)?.[0] ?? 0) > opening.start) removed.pop()
       removed.push([opening.start, end])
@@ -318,9 +316,7 @@ function convertWrapperTag(tag: Tag, { closed, captions }: Conversion): string |
     if (captions.get(plain)?.length === 0) captions.delete(plain)
     return caption ? `\n\n${caption}\n\n` : ''
   }
-  const open = captions.get(name) ?? []
-  open.push(pickArguments(rest, 'caption').join(''))
-  captions.set(name, open)
+  captions.getOrInsert(name, []).push(pickArguments(rest, 'caption').join(''))
   const [explicit] = pickArguments(rest, 'title', 'summary', 'name', 'header', 'label', 'tabname')
   const title =
     explicit ?? (/^(?:tab(?:item)?|timeline)$/i.test(name) ? parseArguments(rest).first : '') ?? ''

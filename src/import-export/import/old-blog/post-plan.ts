@@ -103,9 +103,7 @@ export class PostPlan implements MovedUrls {
       truncate(htmlToLine(html), captionCharsMax),
     )
     this.images.set(number, { url, alt: altText ?? '', caption: captionText ?? '' })
-    const siblings = this.imagesByPost.get(post)
-    if (siblings === undefined) this.imagesByPost.set(post, [number])
-    else siblings.push(number)
+    this.imagesByPost.getOrInsert(post, []).push(number)
     if (toAlias(link) !== '') this.#files.set(toAlias(link), url)
   }
 
@@ -149,7 +147,7 @@ export class PostPlan implements MovedUrls {
     const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
     for (const alias of listAliases({ ...post, link: this.toOldUrl(post.link ?? '') })) {
       const key = alias.replace(/\/index\.html$/, '')
-      if (!this.#paths.has(key)) this.#paths.set(key, path)
+      this.#paths.getOrInsert(key, path)
     }
   }
 }

@@ -210,8 +210,7 @@ export class MovedFiles {
   /** If a post has had the paths of several files, one keeps it: by content, by having no other post, or as the latest. */
   async #separate(files: readonly FileState[]): Promise<void> {
     const claims = new Map<string, FileState[]>()
-    for (const file of files)
-      for (const id of file.posts) claims.set(id, [...(claims.get(id) ?? []), file])
+    for (const file of files) for (const id of file.posts) claims.getOrInsert(id, []).push(file)
     await forEach([...claims], async ([id, claimants]) => {
       if (claimants.length === 1) return
       const ranked = await mapConcurrent(claimants, 1, async (file) => ({

@@ -78,8 +78,7 @@ export function pairByContent<File>(
     const toKey = (content: Content, dayOffset = 0): string =>
       `${content.text} ${group?.(content, dayOffset) ?? ''}`
     const groups = new Map<string, Map<string, Content>>()
-    for (const [id, post] of free)
-      groups.set(toKey(post), (groups.get(toKey(post)) ?? new Map<string, Content>()).set(id, post))
+    for (const [id, post] of free) groups.getOrInsert(toKey(post), new Map()).set(id, post)
     for (const [file, content] of files) {
       // The last round is for files without a date.
       if (group === undefined && !Number.isNaN(content.dateMs)) continue

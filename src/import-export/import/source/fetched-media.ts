@@ -110,9 +110,7 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
 
   return {
     async fetch(url, notes) {
-      const found = requests.get(url) ?? limit(() => fetchOne(url))
-      requests.set(url, found)
-      const file = await found
+      const file = await requests.getOrInsertComputed(url, () => limit(() => fetchOne(url)))
       if (typeof file !== 'string') return file
       notes.push({ kind: missingFiles.notFetched, text: `${url.slice(0, 200)}: ${file}` })
       return undefined

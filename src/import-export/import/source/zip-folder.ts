@@ -43,11 +43,8 @@ export async function openFolder(
 /** @throws ArchiveError */
 async function openZipFolder(path: string, decoder: ImportDecoder): Promise<SourceFolder> {
   const zip = await openNestedZips(path)
-  const readEntry = async (file: ZipEntry): Promise<Uint8Array> => {
-    const chunks: Uint8Array[] = []
-    for await (const chunk of (await zip.read(file.name)) ?? []) chunks.push(chunk)
-    return Buffer.concat(chunks)
-  }
+  const readEntry = async (file: ZipEntry): Promise<Uint8Array> =>
+    Buffer.concat(await Array.fromAsync((await zip.read(file.name)) ?? []))
   const readEntryText = async (file: ZipEntry): Promise<string | undefined> =>
     decoder
       .decode(file.name, await readEntry(file).catch(() => Buffer.of(0)))

@@ -74,11 +74,10 @@ export class CountedNotes {
   add(origin: string, { kind, text, isSkipped }: Note): void {
     const name =
       isFinding(kind) || this.#kinds.has(kind) || this.#kinds.size < kindsMax ? kind : otherKinds
-    const entry = this.#kinds.get(name) ?? { count: 0, examples: [] }
+    const entry = this.#kinds.getOrInsert(name, { count: 0, examples: [] })
     entry.count += 1
     const limit = isFinding(kind) ? findingsMax : isSkipped === true ? skippedMax : examplesMax
     if (entry.examples.length < (this.#examplesMax ?? limit)) entry.examples.push({ origin, text })
-    this.#kinds.set(name, entry)
   }
 
   /** The most frequent first. */

@@ -31,8 +31,7 @@ export class Translations {
       const to = `post:${original.slug}`
       this.#relations.set(slug, { type: translationOf, to, properties: { language } })
     }
-    for (const key of keys)
-      if (!this.#originals.has(key)) this.#originals.set(key, original ?? { slug, language })
+    for (const key of keys) this.#originals.getOrInsert(key, original ?? { slug, language })
   }
 
   getFields(slug: string): { readonly relations?: readonly Relation[] } {

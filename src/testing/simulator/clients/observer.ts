@@ -57,8 +57,7 @@ export class Observer extends Client {
 
   requireSameEverywhere(what: string, name: string, view: string): void {
     const key = `${what} ${name}`
-    const first = this.#round.views.get(key) ?? { server: this.server.name, view }
-    this.#round.views.set(key, first)
+    const first = this.#round.views.getOrInsert(key, { server: this.server.name, view })
     this.requireEqual(
       `all servers show the same ${what}`,
       name,

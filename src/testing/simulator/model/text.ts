@@ -85,8 +85,6 @@ export class TextModel {
   }
 
   #marker(word: string): Marker {
-    const marker = this.#markers.get(word) ?? { insertions: [], removals: [], isResolved: false }
-    this.#markers.set(word, marker)
-    return marker
+    return this.#markers.getOrInsert(word, { insertions: [], removals: [], isResolved: false })
   }
 }

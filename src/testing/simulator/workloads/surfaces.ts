@@ -98,9 +98,9 @@ export const surfaces: Workload<World> = defineWorkload(
         },
       },
       async check(observer) {
-        const reading = expectations.get(observer.report) ?? readWithoutCaches(observer)
-        expectations.set(observer.report, reading)
-        const expected = await reading
+        const expected = await expectations.getOrInsertComputed(observer.report, () =>
+          readWithoutCaches(observer),
+        )
         for (const [surface, paths] of Object.entries(pathsBySurface)) {
           for (const path of paths) {
             observer.requireEqual(

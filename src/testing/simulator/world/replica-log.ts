@@ -129,15 +129,14 @@ export class ReplicaLog {
   }
 
   #track(name: string, isInternal: boolean): TrackedObject {
-    const object = this.#objects.get(name) ?? {
+    const object = this.#objects.getOrInsertComputed(name, () => ({
       name,
       isInternal,
       versions: new Map(),
       states: [],
       actors: new Map(),
       replicas: new Map(),
-    }
-    this.#objects.set(name, object)
+    }))
     this.#latest = object
     return object
   }

@@ -56,7 +56,7 @@ export async function readReplicas(disks: readonly Disk[]): Promise<Map<string, 
   for (const disk of disks) {
     for await (const [key, bytes] of disk.scan(rangeUnder(Buffer.from('o')))) {
       const name = latin1(key.subarray(objectPrefixBytes))
-      replicas.set(name, [...(replicas.get(name) ?? []), decodeObject(bytes)])
+      replicas.getOrInsert(name, []).push(decodeObject(bytes))
     }
   }
   return replicas

@@ -63,8 +63,7 @@ export async function readScript(folder: SiteFolder, path: string): Promise<Scri
       const paths = listModulePaths(file.path, name)
       const found = files.size < modulesMax ? await readFirstFile(folder, paths) : undefined
       if (found !== undefined) {
-        const imported = files.get(found.path) ?? parseScript(found)
-        files.set(found.path, imported)
+        const imported = files.getOrInsertComputed(found.path, () => parseScript(found))
         if (imported.tree !== undefined) importedModules.set(node, imported.tree)
       } else if (name.startsWith('.') && !findAncestor(node, ({ type }) => type === 'TryStatement'))
         missing.push(...paths.slice(0, 1))

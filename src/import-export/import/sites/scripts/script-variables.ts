@@ -51,8 +51,7 @@ export function findInitializer(node: AnyNode): AnyNode | undefined {
 export function indexVariables({ program, nodes }: SyntaxTree): void {
   scopes.set(program, new Map([['module', { declaration: program, scope: program, writes: [] }]]))
   const declare = (pattern: AnyNode | null | undefined, scope: AnyNode = program): void => {
-    const variables = scopes.get(scope) ?? new Map<string, Variable>()
-    scopes.set(scope, variables)
+    const variables = scopes.getOrInsertComputed(scope, () => new Map())
     for (const declaration of listTargets(pattern)) {
       const writes = variables.has(getName(declaration))
         ? [{ node: declaration, target: declaration, path: [] }]
