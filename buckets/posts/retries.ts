@@ -13,7 +13,7 @@
 
 import { sha256 } from '../../src/common/encoding/ids.ts'
 import { isJsonObject } from '../../src/common/encoding/json.ts'
-import { compareText } from '../../src/common/encoding/text.ts'
+import { sortedEntries } from '../../src/common/encoding/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { byClock, sortedUnique, type Lineage } from '../lattice.ts'
 import { joinFields, splitFields } from './field-parts.ts'
@@ -29,9 +29,7 @@ const identityChars = 16
 /** Computes `Revision.request`. Unlike `hashId`, it accepts input that is not validated, such as NaN. */
 export function hashRequest(request: object): string {
   const sortKeys = (_name: string, value: unknown): unknown =>
-    isJsonObject(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => compareText(a, b)))
-      : value
+    isJsonObject(value) ? Object.fromEntries(sortedEntries(Object.entries(value))) : value
   return sha256(JSON.stringify(request, sortKeys)).slice(0, identityChars)
 }
 

@@ -6,7 +6,7 @@
 
 import { z } from 'zod'
 
-import { compareText } from '../../src/common/encoding/text.ts'
+import { sortedEntries } from '../../src/common/encoding/text.ts'
 import { registerSchema } from '../bucket.ts'
 import { later, type Register } from '../lattice.ts'
 import type { Merge } from '../merge-rules.ts'
@@ -69,8 +69,6 @@ export const mergeThemes: Merge<ThemeRegister> = (one, other) => {
   const kept = whole ? pickKeys(whole, (name) => !keys.has(name)) : []
   const entries = [...kept, ...writes.flatMap((each) => Object.entries(each.value))]
   // Parsing orders the keys as a read does, so that every server sends the same bytes.
-  const value = themeSettingsSchema.parse(
-    Object.fromEntries(entries.sort(([x], [y]) => compareText(x, y))),
-  )
+  const value = themeSettingsSchema.parse(Object.fromEntries(sortedEntries(entries)))
   return { value, clock, by, parts: { ...(whole && { whole }), keys: Object.fromEntries(keys) } }
 }

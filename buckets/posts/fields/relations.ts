@@ -11,7 +11,13 @@
  */
 
 import { parseBasePath } from '../../../src/common/blog/base-path.ts'
-import { compareText, decodeUri, oneLine, parseUrl } from '../../../src/common/encoding/text.ts'
+import {
+  compareText,
+  decodeUri,
+  oneLine,
+  parseUrl,
+  sortedEntries,
+} from '../../../src/common/encoding/text.ts'
 import { removeHiddenParts } from '../../../src/content/syntax/hidden-parts.ts'
 import { codeRanges, isInside, type Range } from '../../../src/content/syntax/markdown-code.ts'
 import { findUrlEnd } from '../../../src/content/syntax/url-end.ts'
@@ -111,7 +117,7 @@ function propertyValue(value: string | number): string | number {
 const relationKey = ({ type, to }: Relation): string => `${type} ${to}`
 
 const sorted = (relations: ReadonlyMap<string, Relation>): readonly Relation[] =>
-  [...relations].sort(([a], [b]) => compareText(a, b)).map(([, relation]) => relation)
+  sortedEntries(relations).map(([, relation]) => relation)
 
 /** A link in a text to `/posts/…` or `/pages/…`. */
 export interface PostLink {

@@ -5,7 +5,7 @@ import { CommandError } from '../../common/terminal/command-error.ts'
 import type { Terminal } from '../../common/terminal/terminal.ts'
 import type { DiscoveredNode, NodeState } from '../commands/node-report.ts'
 import { describeCluster } from './cluster-status.ts'
-import { inspectNodes, isResponding } from './status.ts'
+import { inspectRunningNodes, isResponding } from './status.ts'
 
 const pollMs = 200
 
@@ -41,10 +41,7 @@ export async function pollUntilSettled(
 }
 
 async function inspectRunningCluster(dataFolder: string): Promise<readonly DiscoveredNode[]> {
-  const nodes = await inspectNodes(dataFolder)
-  if (nodes.every(({ file }) => file === undefined)) {
-    throw new CommandError(`no embedded node runs on the data folder ${dataFolder}`)
-  }
+  const nodes = await inspectRunningNodes(dataFolder)
   return Promise.all(nodes.map(probeStandalone))
 }
 

@@ -34,12 +34,15 @@ export async function showNodes(dataFolder: string, terminal: Terminal): Promise
     await showStandalone(only, terminal)
     return
   }
-  const nodes = await inspectNodes(dataFolder)
-  if (nodes.every(({ file }) => file === undefined)) {
-    throw new CommandError(`no embedded node runs on the data folder ${dataFolder}`)
-  }
+  const nodes = await inspectRunningNodes(dataFolder)
   const formatCommand = (args: string): string => nodeCommand(dataFolder, args)
   for (const line of drawNodes(nodes, formatCommand)) terminal.print(line)
+}
+
+export async function inspectRunningNodes(dataFolder: string): Promise<readonly DiscoveredNode[]> {
+  const nodes = await inspectNodes(dataFolder)
+  if (nodes.some(({ file }) => file !== undefined)) return nodes
+  throw new CommandError(`no embedded node runs on the data folder ${dataFolder}`)
 }
 
 /** Prints the standalone node inside a blog server or CLI command. */

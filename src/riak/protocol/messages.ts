@@ -81,12 +81,9 @@ export function nameOfCode(code: number): MessageName | undefined {
 
 /** A body that is not a valid message of its code. */
 export class MalformedMessageError extends Error {
-  readonly messageName: MessageName
-
   constructor(messageName: MessageName, options: ErrorOptions) {
     super(`the body is not a ${messageName}`, options)
     this.name = 'MalformedMessageError'
-    this.messageName = messageName
   }
 }
 

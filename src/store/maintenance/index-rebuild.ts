@@ -12,7 +12,7 @@ import { toBatches, mapConcurrent } from '../../common/concurrency/async.ts'
 import { mapPaced, type Pace } from '../../common/jobs/background-pace.ts'
 import { StoreError, ignoreStoreError, ignoreUnsettled } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
-import { compareText } from '../../common/encoding/text.ts'
+import { sortedEntries } from '../../common/encoding/text.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
 import { backfillLibraryIndex } from '../media/media-library.ts'
 import { postOfKey } from '../objects/keys.ts'
@@ -72,7 +72,7 @@ function findSuspectSources({ expected, inspections, claims }: RangeComparison):
   for (const inspection of inspections) {
     const { kind, name, differences, isIntact, split } = inspection
     // In date order, so that a batch writes to few segments.
-    const entries = [...(expected[kind].get(name) ?? [])].sort(([a], [b]) => compareText(a, b))
+    const entries = sortedEntries(expected[kind].get(name) ?? [])
     const known = new Set(entries.map(([, { id }]) => id))
     // Writing one entry of an object with siblings is enough to merge them.
     const representatives = split.map((ids) => ids.find((id) => known.has(id)))

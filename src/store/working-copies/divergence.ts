@@ -47,14 +47,19 @@ export function lacksSavedText(copy: string, saved: string, merged: string): boo
   )
 }
 
+/** Whether `later` can result from `text` by insertions alone, ignoring whitespace. */
+export function isSubsequence(text: string, later: string): boolean {
+  let at = 0
+  for (const character of text.replace(/\s+/g, '')) {
+    at = later.indexOf(character, at) + 1
+    if (at === 0) return false
+  }
+  return true
+}
+
 /** Whether the working copy differs from the saved body by more than deletions and whitespace. */
 export function hasMisplacedText(copy: string, saved: string): boolean {
-  let next = 0
-  for (const char of normaliseText(copy).replace(/\s/g, '')) {
-    next = saved.indexOf(char, next) + 1
-    if (next === 0) return true
-  }
-  return false
+  return !isSubsequence(normaliseText(copy), saved)
 }
 
 /**
