@@ -14,12 +14,24 @@ import { createLruCache } from '../../common/concurrency/promise-cache.ts'
 import { ignoreStoreError } from '../../common/errors.ts'
 import { limits } from '../../common/limits.ts'
 import type { ChangeWatcher } from '../blog/blog.ts'
-import { listSavedPosts, omitLatest, openPostSnapshots } from '../follower/post-snapshots.ts'
-import type { PostSnapshot } from '../follower/post-snapshots.ts'
+import {
+  listSavedPosts,
+  omitLatest,
+  openPostSnapshots,
+  type PostSnapshot,
+} from '../follower/post-snapshots.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { hasReadQuorum } from '../objects/quorums.ts'
-import { fieldRowsMax, listRowless, loadRows, missingRowsMax, rereadRows } from './field-rows.ts'
-import { rowOverheadBytes, type FieldRows, type LoadedRows } from './field-rows.ts'
+import {
+  fieldRowsMax,
+  listRowless,
+  loadRows,
+  missingRowsMax,
+  rereadRows,
+  rowOverheadBytes,
+  type FieldRows,
+  type LoadedRows,
+} from './field-rows.ts'
 import type { QueryContext } from './scans.ts'
 
 /** Rows are loaded again after this long, in case a change was missed. */

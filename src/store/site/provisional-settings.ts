@@ -2,8 +2,12 @@
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { effectiveClock, nextClock, type Register } from '../../../buckets/lattice.ts'
-import { mergeSites, storedSettings } from '../../../buckets/sites/bucket.ts'
-import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
+import {
+  mergeSites,
+  storedSettings,
+  type SiteValue,
+  type StoredSetting,
+} from '../../../buckets/sites/bucket.ts'
 import { systemActors } from '../../common/blog/reserved-names.ts'
 import type { SiteSettings } from '../blog/blog.ts'
 

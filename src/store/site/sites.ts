@@ -8,8 +8,14 @@ import {
   type Register,
 } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { isRetractable, mergeSites, sites, storedSettings } from '../../../buckets/sites/bucket.ts'
-import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
+import {
+  isRetractable,
+  mergeSites,
+  sites,
+  storedSettings,
+  type SiteValue,
+  type StoredSetting,
+} from '../../../buckets/sites/bucket.ts'
 import {
   buildOriginsField,
   findOrigin,
@@ -35,15 +41,18 @@ import { limits } from '../../common/limits.ts'
 import { systemActors } from '../../common/blog/reserved-names.ts'
 import { defaultSiteName } from '../../common/blog/site-names.ts'
 import { foundObject } from '../../common/cluster/lookup.ts'
-import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
-import type {
-  Blog,
-  ReadTuning,
-  RecordImportSteps,
-  SettingsChange,
-  SettingsOptions,
-  SiteSettings,
-  WriteTuning,
+import {
+  emptySettings,
+  defaultColophon,
+  defaultTagline,
+  defaultSiteTitle,
+  type Blog,
+  type ReadTuning,
+  type RecordImportSteps,
+  type SettingsChange,
+  type SettingsOptions,
+  type SiteSettings,
+  type WriteTuning,
 } from '../blog/blog.ts'
 import { planOriginWrites } from './comment-origins.ts'
 import { isProvisional, isUnset } from './provisional-settings.ts'

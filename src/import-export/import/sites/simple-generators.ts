@@ -54,10 +54,16 @@ import {
   readVuePressExclusions,
   type ReadExclusions,
 } from './generator-exclusions.ts'
-import { getTable, getString, withDefaults, getStrings } from '../front-matter/accessors.ts'
+import {
+  getTable,
+  getString,
+  withDefaults,
+  getStrings,
+  authorNames,
+  withAuthorNames,
+} from '../front-matter/accessors.ts'
 import { dateFromPath } from '../text/dates.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
-import { authorNames, withAuthorNames } from '../front-matter/accessors.ts'
 import { feedAt } from './feeds.ts'
 import {
   readGatsbyFeeds,
