@@ -211,7 +211,7 @@ export function erasedComment(
  */
 export const notificationDueField = 'tell_int'
 
-export function notificationIndexes(
+function notificationIndexes(
   { tellAtMs }: CommentValue,
   status: CommentStatus,
 ): readonly BucketIndex[] {

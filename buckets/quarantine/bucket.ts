@@ -24,7 +24,7 @@ export interface QuarantineValue extends Location {
   readonly bytes: Uint8Array
 }
 
-export type QuarantineHeader = Omit<QuarantineValue, 'bytes'>
+type QuarantineHeader = Omit<QuarantineValue, 'bytes'>
 
 const headerSchema: z.ZodType<QuarantineHeader> = z.looseObject({
   schema: z.literal(1),

@@ -22,7 +22,7 @@ export interface ThreadRow {
   readonly byAccount?: true
 }
 
-export const threadRowSchema: z.ZodType<ThreadRow> = z.looseObject({
+const threadRowSchema: z.ZodType<ThreadRow> = z.looseObject({
   parent: z.string().nullable(),
   author: z.string(),
   url: z.string(),

@@ -8,7 +8,7 @@ export interface NodeAddress {
   readonly port: number
 }
 
-export const defaultPbPort = 8_087
+const defaultPbPort = 8_087
 const portMax = 65_535
 
 /** `host`, `host:port`, `[ipv6]`, `[ipv6]:port`; an IPv6 address alone has at least two colons. */

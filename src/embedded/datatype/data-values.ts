@@ -85,10 +85,7 @@ export function updateDataValues<V extends CrdtSibling>(
 }
 
 /** @returns an empty CRDT if no sibling has this form, as in Riak. */
-export function readCrdtState<F extends DataForm>(
-  values: readonly CrdtSibling[],
-  form: F,
-): DataStates[F] {
+function readCrdtState<F extends DataForm>(values: readonly CrdtSibling[], form: F): DataStates[F] {
   const { merged } = readData(values, isTagged)
   const crdt = merged.find(
     (candidate): candidate is typeof candidate & Decoded<F> => candidate.form === form,

@@ -31,7 +31,7 @@ export interface HyperLogLog {
 }
 
 /** Riak's default of the property `hll_precision`. */
-export const precisionDefault = 14
+const precisionDefault = 14
 
 /** Linear counting thresholds, indexed by precision − 4. */
 const thresholds = [10, 20, 40, 80, 220, 400, 900, 1800, 3100, 6500, 11_500, 20_000, 50_000]

@@ -46,7 +46,7 @@ export function hasSeen(events: VersionVector, actor: string, event: number): bo
 }
 
 /** Whether `a` has seen every event in `b`. */
-export function vectorDescends(a: VersionVector, b: VersionVector): boolean {
+function vectorDescends(a: VersionVector, b: VersionVector): boolean {
   for (const [actor, event] of b) if (!hasSeen(a, actor, event)) return false
   return true
 }

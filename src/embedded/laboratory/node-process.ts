@@ -27,7 +27,7 @@ export interface StartSettings extends Omit<LaboratorySettings, 'nodes' | 'baseP
   readonly requiresSecret?: boolean
 }
 
-export function nodeArguments(name: string, settings: StartSettings): readonly string[] {
+function nodeArguments(name: string, settings: StartSettings): readonly string[] {
   const { basePort, timers, sync, javascript, cookieFile, isAlone } = settings
   return [
     ...['riak', 'start', '--name', name, '--timers', timers],

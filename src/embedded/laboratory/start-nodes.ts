@@ -132,7 +132,7 @@ async function startAll(
 }
 
 /** @throws CommandError (1) if the node does not respond. */
-export async function requireNodeReport(dataFolder: string, name: string): Promise<NodeReport> {
+async function requireNodeReport(dataFolder: string, name: string): Promise<NodeReport> {
   const report = await fetchNodeReport(dataFolder, name)
   if (report !== undefined) return report
   throw new CommandError(`${shortName(name)} is not responding`)

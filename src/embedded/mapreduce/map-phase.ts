@@ -48,7 +48,7 @@ export interface MapPhase {
 }
 
 /** Builds the worker input that Riak prints when the function fails. */
-export function workerInputTerm({ target, object }: MapArgument): Term {
+function workerInputTerm({ target, object }: MapArgument): Term {
   if (object === undefined) {
     return tuple(tuple(atom('error'), atom('notfound')), target.bkey, target.keyData)
   }

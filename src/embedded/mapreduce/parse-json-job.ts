@@ -105,7 +105,7 @@ export function keyInput(input: Term): Term {
  * Parses all input types except a key list, for which it returns undefined (see `keyInput`).
  * @throws JobFailedError
  */
-export function otherInputs(term: Term): JobInputs | undefined {
+function otherInputs(term: Term): JobInputs | undefined {
   if (term instanceof Uint8Array) {
     return { kind: 'bucket', of: { type: defaultType, bucket: term } }
   }

@@ -56,7 +56,7 @@ const retryDelayMs = 1_000
 const repairConcurrency = 8
 
 /** Whether a ring change gave `self` partitions without a handoff. */
-export function hasUnsentPartitions(before: RingState, after: RingState, self: string): boolean {
+function hasUnsentPartitions(before: RingState, after: RingState, self: string): boolean {
   if (ringMembers(after).length < 2) return false
   const owned = ownedPartitions(after, self)
   if (before.cluster !== after.cluster) return owned.length > 0

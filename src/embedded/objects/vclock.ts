@@ -53,7 +53,7 @@ export class VclockError extends Error {
   }
 }
 
-export function findActorEntry(clock: Vclock, actor: Uint8Array): Dot | undefined {
+function findActorEntry(clock: Vclock, actor: Uint8Array): Dot | undefined {
   return clock.find((entry) => equalBytes(entry.actor, actor))
 }
 

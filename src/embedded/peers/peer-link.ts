@@ -268,7 +268,7 @@ function computeMac(
     .digest()
 }
 
-export function writeChallenge(nonce: Uint8Array): Uint8Array {
+function writeChallenge(nonce: Uint8Array): Uint8Array {
   return new ByteWriter().uint8(protocolVersion).block(nonce).done()
 }
 
@@ -297,7 +297,7 @@ export function writeIntroduction(
 }
 
 /** @returns undefined if the MAC is invalid. */
-export function readIntroduction(
+function readIntroduction(
   cookie: Uint8Array,
   side: Side,
   localNonce: Uint8Array,

@@ -317,13 +317,13 @@ export function mergeClocks(a: RingClock, b: RingClock): RingClock {
 }
 
 /** `a` includes every change in `b`. */
-export function descendsClock(a: RingClock, b: RingClock): boolean {
+function descendsClock(a: RingClock, b: RingClock): boolean {
   if (a === b) return true
   for (const [actor, count] of b) if ((a.get(actor) ?? 0) < count) return false
   return true
 }
 
-export function clocksEqual(a: RingClock, b: RingClock): boolean {
+function clocksEqual(a: RingClock, b: RingClock): boolean {
   return a === b || (a.size === b.size && descendsClock(a, b) && descendsClock(b, a))
 }
 

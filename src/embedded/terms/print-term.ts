@@ -221,7 +221,7 @@ const reserved = new Set(
 )
 
 /** Prints the shortest round-trip digits in decimal or scientific notation, whichever is shorter. */
-export function printFloat(value: number): string {
+function printFloat(value: number): string {
   const [mantissa = '0', exponent = '0'] = Math.abs(value).toExponential().split('e')
   const digits = mantissa.replace('.', '')
   const scale = Number(exponent)
@@ -244,7 +244,7 @@ export function printAtom(name: string): string {
 }
 
 /** Whether Erlang considers this Latin-1 character printable. */
-export function isPrintable(code: Term | undefined): code is number {
+function isPrintable(code: Term | undefined): code is number {
   if (typeof code !== 'number') return false
   if (code >= 32 && code <= 126) return true
   return (code >= 160 && code <= 255) || (code >= 8 && code <= 13) || code === 27
@@ -263,7 +263,7 @@ const escapes: Readonly<Record<number, string>> = {
 }
 
 /** Quotes printable Latin-1 characters as an Erlang string. */
-export function quoteLatin1(codes: Iterable<number>): string {
+function quoteLatin1(codes: Iterable<number>): string {
   let text = ''
   for (const code of codes) text += escapes[code] ?? String.fromCodePoint(code)
   return `"${text}"`

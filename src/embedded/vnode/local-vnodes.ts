@@ -447,7 +447,7 @@ function pruneObject(object: RiakObject, { startedAt, settings }: VnodePut): Ria
 /** Requests that may wait for a vnode: Riak's vnode_overload_threshold. */
 export const vnodeQueueMax = 10_000
 
-export class VnodeQueues {
+class VnodeQueues {
   /** Queue length by partition. Empty queues have no entry. */
   readonly #waiting = new Map<number, number>()
 

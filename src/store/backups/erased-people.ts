@@ -15,10 +15,7 @@ import type { StoreCore } from '../objects/core.ts'
  * @param identity - an email address or an account name.
  * @returns ids of the erasures of that person.
  */
-export async function readErasures(
-  { objects }: StoreCore,
-  identity: string,
-): Promise<readonly string[]> {
+async function readErasures({ objects }: StoreCore, identity: string): Promise<readonly string[]> {
   const found = await objects.read(subscribers, subscriberObjectKey(hashEmail(identity)), 'merge')
   return found?.value?.erasures ?? []
 }

@@ -25,7 +25,7 @@ import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Key of the time up to which everything is derived. */
-export const fullyDerivedKey = 'sweep/whole'
+const fullyDerivedKey = 'sweep/whole'
 /**
  * Key of the time when the sweeper finished backfilling new listings for older posts. Each new listing type needs a new
  * key.

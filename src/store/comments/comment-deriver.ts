@@ -109,7 +109,7 @@ function supersedes(value: CommentValue, version: string, isCurrent: boolean): b
 }
 
 /** The comment's entries for the two threads of its post, and tombstones for the entries of its retries. */
-export function threadEntries(
+function threadEntries(
   value: CommentValue,
 ): readonly (readonly [listing: string, entry: Entry<ThreadRow>])[] {
   const status = effectiveStatus(value)

@@ -147,15 +147,15 @@ function toRelatedEntry({ id, version, data }: PostRowEntry): readonly RelatedEn
  */
 
 /** Sort keys are exact up to 3.6e14 ms; posts are dated before the year 10,000, which is 2.54e14. */
-export const languagesMs = 260_000_000_000_000
-export const partsMs = 270_000_000_000_000
+const languagesMs = 260_000_000_000_000
+const partsMs = 270_000_000_000_000
 /** Parts without a position come last, in publication order. */
 const unnumberedMs = 300_000_000_000_000
 
 const prefix = 'in/'
 
 /** @param target - a relation target, such as `post:hello`. */
-export function listingOfTarget(target: string): string {
+function listingOfTarget(target: string): string {
   // Escape slashes, which identify segment keys.
   return prefix + target.replaceAll('%', '%25').replaceAll('/', '%2F')
 }
@@ -220,7 +220,7 @@ export function currentMemberships(
  * The post's sort position in a target's listing.
  * @param relations - its relations to that target.
  */
-export function relationSortMs(relations: readonly Relation[], publishedMs: number): number {
+function relationSortMs(relations: readonly Relation[], publishedMs: number): number {
   const part = relations.find(({ type }) => type === partOf)
   if (part !== undefined) {
     const position = part.properties?.['place']

@@ -61,7 +61,7 @@ export interface RingMonitorOptions
 }
 
 /** For a single-node store, which cannot fail partially. */
-export function unwatchedRing(cluster: ClusterState): Ring {
+function unwatchedRing(cluster: ClusterState): Ring {
   return {
     start: () => Promise.resolve(),
     stop: () => undefined,

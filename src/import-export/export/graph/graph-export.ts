@@ -208,7 +208,7 @@ export interface RelationItem extends Relation {
   readonly from: string
 }
 
-export type GraphItem = { readonly node: NodeItem } | { readonly relation: RelationItem }
+type GraphItem = { readonly node: NodeItem } | { readonly relation: RelationItem }
 
 export interface GraphSource {
   readonly blog: Pick<Blog, 'postScan'>
