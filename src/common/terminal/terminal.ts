@@ -5,7 +5,6 @@ import { relative } from 'node:path'
 export interface Terminal {
   /** Prints a result on stdout. */
   readonly print: (text: string) => void
-  /** Prints a message on stderr. */
   readonly printStderr: (text: string) => void
   /** Prints a prompt without a newline. */
   readonly prompt: (text: string) => void

@@ -69,7 +69,6 @@ export function shortName(node: string): string {
   return node.split('@', 1)[0] ?? node
 }
 
-/** Returns a node's LevelDB folder. */
 export function levelFolder(dataFolder: string, node: string = firstNode): string {
   return join(riakFolder(dataFolder), shortName(node), 'leveldb')
 }

@@ -117,7 +117,6 @@ learning riak-admin. To scale beyond one machine, use a real Riak cluster (RIAK_
 NODE is 2, dev2 or dev2@127.0.0.1. The nodes store their data in ./lab, unless RINGPOST_DATA
 specifies another folder.`
 
-/** Chooses the data folder for `riak start`. */
 async function chooseDataFolder(
   node: string | undefined,
   { data, nodes, bare, inMemory }: RiakStartCommand,

@@ -67,7 +67,6 @@ export function printReport(report: Report, format: Format = 'human'): ConsoleRe
   return ok(...lines)
 }
 
-/** The result for an invalid option. */
 export function invalid(...lines: readonly string[]): ConsoleResult {
   return failed(lines, '{error,1}')
 }

@@ -55,7 +55,6 @@ function workerInputTerm({ target, object }: MapArgument): Term {
   return tuple(atom('ok'), objectTerm(target.at, object), target.keyData)
 }
 
-/** The results of a map phase. */
 export async function* runMap(context: JobContext, map: MapPhase, source: RowStream): RowStream {
   const { call } = map.phase
   const readBatch = { count: initialReadCount }

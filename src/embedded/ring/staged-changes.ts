@@ -37,7 +37,6 @@ export type ClaimantResponse =
 
 export type ClaimantError = StagingError | 'not-ready' | 'nothing-planned' | 'plan-changed'
 
-/** The claimant's access to the ring. */
 export interface RingAccess {
   readonly self: string
   readonly chooseClaim?: ChooseClaim | undefined

@@ -23,7 +23,6 @@ export interface ClusterSnapshot {
 export interface KeyOwners {
   /** The node of each primary replica. Empty if the cluster does not support preflists. */
   readonly owners: readonly string[]
-  /** The number of nodes in the ring. */
   readonly nodeCount: number
 }
 

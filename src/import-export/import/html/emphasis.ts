@@ -134,7 +134,6 @@ function isFlanking(chars: readonly string[], at: number, inward: 1 | -1): boole
   return !isPunctuation(inner) || isEdge(nearestChar(chars, at, -inward))
 }
 
-/** The elements that become marks. */
 export const marksByElement: Readonly<Record<string, MarkName>> = {
   b: 'strong',
   strong: 'strong',

@@ -17,7 +17,6 @@ import type { OldUrls, PostWithUrls } from './old-urls.ts'
 
 export interface LinkedPost extends PostWithUrls {
   readonly title: string
-  /** The post's path on the old site. */
   readonly oldPath: string | undefined
 }
 

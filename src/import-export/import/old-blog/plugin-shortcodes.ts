@@ -19,7 +19,6 @@ import { replaceEnclosed } from '../../../content/syntax/fences.ts'
 
 export interface PluginShortcodes {
   readonly html: string
-  /** The names of the removed shortcodes. */
   readonly removedNames: readonly string[]
 }
 
