@@ -135,8 +135,9 @@ export function put(
     pw: optionalQuorum(options.pw),
     return_body: options.returnBody ?? false,
     return_head: false,
-    if_not_modified: options.ifNotModified ?? false,
-    if_none_match: options.ifNoneMatch ?? false,
+    // Riak 3.4 applies a condition that is present, even if it is false.
+    if_not_modified: options.ifNotModified === true ? true : undefined,
+    if_none_match: options.ifNoneMatch === true ? true : undefined,
     timeout,
     sloppy_quorum: options.ownersOnly === true || isFirstOwnerOnly ? false : undefined,
     n_val: isFirstOwnerOnly ? 1 : undefined,

@@ -87,7 +87,6 @@ describe('request encoding', () => {
       pw: 0,
       return_body: true,
       if_not_modified: true,
-      if_none_match: false,
       timeout: nearly(4_000),
     })
     expect(sent.asis).toBeUndefined()
@@ -97,6 +96,16 @@ describe('request encoding', () => {
       (of ?? []).map((pair) => `${String(pair.key)}=${String(pair.value)}`)
     expect(pairs(content.indexes)).toEqual(['changed_int=9007199254740993', 't_bin=a', 't_bin=ü'])
     expect(pairs(content.usermeta)).toEqual(['m=ß'])
+  })
+
+  test('a put omits a condition that is false, because Riak 3.4 applies any that is present', async () => {
+    const node = await stub()
+    const kv = await connect([node.address])
+    for (const options of [{}, { ifNotModified: false, ifNoneMatch: false }]) {
+      await kv.put(at, { value: Uint8Array.of(1), contentType: 'text/plain' }, options)
+      const sent = lastRequest(node, 'RpbPutReq')
+      expect([sent.if_not_modified, sent.if_none_match]).toEqual([undefined, undefined])
+    }
   })
 
   test('a delete sends a vector clock only when given a context', async () => {
