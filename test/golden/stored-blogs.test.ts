@@ -150,9 +150,7 @@ async function expectAccounts(blog: Blog, folder: Folder): Promise<void> {
     drawnTokens[folder].map((token) => blog.tokens.authenticate(token)),
   )
   // Earlier releases did not record who created a token.
-  const creator = ['0.3.0.tar.gz', '0.4.0.tar.gz', '0.5.0.tar.gz', '0.6.0.tar.gz'].includes(folder)
-    ? { createdBy: 'operator' }
-    : {}
+  const creator = /^0\.[3-7]\.0\./.test(folder) ? { createdBy: 'operator' } : {}
   expect(known).toEqual(tokens.map((token) => ({ ...token, ...creator })))
 }
 
@@ -191,6 +189,7 @@ describe('an export that an earlier version wrote', () => {
     '0.4.0.zip',
     '0.5.0.zip',
     '0.6.0.zip',
+    '0.7.0.zip',
   ])('%s restores the entire blog, and a second restore writes nothing', async (name) => {
     const { blog } = await newBlog()
     onTestFinished(() => blog.stop())
@@ -227,6 +226,7 @@ test.each([
   '0.4.0.tar.gz',
   '0.5.0.tar.gz',
   '0.6.0.tar.gz',
+  '0.7.0.tar.gz',
 ])('every key in %s has one kind and a readable value', async (packed) => {
   const store = await openPackedStore(packed)
   const stored = await listKeys(store)

@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  '0.7.0.tar.gz': [
+    'ringpost_d0gAryH9faS7bsrUMBjEuB-XkD5pcaaPHTER7QdhmOw',
+    'ringpost_L_nu8KNiK6zYcmg3ye0izLxX7fnUvv5TAIXdHkCQpIg',
+    'ringpost_ikOZ028pQdwVCVRnRisgGxX2vVVUwsEVqfFYr2PAjYI',
+  ],
   '0.6.0.tar.gz': [
     'ringpost_ob1QBQQh0BKZbsM6xVo-QuSVZqy8DdXHjICch7lUgd0',
     'ringpost_08T5WFTO6bTj5cmKpPY1lV_wvevePv6w8Fr8C2lCAfw',
@@ -169,6 +174,18 @@ export const records = {
 
 /** The values that each release generated for `records`. */
 export const generated = {
+  '0.7.0': {
+    atMs: 1799443191372,
+    session: 'u6XUjPX7zx8T7tuhnYgSQ_h5sQaO7KzwLFSWLG28_-U',
+    cursor: 'WyJiMjUzNDliMyIsMTc5OTQ0MzEzOTM1MiwxNzk5NDQzMTkxMjg5LG51bGwsbnVsbF0g',
+    autosavedId: '01MBVJQDBZ9SRVV7R70W0A80JP',
+    erasedId: '01MBVJQFEXBDX74XE392FRNM93',
+    webhook: {
+      id: '4VTZX9THVGGDAW0VEKEQ0C1HX0',
+      url: 'http://127.0.0.1:20172/hook',
+      secret: 'whsec_hIcshEUUd9OnDQZNtAdSBgmXB7v/3ZmJOGSnuOQfQcY=',
+    },
+  },
   '0.6.0': {
     atMs: 1799097209415,
     session: 'AwrfTmnppF75CWPYSThLEJ4YuEpBv_OmQb3X5bSAPzE',
