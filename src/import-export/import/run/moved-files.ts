@@ -31,7 +31,13 @@ import {
   type Candidate,
   type SourceIdentity,
 } from './post-identity.ts'
-import { describeContent, isSameContent, pairByContent, type Content } from './same-content.ts'
+import {
+  describeContent,
+  isSameContent,
+  normalise,
+  pairByContent,
+  type Content,
+} from './same-content.ts'
 
 interface FileState extends PlannedFile {
   /** The id of its first slot. */
@@ -242,12 +248,19 @@ export class MovedFiles {
     const changed = new Map(contents.flat())
     if (changed.size === 0) return
     const replaced = await this.#findReplaced([...changed.keys()])
+    const titles = new Set(changed.values().map(({ title }) => title))
     const earlier = new Map<string, Content>()
     for (const batch of toBatches([...unclaimed, ...replaced.keys()], scanBatchSize)) {
       const found = await this.#blog.postScan.readMany(batch)
       const imported = await mapConcurrent(batch, limits.storeConcurrency, async (id) => {
-        const { startedBy = systemActors.importer } = found.get(id)?.post ?? {}
-        return startedBy === systemActors.importer ? this.#readImported(id) : undefined
+        const { post, savedBy } = found.get(id) ?? {}
+        const { startedBy = systemActors.importer } = post ?? {}
+        // Most posts are as they were imported, so their title rules them out without reading a revision.
+        const hasOtherTitle =
+          post && savedBy === systemActors.importer && !titles.has(normalise(post.title))
+        return startedBy === systemActors.importer && !hasOtherTitle
+          ? this.#readImported(id)
+          : undefined
       })
       for (const [at, id] of batch.entries())
         if (imported[at]) earlier.set(id, describeContent(imported[at]))

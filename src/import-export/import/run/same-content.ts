@@ -17,6 +17,7 @@ import { leadingImage } from './blog-edits.ts'
 import { sameDateMs } from './post-identity.ts'
 
 export interface Content {
+  readonly title: string
   /** A hash of the title, text and language. */
   readonly text: string
   /** Hashes of the linked files' names, and of the links to other sites. */
@@ -44,6 +45,7 @@ export function describeContent(
   })
   const isGuessed = 'dateSource' in post && post.dateSource === 'mtime'
   return {
+    title: normalise(post.title),
     text: derivedId(...[post.title, text, post.language ?? ''].map(normalise)),
     targets,
     dateMs: isGuessed ? NaN : Date.parse(post.publishedAt ?? ''),
@@ -51,7 +53,7 @@ export function describeContent(
   }
 }
 
-const normalise = (text: string): string => text.normalize('NFC').replace(/\s+/g, ' ').trim()
+export const normalise = (text: string): string => text.normalize('NFC').replace(/\s+/g, ' ').trim()
 
 export function isSameContent(file: Content, post: Content): boolean {
   if (file.text !== post.text) return false

@@ -80,6 +80,18 @@ test.each([false, true])(
   },
 )
 
+test('a renamed file finds its retitled post without reading the history of unedited posts', async () => {
+  write({ 'hello.md': ferry, 'soup.md': soup })
+  await run()
+  const [retitled, unedited] = [await postAt(blog, 'hello'), await postAt(blog, 'soup')]
+  await blog.posts.save(retitled.id, { title: 'Boat' }, change)
+  rename('hello.md', 'ferry.md')
+  rmSync(join(root, 'site/posts/soup.md'))
+  const revisions = vi.spyOn(blog.posts, 'revisions')
+  expect(await run()).toEqual({ unchanged: 1 })
+  expect(revisions.mock.calls.map(([id]) => id)).not.toContain(unedited.id)
+})
+
 test('a subfolder finds its posts although they were edited, or the parent has the same name', async () => {
   write({ 'posts/hello.md': ferry, 'hello.md': soup }, 'site')
   await run('site')
