@@ -137,11 +137,23 @@ describe('request encoding', () => {
     )
   })
 
-  test('put matches basho-riak-client', async () => {
+  test('put matches basho-riak-client, but omits a condition that is false', async () => {
+    type PutMessage = Record<'if_none_match' | 'if_not_modified', boolean | null>
+    const Base = client.KV['StoreValue'] as new (
+      ...args: readonly unknown[]
+    ) => InstanceType<ClientCommand> & { constructPbRequest(): PutMessage }
+    class StoreValue extends Base {
+      override constructPbRequest(): PutMessage {
+        const message = super.constructPbRequest()
+        for (const name of ['if_none_match', 'if_not_modified'] as const)
+          if (message[name] === false) message[name] = null
+        return message
+      }
+    }
     await fc.assert(
       fc.property(locations, contents, puts, timeouts, (at, content, options, timeout) => {
         const { type: bucketType, bucket, key } = at
-        expectSame(requests.put(at, content, options, timeout), client.KV['StoreValue'], {
+        expectSame(requests.put(at, content, options, timeout), StoreValue, {
           bucketType,
           bucket,
           key: Buffer.from(key),
